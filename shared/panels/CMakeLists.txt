@@ -1,13 +1,17 @@
 mdash_add_library(mdash_panels
     SOURCES
-        builtins.cpp capabilities.cpp datasourcelist.cpp interpolate.cpp interpolateformats.cpp jsontree.cpp labelfilters.cpp layout.cpp querylexer.cpp querytext.cpp reference.cpp scope.cpp
-        variablechoice.cpp variableoptions.cpp variableresolver.cpp
-        upgrade/fieldconfigtree.cpp upgrade/graphparts.cpp upgrade/modelreader.cpp upgrade/upgrade.cpp
+        capabilities.cpp layout.cpp
+        variables/builtins.cpp variables/interpolate.cpp variables/interpolateformats.cpp variables/reference.cpp
+        variables/scope.cpp variables/variablechoice.cpp variables/variableoptions.cpp variables/variableresolver.cpp
+        queries/datasourcelist.cpp queries/labelfilters.cpp queries/querylexer.cpp queries/querytext.cpp
+        upgrade/fieldconfigtree.cpp upgrade/graphparts.cpp upgrade/jsontree.cpp upgrade/modelreader.cpp upgrade/upgrade.cpp
         upgrade/upgradedashboard.cpp upgrade/upgradeexport.cpp upgrade/upgradegraph.cpp upgrade/upgrademappings.cpp
         upgrade/upgradepanel.cpp upgrade/upgradeplugins.cpp upgrade/upgraderows.cpp upgrade/upgradeshapes.cpp
         upgrade/upgradestats.cpp upgrade/upgradetable.cpp upgrade/upgradeveryoldgraph.cpp
-        fieldoptions.cpp fieldoptionsread.cpp view.cpp viewaxes.cpp viewbars.cpp viewbuckets.cpp viewcolours.cpp viewheatmap.cpp viewhtml.cpp viewhtmltokens.cpp viewjoin.cpp
-        viewlegend.cpp viewlists.cpp viewlogs.cpp viewlong.cpp viewmacros.cpp viewmappings.cpp viewreduce.cpp viewregions.cpp viewslices.cpp viewspans.cpp viewstats.cpp viewtable.cpp
-        viewtext.cpp viewtimeseries.cpp viewvalue.cpp
+        fields/fieldoptions.cpp fields/fieldoptionsread.cpp fields/viewbuckets.cpp fields/viewcolours.cpp fields/viewjoin.cpp
+        fields/viewlong.cpp fields/viewmacros.cpp fields/viewmappings.cpp fields/viewreduce.cpp fields/viewvalue.cpp
+        views/view.cpp views/viewaxes.cpp views/viewbars.cpp views/viewheatmap.cpp views/viewhtml.cpp views/viewhtmltokens.cpp
+        views/viewlegend.cpp views/viewlists.cpp views/viewlogs.cpp views/viewregions.cpp views/viewslices.cpp views/viewspans.cpp
+        views/viewstats.cpp views/viewtable.cpp views/viewtext.cpp views/viewtimeseries.cpp
     LINKS mdash_frames mdash_model
     PRIVATE_LINKS md4c-html)

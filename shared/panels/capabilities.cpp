@@ -1,7 +1,7 @@
 #include "panels/capabilities.h"
 
 #include "frames/transformations.h"
-#include "panels/view.h"
+#include "panels/views/view.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "panels/dashboardmodel.h"
-#include "panels/scope.h"
+#include "panels/variables/scope.h"
 
 #include <functional>
 #include <map>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "panels/jsontree.h"
+#include "panels/upgrade/jsontree.h"
 
 #include <QElapsedTimer>
 #include <QTest>

@@ -1,6 +1,6 @@
 #include "features/panels/panelfilters.h"
 
-#include "panels/interpolate.h"
+#include "panels/variables/interpolate.h"
 
 namespace mdash {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/panels/queryplanner.h"
-#include "panels/labelfilters.h"
+#include "panels/queries/labelfilters.h"
 
 namespace mdash {
 

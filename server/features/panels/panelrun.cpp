@@ -3,9 +3,9 @@
 #include "features/queries/expressions/expressionengine.h"
 #include "features/queries/prometheus/promframes.h"
 #include "frames/transformations.h"
-#include "panels/builtins.h"
-#include "panels/interpolate.h"
-#include "panels/view.h"
+#include "panels/variables/builtins.h"
+#include "panels/variables/interpolate.h"
+#include "panels/views/view.h"
 
 #include <algorithm>
 

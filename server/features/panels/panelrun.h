@@ -2,7 +2,7 @@
 
 #include "features/panels/answers.h"
 #include "features/panels/queryplanner.h"
-#include "panels/builtins.h"
+#include "panels/variables/builtins.h"
 #include "panels/layout.h"
 #include "panels/panelview.h"
 

@@ -2,7 +2,7 @@
 
 #include "features/queries/datasourcequery.h"
 #include "model/principal.h"
-#include "panels/datasourcelist.h"
+#include "panels/queries/datasourcelist.h"
 
 #include <memory>
 #include <string>

@@ -3,8 +3,8 @@
 #include "base/duration.h"
 #include "base/queryinterval.h"
 #include "features/panels/panelfilters.h"
-#include "panels/interpolate.h"
-#include "panels/querytext.h"
+#include "panels/variables/interpolate.h"
+#include "panels/queries/querytext.h"
 
 #include <algorithm>
 #include <array>

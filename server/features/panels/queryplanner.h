@@ -2,7 +2,7 @@
 
 #include "features/queries/datasourcequery.h"
 #include "panels/dashboardmodel.h"
-#include "panels/datasourcelist.h"
+#include "panels/queries/datasourcelist.h"
 
 #include <optional>
 #include <string>

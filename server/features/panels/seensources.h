@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/datasources/datasourceregistry.h"
-#include "panels/datasourcelist.h"
+#include "panels/queries/datasourcelist.h"
 
 #include <map>
 #include <mutex>

@@ -3,7 +3,7 @@
 #include "features/panels/answers.h"
 #include "features/panels/runsources.h"
 #include "features/panels/viewparts.h"
-#include "panels/variableresolver.h"
+#include "panels/variables/variableresolver.h"
 
 #include <functional>
 #include <memory>

@@ -1,11 +1,11 @@
 #pragma once
 
 #include "features/panels/annotations.h"
-#include "panels/builtins.h"
+#include "panels/variables/builtins.h"
 #include "panels/dashboardmodel.h"
 #include "panels/layout.h"
 #include "panels/panelview.h"
-#include "panels/variableresolver.h"
+#include "panels/variables/variableresolver.h"
 
 #include <string>
 #include <vector>

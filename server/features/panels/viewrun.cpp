@@ -1,8 +1,8 @@
 #include "features/panels/viewrun.h"
 
-#include "panels/interpolate.h"
-#include "panels/view.h"
-#include "panels/viewmacros.h"
+#include "panels/variables/interpolate.h"
+#include "panels/views/view.h"
+#include "panels/fields/viewmacros.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "features/panels/modelcache.h"
 #include "features/panels/panelsources.h"
 #include "features/panels/viewrequest.h"
-#include "panels/builtins.h"
+#include "panels/variables/builtins.h"
 
 namespace mdash {
 

@@ -1,6 +1,6 @@
 #include "panels/upgrade/modelreader.h"
 
-#include "panels/labelfilters.h"
+#include "panels/queries/labelfilters.h"
 
 #include <algorithm>
 #include <cmath>

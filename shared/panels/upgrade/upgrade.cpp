@@ -1,4 +1,4 @@
-#include "panels/upgrade.h"
+#include "panels/upgrade/upgrade.h"
 
 #include "panels/upgrade/dashboardupgrades.h"
 #include "panels/upgrade/modelreader.h"

@@ -1,4 +1,4 @@
-#include "panels/reference.h"
+#include "panels/variables/reference.h"
 #include "panels/upgrade/dashboardupgrades.h"
 
 #include <map>

@@ -3,7 +3,7 @@
 #include "api/panelviewjson.h"
 #include "base/json.h"
 #include "panels/dashboardmodel.h"
-#include "panels/view.h"
+#include "panels/views/view.h"
 
 #include <cmath>
 #include <string>

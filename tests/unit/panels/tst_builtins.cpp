@@ -1,5 +1,5 @@
-#include "panels/builtins.h"
-#include "panels/interpolate.h"
+#include "panels/variables/builtins.h"
+#include "panels/variables/interpolate.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "panels/interpolate.h"
+#include "panels/variables/interpolate.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-#include "panels/labelfilters.h"
+#include "panels/queries/labelfilters.h"
 
 #include <QTest>
 

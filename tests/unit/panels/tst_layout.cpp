@@ -1,5 +1,5 @@
 #include "panels/layout.h"
-#include "panels/upgrade.h"
+#include "panels/upgrade/upgrade.h"
 
 #include "support/jsontext.h"
 

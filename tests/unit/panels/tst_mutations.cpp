@@ -1,11 +1,11 @@
 #include "panelfixture.h"
 
 #include "frames/transformations.h"
-#include "panels/builtins.h"
+#include "panels/variables/builtins.h"
 #include "panels/layout.h"
-#include "panels/querytext.h"
-#include "panels/upgrade.h"
-#include "panels/variableresolver.h"
+#include "panels/queries/querytext.h"
+#include "panels/upgrade/upgrade.h"
+#include "panels/variables/variableresolver.h"
 #include "support/corpus.h"
 #include "support/mutations.h"
 

@@ -1,4 +1,4 @@
-#include "panels/upgrade.h"
+#include "panels/upgrade/upgrade.h"
 
 #include "support/corpus.h"
 #include "support/dashboardsummary.h"

@@ -1,7 +1,7 @@
-#include "panels/builtins.h"
-#include "panels/querytext.h"
-#include "panels/upgrade.h"
-#include "panels/variableresolver.h"
+#include "panels/variables/builtins.h"
+#include "panels/queries/querytext.h"
+#include "panels/upgrade/upgrade.h"
+#include "panels/variables/variableresolver.h"
 
 #include "support/jsontext.h"
 

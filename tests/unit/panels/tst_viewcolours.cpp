@@ -1,5 +1,5 @@
 #include "base/json.h"
-#include "panels/viewcolours.h"
+#include "panels/fields/viewcolours.h"
 
 #include <QFile>
 #include <QTest>

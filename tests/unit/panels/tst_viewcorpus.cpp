@@ -1,6 +1,6 @@
 #include "panelfixture.h"
 
-#include "panels/upgrade.h"
+#include "panels/upgrade/upgrade.h"
 #include "support/corpus.h"
 
 #include <QTest>

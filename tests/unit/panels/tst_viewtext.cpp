@@ -1,6 +1,6 @@
 #include "panelfixture.h"
 
-#include "panels/viewhtml.h"
+#include "panels/views/viewhtml.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 #include "panelfixture.h"
 
-#include "panels/viewjoin.h"
+#include "panels/fields/viewjoin.h"
 
 #include <QTest>
 

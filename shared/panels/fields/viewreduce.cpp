@@ -1,0 +1,156 @@
+#include "panels/fields/viewreduce.h"
+
+#include "base/regex.h"
+#include "panels/variables/interpolate.h"
+#include "panels/fields/viewcolours.h"
+#include "panels/fields/viewmacros.h"
+#include "panels/fields/viewvalue.h"
+
+#include <algorithm>
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t usualLimit = 25;
+constexpr std::size_t mostValues = 2'000;
+
+/// Which fields count: numbers, unless `fields` is an expression for their names.
+class FieldChoice
+{
+public:
+    explicit FieldChoice(std::string_view fields)
+    {
+        if (fields.empty())
+            return;
+        if (auto regex = Regex::fromDashboard(fields))
+            m_regex = *std::move(regex);
+        m_name = fields;
+    }
+
+    [[nodiscard]] bool matches(const PanelField &field) const
+    {
+        if (m_name.empty())
+            return field.isNumber() || field.field.type() == FieldType::Boolean;
+        return field.name == m_name || field.field.name == m_name ||
+               (m_regex && (m_regex->matches(field.name) || m_regex->matches(field.field.name)));
+    }
+
+private:
+    std::optional<Regex> m_regex;
+    std::string m_name;
+};
+
+/// The name of a row: its texts, and the field's own name where a row has several numbers.
+std::string rowName(const PanelFrame &frame, const PanelField &field, std::size_t row, const ViewContext &context)
+{
+    if (!field.options.displayName.empty()) {
+        const RowMacros macros{frame, field, row, std::nullopt};
+        return replacedForRow(field.options.displayName, macros, context);
+    }
+    std::string name;
+    std::size_t otherNumbers = 0;
+    for (const PanelField &other : frame.fields) {
+        if (&other == &field)
+            continue;
+        otherNumbers += other.isNumber() ? 1 : 0;
+        if (other.field.type() != FieldType::String)
+            continue;
+        const std::string text = ValueDisplay(other, context).show(valueAt(other.field.values, row)).text;
+        name += (name.empty() || text.empty() ? "" : " ") + text;
+    }
+    if (otherNumbers > 0 || name.empty())
+        name += (name.empty() ? "" : " ") + field.name;
+    return name;
+}
+
+/// An override that names a row colours it, though no field has that name.
+view::Colour colourForName(const JsonValue &overrides, std::string_view name)
+{
+    for (const JsonValue &one : overrides.elements()) {
+        if (one["matcher"]["options"].string() != name)
+            continue;
+        for (const JsonValue &property : one["properties"].elements()) {
+            if (property["id"].string() == "color" && property["value"]["mode"].string() == "fixed")
+                return colourNamed(property["value"]["fixedColor"].string());
+        }
+    }
+    return {};
+}
+
+/// The @p index th value of a panel is a row.
+view::Colour rowColour(const SingleValue &single, std::size_t index, const ViewInput &input)
+{
+    if (view::Colour own = colourForName(input.panel.fieldConfig["overrides"], single.name); !own.empty())
+        return own;
+    const FieldOptions &options = single.field->options;
+    if (const auto mapped = options.mappings.find(single.value); mapped && !mapped->colour.empty())
+        return {};
+    if (options.colour.id == "palette-classic")
+        return seriesColour(index);
+    if (options.colour.id == "palette-classic-by-name")
+        return seriesColourByName(single.name);
+    return options.colour.id == "shades" ? shadeOf(options.colour.fixed, index) : view::Colour();
+}
+
+void addRows(const PanelFrame &frame, const PanelField &field, std::size_t limit, const ViewInput &input,
+             std::vector<SingleValue> &values)
+{
+    for (std::size_t row = 0; row < field.field.values.size() && values.size() < limit; ++row) {
+        SingleValue single{&frame, &field, row, valueAt(field.field.values, row), rowName(frame, field, row, input.context), {}};
+        single.colour = rowColour(single, values.size(), input);
+        values.push_back(std::move(single));
+    }
+}
+
+/// `${__calc}` in a field's name tells its values apart.
+std::string calculatedName(const std::string &name, const std::string &calc)
+{
+    Scope scope;
+    scope.set("__calc", ScopeValue::single(calc));
+    return interpolate(name, scope);
+}
+
+std::vector<std::string> calcsOf(const JsonValue &json)
+{
+    std::vector<std::string> calcs;
+    for (const JsonValue &calc : json.elements()) {
+        if (isReducer(calc.string()))
+            calcs.emplace_back(calc.string());
+    }
+    if (calcs.empty())
+        calcs.emplace_back("lastNotNull");
+    return calcs;
+}
+
+} // namespace
+
+std::vector<SingleValue> singleValues(const ViewInput &input)
+{
+    const JsonValue reduceOptions = input.options()["reduceOptions"];
+    const bool rows = reduceOptions["values"].boolean();
+    const FieldChoice choice(input.context.replaced(reduceOptions["fields"].string()));
+    const std::vector<std::string> calcs = calcsOf(reduceOptions["calcs"]);
+    const double asked = reduceOptions["limit"].number(0);
+    const std::size_t limit = asked >= 1 ? std::min(static_cast<std::size_t>(std::min(asked, 1e6)), mostValues)
+                              : rows     ? usualLimit
+                                         : mostValues;
+    std::vector<SingleValue> values;
+    for (const PanelFrame &frame : input.frames) {
+        for (const PanelField &field : frame.fields) {
+            if (!choice.matches(field))
+                continue;
+            if (rows) {
+                addRows(frame, field, limit, input, values);
+                continue;
+            }
+            Reduction reduction(field.field.values);
+            for (const std::string &calc : calcs) {
+                if (values.size() < limit)
+                    values.push_back({&frame, &field, std::nullopt, reduction.value(calc), calculatedName(field.name, calc), {}});
+            }
+        }
+    }
+    return values;
+}
+
+} // namespace mdash

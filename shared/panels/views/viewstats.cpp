@@ -1,0 +1,222 @@
+#include "panels/fields/fieldoptionsread.h"
+#include "panels/views/viewbuilders.h"
+#include "panels/fields/viewcolours.h"
+#include "panels/fields/viewjoin.h"
+#include "panels/fields/viewmacros.h"
+#include "panels/fields/viewreduce.h"
+#include "panels/fields/viewvalue.h"
+
+#include "frames/numbertext.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace mdash {
+namespace {
+
+struct Bounds
+{
+    double min = 0;
+    double max = 100;
+};
+
+/// Where a gauge begins and ends: as set, else the least and greatest of all values; a single value gets 0 to 100, or
+/// what holds it.
+Bounds boundsOf(const SingleValue &single)
+{
+    const PanelField &field = *single.field;
+    Bounds bounds{field.min, field.max};
+    if (bounds.max > bounds.min)
+        return bounds;
+    const double value = std::isfinite(field.max) ? field.max : 0;
+    bounds.min = field.options.min.value_or(std::min(value, 0.0));
+    const double usual = field.options.unit == "percentunit" ? 1 : 100;
+    bounds.max = field.options.max.value_or(std::max(value, usual));
+    if (!(bounds.max > bounds.min))
+        bounds.max = bounds.min + 1;
+    return bounds;
+}
+
+/// The series behind a value, no finer than two points a pixel.
+std::optional<view::Spark> sparkOf(const SingleValue &single, int width)
+{
+    const PanelField *time = single.frame->first(FieldType::Time);
+    if (!time || single.row || !single.field->isNumber() || single.frame->rows() < 2)
+        return std::nullopt;
+    JoinedSeries joined = joinOnTime({{&time->field.values, &single.field->field.values, std::nullopt, false}});
+    reduceToColumns(joined, static_cast<std::size_t>(std::clamp(width, 40, 800)) / 2);
+    view::Spark spark;
+    spark.x.assign(joined.times.begin(), joined.times.end());
+    spark.values = std::move(joined.values.front());
+    return spark;
+}
+
+std::string changeOf(const PanelField &field)
+{
+    const auto percent = Reduction(field.field.values).number("diffperc");
+    if (!percent)
+        return {};
+    return (*percent > 0 ? "+" : "") + fixedText(*percent, std::abs(*percent) < 10 ? 1 : 0) + "%";
+}
+
+/// Old single stats have words before and behind their value. Some complete a unit that is complete today: "day" + "s".
+void addAffixes(view::StatItem &item, const ViewInput &input)
+{
+    item.prefix = input.context.replaced(input.options()["prefix"].string()) + item.prefix;
+    const std::string postfix = input.context.replaced(input.options()["postfix"].string());
+    if (!item.suffix.ends_with(postfix))
+        item.suffix += postfix;
+}
+
+view::StatItem itemOf(const SingleValue &single, const ViewInput &input, const ShownValue &shown)
+{
+    view::StatItem item;
+    item.name = single.name;
+    item.text = shown.text.empty() ? "–" : shown.text;
+    item.prefix = shown.prefix;
+    item.suffix = shown.suffix;
+    if (shown.number && std::isfinite(*shown.number))
+        item.number = shown.number;
+    item.colour = single.colour.empty() ? shown.colour : single.colour;
+    item.links = linksFor({*single.frame, *single.field, single.row, shown.number}, input.context);
+    addAffixes(item, input);
+    return item;
+}
+
+std::vector<view::GaugeStep> stepsOf(const SingleValue &single, const ValueDisplay &display, const Bounds &bounds,
+                                     bool labels)
+{
+    std::vector<view::GaugeStep> steps;
+    const Thresholds &thresholds = single.field->options.thresholds;
+    for (const ThresholdStep &step : thresholds.steps) {
+        view::GaugeStep shown;
+        const bool first = steps.empty();
+        const double value =
+            thresholds.percentage ? bounds.min + (bounds.max - bounds.min) * step.from / 100 : step.from;
+        shown.at = first ? 0 : ratioOf(value, bounds.min, bounds.max);
+        shown.colour = step.colour;
+        if (labels && !first)
+            shown.text = display.format(value).joined();
+        steps.push_back(std::move(shown));
+    }
+    return steps;
+}
+
+/// What a bar runs through: the thresholds' colours or those of its scheme; nothing where it has one colour.
+std::vector<view::GaugeStep> barSteps(const SingleValue &single, const ValueDisplay &display, const Bounds &bounds)
+{
+    const ColourMode &colour = single.field->options.colour;
+    if (!colour.byValue())
+        return {};
+    if (!isContinuous(colour.id))
+        return stepsOf(single, display, bounds, false);
+    constexpr int shades = 10;
+    std::vector<view::GaugeStep> steps;
+    for (int i = 0; i < shades; ++i)
+        steps.push_back({static_cast<double>(i) / shades, continuousColour(colour.id, static_cast<double>(i) / (shades - 1)), {}});
+    return steps;
+}
+
+void readCommon(const ViewInput &input, view::StatsBody &body)
+{
+    const JsonValue options = input.options();
+    body.orientation = oneOf(options["orientation"].string(), {"auto", "horizontal", "vertical"}, "auto");
+    body.titleSize = numberIn(options["text"]["titleSize"]);
+    body.valueSize = numberIn(options["text"]["valueSize"]);
+}
+
+/// What the panel's options say of a missing value, by `noValue` or a mapping; no text if they say nothing.
+view::StatItem missingItem(const ViewInput &input)
+{
+    const PanelField field{.field = {}, .name = {}, .options = readFieldDefaults(input.panel.fieldConfig["defaults"], {})};
+    const ShownValue shown = ValueDisplay(field, input.context).show(Reduced());
+    view::StatItem item;
+    item.text = shown.text;
+    item.colour = shown.colour;
+    return item;
+}
+
+void finish(view::StatsBody body, const ViewInput &input, PanelView &view)
+{
+    if (body.items.empty()) {
+        view.state = view::PanelState::NoData;
+        body.items.push_back(missingItem(input));
+        if (body.items.front().text.empty())
+            return;
+    } else {
+        view.count = body.items.size();
+    }
+    view.body = std::move(body);
+}
+
+void addGaugeItems(const ViewInput &input, view::StatsBody &body)
+{
+    const auto singles = singleValues(input);
+    if (singles.size() == 1 && body.textMode == "auto") // the title says what one value is, unless it was given a name
+        body.textMode = singles.front().field->options.displayName.empty() ? "value" : "value_and_name";
+    for (const SingleValue &single : singles) {
+        const ValueDisplay display(*single.field, input.context);
+        const Bounds bounds = boundsOf(single);
+        const ShownValue shown = display.show(single.value, bounds.min, bounds.max);
+        view::StatItem item = itemOf(single, input, shown);
+        item.ratio = shown.ratio;
+        item.min = bounds.min;
+        item.max = bounds.max;
+        item.steps = body.kind == "gauge" ? stepsOf(single, display, bounds, body.showThresholdLabels) : barSteps(single, display, bounds);
+        body.items.push_back(std::move(item));
+    }
+}
+
+} // namespace
+
+void buildStat(const ViewInput &input, PanelView &view)
+{
+    const JsonValue options = input.options();
+    view::StatsBody body;
+    readCommon(input, body);
+    body.textMode = oneOf(options["textMode"].string(), {"auto", "value", "value_and_name", "name", "none"}, "auto");
+    body.colourMode =
+        oneOf(options["colorMode"].string(), {"none", "value", "background", "background_solid"}, "value");
+    body.graphMode = oneOf(options["graphMode"].string(), {"none", "area"}, "area");
+    body.justify = oneOf(options["justifyMode"].string(), {"auto", "center"}, "auto");
+    const bool change = options["showPercentChange"].boolean();
+    for (const SingleValue &single : singleValues(input)) {
+        const ValueDisplay display(*single.field, input.context);
+        view::StatItem item = itemOf(single, input, display.show(single.value));
+        if (body.graphMode == "area")
+            item.spark = sparkOf(single, input.context.width);
+        if (change && !single.row)
+            item.change = changeOf(*single.field);
+        body.items.push_back(std::move(item));
+    }
+    finish(std::move(body), input, view);
+}
+
+void buildGauge(const ViewInput &input, PanelView &view)
+{
+    view::StatsBody body;
+    body.kind = "gauge";
+    readCommon(input, body);
+    body.showThresholdLabels = input.options()["showThresholdLabels"].boolean();
+    body.showThresholdMarkers = input.options()["showThresholdMarkers"].boolean(true);
+    addGaugeItems(input, body);
+    finish(std::move(body), input, view);
+}
+
+void buildBarGauge(const ViewInput &input, PanelView &view)
+{
+    const JsonValue options = input.options();
+    view::StatsBody body;
+    body.kind = "bargauge";
+    readCommon(input, body);
+    body.displayMode = oneOf(options["displayMode"].string(), {"basic", "gradient", "lcd"}, "gradient");
+    body.showUnfilled = options["showUnfilled"].boolean(true);
+    body.textMode = options["valueMode"].string() == "hidden"       ? "name"
+                    : options["namePlacement"].string() == "hidden" ? "value"
+                                                                    : "auto";
+    body.colourMode = options["valueMode"].string() == "text" ? "none" : "value";
+    addGaugeItems(input, body);
+    finish(std::move(body), input, view);
+}
+
+} // namespace mdash

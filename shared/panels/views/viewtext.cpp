@@ -1,0 +1,105 @@
+#include "panels/views/viewbuilders.h"
+#include "panels/views/viewhtml.h"
+
+#include "base/utf8.h"
+#include "panels/variables/interpolate.h"
+
+#include <md4c-html.h>
+
+#include <algorithm>
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t longestText = 1u << 20;
+
+std::string_view takeLine(std::string_view &rest)
+{
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+    return line;
+}
+
+/// `--|:-:`, which stands below the heading of a table.
+bool isTableRule(std::string_view line)
+{
+    return line.find_first_not_of(" \t\r|:-") == line.npos && line.find('|') != line.npos && line.find('-') != line.npos;
+}
+
+std::string withLongDashes(std::string_view rule)
+{
+    std::string text;
+    for (const char c : rule) {
+        if (c != '-')
+            text += c;
+        else if (!text.ends_with('-'))
+            text += "---";
+    }
+    return text;
+}
+
+/// People write one dash a column and begin a table right below a sentence; the parser wants three dashes and a free line.
+std::string withClearTables(std::string_view markdown)
+{
+    std::string text;
+    bool isCode = false, inTable = false, isFree = true;
+    while (!markdown.empty()) {
+        const std::string_view line = takeLine(markdown);
+        std::string_view rest = markdown;
+        const std::string_view below = takeLine(rest);
+        const bool isBlank = trimmed(line).empty();
+        isCode = isCode != trimmed(line).starts_with("```");
+        inTable = inTable && !isBlank;
+        const bool isHeading = !isCode && !inTable && line.find('|') != line.npos && isTableRule(below);
+        text.append(isHeading && !isFree ? "\n" : "").append(line) += '\n';
+        if (isHeading) {
+            text.append(withLongDashes(below)) += '\n';
+            markdown = rest;
+        }
+        inTable = inTable || isHeading;
+        isFree = isBlank;
+    }
+    return text;
+}
+
+std::string htmlFromMarkdown(const std::string &content)
+{
+    const std::string markdown = withClearTables(content);
+    std::string html;
+    const auto append = [](const MD_CHAR *text, MD_SIZE size, void *target) {
+        static_cast<std::string *>(target)->append(text, size);
+    };
+    md_html(markdown.data(), static_cast<MD_SIZE>(markdown.size()), append, &html, MD_DIALECT_GITHUB, 0);
+    return html;
+}
+
+std::vector<view::TextNode> codeNodes(std::string code)
+{
+    view::TextNode words;
+    words.text = std::move(code);
+    view::TextNode block;
+    block.tag = "pre";
+    block.children.push_back(std::move(words));
+    return {block};
+}
+
+} // namespace
+
+void buildText(const ViewInput &input, PanelView &view)
+{
+    const JsonValue options = input.options();
+    const std::string_view mode = options["mode"].string("markdown");
+    std::string text(options["content"].string().substr(0, longestText));
+    if (input.context.scope)
+        text = interpolate(text, *input.context.scope, mode != "code" ? "html" : options["code"]["language"].string() == "json" ? "json" : "csv");
+    text.resize(std::min(text.size(), longestText));
+    view::TextBody body;
+    if (mode == "code")
+        body.nodes = codeNodes(std::move(text));
+    else
+        body.nodes = sanitisedHtml(mode == "html" ? text : htmlFromMarkdown(text));
+    body.plain = plainWords(body.nodes);
+    view.body = std::move(body);
+}
+
+} // namespace mdash
