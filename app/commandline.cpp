@@ -1,5 +1,6 @@
 #include "commandline.h"
 
+#include "base/textfile.h"
 #include "client/nodeaddress.h"
 
 #include <QCommandLineParser>
@@ -41,9 +42,8 @@ Result<Secret> firstLine(const QString &option, const QString &path)
     const bool isOpen = path == u'-' ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly);
     if (!isOpen)
         return fail(ErrorCode::InvalidInput, CommandLine::tr("--%1: %2 cannot be read: %3").arg(option, path, file.errorString()));
-    QByteArray line = file.readLine();
-    while (line.endsWith('\n') || line.endsWith('\r'))
-        line.chop(1);
+    constexpr qint64 mostBytes = 65'536;
+    const QByteArray line = decodeMarked(path == u'-' ? file.readLine() : file.read(mostBytes)).replace('\r', '\n').split('\n').first();
     if (line.isEmpty())
         return fail(ErrorCode::InvalidInput, CommandLine::tr("--%1: the first line of %2 is empty").arg(option, path));
     return Secret(line);

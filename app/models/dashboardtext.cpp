@@ -1,6 +1,7 @@
 #include "models/dashboardtext.h"
 
 #include "base/json.h"
+#include "panels/upgrade/dashboardfile.h"
 
 #include <QCoreApplication>
 
@@ -82,11 +83,11 @@ QString fileNameOf(const QString &title, const QString &uid)
 
 Result<DashboardToImport> importOf(std::string_view fileText, const std::vector<DataSourceReport> &sources)
 {
-    const auto document = JsonDocument::parse(fileText);
+    const auto document = dashboardInFile(fileText).and_then([](const std::string &json) { return JsonDocument::parse(json); });
     if (!document)
         return fail(ErrorCode::InvalidInput, FileTexts::tr("It is no JSON: %1").arg(document.error().detail));
-    const JsonValue root = document->root(), inner = root["dashboard"], dashboard = inner.isObject() ? inner : root;
-    if (!dashboard.isObject() || !dashboard["title"].isString())
+    const JsonValue dashboard = document->root();
+    if (!dashboard["title"].isString())
         return fail(ErrorCode::InvalidInput, FileTexts::tr("Expected a dashboard with a title."));
     DashboardToImport wanted{.dashboard = {dashboard.json()}, .folderUid = {}, .inputs = {}};
     for (const JsonValue &input : dashboard["__inputs"].elements()) {

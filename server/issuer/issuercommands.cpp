@@ -1,5 +1,6 @@
 #include "issuer/issuercommands.h"
 
+#include "base/textfile.h"
 #include "features/licence/licencetoken.h"
 #include "platform/crypto/digest.h"
 #include "platform/crypto/random.h"
@@ -43,7 +44,7 @@ Result<QByteArray> readFile(const QString &path)
     const bool isOpen = path.isEmpty() ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly);
     if (!isOpen)
         return mistake(u"cannot read \"%1\": %2"_s.arg(path, file.errorString()));
-    return file.read(most);
+    return decodeMarked(file.read(most));
 }
 
 Result<SigningKey> readKey(const QString &path)

@@ -1,6 +1,7 @@
 #include "pages/licence/licencepage.h"
 
 #include "api/describedjson.h"
+#include "base/textfile.h"
 #include "models/licencetexts.h"
 #include "models/texts.h"
 #include "widgets/banner.h"
@@ -143,7 +144,7 @@ void LicencePage::readFile(const QString &path)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly) || file.size() > greatestFile)
         return m_problem->say(State::Warning, {}, file.isOpen() ? tr("%1 is too long for a licence.").arg(path) : tr("%1 cannot be read: %2").arg(path, file.errorString()));
-    m_token->setPlainText(QString::fromUtf8(file.readAll()).trimmed());
+    m_token->setPlainText(QString::fromUtf8(decodeMarked(file.readAll())).trimmed());
     m_problem->clear();
 }
 

@@ -1,8 +1,8 @@
 #include "features/dashboards/dashboardsfeature.h"
 
+#include "base/textfile.h"
+#include "panels/upgrade/dashboardfile.h"
 #include "platform/cluster/eventbus.h"
-
-#include <QFile>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -17,13 +17,10 @@ int versionsToKeep(const Settings &settings)
 /// The configured home dashboard, or the one that is built in.
 std::string readHome(const QString &configured)
 {
-    QFile file(configured.isEmpty() ? u":/dashboards/home.json"_s : configured);
-    if (file.open(QIODevice::ReadOnly)) {
-        const std::string text = file.readAll().toStdString();
-        if (const auto document = JsonDocument::parse(text); document && document->root().isObject())
-            return text;
-    }
-    qWarning().noquote() << "[dashboards] default_home_dashboard_path:" << configured << "is no readable dashboard; the built-in one is shown";
+    const auto json = readTextFile(configured.isEmpty() ? u":/dashboards/home.json"_s : configured, 16).and_then(dashboardInFile);
+    if (json)
+        return *json;
+    qWarning().noquote() << "[dashboards] default_home_dashboard_path:" << configured << "is no readable dashboard; the built-in one is shown:" << json.error().detail;
     return configured.isEmpty() ? "{}" : readHome({});
 }
 

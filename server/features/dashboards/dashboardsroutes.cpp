@@ -6,6 +6,7 @@
 #include "features/dashboards/dashboarddifference.h"
 #include "features/dashboards/dashboarderrors.h"
 #include "features/dashboards/dashboardjson.h"
+#include "panels/upgrade/dashboardfile.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -80,8 +81,8 @@ Result<Response> DashboardsRoutes::save(const Request &request, const Principal 
     if (auto readable = root.done(); !readable)
         return tl::unexpected(readable.error());
     command.model = rawMember(request.body, "dashboard"); // as it was sent: order, number forms and unknown members stay
-    if (command.model.empty())
-        command.model = model.json(); // the member's name was spelled otherwise
+    if (command.model.empty() || !simdjson::validate_utf8(command.model))
+        command.model = model.json(); // the member's name was spelled otherwise, or the body came in another encoding
     command.parsed = model;
     return m_dashboards.save(caller, command).map([&](const SavedDashboard &saved) { return Response::json(savedAnswer(saved, m_subUrl)); });
 }
@@ -129,7 +130,7 @@ Result<Response> DashboardsRoutes::import(const Request &request, const Principa
         return tl::unexpected(body.error());
     const JsonValue root = body->root();
     ImportDashboard command;
-    command.model = root.member("dashboard");
+    command.model = withoutEnvelope(root.member("dashboard"));
     if (!command.model.isObject())
         return fail(ErrorCode::Unprocessable, u"Dashboard must be set"_s);
     BodyReader reader(root);

@@ -54,7 +54,7 @@ Result<DataSourceDraft> readDraft(const JsonValue &root)
     DataSource &source = draft.source;
     BodyReader body(root);
     source.name = body.requiredText("name");
-    source.type = body.requiredText("type");
+    source.type = canonicalSourceType(body.requiredText("type"));
     source.access = body.requiredText("access") == "direct"_L1 ? u"direct"_s : u"proxy"_s;
     source.uid = body.text("uid");
     source.url = body.text("url").trimmed();

@@ -32,6 +32,12 @@ QString dataSourceTypeName(const QString &id)
     return found == types.end() ? id : found->name;
 }
 
+QString canonicalSourceType(const QString &written)
+{
+    const QString id = written.trimmed().toLower();
+    return dataSourceTypeName(id) == id ? written : id;
+}
+
 QString dataSourceLogo(const QString &)
 {
     return u"public/img/datasource.svg"_s;

@@ -1,5 +1,7 @@
 #include "features/licence/licencefeature.h"
 
+#include "base/textfile.h"
+
 #include <QDir>
 #include <QFileInfo>
 
@@ -60,7 +62,7 @@ Result<void> LicenceNode::offerAll()
     LicenceStore store(**database);
     LicenceService licences(store, m_memory, m_rootUrl);
     constexpr qint64 mostBytes = 65'536;
-    return (isReadable ? offer(licences, QString::fromUtf8(file.read(mostBytes)), pathKey) : Result<void>()).and_then([&] {
+    return (isReadable ? offer(licences, QString::fromUtf8(decodeMarked(file.read(mostBytes))), pathKey) : Result<void>()).and_then([&] {
         return m_text.isEmpty() ? Result<void>() : offer(licences, m_text, textKey);
     });
 }

@@ -1,5 +1,7 @@
 #include "features/provisioning/provisioningfiles.h"
 
+#include "base/textfile.h"
+#include "features/datasources/datasourcetypes.h"
 #include "features/provisioning/references.h"
 #include "features/provisioning/yamlfields.h"
 
@@ -26,9 +28,9 @@ Result<ProvisionedSource> readSource(const YamlValue &value)
     DataSource &source = provisioned.draft.source;
     provisioned.orgId = OrgId{fields.integer("orgId", 1)};
     source.name = fields.required("name");
-    source.type = fields.required("type");
+    source.type = canonicalSourceType(fields.required("type"));
     source.uid = fields.text("uid");
-    source.access = fields.text("access", u"proxy"_s) == "direct"_L1 ? u"direct"_s : u"proxy"_s;
+    source.access = fields.text("access", u"proxy"_s).toLower() == "direct"_L1 ? u"direct"_s : u"proxy"_s;
     source.url = fields.text("url");
     source.user = fields.text("user");
     source.database = fields.text("database");
@@ -72,9 +74,9 @@ Result<void> checkKeys(const YamlValue &document, const QString &path, const QSt
         return tl::unexpected(members.error());
     QStringList others;
     for (const auto &[key, value] : *members) {
-        if (known.contains(key))
+        if (known.contains(key, Qt::CaseInsensitive))
             return {};
-        if (key != "apiVersion"_L1)
+        if (key.compare("apiVersion"_L1, Qt::CaseInsensitive) != 0)
             others.append(key);
     }
     if (others.isEmpty())
@@ -167,7 +169,7 @@ Result<QString> hashOfFiles(const QString &root, const QMap<QString, QString> &e
     };
     for (const QString &kind : QStringList{u"datasources"_s, u"dashboards"_s} + otherFolders) {
         for (const QString &path : yamlFilesIn(root + u'/' + kind)) {
-            const QString text = QString::fromUtf8(read(path));
+            const QString text = QString::fromUtf8(decodeMarked(read(path)));
             add(kind + u'/' + QFileInfo(path).fileName(), withReferences(text, environment).value_or(text).toUtf8());
         }
     }

@@ -1,5 +1,6 @@
 #include "features/provisioning/provisioningservice.h"
 
+#include "panels/upgrade/dashboardfile.h"
 #include "platform/crypto/digest.h"
 
 #include <QDir>
@@ -59,7 +60,7 @@ struct ProvisioningService::File
 {
     QString path;      // relative to the provider's
     QString subFolder; // of the provider's path, one level; empty at its top
-    QByteArray content;
+    std::string content; // the dashboard's JSON
     QString checksum;
 };
 
@@ -261,9 +262,13 @@ Result<ProvisioningService::File> ProvisioningService::readFile(const DashboardP
     QFile content(QDir(provider.path).filePath(path));
     if (!content.open(QIODevice::ReadOnly) || content.size() > largest)
         return fail(ErrorCode::InvalidInput, u"it cannot be read or is larger than 16 MiB"_s);
-    File file{.path = path, .content = content.readAll()};
+    const QByteArray bytes = content.readAll();
+    auto dashboard = dashboardInFile(bytes.toStdString());
+    if (!dashboard)
+        return tl::unexpected(dashboard.error());
+    File file{.path = path, .content = *std::move(dashboard)};
     const QString place = provider.hasFoldersFromFiles ? u"*"_s : provider.folderUid + u'/' + provider.folder;
-    file.checksum = QString::fromLatin1(sha256Hex(file.content + place.toUtf8())); // a provider with another folder moves its dashboards
+    file.checksum = QString::fromLatin1(sha256Hex(bytes + place.toUtf8())); // a provider with another folder moves its dashboards
     file.subFolder = path.contains(u'/') ? path.section(u'/', -2, -2) : QString();
     return file;
 }
@@ -307,7 +312,7 @@ Result<void> ProvisioningService::deleteUnnamed(const DashboardProvider &provide
 /// Two files that mean one dashboard would replace each other with every look at them.
 Result<void> ProvisioningService::checkOwner(const DashboardProvider &provider, const File &file, const QString &folderUid, const Known &known)
 {
-    const auto document = JsonDocument::parse(std::string_view(file.content.constData(), static_cast<std::size_t>(file.content.size())));
+    const auto document = JsonDocument::parse(file.content);
     if (!document)
         return tl::unexpected(document.error());
     const QString uid = document->root()["uid"].text(), title = document->root()["title"].text().trimmed();
@@ -334,8 +339,7 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
     if (auto own = checkOwner(provider, file, *folder, known); !own)
         return own;
     SaveDashboard save;
-    const auto model = withTopLevelMembers(std::string_view(file.content.constData(), static_cast<std::size_t>(file.content.size())),
-                                           {{"id", before != known.end() ? std::to_string(before->id.value) : "null"}});
+    const auto model = withTopLevelMembers(file.content, {{"id", before != known.end() ? std::to_string(before->id.value) : "null"}});
     if (!model)
         return tl::unexpected(model.error());
     save.model = *model;

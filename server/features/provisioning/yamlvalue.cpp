@@ -1,9 +1,9 @@
 #include "features/provisioning/yamlvalue.h"
 
 #include "base/json.h"
+#include "base/textfile.h"
 #include "features/provisioning/references.h"
 
-#include <QFile>
 #include <QRegularExpression>
 
 #include <yaml-cpp/yaml.h>
@@ -11,6 +11,31 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+namespace {
+
+/// @p visits bounds the search: aliases can merge a mapping into itself.
+std::optional<YAML::Node> yamlMember(const YAML::Node &node, const char *key, int &visits)
+{
+    if (!node.IsMap() || --visits < 0)
+        return std::nullopt;
+    if (const YAML::Node exact = node[key])
+        return exact;
+    for (const auto &each : node) {
+        if (each.first.IsScalar() && qstricmp(each.first.Scalar().c_str(), key) == 0)
+            return each.second;
+    }
+    const YAML::Node merged = node["<<"];
+    if (!merged || !merged.IsSequence())
+        return merged ? yamlMember(merged, key, visits) : std::nullopt;
+    for (const YAML::Node &each : merged) {
+        if (auto found = yamlMember(each, key, visits))
+            return found;
+    }
+    return std::nullopt;
+}
+
+} // namespace
 
 struct YamlValue::Document
 {
@@ -26,14 +51,11 @@ YamlValue::YamlValue(std::shared_ptr<const Document> document, const YAML::Node 
 
 Result<YamlValue> YamlValue::parseFile(const QString &path, const QMap<QString, QString> &environment)
 {
-    constexpr qint64 largest = 4 << 20;
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return fail(ErrorCode::InvalidInput, u"%1 cannot be read: %2"_s.arg(path, file.errorString()));
-    if (file.size() > largest)
-        return fail(ErrorCode::InvalidInput, u"%1 is larger than 4 MiB"_s.arg(path));
+    const auto text = readTextFile(path, 4, "#");
+    if (!text)
+        return tl::unexpected(text.error());
     try {
-        const YAML::Node node = YAML::Load(file.readAll().toStdString());
+        const YAML::Node node = YAML::Load(*text);
         return YamlValue(std::make_shared<const Document>(Document{path, environment, false}), node, {});
     } catch (const YAML::Exception &error) {
         return fail(ErrorCode::InvalidInput, u"%1 line %2: %3"_s.arg(path).arg(error.mark.line + 1).arg(QString::fromStdString(error.msg)));
@@ -55,8 +77,8 @@ bool YamlValue::exists() const
 YamlValue YamlValue::operator[](const char *key) const
 {
     const QString field = (m_field.isEmpty() ? QString() : m_field + u'.') + QString::fromLatin1(key);
-    const YAML::Node found = m_node->IsMap() ? (*m_node)[key] : YAML::Node();
-    return {m_document, found.IsDefined() ? found : YAML::Node(YAML::NodeType::Null), field}; // asking an undefined node throws
+    int visits = 64;
+    return {m_document, yamlMember(*m_node, key, visits).value_or(YAML::Node(YAML::NodeType::Null)), field};
 }
 
 YamlValue YamlValue::verbatim() const

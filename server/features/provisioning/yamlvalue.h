@@ -23,6 +23,7 @@ public:
     [[nodiscard]] static Result<YamlValue> parseFile(const QString &path, const QMap<QString, QString> &environment);
 
     [[nodiscard]] bool exists() const;
+    /// Also in another letter case, or of a mapping that `<<` merges in.
     [[nodiscard]] YamlValue operator[](const char *key) const;
     /// The same value with texts as they are written: where `$` names no environment variable, as in templates and formulas.
     [[nodiscard]] YamlValue verbatim() const;

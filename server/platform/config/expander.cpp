@@ -1,5 +1,7 @@
 #include "platform/config/expander.h"
 
+#include "base/textfile.h"
+
 #include <QFile>
 #include <QRegularExpression>
 #include <QSysInfo>
@@ -49,7 +51,7 @@ Result<QString> expandReferences(const QString &value, const QMap<QString, QStri
                 QFile file(path.trimmed());
                 if (!file.open(QIODevice::ReadOnly))
                     return fail(ErrorCode::InvalidInput, u"file \"%1\" cannot be read: %2"_s.arg(path, file.errorString()));
-                return QString::fromUtf8(file.read(1 << 20)).trimmed();
+                return QString::fromUtf8(decodeMarked(file.read(1 << 20))).trimmed();
             });
         })
         .and_then([&](const QString &text) {

@@ -92,6 +92,11 @@ bool isMistyped(const QString &written, const QString &meant)
     return distance(written, meant) <= std::max(2, static_cast<int>(meant.size()) / 3);
 }
 
+bool isSame(const QString &one, const QString &other)
+{
+    return one.compare(other, Qt::CaseInsensitive) == 0;
+}
+
 bool isNetwork(const QString &text)
 {
     return text.contains(u'/') ? QHostAddress::parseSubnet(text).second >= 0 : !QHostAddress(text).isNull();
@@ -211,8 +216,9 @@ Result<SettingKeys> SettingKeys::parse(const QString &defaultsIni)
 
 const SettingKey *SettingKeys::find(const QString &section, const QString &key) const
 {
-    const auto found = std::find_if(m_keys.begin(), m_keys.end(),
-                                    [&](const SettingKey &each) { return each.key == key && each.section == section; });
+    const auto found = std::ranges::find_if(m_keys, [&](const SettingKey &each) {
+        return each.key.size() == key.size() && isSame(each.key, key) && isSame(each.section, section);
+    });
     return found == m_keys.end() ? nullptr : &*found;
 }
 
@@ -220,7 +226,6 @@ const SettingKey *SettingKeys::find(const QString &section, const QString &key) 
 /// the one of [auth.basic].
 const SettingKey *SettingKeys::nearest(const QString &section, const QString &key) const
 {
-    const auto isSame = [](const QString &a, const QString &b) { return a.compare(b, Qt::CaseInsensitive) == 0; };
     const bool isKnownSection = std::ranges::any_of(m_keys, [&](const SettingKey &known) { return isSame(known.section, section); });
     const bool isUnique = std::ranges::count_if(m_keys, [&](const SettingKey &known) { return isSame(known.key, key); }) == 1;
     const SettingKey *best = nullptr;

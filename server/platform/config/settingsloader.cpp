@@ -1,4 +1,5 @@
 #include "platform/config/expander.h"
+#include "base/textfile.h"
 #include "platform/config/inifile.h"
 #include "platform/config/settings.h"
 
@@ -16,16 +17,8 @@ namespace {
 /// Of servers that agree among themselves who tells of an alert.
 const QString gossipSettings = u"the settings [unified_alerting] ha_… have no effect: nodes agree through the database, without ports of their own"_s;
 
-Result<QString> readFile(const QString &path)
-{
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return fail(ErrorCode::InvalidInput, u"%1 cannot be read: %2"_s.arg(path, file.errorString()));
-    constexpr qint64 largest = 4 << 20;
-    if (file.size() > largest)
-        return fail(ErrorCode::InvalidInput, u"%1 is larger than 4 MiB: expected an ini file"_s.arg(path));
-    return QString::fromUtf8(file.readAll());
-}
+/// After the name of a variable: it names a file that holds the value, as containers get their secrets.
+constexpr QLatin1StringView fileSuffix("__FILE");
 
 } // namespace
 
@@ -64,9 +57,9 @@ private:
         if (Setting *setting = find(section, key)) {
             setting->value = value;
             setting->origin = origin;
-        } else if (m_result.m_keys->isFreeSection(section)) {
-            std::erase_if(m_result.m_free, [&](const ShownSetting &each) { return each.section == section && each.key == key; });
-            m_result.m_free.push_back({section, key, value, origin});
+        } else if (m_result.m_keys->isFreeSection(section.toLower())) {
+            std::erase_if(m_result.m_free, [&](const ShownSetting &each) { return each.section == section.toLower() && each.key == key; });
+            m_result.m_free.push_back({section.toLower(), key, value, origin});
         } else if (section == "unified_alerting"_L1 && key.startsWith("ha_"_L1)) {
             warnOnce(gossipSettings);
         } else {
@@ -116,10 +109,10 @@ private:
         const auto place = locateFile();
         if (place->isEmpty())
             return {};
-        const auto content = readFile(*place);
+        const auto content = readTextFile(*place, 4, ";#");
         if (!content)
             return tl::unexpected(content.error());
-        const auto entries = parseIni(*content);
+        const auto entries = parseIni(QString::fromStdString(*content));
         if (!entries)
             return fail(ErrorCode::InvalidInput, u"%1 %2"_s.arg(*place, entries.error().detail));
         m_result.m_file = *place;
@@ -137,14 +130,28 @@ private:
     {
         for (Setting &setting : m_result.m_settings) {
             for (const QString &prefix : {u"GF_"_s, u"MD_"_s}) {
-                const QString name = prefix + setting.key->variable();
-                if (const QString value = m_sources.environment.value(name); !value.isEmpty()) {
-                    setting.value = value;
-                    setting.origin = u"environment "_s + name;
-                }
+                if (auto done = applyVariable(setting, prefix + setting.key->variable()); !done)
+                    return done;
             }
         }
         warnOfUnknownVariables();
+        return {};
+    }
+
+    Result<void> applyVariable(Setting &setting, const QString &name)
+    {
+        const QString value = m_sources.environment.value(name), file = m_sources.environment.value(name + fileSuffix);
+        if (!value.isEmpty()) {
+            setting.value = value;
+            setting.origin = u"environment "_s + name;
+            if (!file.isEmpty())
+                m_result.m_warnings.append(u"environment %1%2 has no effect, since %1 is set too"_s.arg(name, fileSuffix));
+        } else if (!file.isEmpty()) {
+            setting.value = u"$__file{%1}"_s.arg(file);
+            setting.origin = u"environment "_s + name + fileSuffix;
+            if (file.contains(u'}'))
+                return fail(ErrorCode::InvalidInput, u"%1 = %2: expected a path without }"_s.arg(setting.origin, file));
+        }
         return {};
     }
 
@@ -152,7 +159,8 @@ private:
     void warnOfUnknownVariables()
     {
         for (auto it = m_sources.environment.begin(); it != m_sources.environment.end(); ++it) {
-            const QString prefix = it.key().left(3), name = it.key().mid(3);
+            const QString prefix = it.key().left(3);
+            const QString name = it.key().chopped(it.key().endsWith(fileSuffix) ? fileSuffix.size() : 0).mid(3);
             const auto isNamed = [&](const SettingKey &key) { return key.variable() == name; };
             if ((prefix != "GF_"_L1 && prefix != "MD_"_L1) || std::ranges::any_of(m_result.m_keys->all(), isNamed))
                 continue;

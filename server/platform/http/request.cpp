@@ -1,6 +1,7 @@
 #include "platform/http/request.h"
 
 #include "base/badrequest.h"
+#include "base/textfile.h"
 #include "platform/http/takeuntil.h"
 #include "platform/http/uri.h"
 
@@ -134,6 +135,8 @@ Result<JsonDocument> Request::json() const
     if (const std::string_view type = header("content-type"); !isJsonContentType(type))
         return badRequestData(u"Content-Type: expected application/json, got %1"_s.arg(type.empty() ? u"nothing"_s : toText(type).left(80)));
     auto document = JsonDocument::parse(body.empty() ? std::string_view("{}") : std::string_view(body));
+    if (!document) // a file as an editor saved it?
+        document = decodeText(body).and_then([](const std::string &text) { return JsonDocument::parse(text); });
     if (!document)
         return badRequestData(u"the body: "_s + document.error().detail);
     return document;
