@@ -61,12 +61,10 @@ QString addressOf(const mdash::ServerOptions &server, quint16 port)
     return u"%1://%2:%3%4/"_s.arg(server.isHttps ? u"https"_s : u"http"_s, host).arg(port).arg(server.subPath);
 }
 
-int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
+constexpr int startsAgain = -2; // no exit status
+
+int serveOnce(const mdash::NodeOptions &options, mdash::StopSignals &signals)
 {
-    if (mdash::failPointsAreOn)
-        QTextStream(stderr) << "metrics-dashboard-server: MD_FAILPOINT is set, so this node will fail on purpose\n";
-    mdash::setUpLog(options.log);
-    raiseDescriptorLimit();
     mdash::ServerRuntime runtime(options);
     runtime.onMessage([](const QString &text) { print(text); });
     if (const auto started = runtime.start(); !started)
@@ -75,12 +73,29 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
     QObject::connect(&runtime, &mdash::ServerRuntime::drained, &runtime, [] { QCoreApplication::quit(); });
     constexpr int identityIsTaken = 5;
     QObject::connect(&runtime, &mdash::ServerRuntime::identityTaken, &runtime, [] { QCoreApplication::exit(identityIsTaken); });
+    QObject::connect(&runtime, &mdash::ServerRuntime::databaseReplaced, &runtime, [&signals] {
+        if (signals.unwatch())
+            QCoreApplication::exit(startsAgain);
+    });
     signals.watch();
     if (const QString reason = runtime.waitsFor(); !reason.isEmpty())
         QTextStream(stderr) << "metrics-dashboard-server: the node stays unready: " << reason << '\n';
     else
         print(u"node is ready: %1"_s.arg(addressOf(options.server, runtime.port())));
     return QCoreApplication::exec();
+}
+
+int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
+{
+    if (mdash::failPointsAreOn)
+        QTextStream(stderr) << "metrics-dashboard-server: MD_FAILPOINT is set, so this node will fail on purpose\n";
+    mdash::setUpLog(options.log);
+    raiseDescriptorLimit();
+    for (;;) {
+        if (const int status = serveOnce(options, signals); status != startsAgain)
+            return status;
+        qWarning("the database was made anew, so the node starts again on it");
+    }
 }
 
 int checkConfig(const mdash::NodeOptions &options)

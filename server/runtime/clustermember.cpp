@@ -116,6 +116,10 @@ ClusterHooks ClusterMember::hooks()
     hooks.state = [this] { return m_node.base.health.state(); };
     hooks.report = [this] { return report(); };
     hooks.onAnswered = [this](const NodeLook &look) {
+        if (m_isEmptied) { // a backup, in which versions mean something else
+            m_node.features.forget();
+            m_isEmptied = false;
+        }
         followSchema(look.neededRelease);
         m_callbacks.onAnswered(look);
     };
@@ -131,6 +135,12 @@ ClusterHooks ClusterMember::hooks()
     };
     hooks.afterBeat = [this](Database &database) { watch(database); };
     hooks.onIdentityTaken = [this] { m_callbacks.onIdentityTaken(); };
+    hooks.onStored = [this] { m_options.gate->writes.noteStored(); };
+    hooks.onEmptied = [this] { m_isEmptied = true; };
+    hooks.onReplaced = [this] {
+        m_isEmptied = true;
+        m_callbacks.onDatabaseReplaced();
+    };
     return hooks;
 }
 

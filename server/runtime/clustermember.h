@@ -26,6 +26,7 @@ public:
         std::function<void(const NodeLook &)> onAnswered; // the database, each round, on the cluster thread
         std::function<void(bool)> onDrainWanted;  // by an administrator or for isOutdated(); when it changes, on the cluster thread
         std::function<void()> onIdentityTaken;    // on the cluster thread
+        std::function<void()> onDatabaseReplaced; // by one of another cluster; on the cluster thread
     };
 
     /// Registers the node and begins its heartbeats, on a connection with @p options. Waits up to 16 s if another node has its identity.
@@ -42,6 +43,8 @@ public:
     void wake() { m_thread->wake(); }
     /// The schema went on to releases that this program does not know: it must not serve. Any thread.
     [[nodiscard]] bool isOutdated() const { return m_isOutdated; }
+    /// The database is not the one that this node joined, or has lost its tables: it must not serve. Any thread.
+    [[nodiscard]] bool isEmptied() const { return m_isEmptied; }
     /// Brings the metrics up to date. Any thread.
     void refreshFigures();
 
@@ -76,7 +79,7 @@ private:
     Leases m_leases;
     Jobs m_jobs;
     bool m_isDrainWanted = false; // of the cluster thread
-    std::atomic<bool> m_isOutdated{false};
+    std::atomic<bool> m_isOutdated{false}, m_isEmptied{false};
     std::mutex m_mutex;
     std::unique_ptr<JobThread> m_jobThread; // guarded by m_mutex
     ClusterRounds m_rounds;

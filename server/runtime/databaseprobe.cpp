@@ -3,6 +3,8 @@
 #include <QLoggingCategory>
 
 #include <algorithm>
+#include <filesystem>
+#include <unistd.h>
 
 using namespace std::chrono_literals;
 
@@ -17,6 +19,15 @@ constexpr auto betweenTries = 50ms; // the connection's own back-off decides whe
 // A database that has always been slow is no outage: the time it gets grows with its answers.
 constexpr auto shortestPatience = 1'000ms;
 constexpr auto longestPatience = 5'000ms;
+
+/// SQLite goes on writing heartbeats into the room that its log has, long after a dashboard would fit.
+bool isDiskFull(const QString &file)
+{
+    constexpr std::uintmax_t leastRoom = 256u << 10;
+    std::error_code error;
+    const auto space = std::filesystem::space(file.toStdString(), error);
+    return !error && space.capacity > 0 && (geteuid() == 0 ? space.free : space.available) < leastRoom;
+}
 
 DatabaseOptions optionsOfProbe(DatabaseOptions options)
 {
@@ -84,6 +95,13 @@ bool DatabaseProbe::ask(quint64 doubts)
         m_patience = std::clamp<std::chrono::milliseconds>(4 * took, shortestPatience, longestPatience);
     }
     return answers;
+}
+
+void DatabaseProbe::watchWrites()
+{
+    m_gate.writes.tick();
+    if (m_options.kind == DatabaseKind::Sqlite && isDiskFull(m_options.path))
+        m_gate.writes.noteFull();
 }
 
 void DatabaseProbe::watch()

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "platform/cluster/repeatingthread.h"
 #include "platform/storage/database.h"
 
 #include <condition_variable>
@@ -13,6 +14,7 @@ namespace mdash {
 /// Asks the database on a connection of its own when nobody has heard it for a second, and at once when a connection was lost, and
 /// opens and closes the gate by the answer. While the database is away it is the only one of its node who tries. A second thread watches how long the answer
 /// takes: a server that accepts connections and says nothing would hold the first one, and every worker, for half a minute.
+/// A third one keeps the time of the gate's WriteWatch.
 class DatabaseProbe
 {
 public:
@@ -27,6 +29,7 @@ private:
     void run();
     [[nodiscard]] bool ask(quint64 doubts);
     void watch();
+    void watchWrites();
 
     const DatabaseOptions m_options;
     DatabaseGate &m_gate;
@@ -41,6 +44,7 @@ private:
     std::chrono::milliseconds m_patience;
 
     std::thread m_watching, m_asking;
+    RepeatingThread m_timing{std::chrono::seconds(1), [this] { watchWrites(); }};
 };
 
 } // namespace mdash

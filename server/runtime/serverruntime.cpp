@@ -62,6 +62,7 @@ struct ServerRuntime::Private
     void startProbe();
     void startWorkers();
     void tellOwnFindings();
+    void tellDatabaseProblem();
     [[nodiscard]] std::shared_ptr<void> makeGraph(Worker &worker);
 
     const std::shared_ptr<DatabaseGate> gate = std::make_shared<DatabaseGate>();
@@ -99,6 +100,7 @@ ServerRuntime::ServerRuntime(NodeOptions options) : d(std::make_unique<Private>(
         d->node.health.setEventLag(d->bus->lag());
         d->databaseMetrics->refresh();
         d->tellOwnFindings();
+        d->tellDatabaseProblem();
         d->features->tick();
     });
     connect(&d->drainLook, &QTimer::timeout, this, [this] {
@@ -229,7 +231,8 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
                                            features->onLook(look);
                                        },
                                        [this, onMainThread](bool isWanted) { onMainThread([this, isWanted] { followDrainOrder(isWanted); }); },
-                                       [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.identityTaken(); }); }});
+                                       [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.identityTaken(); }); },
+                                       [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.databaseReplaced(); }); }});
     if (!joined)
         return tl::unexpected(explainRefusal(joined.error(), connection));
     cluster = std::move(*joined);
@@ -318,7 +321,7 @@ void ServerRuntime::Private::startWorkers()
     node.workers.attach(*workers);
     features->attach(*workers);
     node.health.setStallProbe([this] { return workers->stalledForMs(); });
-    const auto canServe = [this] { return gate->isOpen() && !cluster->isOutdated(); };
+    const auto canServe = [this] { return gate->isOpen() && !cluster->isOutdated() && !cluster->isEmptied(); };
     http->serve(*workers, *router.get(), {canServe, AdmissionPatience, toError(SqlFailure::ConnectionLost)});
 }
 
@@ -333,6 +336,18 @@ void ServerRuntime::Private::tellOwnFindings()
                        u"Redis does not answer this node, so it sees what others change up to a second later."_s,
                        u"Start Redis, or correct [live] ha_engine_address; nothing is lost meanwhile."_s, 0},
                       bus->isRedisAway());
+}
+
+/// No finding, since findings travel by the database.
+void ServerRuntime::Private::tellDatabaseProblem()
+{
+    QString problem;
+    if (cluster->isEmptied())
+        problem = toError(SqlFailure::Emptied).detail;
+    else if (const auto state = gate->writes.state(); state != WriteWatch::State::Fine)
+        problem = toError(state == WriteWatch::State::Full ? SqlFailure::Full : SqlFailure::Stalled).detail;
+    if (node.health.setDatabaseProblem(problem))
+        qWarning().noquote() << (problem.isEmpty() ? u"the database stores again"_s : u"the node is not ready: "_s + problem);
 }
 
 void ServerRuntime::onMessage(std::function<void(const QString &)> tell)

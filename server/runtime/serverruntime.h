@@ -37,6 +37,8 @@ Q_SIGNALS:
     void drained();
     /// Another process runs as this node now: end at once, with status 5.
     void identityTaken();
+    /// An administrator has given the database a new schema: nothing that this object knows holds, so make another.
+    void databaseReplaced();
 
 private:
     struct Private;

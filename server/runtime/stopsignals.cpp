@@ -66,6 +66,14 @@ StopSignals::~StopSignals()
     close(pipeEnds[1]);
 }
 
+bool StopSignals::unwatch()
+{
+    if (phase == Told)
+        return false;
+    phase = Starting;
+    return true;
+}
+
 void StopSignals::watch()
 {
     phase = Watching;

@@ -17,6 +17,8 @@ public:
 
     /// From now on the first signal is reported instead of ending the process.
     void watch();
+    /// For another start: a signal ends the process at once again. False, and nothing changes, if one has come.
+    [[nodiscard]] bool unwatch();
 
 Q_SIGNALS:
     void stopRequested();

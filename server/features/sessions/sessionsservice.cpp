@@ -1,6 +1,7 @@
 #include "features/sessions/sessionsservice.h"
 
 #include "base/failpoint.h"
+#include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
 
@@ -172,8 +173,8 @@ SessionCheck SessionsService::serve(qint64 k, SessionVerdict verdict, const std:
         current = rotated(session, client);
         rotatedAt = session.state.now;
     }
-    if (!current)
-        return failed(current.error());
+    if (!current) // reading goes on with the token that is there
+        return isUnwritable(current.error()) ? check : failed(current.error());
     if (*current == 0)
         return revoked(); // meanwhile
     if (*current > k)
@@ -188,7 +189,7 @@ SessionCheck SessionsService::serveBearer(SessionVerdict verdict, const StoredSe
         return servedTo(session);
     const auto lives = m_store.renew(session.id, client.address, client.userAgent);
     if (!lives)
-        return failed(lives.error());
+        return isUnwritable(lives.error()) ? servedTo(session) : failed(lives.error());
     return *lives ? servedTo(session) : revoked();
 }
 

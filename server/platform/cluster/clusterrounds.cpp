@@ -2,6 +2,7 @@
 
 #include "base/failpoint.h"
 #include "platform/cluster/clusterhistory.h"
+#include "platform/storage/sqlfailure.h"
 
 #include <QLoggingCategory>
 #include <QRandomGenerator>
@@ -74,6 +75,7 @@ Result<void> ClusterRounds::beat(Database &database, const NodeLook &look)
     const auto isMine = failPoint(FailPoint::Heartbeat).and_then([&] { return m_membership.beat(database, report); });
     if (!isMine || !*isMine)
         return isMine.map([](bool) {});
+    m_hooks.onStored();
     const Millis silence = heartbeatAge();
     m_beatAt = m_boot.now();
     m_nextBeat = m_boot.now() + beatEvery * QRandomGenerator::global()->bounded(90, 111) / 100;
@@ -89,10 +91,19 @@ Result<void> ClusterRounds::beat(Database &database, const NodeLook &look)
 Result<bool> ClusterRounds::run(Database &database)
 {
     const auto seen = look(database);
+    if (!seen && seen.error().messageId == databaseEmptied)
+        m_hooks.onEmptied();
     if (!seen)
         return tl::unexpected(seen.error());
     if (seen->isReadOnly)
         return true; // nobody can write; the probe looks for another server
+    if (m_clusterId.isEmpty())
+        m_clusterId = seen->clusterId;
+    if (seen->clusterId != m_clusterId) {
+        m_leases.abandon();
+        (seen->clusterId.isEmpty() ? m_hooks.onEmptied : m_hooks.onReplaced)(); // empty while a backup is read in
+        return true;
+    }
     if (seen->isTaken)
         return lostIdentity();
     if (seen->isForgotten) {

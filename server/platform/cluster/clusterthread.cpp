@@ -18,6 +18,7 @@ DatabaseOptions impatient(DatabaseOptions options)
 {
     options.statementTimeout = std::chrono::seconds(5);
     options.lockTimeout = std::chrono::seconds(2);
+    options.probesWrites = true; // a heartbeat that hangs keeps its row locked, so the next ones leave no more behind
     return options;
 }
 

@@ -51,9 +51,16 @@ bool HealthService::isAlive() const
     return now() - m_tickedAt <= LongestTickMs && (!m_stalledForMs || m_stalledForMs() <= LongestStallMs);
 }
 
+bool HealthService::setDatabaseProblem(const QString &problem)
+{
+    const std::lock_guard lock(m_mutex);
+    return std::exchange(m_databaseProblem, problem) != problem;
+}
+
 bool HealthService::isReady() const
 {
-    return m_state == NodeState::Ready && now() - m_databaseAt <= DatabaseReadyMs;
+    const std::lock_guard lock(m_mutex);
+    return m_databaseProblem.isEmpty() && m_state == NodeState::Ready && now() - m_databaseAt <= DatabaseReadyMs;
 }
 
 std::string HealthService::readiness() const
@@ -62,8 +69,9 @@ std::string HealthService::readiness() const
     std::string body;
     JsonWriter json(body);
     json.beginObject().member("state", std::string_view(nodeStateName(m_state).data()));
-    json.member("database", isDatabaseFine() ? "ok" : "failing").member("schema", m_schema);
-    json.member("waitingFor", m_waitingFor).member("eventLagSeconds", static_cast<double>(m_eventLagMs) / 1000);
+    json.member("database", isDatabaseFine() && m_databaseProblem.isEmpty() ? "ok" : "failing").member("schema", m_schema);
+    json.member("waitingFor", m_waitingFor.isEmpty() ? m_databaseProblem : m_waitingFor);
+    json.member("eventLagSeconds", static_cast<double>(m_eventLagMs) / 1000);
     json.endObject();
     return body;
 }

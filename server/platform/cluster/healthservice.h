@@ -34,6 +34,8 @@ public:
     [[nodiscard]] Millis drainingFor() const { return Millis(m_state == NodeState::Draining ? now() - m_drainingSince : 0); }
     /// Empty unless the node waits for something.
     [[nodiscard]] QString waitingFor() const;
+    /// What is wrong with a database that answers, as a sentence; empty if nothing is. True if that is news.
+    bool setDatabaseProblem(const QString &problem);
     void onMainLoopTick() { m_tickedAt = now(); }
     void onDatabaseAnswered() { m_databaseAt = now(); }
     /// How far behind the event bus this node is.
@@ -41,7 +43,7 @@ public:
 
     /// Main loop ticked ≤ 10 s ago and workers finished something ≤ 60 s ago, or had nothing to do.
     [[nodiscard]] bool isAlive() const;
-    /// State ready and the database answered ≤ 10 s ago.
+    /// State ready, and the database answered ≤ 10 s ago and has no problem.
     [[nodiscard]] bool isReady() const;
     /// The database answered ≤ 5 s ago.
     [[nodiscard]] bool isDatabaseFine() const { return now() - m_databaseAt <= DatabaseFineMs; }
@@ -60,7 +62,7 @@ private:
     std::atomic<qint64> m_eventLagMs{0};
     mutable std::mutex m_mutex; // for what follows
     std::function<qint64()> m_stalledForMs;
-    QString m_waitingFor, m_schema;
+    QString m_waitingFor, m_schema, m_databaseProblem;
 };
 
 } // namespace mdash

@@ -42,6 +42,7 @@ struct NodeLook
     qint64 newestEvent = 0;
     qint64 newestMessage = 0; // row of live_message; 0 if there is none
     int neededRelease = 0; // of programs, by the schema
+    QString clusterId{};
 };
 
 /// The node's own row of cluster_node. One thread at a time.

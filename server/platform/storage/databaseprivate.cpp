@@ -32,6 +32,11 @@ private:
     std::chrono::steady_clock::time_point m_start = std::chrono::steady_clock::now();
 };
 
+bool changesRows(const QString &sql)
+{
+    return sql.startsWith("INSERT"_L1) || sql.startsWith("UPDATE"_L1) || sql.startsWith("DELETE"_L1);
+}
+
 bool hasNull(const SqlValue &value)
 {
     if (const auto *text = std::get_if<QString>(&value.content()))
@@ -55,7 +60,9 @@ Error Database::Private::failed(SqlFailure failure)
 
 Error Database::Private::failed(const QSqlError &error, const QString &sql)
 {
-    const SqlFailure failure = classify(options.kind, error);
+    const SqlFailure failure = options.gate && lacksTable(options.kind, error) ? SqlFailure::Emptied : classify(options.kind, error);
+    if (failure == SqlFailure::Full && options.gate)
+        options.gate->writes.noteFull();
     lastDriverText = driverText(error);
     doomed = inTransaction;
     if (failure == SqlFailure::Mistake)
@@ -66,7 +73,21 @@ Error Database::Private::failed(const QSqlError &error, const QString &sql)
         logOnce(failure == SqlFailure::Moved ? toError(failure).detail : lastDriverText);
     if (failure == SqlFailure::ConnectionLost || failure == SqlFailure::ReadOnly)
         close();
-    return failed(failure);
+    const bool wasCut = failure == SqlFailure::ConnectionLost && (committing || changesRows(sql)) && areWritesStalled();
+    return failed(wasCut ? SqlFailure::Stalled : failure);
+}
+
+bool Database::Private::areWritesStalled() const
+{
+    return options.gate && options.gate->writes.state() == WriteWatch::State::Stalled;
+}
+
+std::shared_ptr<void> Database::Private::watchCommit(const QString &sql) const
+{
+    if (!options.gate || options.statementTimeout.count() == 0 || !(inTransaction ? sql == "COMMIT"_L1 : changesRows(sql)))
+        return nullptr;
+    const auto withItsWork = std::chrono::ceil<std::chrono::seconds>(options.statementTimeout) + std::chrono::seconds(1);
+    return options.gate->writes.watch(socket, inTransaction ? WriteWatch::longestCommit : std::max(withItsWork, WriteWatch::longestCommit));
 }
 
 /// A node writes its heartbeat more than once a second, also to a disk that is full.
@@ -158,6 +179,7 @@ Result<std::shared_ptr<Statement>> Database::Private::executeOnce(const QString 
     auto statement = prepare(sql);
     if (!statement)
         return statement;
+    const auto watched = watchCommit(sql);
     if (!(*statement)->execute(values))
         return tl::unexpected(failed((*statement)->error(), sql));
     return statement;
@@ -181,6 +203,10 @@ Database::Private::executeOrReconnect(const QString &sql, const SqlValues &value
 
 Result<WriterQueue::Turn> Database::Private::waitForTurn(const QString &sql)
 {
+    if (!options.probesWrites && (changesRows(sql) || sql == "BEGIN"_L1) && areWritesStalled()) {
+        doomed = inTransaction;
+        return tl::unexpected(failed(SqlFailure::Stalled));
+    }
     const bool onlyReads = sql.startsWith("SELECT"_L1) || sql.startsWith("VACUUM INTO"_L1);
     if (options.kind != DatabaseKind::Sqlite || turn || onlyReads)
         return WriterQueue::Turn{};
@@ -218,6 +244,7 @@ Result<void> Database::Private::run(const QString &sql)
     beginStatement();
     if (const auto open = ensureOpen(); !open)
         return open;
+    const auto watched = watchCommit(sql);
     QSqlQuery query(connection);
     if (query.exec(dialect.expand(sql)))
         return {};

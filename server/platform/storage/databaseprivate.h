@@ -52,7 +52,8 @@ struct Database::Private
     /// Opens the connection anew if it was lost and its back-off is over.
     Result<void> ensureOpen();
     void close();
-    /// Waits for the right to write, where @p sql writes and needs one and this connection does not have it.
+    /// Waits for the right to write, where @p sql writes and needs one and this connection does not have it. Fails at once
+    /// while writes are stalled.
     Result<WriterQueue::Turn> waitForTurn(const QString &sql);
     /// Runs a statement, prepared once per connection. It is repeated after a reconnect only if @p repeatable.
     Result<Running> execute(const QString &sql, const SqlValues &values, bool repeatable);
@@ -62,6 +63,9 @@ struct Database::Private
 private:
     void logOnce(const QString &failure);
     void beginStatement();
+    [[nodiscard]] bool areWritesStalled() const;
+    /// Null unless @p sql commits.
+    [[nodiscard]] std::shared_ptr<void> watchCommit(const QString &sql) const;
     Result<std::shared_ptr<Statement>> prepare(const QString &sql);
     Result<std::shared_ptr<Statement>> executeOnce(const QString &sql, const SqlValues &values);
     Result<std::shared_ptr<Statement>> executeOrReconnect(const QString &sql, const SqlValues &values, bool repeatable);

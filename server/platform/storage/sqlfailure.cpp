@@ -153,6 +153,16 @@ Error toError(SqlFailure failure)
     case SqlFailure::Timeout: return unavailable(u"The database did not finish a statement in time"_s);
     case SqlFailure::Full:
         return {ErrorCode::Unavailable, u"The disk of the database is full or cannot be written; free some space there"_s, databaseFull, {}};
+    case SqlFailure::Stalled:
+        return {ErrorCode::Unavailable,
+                u"The database does not confirm commits: its synchronous standby may be gone, or the disk of its log stalls. A change "
+                "that was under way may still take effect"_s,
+                databaseStalled, {}};
+    case SqlFailure::Emptied:
+        return {ErrorCode::Unavailable,
+                u"The tables of the database are gone, as if it was dropped and made anew. Restore a backup, or run "
+                "\"metrics-dashboard-server migrate\" to begin with an empty database; the nodes then serve again by themselves"_s,
+                databaseEmptied, {}};
     case SqlFailure::Crowded: return unavailable(u"The database has no connections or memory left"_s);
     case SqlFailure::TooLarge:
         return {ErrorCode::TooLarge, u"This is more than the database takes at once; raise its setting max_allowed_packet"_s, {}, {}};
@@ -166,6 +176,16 @@ Error toError(SqlFailure failure)
     case SqlFailure::Mistake: break;
     }
     return {ErrorCode::Internal, u"A database statement failed; the log says why"_s, {}, {}};
+}
+
+bool lacksTable(DatabaseKind kind, const QSqlError &error)
+{
+    return kind != DatabaseKind::Sqlite && error.nativeErrorCode() == (kind == DatabaseKind::Postgres ? "42P01"_L1 : "1146"_L1);
+}
+
+bool isUnwritable(const Error &error)
+{
+    return error.messageId == databaseStalled || error.messageId == databaseFull;
 }
 
 bool isAway(const Error &error, const DatabaseOptions &database)

@@ -16,6 +16,8 @@ enum class SqlFailure {
     ReadOnly,       // the server became a replica: the connection is of no use any more
     Timeout,        // the statement was cancelled after its time
     Full,           // no space on the database's disk
+    Stalled,        // commits hang, see WriteWatch
+    Emptied,        // a table is gone under a node that serves
     Crowded,        // no connections, no memory at the database
     TooLarge,       // MySQL: more than the server takes at once
     Damaged,        // SQLite: the file is damaged, or no database
@@ -34,6 +36,16 @@ enum class SqlFailure {
 inline const QString databaseRefused = QStringLiteral("database.refused");
 /// messageId of what waits for a person: see SqlFailure::Full.
 inline const QString databaseFull = QStringLiteral("database.full");
+
+/// messageIds of SqlFailure::Stalled and SqlFailure::Emptied.
+inline const QString databaseStalled = QStringLiteral("database.stalled");
+inline const QString databaseEmptied = QStringLiteral("database.emptied");
+
+/// Whether a database server says that a table does not exist.
+[[nodiscard]] bool lacksTable(DatabaseKind kind, const QSqlError &error);
+
+/// Whether @p error says that the database can be read, but not written.
+[[nodiscard]] bool isUnwritable(const Error &error);
 
 /// Whether @p error may heal by itself, since the database is only away; a file does not come back.
 [[nodiscard]] bool isAway(const Error &error, const DatabaseOptions &database);

@@ -1,0 +1,59 @@
+#include "platform/storage/writewatch.h"
+
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+namespace mdash {
+
+std::shared_ptr<void> WriteWatch::watch(int socket, std::chrono::seconds limit)
+{
+    const int own = socket < 0 ? -1 : ::fcntl(socket, F_DUPFD_CLOEXEC, 0);
+    const std::lock_guard adding(m_mutex);
+    const auto pending = m_pending.insert(m_pending.end(), {own, limit});
+    return {this, [this, pending](void *) {
+                const std::lock_guard removing(m_mutex);
+                if (pending->socket >= 0)
+                    ::close(pending->socket);
+                m_pending.erase(pending);
+            }};
+}
+
+void WriteWatch::tick()
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_fullFor.count() > 0)
+        --m_fullFor;
+    bool isOverdue = false;
+    for (Pending &pending : m_pending)
+        isOverdue = (--pending.left).count() < 0 || isOverdue;
+    if (!isOverdue)
+        return;
+    m_isStalled = true;
+    for (const Pending &pending : m_pending) {
+        if (pending.socket >= 0)
+            ::shutdown(pending.socket, SHUT_RDWR);
+    }
+}
+
+void WriteWatch::noteFull()
+{
+    const std::lock_guard lock(m_mutex);
+    m_fullFor = std::chrono::seconds(7); // more than from one heartbeat to the next
+}
+
+void WriteWatch::noteStored()
+{
+    const std::lock_guard lock(m_mutex);
+    m_isStalled = false;
+}
+
+WriteWatch::State WriteWatch::state() const
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_isStalled)
+        return State::Stalled;
+    return m_fullFor.count() > 0 ? State::Full : State::Fine;
+}
+
+} // namespace mdash
