@@ -68,25 +68,6 @@ void addTls(EgressRequest &request, const DataSourceSettings &source, const Json
 
 } // namespace
 
-std::string percentEncoded(std::string_view text)
-{
-    static constexpr char hex[] = "0123456789ABCDEF";
-    std::string encoded;
-    encoded.reserve(text.size() + text.size() / 4);
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        const bool isPlain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_'
-                             || c == '.' || c == '~';
-        if (isPlain) {
-            encoded += c;
-        } else {
-            const char escape[] = {'%', hex[byte >> 4], hex[byte & 15]};
-            encoded.append(escape, sizeof escape);
-        }
-    }
-    return encoded;
-}
-
 void FormText::separate()
 {
     if (!m_text.empty())
@@ -96,9 +77,9 @@ void FormText::separate()
 FormText &FormText::add(std::string_view name, std::string_view value)
 {
     separate();
-    m_text += percentEncoded(name);
+    m_text += percentEncode(name);
     m_text += '=';
-    m_text += percentEncoded(value);
+    m_text += percentEncode(value);
     return *this;
 }
 
@@ -110,7 +91,7 @@ FormText &FormText::addEncoded(std::string_view pairs)
         return *this;
     separate();
     for (const char &c : pairs)
-        m_text += isQueryCharacter(c) ? std::string(1, c) : percentEncoded({&c, 1});
+        m_text += isQueryCharacter(c) ? std::string(1, c) : percentEncode({&c, 1});
     return *this;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/percentencoding.h"
 #include "features/queries/datasourcequery.h"
 #include "platform/net/egress.h"
 
@@ -18,9 +19,6 @@ private:
     void separate();
     std::string m_text;
 };
-
-/// One path segment or form value, percent-encoded.
-[[nodiscard]] std::string percentEncoded(std::string_view text);
 
 /// A request to @p path (percent-encoded, no leading slash) below the data source's URL, with its stored credentials, own
 /// headers, TLS options and time limit. Fails with InvalidInput if the source has no URL.

@@ -35,12 +35,6 @@ bool isUtf8(std::string_view text)
     return simdjson::validate_utf8(text.data(), text.size());
 }
 
-bool isUnreserved(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '.' || c == '_'
-        || c == '~';
-}
-
 bool isControl(char c)
 {
     return static_cast<unsigned char>(c) < 0x20 || c == 0x7f;
@@ -94,21 +88,6 @@ std::optional<std::string> percentDecode(std::string_view text)
             return std::nullopt;
         out += static_cast<char>(code);
         i += 2;
-    }
-    return out;
-}
-
-std::string percentEncode(std::string_view text)
-{
-    constexpr std::string_view Hex = "0123456789ABCDEF";
-    std::string out;
-    for (const char c : text) {
-        if (isUnreserved(c)) {
-            out += c;
-            continue;
-        }
-        const auto byte = static_cast<unsigned char>(c);
-        out += {'%', Hex[byte >> 4], Hex[byte & 15]};
     }
     return out;
 }

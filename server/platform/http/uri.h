@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/error.h"
+#include "base/percentencoding.h"
 
 #include <optional>
 #include <string>
@@ -14,9 +15,6 @@ constexpr char EncodedSlash = '\0';
 
 /// @p text with each %XX decoded; nullopt if a '%' is not followed by two hex digits.
 [[nodiscard]] std::optional<std::string> percentDecode(std::string_view text);
-
-/// @p text with everything but unreserved characters as %XX.
-[[nodiscard]] std::string percentEncode(std::string_view text);
 
 /// One name or value of a query: '+' is a space, and a '%' that encodes nothing stays as it is.
 [[nodiscard]] std::string decodeQueryComponent(std::string_view text);

@@ -238,7 +238,7 @@ view::Links linksFor(const RowMacros &macros, const ViewContext &context)
         return links;
     const Scope scope = rowScope(macros, context);
     for (const LinkTemplate &link : macros.field.options.links) {
-        const auto url = safeUrl(interpolate(link.url, scope, "uriencode"));
+        const auto url = safeUrl(interpolateUrl(link.url, scope));
         if (!url)
             continue;
         view::Link shown;

@@ -75,15 +75,9 @@ std::string variablesQuery(const Scope &scope)
     return query;
 }
 
-std::string linkAddress(std::string_view url, const Scope &scope)
-{
-    const auto mark = std::min(url.find('?'), url.size());
-    return interpolate(url.substr(0, mark), scope, "raw") + interpolate(url.substr(mark), scope, "percentencode");
-}
-
 std::string linkAddress(const LinkModel &link, const Scope &scope, const BuiltInValues &values)
 {
-    std::string address = linkAddress(link.url, scope);
+    std::string address = interpolateUrl(link.url, scope);
     const auto add = [&address](const std::string &query) {
         if (!query.empty())
             address += (address.find('?') == std::string::npos ? "?" : "&") + query;

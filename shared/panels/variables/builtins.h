@@ -33,10 +33,7 @@ void setDisplayBuiltIns(Scope &scope, const BuiltInValues &values, Millis interv
 /// `var-job=api&var-host=$__all` with every variable in @p scope.
 [[nodiscard]] std::string variablesQuery(const Scope &scope);
 
-/// @p url with its variables replaced; values after the `?` are percent-encoded.
-[[nodiscard]] std::string linkAddress(std::string_view url, const Scope &scope);
-
-/// The same for a whole link, with time range and variables added as it asks.
+/// The address of @p link, with time range and variables added as it asks.
 [[nodiscard]] std::string linkAddress(const LinkModel &link, const Scope &scope, const BuiltInValues &values);
 
 } // namespace mdash

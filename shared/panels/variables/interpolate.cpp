@@ -1,5 +1,6 @@
 #include "panels/variables/interpolate.h"
 
+#include "base/percentencoding.h"
 #include "panels/variables/interpolateformats.h"
 #include "panels/queries/querylexer.h"
 #include "panels/variables/reference.h"
@@ -35,6 +36,40 @@ std::string replaced(std::string_view text, Replacement replacement, Literal lit
     return out;
 }
 
+/// Follows an address from its begin, to know which part of it comes next.
+class UrlPosition
+{
+public:
+    void advance(std::string_view text)
+    {
+        for (const char c : text) {
+            if (c == '?' || c == '#')
+                m_part = Part::Query;
+            else if (c == '/' && m_part != Part::Query)
+                m_part = ++m_slashes == 2 && m_last == '/' ? Part::Origin : Part::Path;
+            m_last = c;
+        }
+    }
+
+    [[nodiscard]] std::string encoded(std::string_view value) const
+    {
+        if (m_part != Part::Origin)
+            return percentEncode(value, m_part == Part::Path ? "/:@," : "");
+        return QByteArray::fromStdString(percentEncode(value, "!*'();/?:@&=+$,#[]")).replace("%25", "%").toStdString();
+    }
+
+private:
+    enum class Part { Origin, Path, Query };
+    Part m_part = Part::Origin;
+    int m_slashes = 0;
+    char m_last = 0;
+};
+
+bool isUrlFormat(std::string_view format)
+{
+    return format == "raw" || format == "percentencode" || format == "uriencode" || format == "queryparam" || format.starts_with("customqueryparam");
+}
+
 bool isUrlMacro(std::string_view name)
 {
     return name == "__url_time_range" || name == "__all_variables";
@@ -52,6 +87,23 @@ std::string interpolate(std::string_view text, const Scope &scope, std::string_v
         return formatValue(reference.name, *value, wanted, scope.zone());
     };
     return replaced(text, replacement, [](std::string_view) {});
+}
+
+std::string interpolateUrl(std::string_view url, const Scope &scope)
+{
+    UrlPosition position;
+    const auto replacement = [&](const Reference &reference) -> std::optional<std::string> {
+        const auto value = scope.find(reference.name, reference.path);
+        if (!value)
+            return std::nullopt;
+        const std::string_view format = isUrlMacro(reference.name) ? "raw" : reference.format;
+        std::string text = formatValue(reference.name, *value, format, scope.zone());
+        if (!isUrlFormat(format))
+            text = position.encoded(text);
+        position.advance(text);
+        return text;
+    };
+    return replaced(url, replacement, [&](std::string_view literal) { position.advance(literal); });
 }
 
 Result<std::string> interpolateQuery(std::string_view text, const Scope &scope, QueryLanguage language)

@@ -16,6 +16,11 @@ enum class QueryLanguage { None, PromQl, LogQl, InfluxQl, Flux, Sql, Expression 
 /// stands. @p format is used where the text names none: "text" for titles, "glob" for anything else.
 [[nodiscard]] std::string interpolate(std::string_view text, const Scope &scope, std::string_view format = "glob");
 
+/// As interpolate(), for the address of a link: each value is percent-encoded for where it stands. Before the path it may be a whole
+/// address, in the path several segments, in the query and the fragment one value. Formats that are made for addresses, and `raw`,
+/// are left as they are.
+[[nodiscard]] std::string interpolateUrl(std::string_view url, const Scope &scope);
+
 /// As interpolate(), for a query: values are escaped for @p language at the place where they stand (inside which quotes,
 /// or in none). Fails with Forbidden, naming the variable, where a value that a viewer typed would stand unescaped.
 [[nodiscard]] Result<std::string> interpolateQuery(std::string_view text, const Scope &scope, QueryLanguage language);

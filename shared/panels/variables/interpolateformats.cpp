@@ -1,6 +1,7 @@
 #include "panels/variables/interpolateformats.h"
 
 #include "base/json.h"
+#include "base/percentencoding.h"
 #include "base/timeformat.h"
 
 #include <array>
@@ -34,27 +35,6 @@ std::string joined(const std::vector<std::string> &values, std::string_view sepa
 std::string glob(const ScopeValue &value)
 {
     return value.values.size() > 1 ? "{" + joined(value.values, ",") + "}" : joined(value.values, ",");
-}
-
-/// Percent-encodes UTF-8 bytes that are not letters, digits or in @p kept.
-std::string percentEncoded(std::string_view text, std::string_view kept)
-{
-    static constexpr char hex[] = "0123456789ABCDEF";
-    std::string out;
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        const bool plain = (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
-        if (plain || kept.find(c) != std::string_view::npos)
-            out += c;
-        else
-            out.append({'%', hex[byte >> 4], hex[byte & 15]});
-    }
-    return out;
-}
-
-std::string strictlyEncoded(const std::string &text)
-{
-    return percentEncoded(text, "-_.~");
 }
 
 std::string regexEscaped(const std::string &text)
@@ -124,10 +104,10 @@ std::string queryParameters(std::string_view name, const ScopeValue &value, std:
             prefix = format.substr(colon + 1);
     }
     if (value.filters && value.values.empty())
-        return strictlyEncoded(parameter) + "="; // none, in place of those that the dashboard has
+        return percentEncode(parameter) + "="; // none, in place of those that the dashboard has
     const std::vector<std::string> word = {value.all ? "$__all" : value.inUrl};
     return joined(word.front().empty() ? value.values : word, "&", [&](const std::string &one) {
-        return strictlyEncoded(parameter) + "=" + strictlyEncoded(prefix + one);
+        return percentEncode(parameter) + "=" + percentEncode(prefix + one);
     });
 }
 
@@ -215,9 +195,9 @@ std::string formatValue(std::string_view name, const ScopeValue &value, std::str
     if (kind == "distributed")
         return distributed(name, value);
     if (kind == "percentencode")
-        return strictlyEncoded(glob(value));
+        return percentEncode(glob(value));
     if (kind == "uriencode")
-        return percentEncoded(glob(value), "-_.!~*'();/?:@&=+$,#");
+        return percentEncode(glob(value), "!*'();/?:@&=+$,#");
     if (kind == "html")
         return joined(value.values, ", ", htmlEscaped);
     if (kind == "text")

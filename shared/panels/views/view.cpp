@@ -2,6 +2,7 @@
 
 #include "frames/transformations.h"
 #include "panels/variables/builtins.h"
+#include "panels/variables/interpolate.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/fields/viewmacros.h"
 
@@ -48,7 +49,7 @@ view::Links panelLinks(const PanelModel &panel, const ViewContext &context)
     view::Links links;
     const Scope scope(context.scope);
     for (const LinkModel &model : panel.links) {
-        const auto url = safeUrl(linkAddress(model.url, scope));
+        const auto url = safeUrl(interpolateUrl(model.url, scope));
         if (model.kind != LinkModel::Kind::Url || !url)
             continue;
         view::Link link;

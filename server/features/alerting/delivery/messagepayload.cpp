@@ -1,6 +1,7 @@
 #include "features/alerting/delivery/messagepayload.h"
 
 #include "base/asciitext.h"
+#include "base/percentencoding.h"
 #include "base/timestamp.h"
 #include "base/utf8.h"
 
@@ -39,11 +40,6 @@ std::string valueOf(const Labels &labels, const std::string &name)
     return found == labels.end() ? std::string() : found->second;
 }
 
-std::string percentEncoded(const std::string &text)
-{
-    return QUrl::toPercentEncoding(QString::fromStdString(text)).toStdString();
-}
-
 void writeLabelsMember(JsonWriter &json, std::string_view member, const Labels &labels)
 {
     json.key(member).beginObject();
@@ -79,24 +75,24 @@ public:
         : m_root(subject.rootUrl), m_org("?orgId=" + std::to_string(subject.orgId.value)), m_alert(alert)
     {}
 
-    [[nodiscard]] std::string rule() const { return m_root + "alerting/grafana/" + percentEncoded(m_alert.instance.ruleUid.toStdString()) + "/view" + m_org; }
+    [[nodiscard]] std::string rule() const { return m_root + "alerting/grafana/" + percentEncode(m_alert.instance.ruleUid.toStdString()) + "/view" + m_org; }
     [[nodiscard]] std::string silence() const
     {
         std::string url = m_root + "alerting/silence/new" + m_org + "&alertmanager=grafana";
         for (const auto &[name, value] : m_alert.labels)
-            url += "&matcher=" + percentEncoded(name + '=' + value);
+            url += "&matcher=" + percentEncode(name + '=' + value);
         return url;
     }
     [[nodiscard]] std::string dashboard() const
     {
         const std::string uid = valueOf(m_alert.instance.annotations, "__dashboardUid__");
-        return uid.empty() ? uid : m_root + "d/" + percentEncoded(uid) + m_org;
+        return uid.empty() ? uid : m_root + "d/" + percentEncode(uid) + m_org;
     }
     [[nodiscard]] std::string panel() const
     {
         const std::string id = valueOf(m_alert.instance.annotations, "__panelId__");
         const std::string url = dashboard();
-        return id.empty() || url.empty() ? std::string() : url + "&viewPanel=" + percentEncoded(id);
+        return id.empty() || url.empty() ? std::string() : url + "&viewPanel=" + percentEncode(id);
     }
 
 private:
