@@ -77,6 +77,7 @@ struct DashboardLine
     std::string timezone, refresh;
     std::vector<std::string> refreshChoices;
     std::optional<int> weekStart; // 0 is Sunday; absent: Monday
+    int fiscalStart = 0;          // month in which fiscal years begin; 0 is January
     int graphTooltip = 0;         // 1 shared crosshair, 2 shared tooltip
     bool hideTimePicker = false;
     Links links;
@@ -193,6 +194,7 @@ inline constexpr auto members<view::DashboardLine> = std::tuple{
     member("range", &view::DashboardLine::range), member("timezone", &view::DashboardLine::timezone),
     member("refresh", &view::DashboardLine::refresh), member("refreshChoices", &view::DashboardLine::refreshChoices),
     member("weekStart", &view::DashboardLine::weekStart), member("graphTooltip", &view::DashboardLine::graphTooltip),
+    sparse("fiscalStart", &view::DashboardLine::fiscalStart),
     sparse("hideTimePicker", &view::DashboardLine::hideTimePicker), member("links", &view::DashboardLine::links),
     member("variables", &view::DashboardLine::variables), member("layout", &view::DashboardLine::layout),
     sparse("notices", &view::DashboardLine::notices), member("folder", &view::DashboardLine::folder),

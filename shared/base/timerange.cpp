@@ -1,8 +1,10 @@
 #include "base/timerange.h"
 
 #include "base/duration.h"
+#include "base/utf8.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 
 #include <charconv>
 
@@ -59,38 +61,55 @@ QDateTime startOf(const QDateTime &when, char unit, Qt::DayOfWeek weekStart)
     }
 }
 
-Result<TimePoint> applyMath(std::string_view math, std::string_view whole, QDateTime when, RoundTo round, Qt::DayOfWeek weekStart)
+QDateTime roundedTo(const QDateTime &when, QStringView unit, RoundTo round, const Calendar &calendar)
 {
-    constexpr qint64 largestAmount = 1'000'000;
-    while (!math.empty()) {
-        const char operation = math.front();
-        math.remove_prefix(1);
-        qint64 amount = 1;
-        if (operation == '+' || operation == '-') {
-            const auto [end, error] = std::from_chars(math.data(), math.data() + math.size(), amount);
-            if (error == std::errc::result_out_of_range || amount < 0 || amount > largestAmount)
-                return notATime(whole);
-            math.remove_prefix(static_cast<std::size_t>(end - math.data()));
-        } else if (operation != '/') {
-            return notATime(whole);
-        }
-        if (math.starts_with("fQ") || math.starts_with("fy"))
-            math.remove_prefix(1);
-        if (math.empty())
-            return notATime(whole);
-        const char unit = math.front();
-        math.remove_prefix(1);
-        if (operation == '/') {
-            when = startOf(when, unit, weekStart);
-            if (when.isValid() && round == RoundTo::End)
-                when = startOf(shifted(when, 1, unit), unit, weekStart).addMSecs(-1);
-        } else {
-            when = shifted(when, operation == '-' ? -amount : amount, unit);
-        }
-        if (!when.isValid())
-            return notATime(whole);
+    const char letter = unit.back().toLatin1();
+    const int months = unit.startsWith(u'f') ? calendar.fiscalStart : 0;
+    const auto start = [&](const QDateTime &within) {
+        return months == 0 ? startOf(within, letter, calendar.weekStart) : startOf(within.addMonths(-months), letter, calendar.weekStart).addMonths(months);
+    };
+    return round == RoundTo::Start ? start(when) : start(shifted(start(when), 1, letter)).addMSecs(-1);
+}
+
+/// Invalid if @p text is no date math.
+QDateTime applyMath(std::string_view text, QDateTime when, RoundTo round, const Calendar &calendar)
+{
+    static const QRegularExpression term(u"\\G(?:([+-])(\\d{0,10})(ms|fQ|fy|[smhdwMQy])|/1?(fQ|fy|[smhdwMQy]))"_s);
+    constexpr qint64 mostOfCalendar = 1'000'000;
+    const QString math = fromUtf8(text).remove(u' ');
+    for (qsizetype at = 0; at < math.size() && when.isValid();) {
+        const auto match = term.match(math, at);
+        if (!match.hasMatch())
+            return {};
+        at = match.capturedEnd();
+        const QStringView unit = match.capturedView(3);
+        const qint64 amount = (match.capturedView(1) == u"-" ? -1 : 1) * (match.capturedLength(2) > 0 ? match.capturedView(2).toLongLong() : 1);
+        if (unit.isEmpty())
+            when = roundedTo(when, match.capturedView(4), round, calendar);
+        else if (unit == u"ms")
+            when = when.addMSecs(amount);
+        else if (unit == u"s" || std::abs(amount) <= mostOfCalendar)
+            when = shifted(when, amount, unit.back().toLatin1());
+        else
+            return {};
     }
-    return toTimePoint(when);
+    return when;
+}
+
+/// Invalid if @p text is no date.
+QDateTime dateIn(std::string_view text, RoundTo round, const Calendar &calendar)
+{
+    static const QRegularExpression compactDate(u"^((?:19|20)\\d\\d)(\\d\\d)(\\d\\d)(?=T|$)"_s), compactTime(u"T(\\d\\d)(\\d\\d)(\\d\\d)"_s);
+    constexpr qsizetype onlyMonth = 7, onlyDate = 10;
+    QString iso = fromUtf8(text).replace(u' ', u'T');
+    if (iso.size() > 4 && iso[4] != u'-' && (iso.size() == 8 || iso.contains(u'T')))
+        iso.replace(compactDate, u"\\1-\\2-\\3"_s).replace(compactTime, u"T\\1:\\2:\\3"_s);
+    if (iso.size() < onlyMonth || iso[4] != u'-')
+        return {};
+    QDateTime when = QDateTime::fromString(iso.size() == onlyMonth ? iso + u"-01"_s : iso, Qt::ISODateWithMs);
+    if (when.isValid() && when.timeSpec() == Qt::LocalTime)
+        when = QDateTime(when.date(), when.time(), calendar.zone);
+    return when.isValid() && iso.size() <= onlyDate ? roundedTo(when, iso.size() == onlyMonth ? u"M" : u"d", round, calendar) : when;
 }
 
 std::optional<TimePoint> epochMillis(std::string_view text)
@@ -98,7 +117,7 @@ std::optional<TimePoint> epochMillis(std::string_view text)
     qint64 millis = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), millis);
     constexpr qint64 yearTenThousand = 253'402'300'800'000;
-    if (error != std::errc{} || end != text.data() + text.size() || std::abs(millis) > yearTenThousand)
+    if (error != std::errc{} || end != text.data() + text.size() || millis > yearTenThousand || millis < -yearTenThousand)
         return std::nullopt;
     return TimePoint(Millis(millis));
 }
@@ -107,23 +126,21 @@ std::optional<TimePoint> epochMillis(std::string_view text)
 
 Result<TimePoint> parseTime(std::string_view text, TimePoint now, const Calendar &calendar, RoundTo round)
 {
+    constexpr std::size_t longestTime = 200;
+    text = trimmed(text);
+    if (text.size() > longestTime)
+        return notATime(text.substr(0, longestTime));
+    QDateTime when;
+    if (text.starts_with("now"))
+        when = applyMath(text.substr(3), QDateTime::fromMSecsSinceEpoch(now.time_since_epoch().count(), calendar.zone), round, calendar);
+    else if (const std::size_t bars = text.find("||"); bars != std::string_view::npos)
+        when = applyMath(text.substr(bars + 2), dateIn(text.substr(0, bars), RoundTo::Start, calendar).toTimeZone(calendar.zone), round, calendar);
+    else
+        when = dateIn(text, round, calendar);
+    if (when.isValid())
+        return toTimePoint(when);
     if (const auto millis = epochMillis(text))
         return *millis;
-    if (text.starts_with("now")) {
-        const auto when = QDateTime::fromMSecsSinceEpoch(now.time_since_epoch().count(), calendar.zone);
-        return applyMath(text.substr(3), text, when, round, calendar.weekStart);
-    }
-    if (text.size() >= 10 && text[4] == '-') {
-        QDateTime when = QDateTime::fromString(quoted(text).replace(u' ', u'T'), Qt::ISODateWithMs);
-        if (!when.isValid())
-            return notATime(text);
-        if (when.timeSpec() == Qt::LocalTime)
-            when = QDateTime(when.date(), when.time(), calendar.zone);
-        constexpr std::size_t onlyDate = 10;
-        if (text.size() == onlyDate && round == RoundTo::End)
-            when = when.date().endOfDay(when.timeZone());
-        return toTimePoint(when);
-    }
     const auto ago = parseDuration(text);
     if (!ago)
         return notATime(text);

@@ -159,6 +159,7 @@ struct TimeSettings
     std::vector<std::string> refreshChoices;
     std::string nowDelay;
     std::string weekStart;
+    int fiscalStart = 0; // month; 0 is January
     bool hidden = false;
 };
 

@@ -38,7 +38,7 @@ Result<ViewTime> timeOf(const DashboardModel &model, const ViewRequest &request,
     time.rawTo = request.to.empty() ? model.time.to : request.to;
     if (const auto delay = parseMinInterval(model.time.nowDelay); delay && time.rawTo.starts_with("now"))
         now -= *delay;
-    const auto range = parseTimeRange(time.rawFrom, time.rawTo, now, {time.zone, weekStartOf(model, request)});
+    const auto range = parseTimeRange(time.rawFrom, time.rawTo, now, {time.zone, weekStartOf(model, request), model.time.fiscalStart});
     if (!range)
         return tl::unexpected(range.error());
     time.range = *range;

@@ -2,6 +2,7 @@
 
 #include "base/duration.h"
 #include "base/queryinterval.h"
+#include "base/utf8.h"
 #include "features/panels/panelfilters.h"
 #include "panels/variables/interpolate.h"
 #include "panels/queries/querytext.h"
@@ -88,6 +89,42 @@ std::string lengthInWords(const std::string &text)
     return "last " + (count == "1" ? word : count + " " + word + "s");
 }
 
+/// `6h` and `now/d` reach up to now, `+6h` from now on.
+void applyRelativeTime(PanelTime &time, const std::string &text, const PlanInput &input)
+{
+    static const std::map<std::string, std::string> named{{"now/d", "today so far"}, {"now/w", "this week so far"}, {"now/M", "this month so far"}, {"now/y", "this year so far"}};
+    const bool isAhead = text.starts_with('+') || text.starts_with("now+");
+    std::string end = text.starts_with("now") ? text : (isAhead || text.starts_with('-') ? "now" : "now-") + text;
+    if (text.find('-') == 4 && !parseTime(end, input.now, input.calendar, RoundTo::Start))
+        end = text; // a date
+    const auto range = parseTimeRange(isAhead ? "now" : end, isAhead ? end : "now", input.now, input.calendar);
+    if (!range)
+        time.problems.push_back("The panel's relative time (timeFrom) \"" + text + "\" is not applied: expected one like 6h, now/d or now-2y/y.");
+    if (!range || !input.isRelative)
+        return;
+    time.range = *range;
+    if (named.contains(end))
+        time.info = named.at(end);
+    else if (end.starts_with("now-") && end.find_first_of("/+-", 4) == std::string::npos)
+        time.info = lengthInWords(end.substr(4));
+    else
+        time.info = (isAhead ? "until " : "since ") + end;
+}
+
+/// Into the past, with `+` into the future; days and months by the calendar.
+void applyTimeShift(PanelTime &time, const std::string &text, const Calendar &calendar)
+{
+    const std::string math = text.starts_with("now") ? text : (text.starts_with('+') ? "now" : "now-") + text;
+    const auto begin = parseTime(math, time.range.from, calendar, RoundTo::Start);
+    const auto end = parseTime(math, time.range.to, calendar, RoundTo::End);
+    if (!begin || !end || *begin > *end) {
+        time.problems.push_back("The panel's time shift (timeShift) \"" + text + "\" is not applied: expected one like 1d or 1M/M.");
+        return;
+    }
+    time.range = {*begin, *end};
+    time.info += (time.info.empty() ? "" : ", ") + std::string("shifted by ") + text;
+}
+
 const PanelModel *panelWithId(const DashboardModel &dashboard, qint64 id)
 {
     for (const PanelModel &panel : dashboard.panels) {
@@ -108,6 +145,7 @@ public:
 
     PanelPlan make()
     {
+        m_plan.notices = m_plan.time.problems;
         addTargetsOf(m_input.panel, 0);
         m_plan.hasSeveralTables = m_tables > 1;
         return std::move(m_plan);
@@ -259,21 +297,10 @@ PanelPlan planPanel(const PlanInput &input)
 PanelTime timeOf(const PlanInput &input)
 {
     PanelTime time{input.range, {}};
-    const std::string from = interpolate(input.panel.timeFrom, input.scope);
-    if (!from.empty() && input.isRelative) {
-        if (const auto range = parseTimeRange("now-" + from, "now", input.now, input.zone)) {
-            time.range = *range;
-            time.info = lengthInWords(from);
-        }
-    }
-    const std::string shift = interpolate(input.panel.timeShift, input.scope);
-    const auto shifted = [&](TimePoint end, RoundTo round) { return parseTime("now-" + shift, end, input.zone, round); }; // days and months by the calendar
-    const auto begin = shifted(time.range.from, RoundTo::Start);
-    const auto end = shifted(time.range.to, RoundTo::End);
-    if (!shift.empty() && begin && end && *begin <= *end) {
-        time.range = {*begin, *end};
-        time.info += (time.info.empty() ? "" : ", ") + std::string("shifted by ") + shift;
-    }
+    if (const std::string from(trimmed(interpolate(input.panel.timeFrom, input.scope))); !from.empty())
+        applyRelativeTime(time, from, input);
+    if (const std::string shift(trimmed(interpolate(input.panel.timeShift, input.scope))); !shift.empty())
+        applyTimeShift(time, shift, input.calendar);
     if (input.panel.hideTimeOverride)
         time.info.clear();
     return time;

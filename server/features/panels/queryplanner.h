@@ -15,6 +15,7 @@ struct PanelTime
 {
     TimeRange range;
     std::string info; // words about a time of its own, such as "last 6 hours"; or empty
+    std::vector<std::string> problems{}; // sentences about what could not be read
 };
 
 /// What a plan is made for.
@@ -27,7 +28,7 @@ struct PlanInput
     TimeRange range;         // of the dashboard
     bool isRelative = true;  // the range begins so long ago, whenever it is looked at
     bool isMoving = true;    // one of its ends follows the clock
-    QTimeZone zone = QTimeZone::utc();
+    Calendar calendar = QTimeZone::utc();
     TimePoint now;
     int width = 640; // pixels
 };

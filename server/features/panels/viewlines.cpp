@@ -62,6 +62,7 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
     line.refreshChoices = model.time.refreshChoices.empty() ? refreshChoices : model.time.refreshChoices;
     if (head.weekStart != Qt::Monday)
         line.weekStart = head.weekStart % 7; // 0 is Sunday
+    line.fiscalStart = model.time.fiscalStart;
     line.graphTooltip = model.graphTooltip;
     line.hideTimePicker = model.time.hidden;
     line.links = head.links;

@@ -267,7 +267,7 @@ void ViewRun::plan(Job &job)
 {
     const bool isRelative = m_subject.rawFrom.starts_with("now");
     job.plan = planPanel({.dashboard = model(), .panel = *job.instance.panel, .scope = *job.scope, .sources = m_dataSources, .range = m_subject.range,
-                          .isRelative = isRelative, .isMoving = isRelative || m_subject.rawTo.starts_with("now"), .zone = m_subject.zone, .now = m_begun,
+                          .isRelative = isRelative, .isMoving = isRelative || m_subject.rawTo.starts_with("now"), .calendar = {m_subject.zone, weekStartOf(model(), m_subject.request), model().time.fiscalStart}, .now = m_begun,
                           .width = job.wanted.width});
 }
 

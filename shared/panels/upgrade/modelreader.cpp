@@ -243,6 +243,7 @@ TimeSettings timeOf(const JsonValue &json)
     time.refreshChoices = textsOf(json["timepicker"]["refresh_intervals"]);
     time.nowDelay = textOf(json["timepicker"]["nowDelay"]);
     time.weekStart = textOf(json["weekStart"]);
+    time.fiscalStart = rounded(json["fiscalYearStartMonth"], 0, 0, 11);
     time.hidden = json["timepicker"]["hidden"].boolean();
     return time;
 }

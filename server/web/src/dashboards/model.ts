@@ -80,7 +80,7 @@ function followInstants(session: DashboardSession, range: ReadonlySignal<RangeTe
     const said = line && line.range.raw.from === text.from && line.range.raw.to === text.to ? { from: line.range.from, to: line.range.to } : null
     if (said && (!session.lastGood.value || !(isRelative(text.from) || isRelative(text.to)))) return said
     const now = session.lastGood.value || Date.now()
-    return resolveRange(text, { now, zone: zone.value, weekStart: line?.weekStart }) ?? said ?? { from: now - 6 * 3_600_000, to: now }
+    return resolveRange(text, { now, zone: zone.value, weekStart: line?.weekStart, fiscalStart: line?.fiscalStart }) ?? said ?? { from: now - 6 * 3_600_000, to: now }
   })
 }
 

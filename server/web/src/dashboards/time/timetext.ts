@@ -2,10 +2,10 @@
 import { civilAt, instantOf } from './zone'
 
 export type Unit = 'ms' | 's' | 'm' | 'h' | 'd' | 'w' | 'M' | 'Q' | 'y'
-export type TimeContext = { now: number; zone: string; /** First day of the week, 0 is Sunday */ weekStart?: number | undefined }
+export type TimeContext = { now: number; zone: string; /** First day of the week, 0 is Sunday */ weekStart?: number | undefined; /** Month, 0 is January */ fiscalStart?: number | undefined }
 
 const fixed: Partial<Record<Unit, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }
-const term = /^\s*(?:([+-])\s*(\d*)\s*(ms|fQ|fy|[smhdwMQy])|\/\s*(fQ|fy|[smhdwMQy]))/
+const term = /^\s*(?:([+-])\s*(\d*)\s*(ms|fQ|fy|[smhdwMQy])|\/\s*1?(fQ|fy|[smhdwMQy]))/
 
 const plain = (unit: string): Unit => (unit === 'fQ' ? 'Q' : unit === 'fy' ? 'y' : unit as Unit)
 
@@ -38,15 +38,21 @@ export function startOf(at: number, unit: Unit, context: TimeContext): number {
   }
 }
 
-const endOf = (at: number, unit: Unit, context: TimeContext) => (unit === 'ms' ? at : addTime(startOf(at, unit, context), 1, unit, context.zone) - 1)
+function rounded(at: number, unit: string, context: TimeContext, end: boolean): number {
+  const months = unit.startsWith('f') ? context.fiscalStart ?? 0 : 0
+  const moved = (from: number, by: number) => (by ? addTime(from, by, 'M', context.zone) : from)
+  const start = moved(startOf(moved(at, -months), plain(unit), context), months)
+  return end ? addTime(start, 1, plain(unit), context.zone) - 1 : start
+}
 
-function relative(text: string, context: TimeContext, end: boolean): number | null {
-  let at = context.now
-  let rest = text.slice(3)
+function applyMath(from: number | null, math: string, context: TimeContext, end: boolean): number | null {
+  if (from === null) return null
+  let at = from
+  let rest = math
   while (rest.trim()) {
     const match = term.exec(rest)
     if (!match) return null
-    if (match[4]) at = end ? endOf(at, plain(match[4]), context) : startOf(at, plain(match[4]), context)
+    if (match[4]) at = rounded(at, match[4], context, end)
     else at = addTime(at, (match[2] ? Number(match[2]) : 1) * (match[1] === '-' ? -1 : 1), plain(match[3] ?? 's'), context.zone)
     rest = rest.slice(match[0].length)
   }
@@ -56,7 +62,7 @@ function relative(text: string, context: TimeContext, end: boolean): number | nu
 const date = /^(\d{4})-(\d{1,2})(?:-(\d{1,2})(?:[T ]+(\d{1,2}):(\d{2})(?::(\d{2})(?:[.,](\d{1,3})\d*)?)?)?)?\s*(Z|[+-]\d{2}:?\d{2})?$/
 
 function absolute(text: string, context: TimeContext, end: boolean): number | null {
-  const match = date.exec(text)
+  const match = date.exec(text.replace(/^((?:19|20)\d\d)(\d\d)(\d\d)(?=T|$)/, '$1-$2-$3').replace(/T(\d\d)(\d\d)(\d\d)/, 'T$1:$2:$3'))
   if (!match) return null
   const [, year, month, day, hour, minute, second, ms, offset] = match
   const number = (part: string | undefined, otherwise: number) => (part === undefined ? otherwise : Number(part))
@@ -64,7 +70,7 @@ function absolute(text: string, context: TimeContext, end: boolean): number | nu
   if (civil.month < 1 || civil.month > 12 || civil.day < 1 || civil.day > 31 || civil.hour > 24 || civil.minute > 59 || civil.second > 59) return null
   const at = offset ? instantOf(civil, 'UTC') - offsetMs(offset) : instantOf(civil, context.zone)
   if (!end || hour !== undefined) return at
-  return endOf(at, day === undefined ? 'M' : 'd', context)
+  return rounded(at, day === undefined ? 'M' : 'd', context, true)
 }
 
 function offsetMs(text: string): number {
@@ -76,9 +82,10 @@ function offsetMs(text: string): number {
 /** Instant of a time text, or null if it is none. `end` rounds `/d` and bare dates up to the last millisecond. */
 export function resolveTime(text: string, context: TimeContext, end = false): number | null {
   const trimmed = text.trim()
-  if (trimmed.startsWith('now')) return relative(trimmed, context, end)
-  if (/^-?\d{5,16}$/.test(trimmed)) return Number(trimmed)
-  return absolute(trimmed, context, end)
+  if (trimmed.startsWith('now')) return applyMath(context.now, trimmed.slice(3), context, end)
+  const bars = trimmed.indexOf('||')
+  if (bars > 0) return applyMath(absolute(trimmed.slice(0, bars), context, false), trimmed.slice(bars + 2), context, end)
+  return absolute(trimmed, context, end) ?? (/^-?\d{5,16}$/.test(trimmed) ? Number(trimmed) : null)
 }
 
 export const isRelative = (text: string) => text.trim().startsWith('now')
