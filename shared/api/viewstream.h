@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/missingsourcetypes.h"
 #include "api/panelviewtypes.h"
 
 /// POST /api/dashboards/uid/:uid/view: what a page asks for, and the lines of the answer. Times are epoch ms.
@@ -84,6 +85,7 @@ struct DashboardLine
     std::vector<std::string> variables; // whose lines follow, hidden ones too: the page is ready when all have come
     std::vector<Placed> layout;         // sent again when a repeat's variable resolves later; the newest counts
     std::vector<Notice> notices;
+    std::vector<MissingSource> missingSources;
     std::optional<DashboardFolder> folder;
     bool canEdit = false, starred = false;
     std::optional<std::int64_t> staleSince; // the database is away, and this is what the node remembers
@@ -194,7 +196,7 @@ inline constexpr auto members<view::DashboardLine> = std::tuple{
     member("range", &view::DashboardLine::range), member("timezone", &view::DashboardLine::timezone),
     member("refresh", &view::DashboardLine::refresh), member("refreshChoices", &view::DashboardLine::refreshChoices),
     member("weekStart", &view::DashboardLine::weekStart), member("graphTooltip", &view::DashboardLine::graphTooltip),
-    sparse("fiscalStart", &view::DashboardLine::fiscalStart),
+    sparse("fiscalStart", &view::DashboardLine::fiscalStart), sparse("missingSources", &view::DashboardLine::missingSources),
     sparse("hideTimePicker", &view::DashboardLine::hideTimePicker), member("links", &view::DashboardLine::links),
     member("variables", &view::DashboardLine::variables), member("layout", &view::DashboardLine::layout),
     sparse("notices", &view::DashboardLine::notices), member("folder", &view::DashboardLine::folder),

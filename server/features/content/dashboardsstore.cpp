@@ -115,7 +115,7 @@ Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
         if (auto done = m_database.execute(sql, {id}); !done)
             return tl::unexpected(done.error());
     }
-    for (const QString &sql : {u"DELETE FROM star WHERE org_id = ? AND dashboard_id = ?"_s, u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s}) {
+    for (const QString &sql : {u"DELETE FROM star WHERE org_id = ? AND dashboard_id = ?"_s, u"DELETE FROM source_choice WHERE org_id = ? AND dashboard_id = ?"_s, u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s}) {
         if (auto done = m_database.execute(sql, {orgId, id}); !done)
             return tl::unexpected(done.error());
     }

@@ -14,6 +14,9 @@
 
 namespace mdash {
 
+/// Under which the file of `[dashboards] default_home_dashboard_path` is viewed; no stored dashboard can have it.
+inline constexpr QLatin1StringView configuredHomeUid("~home");
+
 struct SaveDashboard
 {
     std::string model; // the dashboard's JSON object as it came

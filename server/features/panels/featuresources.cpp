@@ -1,5 +1,7 @@
 #include "features/panels/featuresources.h"
 
+#include "api/describedjson.h"
+#include "api/missingsourcetypes.h"
 #include "features/content/slug.h"
 #include "features/datasources/builtinsources.h"
 
@@ -9,6 +11,8 @@ namespace mdash {
 
 Result<StoredDashboard> FeatureSources::dashboard(const Principal &caller, const QString &uid)
 {
+    if (uid == configuredHomeUid)
+        return StoredDashboard{.uid = uid.toStdString(), .json = std::make_shared<const std::string>(m_home)};
     return m_dashboards.get(caller, uid).map([&](const DashboardView &view) {
         StoredDashboard stored;
         stored.id = view.record.entry.id;
@@ -63,6 +67,18 @@ Result<DataSourceList> FeatureSources::dataSources(OrgId orgId)
             return *std::move(seen);
     }
     return found;
+}
+
+Result<std::vector<SourceChoice>> FeatureSources::sourceChoices(DashboardId id)
+{
+    return m_choices.find(id)
+        .and_then([](const std::optional<QString> &json) { return json ? readAnswer<SourceChoiceList>(json->toStdString()) : SourceChoiceList(); })
+        .map([](SourceChoiceList list) { return std::move(list.choices); });
+}
+
+Result<void> FeatureSources::keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices)
+{
+    return m_choices.put(orgId, id, QString::fromStdString(jsonOf(SourceChoiceList{choices})));
 }
 
 QString FeatureSources::organisationName(OrgId orgId)

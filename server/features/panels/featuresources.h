@@ -5,6 +5,7 @@
 #include "features/organisations/organisationsservice.h"
 #include "features/panels/panelsources.h"
 #include "features/panels/seensources.h"
+#include "features/panels/sourcechoicesstore.h"
 #include "features/queries/querybackends.h"
 #include "features/search/searchservice.h"
 
@@ -15,22 +16,25 @@ namespace mdash {
 class FeatureSources final : public PanelSources
 {
 public:
-    /// @p subUrl: the path under which the node is served, without a slash at its end.
-    FeatureSources(DashboardsService &dashboards, SearchService &search, DataSourcesService &dataSources, OrganisationsService &organisations,
-                   SeenSources &seen, const QueryBackends &backends, QString subUrl)
-        : m_dashboards(dashboards), m_search(search), m_dataSources(dataSources), m_organisations(organisations), m_seen(seen), m_backends(backends),
-          m_subUrl(std::move(subUrl))
+    /// @p subUrl: the path under which the node is served, without a slash at its end. @p home: JSON of the dashboard `~home`.
+    FeatureSources(Database &database, DashboardsService &dashboards, SearchService &search, DataSourcesService &dataSources, OrganisationsService &organisations,
+                   SeenSources &seen, const QueryBackends &backends, QString subUrl, const std::string &home)
+        : m_choices(database), m_dashboards(dashboards), m_search(search), m_dataSources(dataSources), m_organisations(organisations), m_seen(seen), m_backends(backends),
+          m_subUrl(std::move(subUrl)), m_home(home)
     {
     }
 
     Result<StoredDashboard> dashboard(const Principal &caller, const QString &uid) override;
     Result<std::vector<NamedDashboard>> dashboardsTagged(const Principal &caller, const std::vector<std::string> &tags) override;
     Result<DataSourceList> dataSources(OrgId orgId) override;
+    Result<std::vector<SourceChoice>> sourceChoices(DashboardId id) override;
+    Result<void> keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices) override;
     QString organisationName(OrgId orgId) override;
     Result<std::shared_ptr<const DataSourceSettings>> settings(OrgId orgId, const std::string &uid) override;
     DataSourceBackend *backend(std::string_view type) override { return m_backends.find(type); }
 
 private:
+    SourceChoicesStore m_choices;
     DashboardsService &m_dashboards;
     SearchService &m_search;
     DataSourcesService &m_dataSources;
@@ -38,6 +42,7 @@ private:
     SeenSources &m_seen;
     const QueryBackends &m_backends;
     QString m_subUrl;
+    const std::string &m_home;
 };
 
 } // namespace mdash

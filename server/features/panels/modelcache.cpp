@@ -42,7 +42,7 @@ std::vector<std::string> namesOf(const PanelModel &panel)
 } // namespace
 
 LoadedDashboard::LoadedDashboard(DashboardModelPtr upgraded, std::string_view json)
-    : model(std::move(upgraded)), namesOrganisation(json.find("__org.name") != std::string_view::npos)
+    : model(std::move(upgraded)), namesOrganisation(json.find("__org.name") != std::string_view::npos), sources(namedSources(*model))
 {
     const auto add = [this](const PanelModel &panel) {
         std::vector<std::string> &needed = names.emplace(&panel, namesOf(panel)).first->second;

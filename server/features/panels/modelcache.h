@@ -2,6 +2,7 @@
 
 #include "base/id.h"
 #include "panels/dashboardmodel.h"
+#include "panels/queries/missingsources.h"
 
 #include <list>
 #include <map>
@@ -20,6 +21,7 @@ struct LoadedDashboard
 
     DashboardModelPtr model;
     bool namesOrganisation; // `${__org.name}` stands in it
+    std::vector<NamedSource> sources;
     std::unordered_map<const PanelModel *, std::vector<std::string>> names; // that each panel's texts and queries refer to
 };
 using LoadedDashboardPtr = std::shared_ptr<const LoadedDashboard>;

@@ -28,7 +28,7 @@ struct PanelsNode
 
 struct PanelsWorker
 {
-    using Needs = Uses<PanelsNode, OrganisationsWorker, DashboardsWorker, SearchWorker, DataSourcesWorker, QueriesWorker>;
+    using Needs = Uses<PanelsNode, DashboardsNode, OrganisationsWorker, DashboardsWorker, SearchWorker, DataSourcesWorker, QueriesWorker>;
     PanelsWorker(WorkerBase &worker, Needs needs);
     void declare(Router &router) { routes.declare(router); }
 

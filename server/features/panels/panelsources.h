@@ -2,7 +2,7 @@
 
 #include "features/queries/datasourcequery.h"
 #include "model/principal.h"
-#include "panels/queries/datasourcelist.h"
+#include "panels/queries/missingsources.h"
 
 #include <memory>
 #include <string>
@@ -41,6 +41,8 @@ public:
     /// Dashboards with one of @p tags that @p caller may view, by title.
     [[nodiscard]] virtual Result<std::vector<NamedDashboard>> dashboardsTagged(const Principal &caller, const std::vector<std::string> &tags) = 0;
     [[nodiscard]] virtual Result<DataSourceList> dataSources(OrgId orgId) = 0;
+    [[nodiscard]] virtual Result<std::vector<SourceChoice>> sourceChoices(DashboardId id) = 0;
+    virtual Result<void> keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices) = 0;
     /// Empty while the database does not answer.
     [[nodiscard]] virtual QString organisationName(OrgId orgId) = 0;
     /// Fails with NotFound.

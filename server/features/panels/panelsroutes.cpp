@@ -1,5 +1,8 @@
 #include "features/panels/panelsroutes.h"
 
+#include "api/describedjson.h"
+#include "api/missingsourcetypes.h"
+
 #include <QUrlQuery>
 
 using namespace Qt::Literals::StringLiterals;
@@ -42,6 +45,24 @@ void PanelsRoutes::declare(Router &router)
     router.add({Method::Post, "/api/dashboards/uid/:uid/view", reads, 256_KiB, handler(this, &PanelsRoutes::view), WithoutDatabase::Remembers});
     router.add({Method::Post, "/api/panels/preview", Access::to("datasources:explore|dashboards:write"), 16_MiB, handler(this, &PanelsRoutes::preview)});
     router.add({Method::Get, "/api/dashboards/uid/:uid/variables/:name/options", reads, 0, handler(this, &PanelsRoutes::options)});
+    const Access writes = Access::to("dashboards:create|dashboards:write");
+    router.add({Method::Post, "/api/dashboards/missing-datasources", writes, 16_MiB, handler(this, &PanelsRoutes::missingSources)});
+    router.add({Method::Put, "/api/dashboards/uid/:uid/datasources", Access::to("dashboards:write"), 16_KiB, handler(this, &PanelsRoutes::chooseSources)});
+}
+
+Result<Response> PanelsRoutes::missingSources(const Request &request, const Principal &caller)
+{
+    return request.json()
+        .and_then([&](const JsonDocument &body) { return m_panels.missingSources(caller, body.root().member("dashboard").json()); })
+        .map([](std::vector<MissingSource> missing) { return Response::json(jsonOf(MissingSourceList{std::move(missing)})); });
+}
+
+Result<Response> PanelsRoutes::chooseSources(const Request &request, const Principal &caller)
+{
+    return request.json()
+        .and_then([](const JsonDocument &body) { return readBody<SourceChoiceList>(body.root()); })
+        .and_then([&](const SourceChoiceList &list) { return m_panels.chooseSources(caller, request.param("uid"), list.choices); })
+        .map([] { return Response::message("Data sources chosen"); });
 }
 
 Result<Response> PanelsRoutes::view(const Request &request, const Principal &caller)

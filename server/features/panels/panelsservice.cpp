@@ -1,7 +1,9 @@
 #include "features/panels/panelsservice.h"
 
 #include "base/queryinterval.h"
+#include "base/utf8.h"
 #include "features/panels/viewrun.h"
+#include "model/accessdenied.h"
 
 #include <QPromise>
 
@@ -103,6 +105,43 @@ Result<PanelsService::Loaded> PanelsService::load(const Principal &caller, const
     return Loaded{std::move(*stored), std::move(*dashboard)};
 }
 
+/// Asks the database only for a dashboard that lacks something.
+std::vector<MissingSource> PanelsService::addStandInsOf(const Loaded &loaded, DataSourceList &sources)
+{
+    const std::vector<NamedSource> &named = loaded.dashboard->sources;
+    if (std::ranges::all_of(named, [&](const NamedSource &each) { return sources.find(each.ref) != nullptr; }))
+        return {};
+    const auto choices = loaded.stored.id.isSet() ? m_parts.sources.sourceChoices(loaded.stored.id) : std::vector<SourceChoice>();
+    return addStandIns(sources, named, choices ? std::optional(*choices) : std::nullopt);
+}
+
+Result<std::vector<MissingSource>> PanelsService::missingSources(const Principal &caller, std::string_view dashboard)
+{
+    return m_models.load({}, 0, dashboard).and_then([&](const LoadedDashboardPtr &upgraded) {
+        return m_parts.sources.dataSources(caller.orgId).map([&](DataSourceList sources) { return addStandInsOf({{}, upgraded}, sources); });
+    });
+}
+
+Result<void> PanelsService::chooseSources(const Principal &caller, const QString &uid, const std::vector<SourceChoice> &choices)
+{
+    const auto loaded = load(caller, uid);
+    if (!loaded)
+        return tl::unexpected(loaded.error());
+    if (!loaded->stored.canEdit)
+        return tl::unexpected(accessDenied(u"dashboards:write"_s));
+    auto sources = m_parts.sources.dataSources(caller.orgId);
+    if (!sources)
+        return tl::unexpected(sources.error());
+    const auto missing = addStandIns(*sources, loaded->dashboard->sources, choices);
+    for (const SourceChoice &choice : choices) {
+        const auto isTaken = [&](const MissingSource &one) { return one.isChosen && one.name == choice.name && one.type == choice.type && one.uid == choice.uid; };
+        if (std::ranges::none_of(missing, isTaken))
+            return fail(ErrorCode::InvalidInput, u"choices: \"%1\" for \"%2\" of type \"%3\": expected a data source of that type for one that the dashboard lacks"_s
+                .arg(fromUtf8(choice.uid), fromUtf8(choice.name), fromUtf8(choice.type)));
+    }
+    return m_parts.sources.keepSourceChoices(caller.orgId, loaded->stored.id, choices);
+}
+
 Result<std::shared_ptr<BodyStream>> PanelsService::view(const Principal &caller, const QString &uid, ViewRequest request)
 {
     return load(caller, uid).and_then([&](Loaded loaded) { return begin(caller, std::move(loaded), std::move(request), mayQuery(caller)); });
@@ -127,8 +166,9 @@ Result<std::shared_ptr<BodyStream>> PanelsService::begin(const Principal &caller
     if (!sources)
         return tl::unexpected(sources.error());
     const QString orgName = loaded.dashboard->namesOrganisation ? m_parts.sources.organisationName(caller.orgId) : QString();
+    auto missing = addStandInsOf(loaded, *sources);
     auto stream = std::make_shared<BodyStream>();
-    ViewSubject subject{caller, std::move(loaded.stored), std::move(loaded.dashboard), std::move(request), time->range, time->zone, time->rawFrom, time->rawTo, trusted, orgName};
+    ViewSubject subject{caller, std::move(loaded.stored), std::move(loaded.dashboard), std::move(request), time->range, time->zone, time->rawFrom, time->rawTo, trusted, orgName, std::move(missing)};
     std::make_shared<ViewRun>(m_parts, std::move(subject), std::move(*sources), stream)->begin();
     return stream;
 }
@@ -149,6 +189,7 @@ QFuture<Result<OptionsPage>> PanelsService::options(const Principal &caller, con
         finish(tl::unexpected(!time ? time.error() : sources.error()));
         return future;
     }
+    addStandInsOf(*loaded, *sources);
     const ViewSubject subject{caller, std::move(loaded->stored), loaded->dashboard, request.view, time->range, time->zone, time->rawFrom, time->rawTo, mayQuery(caller), {}};
     const auto builtIns = std::make_shared<Scope>(); // lives as long as the run's callback
     setBuiltIns(*builtIns, builtInsOf(subject));

@@ -44,8 +44,14 @@ public:
     /// there is no such variable.
     [[nodiscard]] QFuture<Result<OptionsPage>> options(const Principal &caller, const OptionsRequest &request);
 
+    /// The data sources that dashboard JSON names and that are not here. Fails with InvalidInput if it cannot be read.
+    [[nodiscard]] Result<std::vector<MissingSource>> missingSources(const Principal &caller, std::string_view dashboard);
+    /// Fails with Forbidden unless the caller may edit the dashboard, with InvalidInput for a choice that is not offered.
+    Result<void> chooseSources(const Principal &caller, const QString &uid, const std::vector<SourceChoice> &choices);
+
 private:
     struct Loaded;
+    std::vector<MissingSource> addStandInsOf(const Loaded &loaded, DataSourceList &sources);
     Result<Loaded> load(const Principal &caller, const QString &uid);
     Result<std::shared_ptr<BodyStream>> begin(const Principal &caller, Loaded loaded, ViewRequest request, bool mayQuery);
 

@@ -66,6 +66,7 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
     line.graphTooltip = model.graphTooltip;
     line.hideTimePicker = model.time.hidden;
     line.links = head.links;
+    line.missingSources = head.missingSources;
     for (const VariableModel &variable : model.variables)
         line.variables.push_back(variable.name);
     for (std::size_t i = 0; i < layout.instances.size(); ++i)

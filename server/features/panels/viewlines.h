@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/panels/annotations.h"
+#include "panels/queries/missingsources.h"
 #include "panels/variables/builtins.h"
 #include "panels/dashboardmodel.h"
 #include "panels/layout.h"
@@ -27,6 +28,7 @@ struct DashboardHead
     Qt::DayOfWeek weekStart = Qt::Monday;
     TimeRange range;
     std::vector<view::Link> links;
+    std::vector<MissingSource> missingSources;
 };
 
 // One line of the stream each, with its newline. shared/api/viewstream.h describes them.

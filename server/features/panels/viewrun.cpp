@@ -126,6 +126,7 @@ DashboardHead ViewRun::head()
     head.weekStart = weekStartOf(model(), m_subject.request);
     head.range = m_subject.range;
     head.links = links();
+    head.missingSources = m_subject.missingSources;
     return head;
 }
 

@@ -19,6 +19,7 @@ struct ViewSubject
     std::string rawFrom, rawTo;
     bool mayQuery = false; // may send query text, so that what he types is trusted
     QString orgName;       // if the dashboard names it
+    std::vector<MissingSource> missingSources{};
 };
 
 /// First day of the week of the dashboard, else of its reader, else Monday.

@@ -37,7 +37,7 @@ const QStringList contentStatements{
 const QStringList contentTables{
     u"dashboard"_s,    u"folder"_s,    u"content_deleted"_s, u"content_seq"_s, u"data_source"_s, u"object_grant"_s, u"star"_s,
     u"preference"_s,   u"api_token"_s, u"team_member"_s,     u"team"_s,        u"data_key"_s,    u"org_user"_s,
-    u"invitation"_s,   u"quota"_s,     u"correlation"_s,     u"short_url"_s,   u"query_history"_s, u"prunable_source"_s,
+    u"invitation"_s,   u"quota"_s,     u"correlation"_s,     u"short_url"_s,   u"query_history"_s, u"prunable_source"_s, u"source_choice"_s,
     u"alert_rule"_s,   u"alert_config"_s, u"alert_silence"_s, u"alert_rule_state"_s, u"alert_instance"_s, u"alert_transition"_s,
     u"alert_group"_s,  u"alert_group_member"_s, u"alert_outbox"_s, u"alert_message_rule"_s,
 };

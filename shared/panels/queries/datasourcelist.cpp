@@ -16,6 +16,8 @@ DataSourceList::DataSourceList(std::vector<DataSourceEntry> entries) : m_entries
 
 const DataSourceEntry *DataSourceList::find(const SourceRef &ref) const
 {
+    if (const auto found = m_standIns.find({ref.uid, ref.type}); found != m_standIns.end())
+        return &m_entries[found->second];
     const bool isUnknownVariable = ref.uid.starts_with('$') || ref.uid.starts_with("[[");
     if (ref.uid.empty() || ref.uid == "default" || isUnknownVariable)
         return defaultOf(ref.type);
@@ -25,6 +27,12 @@ const DataSourceEntry *DataSourceList::find(const SourceRef &ref) const
             return &*found;
     }
     return nullptr;
+}
+
+void DataSourceList::standIn(const SourceRef &ref, const std::string &uid)
+{
+    if (const auto found = std::ranges::find(m_entries, uid, &DataSourceEntry::uid); found != m_entries.end())
+        m_standIns[{ref.uid, ref.type}] = static_cast<std::size_t>(found - m_entries.begin());
 }
 
 std::vector<DataSourceEntry> DataSourceList::ofType(std::string_view type) const

@@ -3,6 +3,7 @@
 #include "panels/dashboardmodel.h"
 #include "panels/variables/interpolate.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -30,11 +31,16 @@ public:
     /// nobody could replace, mean the default source of its type. nullptr if there is none.
     [[nodiscard]] const DataSourceEntry *find(const SourceRef &ref) const;
     [[nodiscard]] std::vector<DataSourceEntry> ofType(std::string_view type) const;
+    [[nodiscard]] const std::vector<DataSourceEntry> &all() const { return m_entries; }
+
+    /// From now on @p ref means the source with @p uid, if there is one.
+    void standIn(const SourceRef &ref, const std::string &uid);
 
 private:
     [[nodiscard]] const DataSourceEntry *defaultOf(std::string_view type) const;
 
     std::vector<DataSourceEntry> m_entries;
+    std::map<std::pair<std::string, std::string>, std::size_t> m_standIns; // uid and type of a reference -> index of an entry
 };
 
 /// NotFound that names what @p ref asks for; for who got nothing from find().

@@ -78,6 +78,8 @@ public:
     {
         return DataSourceList({{"p", "Prom", "prometheus", true, ""}, {"s", "Sql", "postgres", false, ""}, {"l", "Loki", "loki", false, ""}});
     }
+    Result<std::vector<SourceChoice>> sourceChoices(DashboardId) override { return {}; }
+    Result<void> keepSourceChoices(OrgId, DashboardId, const std::vector<SourceChoice> &) override { return {}; }
     QString organisationName(OrgId) override { return u"Main Org."_s; }
     Result<std::shared_ptr<const DataSourceSettings>> settings(OrgId orgId, const std::string &uid) override
     {

@@ -1,0 +1,20 @@
+#include "features/panels/sourcechoicesstore.h"
+
+#include "platform/storage/dialect.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+Result<std::optional<QString>> SourceChoicesStore::find(DashboardId id)
+{
+    return m_database.selectOne(u"SELECT choices FROM source_choice WHERE dashboard_id = ?"_s, {id}, [](const Row &row) { return row.text(0); });
+}
+
+Result<void> SourceChoicesStore::put(OrgId orgId, DashboardId id, const QString &json)
+{
+    const QString sql = m_database.dialect().upsert(u"source_choice"_s, {u"dashboard_id"_s}, {u"org_id"_s, u"choices"_s});
+    return m_database.execute(sql, {id, orgId, json}).map([](qint64) {});
+}
+
+} // namespace mdash
