@@ -2,6 +2,7 @@
 
 #include "features/sessions/loginroutes.h"
 #include "platform/http/dispatcher.h"
+#include "platform/http/proxymismatch.h"
 #include "platform/http/takeuntil.h"
 #include "platform/http/uri.h"
 
@@ -76,6 +77,8 @@ Result<Response> WebPagesRoutes::page(const Request &request, const Principal &)
         return fail(ErrorCode::NotFound, u"Not found"_s);
     if (request.path == "/" && !m_startPage.empty())
         return Response::redirect(m_home + m_startPage);
+    if (m_home != "/" && !isKnownPage(request.path) && (request.path + '/').starts_with(m_home))
+        return explainMismatch(ProxyMismatch::PathKept);
     Response response = Response::shared(m_page, std::string(Html));
     response.status = isKnownPage(request.path) ? 200 : 404;
     return response;

@@ -62,6 +62,7 @@ private:
 
     // Serving: httpsessionserve.cpp
     [[nodiscard]] bool locate(const RequestParser::Header &header);
+    bool leaveSubPath();
     [[nodiscard]] bool admit(const RequestParser::Header &header);
     [[nodiscard]] bool isForeignHost(const RequestParser::Header &header) const;
     [[nodiscard]] Request makeRequest(const RequestParser::Header &header);

@@ -1,5 +1,6 @@
 #include "base/asciitext.h"
 #include "platform/http/httpsession.h"
+#include "platform/http/proxymismatch.h"
 
 #include <boost/asio/post.hpp>
 
@@ -81,12 +82,22 @@ bool HttpSession::locate(const RequestParser::Header &header)
     if (m_isHealth)
         return true;
     if (isForeignHost(header)) {
-        send(Response::redirect(m_context.options.rootUrl, 301));
+        send(redirectOnce(m_context.options.rootUrl, m_target.query, 301, ProxyMismatch::HostReplaced));
         return false;
     }
+    return m_context.subUrl.empty() || leaveSubPath();
+}
+
+/// As locate(), for a root URL with a path.
+bool HttpSession::leaveSubPath()
+{
     const std::string &prefix = m_context.subUrl;
-    if (!m_context.options.serveFromSubPath || prefix.empty())
-        return true;
+    if (!m_context.options.serveFromSubPath) {
+        const bool isKept = m_path == prefix + "/login"; // other paths that begin so may be ours
+        if (isKept)
+            send(explainMismatch(ProxyMismatch::PathKept));
+        return !isKept;
+    }
     if (m_path.starts_with(prefix) && (m_path.size() == prefix.size() || m_path[prefix.size()] == '/')) {
         m_path.erase(0, prefix.size());
         if (m_path.empty())
@@ -96,7 +107,7 @@ bool HttpSession::locate(const RequestParser::Header &header)
         return true;
     }
     if (m_method == Method::Get) // as bookmarks of before the sub path ask
-        send(Response::redirect(prefix + std::string(m_target.path) + (m_target.query.empty() ? "" : "?" + std::string(m_target.query))));
+        send(redirectOnce(prefix + std::string(m_target.path) + (m_target.query.empty() ? "" : "?" + std::string(m_target.query)), m_target.query, 302, ProxyMismatch::PathCutOff));
     else
         refuse(ErrorCode::NotFound, "Not found");
     return false;

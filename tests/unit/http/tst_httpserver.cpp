@@ -363,8 +363,8 @@ private Q_SLOTS:
         QCOMPARE(fixture.get("/dash/api/user", "Cookie: session=ada\r\n").status, 200);
         QCOMPARE(fixture.get("/dash/healthz").status, 200);
         QCOMPARE(fixture.get("/healthz").status, 200);
-        QCOMPARE(fixture.get("/").header("Location"), std::string("/dash/"));
-        QCOMPARE(fixture.get("/dashboard?a=b").header("Location"), std::string("/dash/dashboard?a=b"));
+        QCOMPARE(fixture.get("/").header("Location"), std::string("/dash/?md-redirected"));
+        QCOMPARE(fixture.get("/dashboard?a=b").header("Location"), std::string("/dash/dashboard?a=b&md-redirected"));
         QCOMPARE(fixture.ask("POST /api/user HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n").status, 404);
         const RawAnswer page = fixture.get("/dash/d/x");
         QCOMPARE(page.header("Location"), std::string("/dash/login"));
@@ -379,7 +379,7 @@ private Q_SLOTS:
         options.enforceDomain = true;
         HttpFixture fixture(declare, options);
 
-        QCOMPARE(fixture.get("/login").header("Location"), std::string("https://dash.example.org/"));
+        QCOMPARE(fixture.get("/login").header("Location"), std::string("https://dash.example.org/?md-redirected"));
         QCOMPARE(fixture.get("/healthz").status, 200);
         QVERIFY(fixture.get("/metrics").status != 301);
         QCOMPARE(fixture.ask("GET /login HTTP/1.1\r\nHost: Dash.Example.org:3000\r\n\r\n").status, 200);

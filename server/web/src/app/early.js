@@ -16,6 +16,8 @@
     answer.catch(() => {}) // The page asks again.
     window.mdashEarlyView = { uid, search: location.search, began: performance.now(), answer }
   }
+  // The mark by which a node knows its own redirect.
+  if (location.search.includes('md-redirected')) history.replaceState(null, '', location.href.replace(/[?&]md-redirected/, ''))
   const root = document.documentElement
   const stored = (key) => { try { return localStorage.getItem(key) } catch { return null } }
   const theme = new URLSearchParams(location.search).get('theme') || stored('mdash.theme')
