@@ -4,10 +4,34 @@
 #include "features/datasources/datasourcereader.h"
 #include "features/datasources/datasourcetypes.h"
 
+#include <QLoggingCategory>
+#include <QUrl>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
+
+Q_LOGGING_CATEGORY(lcDataSources, "mdash.datasources")
+
+/// Scheme, host and port; what else an address holds may be secret.
+QString serverOf(const DataSource &source)
+{
+    const QUrl url(source.url.contains("://"_L1) ? source.url : u"http://"_s + source.url);
+    return url.toString(QUrl::RemoveUserInfo | QUrl::RemovePath | QUrl::RemoveQuery | QUrl::RemoveFragment);
+}
+
+/// Stored secrets go to the new server, since clients rely on that; so the log says who sent them there.
+void logMove(const DataSource &before, const DataSource &after, const QStringList &givenAnew, const Principal &caller)
+{
+    if (serverOf(before) == serverOf(after))
+        return;
+    QStringList kept = after.secretNames;
+    kept.removeIf([&](const QString &name) { return givenAnew.contains(name); });
+    qCWarning(lcDataSources) << "the address of a data source was changed" << "by" << (caller.login.isEmpty() ? caller.name : caller.login)
+        << "org" << caller.orgId.value << "name" << after.name << "uid" << after.uid << "from" << serverOf(before) << "to" << serverOf(after)
+        << "secrets kept" << kept.join(u", "_s);
+}
 
 void writeCommon(JsonWriter &json, const DataSource &source, OrgId orgId)
 {
@@ -150,9 +174,13 @@ Result<Response> DataSourcesRoutes::update(const Request &request, const Princip
     auto draft = readDraft(body->root());
     if (!draft)
         return tl::unexpected(draft.error());
-    return named(request, caller)
-        .and_then([&](const DataSource &existing) { return m_sources.update(caller.orgId, existing, std::move(*draft)); })
-        .map([&](const DataSource &source) { return savedAnswer(source, caller.orgId, "Datasource updated"); });
+    const auto existing = named(request, caller);
+    if (!existing)
+        return tl::unexpected(existing.error());
+    return m_sources.update(caller.orgId, *existing, *draft).map([&](const DataSource &source) {
+        logMove(*existing, source, draft->secrets.keys(), caller);
+        return savedAnswer(source, caller.orgId, "Datasource updated");
+    });
 }
 
 Result<Response> DataSourcesRoutes::remove(const Request &request, const Principal &caller)

@@ -216,6 +216,11 @@ Result<FolderView> FoldersService::update(const Principal &caller, const QString
         folder.uid = change.uid;
     folder.description = change.description.value_or(folder.description);
     folder.updatedBy = caller.userId;
+    const FolderEntry &stored = found->folder;
+    const bool isRepeated = stored.version > 1 && change.version == stored.version - 1 && stored.updatedBy == caller.userId &&
+        std::tie(folder.uid, folder.title, folder.description) == std::tie(stored.uid, stored.title, stored.description);
+    if (!change.overwrite && isRepeated) // as a balancer does when the first answer was lost
+        return found;
     if (!change.overwrite && change.version != folder.version)
         return folderChangedByOthers();
     const auto done = m_database.transact([&](Transaction &transaction) -> Result<void> {

@@ -220,6 +220,8 @@ void readEnvelope(ondemand::document &document, Envelope &envelope, PromAnswer &
             envelope.error = std::string_view(member.value());
         else if (key == "data" && !member.value().is_null())
             reader.readData(member.value());
+        else if (key == "isPartial" && member.value().raw_json_token().value().starts_with("true")) // of VictoriaMetrics
+            answer.notices.push_back({"warning", "The answer is partial: some of the data source's storage nodes did not answer."});
         else if ((key == "warnings" || key == "infos") && !member.value().is_null())
             for (auto text : member.value().get_array())
                 answer.notices.push_back({key == "warnings" ? "warning" : "info", std::string(std::string_view(text))});
