@@ -90,6 +90,8 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
     if (mdash::failPointsAreOn)
         QTextStream(stderr) << "metrics-dashboard-server: MD_FAILPOINT is set, so this node will fail on purpose\n";
     mdash::setUpLog(options.log);
+    if (options.log.file.isOn)
+        qInfo("Metrics Dashboard %s starts", qPrintable(QString::fromUtf8(mdash::productVersion)));
     raiseDescriptorLimit();
     for (;;) {
         if (const int status = serveOnce(options, signals); status != startsAgain)

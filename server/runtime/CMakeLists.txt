@@ -1,7 +1,7 @@
 # Runs a node: process, database, cluster, network and workers. Knows no feature by name but in features.h.
 mdash_add_library(mdash_runtime
     SOURCES administration.cpp certificatewatch.cpp clusterfigures.cpp clustermember.cpp datafolder.cpp databasemetrics.cpp databaseprobe.cpp
-            databaserights.cpp httpoptionsof.cpp log.cpp nodefeatures.cpp nodefigures.cpp nodeoptions.cpp nodeschema.cpp periodicjobs.cpp publishedsettings.cpp
+            databaserights.cpp httpoptionsof.cpp log.cpp logfile.cpp nodefeatures.cpp nodefigures.cpp nodeoptions.cpp nodeschema.cpp periodicjobs.cpp publishedsettings.cpp
             secretkey.cpp serverruntime.cpp stopsignals.cpp workergraph.cpp
     LINKS mdash_feature mdash_routes mdash_http)
 set_target_properties(mdash_runtime PROPERTIES AUTOMOC ON)

@@ -1,20 +1,32 @@
 #pragma once
 
-#include <QString>
-
-#include <vector>
+#include "platform/config/settings.h"
+#include "runtime/logfile.h"
 
 namespace mdash {
 
-/// Levels are debug, info, warn and error.
-struct LogOptions
+enum class LogLevel { Debug, Info, Warn, Error };
+
+struct LogSink
 {
-    QString level;
-    std::vector<std::pair<QString, QString>> filters; // category, its level
+    bool isOn = false;
+    std::optional<LogLevel> level; // absent: LogOptions::level
     bool isJson = false;
 };
 
-/// From now on the log has one line a message: time, level, category, text; and nothing less important than the level.
+struct LogOptions
+{
+    LogLevel level = LogLevel::Info;
+    std::vector<std::pair<QString, LogLevel>> filters; // category, its level in every sink
+    LogSink console, file;
+    LogFileOptions fileOptions;
+};
+
+/// Fails with InvalidInput for a filter that is none.
+[[nodiscard]] Result<LogOptions> readLogOptions(const Settings &settings);
+
+/// From now on the log has one line a message: time, level, category, text; and nothing less important than the level. What the
+/// file does not take goes to the console. Call once.
 void setUpLog(const LogOptions &options);
 
 } // namespace mdash

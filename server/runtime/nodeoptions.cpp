@@ -7,7 +7,6 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QHostAddress>
-#include <QRegularExpression>
 
 #include <thread>
 
@@ -42,7 +41,8 @@ ServerOptions readServer(const Settings &settings)
     server.isRootUrlConfigured = settings.isConfigured(u"server"_s, u"root_url"_s) || settings.isConfigured(u"server"_s, u"domain"_s);
     if (settings.boolean(u"server"_s, u"serve_from_sub_path"_s))
         server.subPath = server.rootUrl.path().chopped(1);
-    server.logsRequests = settings.boolean(u"server"_s, u"router_logging"_s);
+    server.logsRequests = settings.boolean(u"server"_s, u"router_logging"_s) ||
+        (settings.text(u"DEFAULT"_s, u"app_mode"_s) == "development"_L1 && !settings.isConfigured(u"server"_s, u"router_logging"_s));
     server.compresses = settings.boolean(u"server"_s, u"enable_gzip"_s);
     server.certFile = settings.path(u"server"_s, u"cert_file"_s);
     server.certKey = settings.path(u"server"_s, u"cert_key"_s);
@@ -179,20 +179,6 @@ Result<SmtpOptions> readSmtp(const Settings &settings)
     return smtp;
 }
 
-Result<LogOptions> readLog(const Settings &settings)
-{
-    const auto levelNamed = [](const QString &name) { return name == "critical"_L1 ? u"error"_s : name; };
-    LogOptions log{.level = levelNamed(settings.text(u"log"_s, u"level"_s)), .isJson = settings.text(u"log.console"_s, u"format"_s) == "json"_L1};
-    static const QRegularExpression filter(u"^([\\w.*-]+):(debug|info|warn|error|critical)$"_s);
-    for (const QString &each : settings.list(u"log"_s, u"filters"_s)) {
-        const auto match = filter.match(each);
-        if (!match.hasMatch())
-            return contradiction(u"[log] filters = %1: expected a part and its level such as mdash.access:warn"_s.arg(each));
-        log.filters.emplace_back(match.captured(1), levelNamed(match.captured(2)));
-    }
-    return log;
-}
-
 /// A port that is no number stays part of the name, which then has a colon as only IPv6 addresses have.
 Result<void> checkDatabaseHosts(const QStringList &hosts)
 {
@@ -257,7 +243,7 @@ Result<NodeOptions> readNodeOptions(const Settings &settings)
     if (!smtp)
         return tl::unexpected(smtp.error());
     options.smtp = *std::move(smtp);
-    auto log = readLog(settings);
+    auto log = readLogOptions(settings);
     if (!log)
         return tl::unexpected(log.error());
     options.log = *std::move(log);
