@@ -15,7 +15,6 @@ namespace {
 
 constexpr std::chrono::seconds LongestProvisioning{15}; // by another node, before this one is ready
 constexpr std::chrono::milliseconds ProvisioningPause{100};
-constexpr int ticksBetweenLooks = 10; // at the files
 
 QMap<QString, QString> environmentOfProcess()
 {
@@ -35,7 +34,7 @@ Result<void> ProvisioningNode::start()
     const auto givesUpAt = std::chrono::steady_clock::now() + LongestProvisioning;
     for (;;) {
         std::promise<Result<Outcome>> applied;
-        const bool isPosted = m_post([&applied](Worker &worker) { applied.set_value(worker.turn.run()); });
+        const bool isPosted = m_post([this, &applied](Worker &worker) { applied.set_value(look(worker, true)); });
         const auto outcome = isPosted ? applied.get_future().get() : Result<Outcome>(Outcome::Applied);
         const bool isAgain = outcome ? *outcome == Outcome::Busy && std::chrono::steady_clock::now() < givesUpAt : isAway(outcome.error(), m_node.database);
         if (!isAgain)
@@ -44,13 +43,28 @@ Result<void> ProvisioningNode::start()
     }
 }
 
+Result<ProvisioningTurn::Outcome> ProvisioningNode::look(Worker &worker, bool areDashboardsDue)
+{
+    const std::unique_lock lock(m_looking, std::try_to_lock);
+    if (!lock)
+        return ProvisioningTurn::Outcome::Busy;
+    const QString yaml = worker.service.yamlHash();
+    const bool isChanged = std::exchange(m_yamlHash, yaml) != yaml;
+    if (isChanged)
+        m_updateSeconds = worker.service.updateSeconds();
+    return isChanged || areDashboardsDue ? worker.turn.run() : worker.turn.resume();
+}
+
 /// A file that is wrong by now is reported and stays as it was.
 void ProvisioningNode::tick()
 {
-    if (m_ticks == 0 || ++m_ticks % ticksBetweenLooks != 0)
+    if (m_ticks == 0)
         return;
-    static_cast<void>(m_post([](Worker &worker) {
-        const auto applied = worker.turn.run();
+    const bool areDashboardsDue = ++m_ticks % m_updateSeconds == 0;
+    if (!areDashboardsDue && m_ticks % usualUpdateSeconds != 0)
+        return;
+    static_cast<void>(m_post([this, areDashboardsDue](Worker &worker) {
+        const auto applied = look(worker, areDashboardsDue);
         if (!applied && applied.error().code != ErrorCode::Unavailable) // the log says once that the database is away
             qWarning().noquote() << applied.error().detail;
     }));

@@ -28,9 +28,14 @@ public:
     const Fingerprints prints;
 
 private:
+    Result<ProvisioningTurn::Outcome> look(Worker &worker, bool areDashboardsDue);
+
     NodeBase &m_node;
     PostTo<Worker> m_post;
     int m_ticks = 0; // since start(), and 1
+    std::atomic<qint64> m_updateSeconds{usualUpdateSeconds};
+    std::mutex m_looking;
+    QString m_yamlHash; // guarded by m_looking
 };
 
 struct ProvisioningWorker

@@ -58,6 +58,8 @@ Result<DashboardProvider> readProvider(const YamlValue &value, const QString &fi
     provider.folderUid = fields.text("folderUid");
     provider.disablesDeletion = fields.boolean("disableDeletion");
     provider.allowsUiUpdates = fields.boolean("allowUiUpdates");
+    if (const qint64 seconds = value["updateIntervalSeconds"].integer(0).value_or(0); seconds > 0)
+        provider.updateSeconds = seconds;
     YamlFields options(value["options"]);
     const QString path = value["options"]["path"].exists() ? options.required("path") : options.required("folder"); // its name in old files
     provider.hasFoldersFromFiles = options.boolean("foldersFromFilesStructure");
@@ -97,6 +99,29 @@ Result<DataSourcesFile> readDataSources(const YamlValue &document, const QString
     for (const YamlValue &each : lists.list("datasources"))
         file.sources.push_back(lists.take(readSource(each), {}));
     return lists.finish(std::move(file));
+}
+
+QByteArray bytesOfFile(const QString &path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+void addLabelled(QCryptographicHash &hash, const QString &label, const QByteArray &bytes)
+{
+    hash.addData(label.toUtf8() + '\0' + QByteArray::number(bytes.size()) + '\0');
+    hash.addData(bytes);
+}
+
+void addYamlFiles(QCryptographicHash &hash, const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
+{
+    for (const QString &kind : QStringList{u"datasources"_s, u"dashboards"_s} + otherFolders) {
+        for (const QString &path : yamlFilesIn(root + u'/' + kind)) {
+            const std::string bytes = bytesOfFile(path).toStdString();
+            const QString text = QString::fromStdString(decodeText(bytes, "#").value_or(bytes));
+            addLabelled(hash, kind + u'/' + QFileInfo(path).fileName(), withReferences(text, environment).value_or(text).toUtf8());
+        }
+    }
 }
 
 } // namespace
@@ -156,27 +181,21 @@ Result<std::vector<ProvisioningFile>> readProvisioningFiles(const QString &folde
     return files;
 }
 
+QString hashOfYamlFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    addYamlFiles(hash, root, environment, otherFolders);
+    return QString::fromLatin1(hash.result().toHex());
+}
+
 Result<QString> hashOfFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
 {
     QCryptographicHash hash(QCryptographicHash::Sha256);
-    const auto read = [](const QString &path) {
-        QFile file(path);
-        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-    };
-    const auto add = [&](const QString &label, const QByteArray &bytes) {
-        hash.addData(label.toUtf8() + '\0' + QByteArray::number(bytes.size()) + '\0');
-        hash.addData(bytes);
-    };
-    for (const QString &kind : QStringList{u"datasources"_s, u"dashboards"_s} + otherFolders) {
-        for (const QString &path : yamlFilesIn(root + u'/' + kind)) {
-            const QString text = QString::fromUtf8(decodeMarked(read(path)));
-            add(kind + u'/' + QFileInfo(path).fileName(), withReferences(text, environment).value_or(text).toUtf8());
-        }
-    }
+    addYamlFiles(hash, root, environment, otherFolders);
     return readDashboardProviders(root, environment).map([&](const std::vector<DashboardProvider> &providers) {
         for (const DashboardProvider &provider : providers) {
             for (const QString &path : dashboardFilesOf(provider))
-                add(provider.name + u'/' + path, read(QDir(provider.path).filePath(path)));
+                addLabelled(hash, provider.name + u'/' + path, bytesOfFile(QDir(provider.path).filePath(path)));
         }
         return QString::fromLatin1(hash.result().toHex());
     });

@@ -35,6 +35,8 @@ struct DataSourcesFile
     bool prunes = false; // its sources go when no file names them any more
 };
 
+inline constexpr qint64 usualUpdateSeconds = 10;
+
 /// One provider of dashboards/*.yaml: a folder of dashboard files.
 struct DashboardProvider
 {
@@ -45,6 +47,7 @@ struct DashboardProvider
     bool disablesDeletion = false;
     bool allowsUiUpdates = false;
     bool hasFoldersFromFiles = false; // sub-folders of the path become folders
+    qint64 updateSeconds = usualUpdateSeconds; // between two looks at its files
 };
 
 /// Read every YAML file of `<root>/datasources` and `<root>/dashboards`. Values may hold $NAME, ${NAME}, $__env{NAME} and
@@ -59,6 +62,9 @@ struct DashboardProvider
 /// wherever their folders lie. It changes with the environment variables and files that the YAML files refer to.
 /// @p otherFolders of @p root hold YAML files of other kinds.
 [[nodiscard]] Result<QString> hashOfFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders = {});
+
+/// The same without the dashboards, which may be many.
+[[nodiscard]] QString hashOfYamlFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders);
 
 /// Every YAML file of @p folder, sorted by name. Fails as those above, also for a file that has none of @p keys.
 [[nodiscard]] Result<std::vector<ProvisioningFile>> readProvisioningFiles(const QString &folder, const QStringList &keys,

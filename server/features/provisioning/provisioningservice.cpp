@@ -76,6 +76,19 @@ Result<QString> ProvisioningService::filesHash() const
     return hashOfFiles(m_root, m_environment, foldersOf(m_others));
 }
 
+QString ProvisioningService::yamlHash() const
+{
+    return hashOfYamlFiles(m_root, m_environment, foldersOf(m_others));
+}
+
+qint64 ProvisioningService::updateSeconds() const
+{
+    const auto providers = readDashboardProviders(m_root, m_environment);
+    if (!providers || providers->empty())
+        return usualUpdateSeconds;
+    return std::ranges::min_element(*providers, {}, &DashboardProvider::updateSeconds)->updateSeconds;
+}
+
 Result<bool> ProvisioningService::applyOthers(const Rules &rules)
 {
     bool isComplete = true;

@@ -19,6 +19,9 @@ public:
 
     /// See hashOfFiles().
     [[nodiscard]] Result<QString> filesHash() const;
+    [[nodiscard]] QString yamlHash() const;
+    /// The shortest `updateIntervalSeconds` of the providers: the cluster agrees on all files at once.
+    [[nodiscard]] qint64 updateSeconds() const;
 
     using Rules = ProvisioningRules;
     /// True if all of it was applied. Fails only if a file cannot be understood; that is then for the operator to mend.

@@ -51,7 +51,12 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::run(bool again)
     if (!hash)
         return tl::unexpected(hash.error());
     m_hash.set(*hash);
-    const QString print = m_print(*hash);
+    return resume(again);
+}
+
+Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
+{
+    const QString print = m_print(m_hash.value());
     const QString kept = QString::fromLatin1(sha256Hex(print.toUtf8())); // of the print, since the files may name secrets
     const auto applied = m_store.applied();
     if (!applied)

@@ -68,6 +68,8 @@ public:
     };
     /// @p again: also what was applied before. Fails only if a file cannot be understood, or the database does not answer.
     [[nodiscard]] Result<Outcome> run(bool again = false);
+    /// As run(), for the files as they were when it last read them: others may have got them since.
+    [[nodiscard]] Result<Outcome> resume(bool again = false);
 
 private:
     struct Votes
