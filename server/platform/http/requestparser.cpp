@@ -1,6 +1,7 @@
 #include "platform/http/requestparser.h"
 
 #include "platform/http/takeuntil.h"
+#include "platform/http/tokenlist.h"
 
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/basic_parser.hpp>
@@ -44,21 +45,6 @@ Method toMethod(http::verb verb)
 bool isHexDigit(char c)
 {
     return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
-}
-
-/// True if the comma-separated list @p value has @p token, ignoring case.
-bool hasToken(std::string_view value, std::string_view token)
-{
-    while (!value.empty()) {
-        std::string_view one = takeUntil(value, ',');
-        while (!one.empty() && (one.front() == ' ' || one.front() == '\t'))
-            one.remove_prefix(1);
-        while (!one.empty() && (one.back() == ' ' || one.back() == '\t'))
-            one.remove_suffix(1);
-        if (beast::iequals({one.data(), one.size()}, {token.data(), token.size()}))
-            return true;
-    }
-    return false;
 }
 
 /// False if @p bytes, where Beast waits for the rest of a chunk's header, cannot become one: Beast looks only once the

@@ -1,6 +1,7 @@
 #include "platform/http/responsehead.h"
 
 #include <boost/beast/core/string.hpp>
+#include <boost/beast/http/status.hpp>
 
 #include <algorithm>
 #include <array>
@@ -48,44 +49,6 @@ std::string contentSecurityPolicy(const HttpOptions &options)
 }
 
 } // namespace
-
-std::string_view reasonPhrase(int status)
-{
-    switch (status) {
-    case 200: return "OK";
-    case 201: return "Created";
-    case 202: return "Accepted";
-    case 204: return "No Content";
-    case 206: return "Partial Content";
-    case 207: return "Multi-Status";
-    case 301: return "Moved Permanently";
-    case 302: return "Found";
-    case 303: return "See Other";
-    case 304: return "Not Modified";
-    case 307: return "Temporary Redirect";
-    case 308: return "Permanent Redirect";
-    case 400: return "Bad Request";
-    case 401: return "Unauthorized";
-    case 403: return "Forbidden";
-    case 404: return "Not Found";
-    case 405: return "Method Not Allowed";
-    case 408: return "Request Timeout";
-    case 409: return "Conflict";
-    case 412: return "Precondition Failed";
-    case 413: return "Content Too Large";
-    case 414: return "URI Too Long";
-    case 415: return "Unsupported Media Type";
-    case 422: return "Unprocessable Content";
-    case 429: return "Too Many Requests";
-    case 431: return "Request Header Fields Too Large";
-    case 500: return "Internal Server Error";
-    case 501: return "Not Implemented";
-    case 502: return "Bad Gateway";
-    case 503: return "Service Unavailable";
-    case 504: return "Gateway Timeout";
-    default: return "Status";
-    }
-}
 
 void appendHttpDate(std::string &out, qint64 unixSeconds)
 {
@@ -144,7 +107,8 @@ void ResponseHead::begin(std::string &out, const Line &line, bool isCacheable, b
 {
     out.append("HTTP/1.1 ");
     appendNumber(out, static_cast<std::size_t>(line.status));
-    out.append(" ").append(reasonPhrase(line.status)).append("\r\nDate: ").append(line.date).append("\r\n");
+    const std::string_view phrase = obsolete_reason(boost::beast::http::int_to_status(static_cast<unsigned>(line.status)));
+    out.append(" ").append(phrase).append("\r\nDate: ").append(line.date).append("\r\n");
     if (!line.contentType.empty())
         appendLine(out, "Content-Type", line.contentType);
     if (line.framing == Framing::Length) {

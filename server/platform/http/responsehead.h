@@ -46,8 +46,6 @@ private:
 };
 
 /// "Not Found" for 404.
-[[nodiscard]] std::string_view reasonPhrase(int status);
-
 /// Appends "Sun, 06 Nov 1994 08:49:37 GMT".
 void appendHttpDate(std::string &out, qint64 unixSeconds);
 

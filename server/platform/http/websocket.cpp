@@ -1,6 +1,6 @@
 #include "platform/http/websocket.h"
 
-#include "platform/http/takeuntil.h"
+#include "platform/http/tokenlist.h"
 
 #include <QByteArray>
 
@@ -8,18 +8,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-/// Whether the list @p value, such as "keep-alive, Upgrade", has @p token.
-bool hasToken(std::string_view value, QByteArrayView token)
-{
-    while (!value.empty()) {
-        const std::string_view one = takeUntil(value, ',');
-        const QByteArrayView text(one.data(), static_cast<qsizetype>(one.size()));
-        if (text.trimmed().compare(token, Qt::CaseInsensitive) == 0)
-            return true;
-    }
-    return false;
-}
 
 bool isKey(std::string_view text)
 {

@@ -11,8 +11,6 @@ namespace mdash {
 namespace {
 
 constexpr qsizetype wordBytes = 42; // in one encoded word, so that the line of a subject has less than 78 characters
-constexpr qsizetype lineLength = 76;
-constexpr char boundary[] = "=_alternative"; // never part of base64
 
 /// Letters as they are, anything else as encoded words of RFC 2047.
 QByteArray headerText(const QString &text)
@@ -41,13 +39,9 @@ QByteArray mailbox(const std::string &address, const QString &name)
     return name.trimmed().isEmpty() ? inBrackets : headerText(name.trimmed()) + "\r\n " + inBrackets;
 }
 
-QByteArray part(const char *type, const QString &content)
+std::string withMailLineEnds(const QString &content)
 {
-    QByteArray lines = "--"_ba + boundary + "\r\nContent-Type: " + type + "; charset=UTF-8\r\nContent-Transfer-Encoding: base64\r\n\r\n";
-    const QByteArray encoded = content.toUtf8().replace("\r\n", "\n").replace("\n", "\r\n").toBase64();
-    for (qsizetype at = 0; at < encoded.size(); at += lineLength)
-        lines += encoded.mid(at, lineLength) + "\r\n";
-    return lines;
+    return content.toUtf8().replace("\r\n", "\n").replace("\n", "\r\n").toStdString();
 }
 
 } // namespace
@@ -82,12 +76,13 @@ Result<MailMessage> writeMail(const Mail &mail, const MailAddress &from, TimePoi
     }
     const QString id = mail.id.isEmpty() ? QUuid::createUuid().toString(QUuid::WithoutBraces) : mail.id;
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(sentAt.time_since_epoch().count(), Qt::UTC);
-    QByteArray text = "Date: " + time.toString(Qt::RFC2822Date).toLatin1() + "\r\nFrom: " + mailbox(*sender, from.name)
-        + "\r\nTo: " + mailboxes + "\r\nSubject: " + headerText(mail.subject) + "\r\nMessage-ID: <" + id.toLatin1()
-        + '@' + QByteArray::fromStdString(sender->substr(sender->rfind('@') + 1)) + ">\r\nAuto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n";
-    text += "Content-Type: multipart/alternative; boundary=\""_ba + boundary + "\"\r\n\r\n";
-    text += part("text/plain", mail.text) + part("text/html", mail.html) + "--" + boundary + "--\r\n";
-    return MailMessage{*sender, std::move(receivers), text.toStdString()};
+    std::vector<std::string> head{"Date: " + time.toString(Qt::RFC2822Date).toStdString(),
+                                  "From: " + mailbox(*sender, from.name).toStdString(),
+                                  "To: " + mailboxes.toStdString(),
+                                  "Subject: " + headerText(mail.subject).toStdString(),
+                                  "Message-ID: <" + id.toStdString() + sender->substr(sender->rfind('@')) + '>',
+                                  "Auto-Submitted: auto-generated"};
+    return MailMessage{*sender, std::move(receivers), std::move(head), withMailLineEnds(mail.text), withMailLineEnds(mail.html)};
 }
 
 } // namespace mdash

@@ -28,7 +28,8 @@ struct MailMessage
 {
     std::string from;
     std::vector<std::string> to;
-    std::string text; // RFC 5322, lines end with \r\n
+    std::vector<std::string> head; // fields of RFC 5322, folded; without those of MIME
+    std::string text, html;        // UTF-8, lines end with \r\n
 };
 
 /// @p text as it goes to a mail server, its domain in ASCII. Fails with InvalidInput for what is no address of that form.

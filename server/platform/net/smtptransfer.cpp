@@ -23,18 +23,31 @@ SmtpTransfer::SmtpTransfer(const SmtpOptions &server, const MailMessage &message
                            const std::function<bool()> &mayBegin)
     : m_server(server), m_message(message), m_isStopping(isStopping), m_mayBegin(mayBegin), m_easy(curl_easy_init())
 {
-    for (const std::string &receiver : message.to) {
-        curl_slist *longer = curl_slist_append(m_receivers.get(), receiver.c_str());
-        (void)m_receivers.release();
-        m_receivers.reset(longer);
-    }
+    for (const std::string &receiver : message.to)
+        append(m_receivers, receiver.c_str());
+    for (const std::string &field : message.head)
+        append(m_head, field.c_str());
+    append(m_head, "Content-Type: multipart/alternative");
+}
+
+void SmtpTransfer::append(List &list, const char *text)
+{
+    list.reset(curl_slist_append(list.release(), text));
+}
+
+curl_mimepart *SmtpTransfer::addPart(const char *type)
+{
+    curl_mimepart *part = curl_mime_addpart(m_parts.get());
+    curl_mime_type(part, type);
+    curl_mime_encoder(part, "base64");
+    return part;
 }
 
 Result<void> SmtpTransfer::run()
 {
     if (m_isStopping)
         return tl::unexpected(notYet(u"the node is stopping"_s));
-    if (!m_easy || !m_receivers)
+    if (!m_easy || !m_receivers || !m_head || !m_parts)
         return tl::unexpected(notYet(u"out of memory"_s));
     setServer();
     setMessage();
@@ -80,9 +93,11 @@ void SmtpTransfer::setMessage()
     CURL *easy = m_easy.get();
     curl_easy_setopt(easy, CURLOPT_MAIL_FROM, m_message.from.c_str());
     curl_easy_setopt(easy, CURLOPT_MAIL_RCPT, m_receivers.get());
-    curl_easy_setopt(easy, CURLOPT_UPLOAD, 1L);
-    curl_easy_setopt(easy, CURLOPT_READFUNCTION, &SmtpTransfer::onRead);
-    curl_easy_setopt(easy, CURLOPT_READDATA, this);
+    // Of unknown length, so that onRead() is asked for an empty text, too.
+    curl_mime_data_cb(addPart("text/plain; charset=UTF-8"), -1, &SmtpTransfer::onRead, nullptr, nullptr, this);
+    curl_mime_data(addPart("text/html; charset=UTF-8"), m_message.html.data(), m_message.html.size());
+    curl_easy_setopt(easy, CURLOPT_HTTPHEADER, m_head.get());
+    curl_easy_setopt(easy, CURLOPT_MIMEPOST, m_parts.get());
     curl_easy_setopt(easy, CURLOPT_HEADERFUNCTION, &SmtpTransfer::onReply);
     curl_easy_setopt(easy, CURLOPT_HEADERDATA, this);
     curl_easy_setopt(easy, CURLOPT_XFERINFOFUNCTION, &SmtpTransfer::onProgress);
@@ -93,8 +108,9 @@ void SmtpTransfer::setMessage()
 std::size_t SmtpTransfer::onRead(char *buffer, std::size_t, std::size_t most, void *self)
 {
     auto &transfer = *static_cast<SmtpTransfer *>(self);
-    if (transfer.m_taken == 0 && transfer.m_mayBegin && !transfer.m_mayBegin())
+    if (!transfer.m_hasBegun && transfer.m_mayBegin && !transfer.m_mayBegin())
         return CURL_READFUNC_ABORT;
+    transfer.m_hasBegun = true;
     const std::size_t count = transfer.m_message.text.copy(buffer, most, transfer.m_taken);
     transfer.m_taken += count;
     return count;
@@ -129,7 +145,7 @@ Error SmtpTransfer::errorOf(CURLcode code) const
         return {ErrorCode::BadGateway, u"the mail server refused the message: %1"_s.arg(reply), u"mail.refused"_s, {}};
     if (m_reply.starts_with('4'))
         return notYet(u"the mail server does not take the message now: %1"_s.arg(reply));
-    if (m_taken > 0)
+    if (m_hasBegun)
         return {ErrorCode::Timeout, u"the mail server did not say whether it took the message"_s, u"mail.unknown"_s, {}};
     return notYet(u"the mail server does not answer"_s);
 }

@@ -25,6 +25,10 @@ private:
     struct FreeEasy { void operator()(CURL *easy) const { curl_easy_cleanup(easy); } };
     struct FreeList { void operator()(curl_slist *list) const { curl_slist_free_all(list); } };
 
+    using List = std::unique_ptr<curl_slist, FreeList>;
+
+    static void append(List &list, const char *text);
+    curl_mimepart *addPart(const char *type);
     void setServer();
     void setMessage();
     [[nodiscard]] Error errorOf(CURLcode code) const;
@@ -38,8 +42,10 @@ private:
     const std::atomic<bool> &m_isStopping;
     const std::function<bool()> &m_mayBegin;
     const std::unique_ptr<CURL, FreeEasy> m_easy;
-    std::unique_ptr<curl_slist, FreeList> m_receivers;
-    std::size_t m_taken = 0; // bytes of the message that curl has
+    const std::unique_ptr<curl_mime, void (*)(curl_mime *)> m_parts{curl_mime_init(m_easy.get()), curl_mime_free};
+    List m_receivers, m_head;
+    bool m_hasBegun = false; // the message may have arrived
+    std::size_t m_taken = 0; // bytes of its text that curl has
     std::string m_reply;     // the server's last line
 };
 

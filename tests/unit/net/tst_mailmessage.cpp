@@ -12,7 +12,10 @@ class tst_MailMessage : public QObject
     static QByteArrayList linesOf(const Mail &mail, const MailAddress &from = {u"md@example.org"_s, u"Metrics"_s})
     {
         const auto message = writeMail(mail, from, TimePoint(Millis(1'700'000'000'000)));
-        return message ? QByteArray::fromStdString(message->text).replace("\r\n", "\n").split('\n') : QByteArrayList();
+        QByteArrayList lines;
+        for (const std::string &field : message.value().head)
+            lines += QByteArray::fromStdString(field).replace("\r\n", "\n").split('\n');
+        return lines;
     }
 
 private Q_SLOTS:
@@ -20,7 +23,7 @@ private Q_SLOTS:
     {
         const QByteArrayList lines = linesOf({{u"ada@example.org"_s, u"Ada"_s}, u"News"_s, u"a"_s, u"b"_s, u"id-7"_s});
         for (const char *line : {"Date: 14 Nov 2023 22:13:20 +0000", "From: Metrics", " <md@example.org>", "To: Ada", " <ada@example.org>", "Subject: News",
-                                 "Message-ID: <id-7@example.org>", "MIME-Version: 1.0"})
+                                 "Message-ID: <id-7@example.org>"})
             QVERIFY2(lines.contains(line), line);
     }
 
