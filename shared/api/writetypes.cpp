@@ -2,6 +2,7 @@
 #include "api/alertnotifications.h"
 #include "api/cluster.h"
 #include "api/content.h"
+#include "api/frontendsession.h"
 #include "api/people.h"
 #include "api/typescript.h"
 #include "api/viewstream.h"
@@ -18,7 +19,7 @@ int main(int count, char *arguments[])
         qFatal("usage: mdash_write_types FILE");
     TypeScript types;
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
-    types.add<MissingSourceList, SourceChoiceList>();
+    types.add<FrontendSession, MissingSourceList, SourceChoiceList>();
     types.add<NotificationList, NotificationDetails, NotificationSettlement, NotificationGroupList>();
     types.add<view::ViewRequest, view::DashboardLine, view::VariableLine, view::PanelLine, view::AnnotationsLine, view::MovedLine, view::ErrorLine,
               view::EndLine>();

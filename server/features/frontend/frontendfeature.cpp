@@ -35,10 +35,8 @@ FrontendFacts factsOf(const NodeBase &node, const QueryBackends &backends)
 
 Result<void> FrontendNode::check(const Settings &settings)
 {
-    for (const auto &[key, usual] : {std::pair(u"default_theme"_s, u"system"_s), std::pair(u"default_language"_s, u"en-US"_s)}) {
-        if (settings.text(u"users"_s, key) != usual)
-            qWarning().noquote() << "[users]" << key << "has no effect yet: people choose for themselves";
-    }
+    if (const QString language = settings.text(u"users"_s, u"default_language"_s); !language.startsWith("en"_L1, Qt::CaseInsensitive))
+        qWarning().noquote() << "[users] default_language =" << language << "has no effect on texts: this release has English ones only";
     const QString home = settings.text(u"users"_s, u"home_page"_s);
     if (home.isEmpty() || (home.startsWith(u'/') && !home.startsWith("//"_L1) && !home.contains(u'\\') && home != "/"_L1))
         return {};
@@ -46,14 +44,16 @@ Result<void> FrontendNode::check(const Settings &settings)
 }
 
 FrontendWorker::FrontendWorker(WorkerBase &worker, Needs needs)
-    : settingsRoutes(needs.get<DataSourcesWorker>().service, needs.get<LicenceWorker>().service, factsOf(worker.node, needs.get<QueriesWorker>().backends)), pluginsRoutes(compatibilityVersion),
+    : sessionRoutes(needs.get<PermissionsWorker>().service, needs.get<PreferencesWorker>().service, needs.get<DashboardsWorker>().service, *worker.node.settings),
+      settingsRoutes(needs.get<DataSourcesWorker>().service, needs.get<LicenceWorker>().service, factsOf(worker.node, needs.get<QueriesWorker>().backends)), pluginsRoutes(compatibilityVersion),
       pagesRoutes(webFiles(), worker.node.subUrl().toStdString(), worker.node.settings->text(u"users"_s, u"home_page"_s).mid(1).toStdString(),
-                  worker.node.mailer.isOn())
+                  {worker.node.mailer.isOn(), worker.node.settings->text(u"users"_s, u"default_theme"_s).toUtf8(), QString::fromUtf8(productVersion).toUtf8()})
 {
 }
 
 void FrontendWorker::declare(Router &router)
 {
+    sessionRoutes.declare(router);
     settingsRoutes.declare(router);
     pluginsRoutes.declare(router);
     pagesRoutes.declare(router);

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "features/dashboards/dashboardsfeature.h"
+#include "features/frontend/frontendsessionroutes.h"
 #include "features/frontend/frontendsettingsroutes.h"
 #include "features/frontend/pluginsroutes.h"
 #include "features/frontend/webpagesroutes.h"
@@ -18,10 +20,11 @@ struct FrontendNode
 
 struct FrontendWorker
 {
-    using Needs = Uses<DataSourcesWorker, LicenceWorker, QueriesWorker, SelfMetricsWorker>; // the last one adds a kind of data source
+    using Needs = Uses<PermissionsWorker, PreferencesWorker, DashboardsWorker, DataSourcesWorker, LicenceWorker, QueriesWorker, SelfMetricsWorker>; // the last one adds a kind of data source
     FrontendWorker(WorkerBase &worker, Needs needs);
     void declare(Router &router);
 
+    FrontendSessionRoutes sessionRoutes;
     FrontendSettingsRoutes settingsRoutes;
     PluginsRoutes pluginsRoutes;
     WebPagesRoutes pagesRoutes;

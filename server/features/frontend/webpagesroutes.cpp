@@ -24,13 +24,14 @@ constexpr std::array<std::string_view, 29> PageRoots{
     "playlists", "plugins", "profile", "public-dashboards", "signup", "teams", "user", "users"};
 
 /// A page with what this node writes into it; none if the file is not embedded.
-std::shared_ptr<const std::string> filled(std::span<const WebFile> files, std::string_view path, const std::string &base, bool sendsMail)
+std::shared_ptr<const std::string> filled(std::span<const WebFile> files, std::string_view path, const std::string &base, const PageFacts &facts)
 {
     const auto file = std::ranges::find(files, path, &WebFile::path);
     if (file == files.end())
         return nullptr;
     QByteArray text(file->plain.data(), static_cast<qsizetype>(file->plain.size()));
-    text.replace("__BASE__", QByteArray::fromStdString(base)).replace("__MAIL__", sendsMail ? "on" : "off");
+    text.replace("__BASE__", QByteArray::fromStdString(base)).replace("__MAIL__", facts.sendsMail ? "on" : "off");
+    text.replace("__THEME__", facts.theme).replace("__VERSION__", facts.version);
     return std::make_shared<const std::string>(text.toStdString());
 }
 
@@ -43,9 +44,9 @@ bool isKnownPage(std::string_view path)
     return root.empty() || std::ranges::find(PageRoots, root) != PageRoots.end();
 }
 
-WebPagesRoutes::WebPagesRoutes(std::span<const WebFile> files, const std::string &subUrl, std::string startPage, bool sendsMail)
-    : m_home(subUrl + "/"), m_startPage(std::move(startPage)), m_page(filled(files, "/index.html", m_home, sendsMail)),
-      m_signIn(filled(files, "/login.html", m_home, sendsMail))
+WebPagesRoutes::WebPagesRoutes(std::span<const WebFile> files, const std::string &subUrl, std::string startPage, const PageFacts &facts)
+    : m_home(subUrl + "/"), m_startPage(std::move(startPage)), m_page(filled(files, "/index.html", m_home, facts)),
+      m_signIn(filled(files, "/login.html", m_home, facts))
 {
 }
 

@@ -5,14 +5,21 @@
 
 namespace mdash {
 
+/// What a page knows before it has asked anything.
+struct PageFacts
+{
+    bool sendsMail = false; // who forgot the password may ask for a link
+    QByteArray theme, version;
+};
+
 /// The pages of the browser UI: /login, invitations and new passwords for everybody, every other path that is no API for who is
 /// signed in; the browser's own router knows what stands there. Without embedded files there are no pages.
 class WebPagesRoutes
 {
 public:
     /// @p subUrl is the path of root_url without its last slash. / leads to @p startPage, a path without its first slash, if
-    /// there is one. @p sendsMail: who forgot the password may ask for a link.
-    WebPagesRoutes(std::span<const WebFile> files, const std::string &subUrl, std::string startPage = {}, bool sendsMail = false);
+    /// there is one.
+    WebPagesRoutes(std::span<const WebFile> files, const std::string &subUrl, std::string startPage = {}, const PageFacts &facts = {});
     void declare(Router &router);
 
 private:

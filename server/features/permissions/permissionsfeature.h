@@ -10,7 +10,7 @@ struct PermissionsWorker
 {
     using Needs = Uses<QuotasWorker>;
     PermissionsWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database), service(store, worker.node.settings->boolean(QStringLiteral("users"), QStringLiteral("editors_can_admin"))),
+        : store(worker.database), service(store, worker.node.settings->boolean(QStringLiteral("users"), QStringLiteral("editors_can_admin")), worker.node.settings->boolean(QStringLiteral("users"), QStringLiteral("viewers_can_edit"))),
           roleAuthorizer(service, needs.get<QuotasWorker>().service)
     {
     }

@@ -11,7 +11,7 @@ class PermissionsService
 {
 public:
     /// @p editorsCanAdmin is `[users] editors_can_admin`: editors may make teams.
-    PermissionsService(PermissionsStore &store, bool editorsCanAdmin) : m_store(store), m_editorsCanAdmin(editorsCanAdmin) {}
+    PermissionsService(PermissionsStore &store, bool editorsCanAdmin, bool viewersCanEdit = false) : m_store(store), m_editorsCanAdmin(editorsCanAdmin), m_viewersCanEdit(viewersCanEdit) {}
 
     /// The caller's right on one object. At most one statement; none for administrators.
     [[nodiscard]] Result<Right> rightOn(const Principal &caller, const SecuredObject &object);
@@ -51,7 +51,7 @@ private:
     Result<void> check(OrgId orgId, const Grantee &grantee, Right right);
     [[nodiscard]] bool holdsByRole(const Action &action, const Principal &caller) const;
     PermissionsStore &m_store;
-    bool m_editorsCanAdmin;
+    bool m_editorsCanAdmin, m_viewersCanEdit;
 };
 
 } // namespace mdash

@@ -1,0 +1,54 @@
+#include "features/frontend/frontendsessionroutes.h"
+
+#include "api/describedjson.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+SessionPreferences configuredPreferences(const Settings &settings)
+{
+    const bool hasHome = !settings.text(u"dashboards"_s, u"default_home_dashboard_path"_s).isEmpty();
+    return {.theme = settings.text(u"users"_s, u"default_theme"_s),
+            .language = settings.text(u"users"_s, u"default_language"_s),
+            .homeDashboardUid = hasHome ? QString(configuredHomeUid) : QString()};
+}
+
+} // namespace
+
+FrontendSessionRoutes::FrontendSessionRoutes(PermissionsService &permissions, PreferencesService &preferences, DashboardsService &dashboards, const Settings &settings)
+    : m_permissions(permissions), m_preferences(preferences), m_dashboards(dashboards), m_defaults(configuredPreferences(settings))
+{
+}
+
+void FrontendSessionRoutes::declare(Router &router)
+{
+    router.add({Method::Get, "/api/frontend/session", Access::signedIn(), 0, handler(this, &FrontendSessionRoutes::session)});
+}
+
+Result<SessionPreferences> FrontendSessionRoutes::preferencesOf(const Principal &caller)
+{
+    return m_preferences.effectiveFor(caller).map([&](const Preferences &chosen) {
+        const bool hasHome = !chosen.homeDashboardUid.isEmpty() && m_dashboards.get(caller, chosen.homeDashboardUid);
+        return SessionPreferences{chosen.theme.isEmpty() ? m_defaults.theme : chosen.theme, chosen.language.isEmpty() ? m_defaults.language : chosen.language,
+                                  chosen.timezone, chosen.weekStart, hasHome ? chosen.homeDashboardUid : m_defaults.homeDashboardUid};
+    });
+}
+
+Result<Response> FrontendSessionRoutes::session(const Request &, const Principal &caller)
+{
+    const auto actions = m_permissions.actionsOf(caller);
+    if (!actions)
+        return tl::unexpected(actions.error());
+    return preferencesOf(caller).map([&](SessionPreferences preferences) {
+        FrontendSession answer{.orgId = caller.orgId.value, .preferences = std::move(preferences)};
+        if (caller.userId.isSet())
+            answer.user = SessionUser{caller.userId.value, caller.login, caller.name, caller.email};
+        for (const Action *action : *actions)
+            answer.actions.emplace_back(action->name);
+        return Response::json(jsonOf(answer));
+    });
+}
+
+} // namespace mdash

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "api/frontendsession.h"
+#include "features/dashboards/dashboardsservice.h"
+#include "features/permissions/permissionsservice.h"
+#include "features/preferences/preferencesservice.h"
+#include "platform/config/settings.h"
+#include "platform/http/router.h"
+
+namespace mdash {
+
+/// GET /api/frontend/session.
+class FrontendSessionRoutes
+{
+public:
+    FrontendSessionRoutes(PermissionsService &permissions, PreferencesService &preferences, DashboardsService &dashboards, const Settings &settings);
+    void declare(Router &router);
+
+private:
+    Result<Response> session(const Request &request, const Principal &caller);
+    Result<SessionPreferences> preferencesOf(const Principal &caller);
+
+    PermissionsService &m_permissions;
+    PreferencesService &m_preferences;
+    DashboardsService &m_dashboards;
+    const SessionPreferences m_defaults;
+};
+
+} // namespace mdash
