@@ -282,7 +282,7 @@ inline constexpr auto members<view::PanelError> = std::tuple{
 template<>
 inline constexpr auto members<view::QueryInfo> = std::tuple{
     member("refId", &view::QueryInfo::refId), member("text", &view::QueryInfo::text), member("source", &view::QueryInfo::source),
-    member("ms", &view::QueryInfo::milliseconds), member("points", &view::QueryInfo::points)};
+    member("ms", &view::QueryInfo::milliseconds), member("points", &view::QueryInfo::points), sparse("sourceUid", &view::QueryInfo::sourceUid), sparse("expression", &view::QueryInfo::expression)};
 template<>
 inline constexpr auto members<PanelView> = std::tuple{
     member("type", &PanelView::type), member("state", &PanelView::state), member("title", &PanelView::title),

@@ -453,6 +453,7 @@ struct QueryInfo
     std::string source;
     double milliseconds = 0;
     std::size_t points = 0;
+    std::string sourceUid, expression; // to ask the same in Explore; empty where the query is no text
     friend bool operator==(const QueryInfo &, const QueryInfo &) = default;
 };
 

@@ -121,6 +121,9 @@ std::vector<view::QueryInfo> queryInfos(const PanelPlan &plan, const QueryResult
             if (!answer->second.frames.empty() && !answer->second.frames.front().meta.executedQueryString.empty())
                 info.text = answer->second.frames.front().meta.executedQueryString;
         }
+        info.sourceUid = planned.source.uid;
+        if (const auto model = JsonDocument::parse(planned.query.model))
+            info.expression = model->root()["expr"].string(planned.source.type == "influxdb" ? info.text : std::string_view());
         infos.push_back(std::move(info));
     }
     return infos;

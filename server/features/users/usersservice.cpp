@@ -1,5 +1,7 @@
 #include "features/users/usersservice.h"
 
+#include "base/badrequest.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {

@@ -45,7 +45,6 @@ private:
     std::string m_customLines;
 };
 
-/// "Not Found" for 404.
 /// Appends "Sun, 06 Nov 1994 08:49:37 GMT".
 void appendHttpDate(std::string &out, qint64 unixSeconds);
 
