@@ -1,0 +1,75 @@
+#!/usr/bin/env python3
+"""Formatters and linters on new and changed code. `sh tests/run.sh lint` installs them and calls this."""
+import argparse
+import concurrent.futures
+import os
+import re
+import subprocess
+import sys
+
+from changes import BASE, ROOT, Change, changes, has_history
+from tidy import tidy_commands
+
+NODE_TOOLS = ROOT / "server/web/node_modules/.bin"
+
+
+def complaints(*commands: list) -> list[str]:
+    """What those commands say that fail."""
+    def one(command: list) -> str:
+        done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, errors="replace")
+        return done.stdout + done.stderr + f"{command[0]} ended with {done.returncode}" if done.returncode else ""
+
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        return [text for text in pool.map(one, commands) if text]
+
+
+def on_changed_lines(command: list, changed: dict[str, Change]) -> list[str]:
+    """For a linter that writes `path:line:…` and reads whole files."""
+    said = complaints([*command, *changed])
+    found = list(re.finditer(r"^([^\s:]+):(\d+):.*", "\n".join(said), re.M))
+    return [one[0] for one in found if one[1] in changed and changed[one[1]].has(int(one[2]))] if found else said
+
+
+def clang_format(fix: bool) -> list[str]:
+    mode = ["-i"] if fix else ["--dry-run", "--Werror"]
+    return complaints(*(["clang-format-16", *mode, *(f"--lines={first}:{last}" for first, last in change.ranges), path]
+                        for path, change in changes(".cpp", ".h").items() if not path.startswith("translations/")))
+
+
+def prettier(fix: bool) -> list[str]:
+    """New files only: it cannot keep to lines."""
+    paths = [path for path, change in changes(".ts", ".tsx", ".mjs").items() if change.is_new]
+    return complaints([NODE_TOOLS / "prettier", "--config", "tests/lint/prettier.json", "--write" if fix else "--check", *paths])
+
+
+CHECKS = {
+    "clang-format": clang_format,
+    "prettier": prettier,
+    "ruff": lambda _: on_changed_lines(
+        [ROOT / "build/lint/bin/ruff", "check", "--no-cache", "--config=tests/lint/ruff.toml", "--output-format=concise"], changes(".py")),
+    "shellcheck": lambda _: on_changed_lines(["shellcheck", "--external-sources", "--shell=sh", "--format=gcc"],
+                                             changes(".sh", "/postinst", "/prerm", "/postrm")),
+    "oxlint": lambda _: on_changed_lines([NODE_TOOLS / "oxlint", "--deny-warnings", "--format=unix"], changes(".mjs")),
+    "clang-tidy": lambda _: complaints(*tidy_commands(changes(".cpp", ".h"))),
+}
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--fix", action="store_true", help="let the formatters write")
+    parser.add_argument("--only", nargs="+", choices=CHECKS, default=list(CHECKS))
+    options = parser.parse_args()
+    if not has_history():
+        print(f"What is new cannot be told without the history back to {BASE}.\n0 passed, 0 failed, {len(options.only)} skipped")
+        return 0
+    failed = 0
+    for name in options.only:
+        if found := CHECKS[name](options.fix):
+            print(*found, f"FAILED: {name}", sep="\n", flush=True)
+            failed += 1
+    print(f"{len(options.only) - failed} passed, {failed} failed, 0 skipped")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
