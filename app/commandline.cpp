@@ -52,8 +52,10 @@ Result<Secret> firstLine(const QString &option, const QString &path)
 /// At most one way to sign in is said.
 Result<Credentials> credentialsIn(const QCommandLineParser &parser)
 {
-    const std::pair<QString, Credentials::Kind> ways[] = {{u"password-file"_s, Credentials::Kind::Password}, {u"token-file"_s, Credentials::Kind::Token},
-                                                          {u"code-file"_s, Credentials::Kind::Code}, {u"code"_s, Credentials::Kind::Code}};
+    const std::pair<QString, Credentials::Kind> ways[] = {{u"password-file"_s, Credentials::Kind::Password},
+                                                          {u"token-file"_s, Credentials::Kind::Token},
+                                                          {u"code-file"_s, Credentials::Kind::Code},
+                                                          {u"code"_s, Credentials::Kind::Code}};
     Credentials credentials{.user = parser.value(u"user"_s), .secret = {}};
     QString said;
     for (const auto &[option, kind] : ways) {
@@ -63,7 +65,8 @@ Result<Credentials> credentialsIn(const QCommandLineParser &parser)
             return fail(ErrorCode::InvalidInput, CommandLine::tr("--%1 and --%2: expected one of them").arg(said, option));
         said = option;
         if (option == "code"_L1 && parser.value(option) != u'-')
-            return fail(ErrorCode::InvalidInput, CommandLine::tr("--code: expected -, since others see the arguments of programs; or use --code-file"));
+            return fail(ErrorCode::InvalidInput,
+                        CommandLine::tr("--code: expected -, since others see the arguments of programs; or use --code-file"));
         const auto secret = firstLine(option, parser.value(option));
         if (!secret)
             return tl::unexpected(secret.error());
@@ -85,7 +88,8 @@ Result<QSize> sizeIn(const QString &text)
 
 Result<Looks::Choice> looksIn(const QString &text)
 {
-    const std::pair<QString, Looks::Choice> names[] = {{u"light"_s, Looks::Choice::Light}, {u"dark"_s, Looks::Choice::Dark}, {u"contrast"_s, Looks::Choice::Contrast}};
+    const std::pair<QString, Looks::Choice> names[] = {
+        {u"light"_s, Looks::Choice::Light}, {u"dark"_s, Looks::Choice::Dark}, {u"contrast"_s, Looks::Choice::Contrast}};
     for (const auto &[name, choice] : names) {
         if (text == name)
             return choice;
@@ -99,7 +103,8 @@ Result<Command> commandIn(const QCommandLineParser &parser, const QStringList &p
     Command command;
     command.page = parser.value(u"page"_s);
     if (!command.page.isEmpty() && !pages.contains(command.page))
-        return fail(ErrorCode::InvalidInput, CommandLine::tr("--page is \"%1\", expected one of %2").arg(command.page, pages.join(u", "_s)));
+        return fail(ErrorCode::InvalidInput,
+                    CommandLine::tr("--page is \"%1\", expected one of %2").arg(command.page, pages.join(u", "_s)));
     if (parser.isSet(u"connect"_s)) {
         const auto node = parseNodeAddress(parser.value(u"connect"_s));
         if (!node)
@@ -133,14 +138,16 @@ Result<Command> commandIn(const QCommandLineParser &parser, const QStringList &p
 Result<Command> parseCommandLine(const QStringList &arguments, const QStringList &pages)
 {
     QCommandLineParser parser;
-    for (const QString &name : {u"connect"_s, u"user"_s, u"password-file"_s, u"token-file"_s, u"code-file"_s, u"code"_s, u"page"_s, u"picture"_s, u"size"_s, u"look"_s})
+    for (const QString &name : {u"connect"_s, u"user"_s, u"password-file"_s, u"token-file"_s, u"code-file"_s, u"code"_s, u"page"_s,
+                                u"picture"_s, u"size"_s, u"look"_s})
         parser.addOption(QCommandLineOption(name, {}, u"VALUE"_s));
     parser.addOption(QCommandLineOption(QStringList{u"h"_s, u"help"_s}));
     parser.addOption(QCommandLineOption(QStringList{u"v"_s, u"version"_s}));
     if (!parser.parse(QStringList{u"metrics-dashboard-console"_s} + arguments))
         return fail(ErrorCode::InvalidInput, parser.errorText() + u" See --help."_s);
     if (!parser.positionalArguments().isEmpty())
-        return fail(ErrorCode::InvalidInput, CommandLine::tr("unknown argument \"%1\", see --help").arg(parser.positionalArguments().first()));
+        return fail(ErrorCode::InvalidInput,
+                    CommandLine::tr("unknown argument \"%1\", see --help").arg(parser.positionalArguments().first()));
     if (parser.isSet(u"help"_s) || parser.isSet(u"version"_s)) {
         Command command;
         command.kind = parser.isSet(u"help"_s) ? Command::Kind::Help : Command::Kind::Version;

@@ -8,12 +8,24 @@ namespace mdash {
 /// What the operator asked for.
 struct Command
 {
-    enum class Kind { Serve, CheckConfig, ConfigShow, ConfigDefaults, ConfigDocs, Migrate, ResetPassword, SignInCode, ChangeSecretKey, Version, Help };
+    enum class Kind {
+        Serve,
+        CheckConfig,
+        ConfigShow,
+        ConfigDefaults,
+        ConfigDocs,
+        Migrate,
+        ResetPassword,
+        SignInCode,
+        ChangeSecretKey,
+        Version,
+        Help
+    };
 
     Kind kind = Kind::Serve;
     SettingSources sources;
     bool isDryRun = false; // migrate --dry-run
-    QString login;         // admin reset-password and sign-in-code; empty: the first server administrator
+    QString login; // admin reset-password and sign-in-code; empty: the first server administrator
     QString helpText;
 };
 

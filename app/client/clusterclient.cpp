@@ -50,7 +50,10 @@ Error errorIn(const NodeOutcome &outcome)
         default: return outcome.status >= 500 ? ErrorCode::Internal : ErrorCode::BadGateway;
         }
     }();
-    return {code, text.isEmpty() ? ClusterClient::tr("%1 answered with status %2.").arg(outcome.nodeName).arg(outcome.status) : text, body["messageId"].text(), {}};
+    return {code,
+            text.isEmpty() ? ClusterClient::tr("%1 answered with status %2.").arg(outcome.nodeName).arg(outcome.status) : text,
+            body["messageId"].text(),
+            {}};
 }
 
 /// Doubles from half a second to 10 s, with jitter, so that many consoles do not come at once.
@@ -110,7 +113,12 @@ void ClusterClient::signOut(QObject *context, std::function<void()> done)
         QMetaObject::invokeMethod(context, std::move(done), Qt::QueuedConnection);
         return;
     }
-    m_line.send({.method = "POST", .node = m_state.node, .path = u"/api/login/console/end"_s, .body = "{}", .authorization = m_authorization, .deadline = 1s},
+    m_line.send({.method = "POST",
+                 .node = m_state.node,
+                 .path = u"/api/login/console/end"_s,
+                 .body = "{}",
+                 .authorization = m_authorization,
+                 .deadline = 1s},
                 context, [done = std::move(done)](const NodeOutcome &) { done(); });
 }
 
@@ -235,18 +243,19 @@ void ClusterClient::watch()
     if (m_isLooking || m_search)
         return;
     m_isLooking = true;
-    m_looks.send({.node = m_state.node, .path = u"/readyz"_s, .deadline = 1500ms}, this, [this, node = m_state.node](const NodeOutcome &outcome) {
-        m_isLooking = false;
-        if (node != m_state.node || m_state.phase != Phase::Online)
-            return;
-        if (outcome.kind != NodeOutcome::Kind::Answered)
-            return leave(node, outcome.problem);
-        ConnectionState state = m_state;
-        state.latencyMs = static_cast<int>(outcome.took.count());
-        set(state);
-        if (outcome.status != 200 || !state.problem.isEmpty())
-            search(); // quietly: requests go on here until another node is ready
-    });
+    m_looks.send({.node = m_state.node, .path = u"/readyz"_s, .deadline = 1500ms}, this,
+                 [this, node = m_state.node](const NodeOutcome &outcome) {
+                     m_isLooking = false;
+                     if (node != m_state.node || m_state.phase != Phase::Online)
+                         return;
+                     if (outcome.kind != NodeOutcome::Kind::Answered)
+                         return leave(node, outcome.problem);
+                     ConnectionState state = m_state;
+                     state.latencyMs = static_cast<int>(outcome.took.count());
+                     set(state);
+                     if (outcome.status != 200 || !state.problem.isEmpty())
+                         search(); // quietly: requests go on here until another node is ready
+                 });
 }
 
 void ClusterClient::leave(const QUrl &node, const QString &problem)
@@ -278,7 +287,8 @@ void ClusterClient::send(const ApiCall &call, QObject *context, Done done)
     if (m_state.phase == Phase::Online)
         dispatch(pending);
     else if (m_state.phase == Phase::SignInNeeded || m_state.phase == Phase::Closed)
-        QMetaObject::invokeMethod(this, [this, pending] { finish(pending, fail(ErrorCode::Unauthenticated, tr("Sign in first."))); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(
+            this, [this, pending] { finish(pending, fail(ErrorCode::Unauthenticated, tr("Sign in first."))); }, Qt::QueuedConnection);
 }
 
 void ClusterClient::sendWaiting()
@@ -303,8 +313,13 @@ void ClusterClient::dispatch(const PendingCall &pending)
 {
     const QUrl node = m_state.node;
     pending->node = node;
-    pending->reply = m_line.send({.method = pending->call.method, .node = node, .path = pending->call.path, .body = pending->call.body,
-                                  .authorization = m_authorization, .deadline = std::max(pending->left(), 1000ms), .isOrder = !pending->call.isRepeatable},
+    pending->reply = m_line.send({.method = pending->call.method,
+                                  .node = node,
+                                  .path = pending->call.path,
+                                  .body = pending->call.body,
+                                  .authorization = m_authorization,
+                                  .deadline = std::max(pending->left(), 1000ms),
+                                  .isOrder = !pending->call.isRepeatable},
                                  this, [this, pending, node](const NodeOutcome &outcome) { onOutcome(pending, node, outcome); });
 }
 
@@ -326,7 +341,8 @@ void ClusterClient::onOutcome(const PendingCall &pending, const QUrl &node, cons
     if (outcome.kind != Kind::Answered) {
         if (isAway)
             leave(node, outcome.problem);
-        const QString unknown = pending->call.isRepeatable ? QString() : u' ' + tr("Nobody knows whether it was done: look before you try again.");
+        const QString unknown =
+            pending->call.isRepeatable ? QString() : u' ' + tr("Nobody knows whether it was done: look before you try again.");
         return finish(pending, fail(outcome.kind == Kind::Late ? ErrorCode::Timeout : ErrorCode::Unavailable, outcome.problem + unknown));
     }
     if (outcome.status == 401 && pending->moves++ == 0) { // the session ended; the password may still be good

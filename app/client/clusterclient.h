@@ -129,10 +129,13 @@ void ClusterClient::ask(const ApiCall &call, QObject *context, std::function<voi
             return done(tl::unexpected(answer.error()));
         QThreadPool::globalInstance()->start([guard, done, body = answer->body] {
             auto value = readAnswer<Type>(std::string_view(body.constData(), static_cast<std::size_t>(body.size())));
-            QMetaObject::invokeMethod(QCoreApplication::instance(), [guard, done, value = std::move(value)] {
-                if (guard)
-                    done(value);
-            }, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(
+                QCoreApplication::instance(),
+                [guard, done, value = std::move(value)] {
+                    if (guard)
+                        done(value);
+                },
+                Qt::QueuedConnection);
         });
     });
 }

@@ -88,7 +88,8 @@ NodeOutcome outcomeOf(QNetworkReply &reply, const NodeRequest &request, const No
     outcome.took = std::chrono::milliseconds(notes.since.elapsed());
     outcome.status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
     const auto error = reply.error();
-    const bool isWhole = error == QNetworkReply::NoError || error >= QNetworkReply::ContentAccessDenied; // from there on it is the node's own answer
+    const bool isWhole =
+        error == QNetworkReply::NoError || error >= QNetworkReply::ContentAccessDenied; // from there on it is the node's own answer
     if (outcome.status > 0 && isWhole) {
         outcome.kind = NodeOutcome::Kind::Answered;
         outcome.body = reply.readAll();
@@ -103,7 +104,8 @@ NodeOutcome outcomeOf(QNetworkReply &reply, const NodeRequest &request, const No
         outcome.kind = NodeOutcome::Kind::Untrusted;
     else if (notes.isLate)
         outcome.kind = NodeOutcome::Kind::Late;
-    else if (error == QNetworkReply::ConnectionRefusedError || error == QNetworkReply::HostNotFoundError || error == QNetworkReply::SslHandshakeFailedError)
+    else if (error == QNetworkReply::ConnectionRefusedError || error == QNetworkReply::HostNotFoundError ||
+             error == QNetworkReply::SslHandshakeFailedError)
         outcome.kind = NodeOutcome::Kind::NotReached;
     return outcome;
 }
@@ -143,7 +145,8 @@ QPointer<QNetworkReply> HttpLine::send(const NodeRequest &request, QObject *cont
         notes->isLate = true;
         reply->abort();
     });
-    QObject::connect(reply, &QNetworkReply::finished, context, [reply, notes, request, done = std::move(done)] { done(outcomeOf(*reply, request, *notes)); });
+    QObject::connect(reply, &QNetworkReply::finished, context,
+                     [reply, notes, request, done = std::move(done)] { done(outcomeOf(*reply, request, *notes)); });
     QObject::connect(reply, &QNetworkReply::finished, reply, &QObject::deleteLater);
     return reply;
 }

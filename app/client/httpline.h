@@ -33,15 +33,15 @@ struct NodeOutcome
     enum class Kind {
         Answered,
         NotReached, // the node did nothing
-        Lost,       // the line broke: the node may have done it
-        Late,       // no answer within the deadline: the node may have done it
-        Untrusted,  // nothing was sent: `certificate` is to be accepted first
+        Lost, // the line broke: the node may have done it
+        Late, // no answer within the deadline: the node may have done it
+        Untrusted, // nothing was sent: `certificate` is to be accepted first
     };
     Kind kind = Kind::Lost;
     int status = 0;
     QByteArray body;
-    QString nodeName;         // as the node calls itself; a balancer may have chosen it
-    QString problem;          // a sentence, unless it answered
+    QString nodeName; // as the node calls itself; a balancer may have chosen it
+    QString problem; // a sentence, unless it answered
     std::optional<int> staleSeconds; // the database is away, and this is as old
     std::optional<CertificateQuestion> certificate;
     std::chrono::milliseconds took{0};

@@ -28,9 +28,10 @@ void NodeSearch::hear(const QUrl &node, bool isFirst, const NodeOutcome &outcome
             m_found.nodeName = outcome.nodeName;
         }
     } else if (isFirst || m_found.problem.isEmpty()) {
-        m_found.problem = !answers ? outcome.problem : outcome.status >= 300 && outcome.status < 400
-            ? tr("%1 sends elsewhere. Use the address it is reached at from outside.").arg(shortAddress(node))
-            : tr("What answers at %1 is not a node of Metrics Dashboard.").arg(shortAddress(node));
+        m_found.problem = !answers ? outcome.problem
+                          : outcome.status >= 300 && outcome.status < 400
+                              ? tr("%1 sends elsewhere. Use the address it is reached at from outside.").arg(shortAddress(node))
+                              : tr("What answers at %1 is not a node of Metrics Dashboard.").arg(shortAddress(node));
     }
     if (outcome.certificate && !m_found.certificate)
         m_found.certificate = outcome.certificate;

@@ -75,12 +75,17 @@ void signIn(HttpLine &line, const QUrl &node, const Credentials &credentials, QO
 {
     if (credentials.kind == Credentials::Kind::Token)
         return tryOut(line, node, credentials, Secret("Bearer " + credentials.secret.reveal()), context, std::move(done));
-    line.send({.method = "POST", .node = node, .path = u"/api/login/console"_s, .body = bodyOf(credentials), .deadline = std::chrono::seconds(10)}, context,
-              [&line, node, credentials, context, done = std::move(done)](const NodeOutcome &outcome) {
+    line.send({.method = "POST",
+               .node = node,
+               .path = u"/api/login/console"_s,
+               .body = bodyOf(credentials),
+               .deadline = std::chrono::seconds(10)},
+              context, [&line, node, credentials, context, done = std::move(done)](const NodeOutcome &outcome) {
                   const bool isAnswered = outcome.kind == Kind::Answered;
                   if (isAnswered && outcome.status == 200)
                       return done(sessionIn(outcome, credentials));
-                  const bool isUnknownRoute = isAnswered && (outcome.status == 404 || outcome.body.contains("\"messageId\":\"unauthorized\""));
+                  const bool isUnknownRoute =
+                      isAnswered && (outcome.status == 404 || outcome.body.contains("\"messageId\":\"unauthorized\""));
                   if (!isUnknownRoute || credentials.kind == Credentials::Kind::Code)
                       return done(refusal(outcome, credentials));
                   const QByteArray pair = credentials.user.toUtf8() + ':' + credentials.secret.reveal();

@@ -18,12 +18,13 @@ struct Credentials
 struct SignedIn
 {
     Secret authorization; // value of the header
-    QString user;         // login; empty for a token that is nobody's
+    QString user; // login; empty for a token that is nobody's
     bool isSession = false; // that ends by signing out
 };
 
 /// Asks @p node for a session; one that has no sessions for consoles yet gets the password with each request. Calls @p done once,
 /// unless @p context is gone. Fails with Unauthenticated if the credentials are wrong.
-void signIn(HttpLine &line, const QUrl &node, const Credentials &credentials, QObject *context, std::function<void(const Result<SignedIn> &)> done);
+void signIn(HttpLine &line, const QUrl &node, const Credentials &credentials, QObject *context,
+            std::function<void(const Result<SignedIn> &)> done);
 
 } // namespace mdash::console

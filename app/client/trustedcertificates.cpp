@@ -76,7 +76,8 @@ void TrustedCertificates::accept(const CertificateQuestion &answered)
     json.endObject();
     QDir().mkpath(QFileInfo(m_file).path());
     QSaveFile stored(m_file);
-    if (stored.open(QIODevice::WriteOnly) && stored.write(text.data(), static_cast<qint64>(text.size())) == static_cast<qint64>(text.size()))
+    if (stored.open(QIODevice::WriteOnly) &&
+        stored.write(text.data(), static_cast<qint64>(text.size())) == static_cast<qint64>(text.size()))
         stored.commit();
 }
 

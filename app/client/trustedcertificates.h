@@ -13,8 +13,8 @@ struct CertificateQuestion
     QUrl node;
     QString owner, issuer;
     QString fingerprint; // SHA-256, `AB:CD:…`
-    QString validUntil;  // ISO date
-    QString problem;     // what the library has against it
+    QString validUntil; // ISO date
+    QString problem; // what the library has against it
     bool isChanged = false; // another one was accepted for this node before
     friend bool operator==(const CertificateQuestion &, const CertificateQuestion &) = default;
 };
@@ -34,7 +34,7 @@ public:
 private:
     QString m_file;
     QHash<QString, QString> m_fingerprints; // by `host:port`
-    QSet<QString> m_seen;                   // accepted fingerprints that nodes of the open cluster have shown
+    QSet<QString> m_seen; // accepted fingerprints that nodes of the open cluster have shown
 };
 
 } // namespace mdash::console

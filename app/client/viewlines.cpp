@@ -40,7 +40,8 @@ view::TimeSeriesBody readTimeSeries(const JsonValue &json)
             times.push_back(time.integer());
         body.x = std::move(times);
     } else {
-        body.x = view::EvenTimes{x["start"].integer(), x["step"].integer(1), static_cast<std::size_t>(std::max<qint64>(0, x["count"].integer()))};
+        body.x = view::EvenTimes{x["start"].integer(), x["step"].integer(1),
+                                 static_cast<std::size_t>(std::max<qint64>(0, x["count"].integer()))};
     }
     body.range = {json["range"]["from"].integer(), json["range"]["to"].integer()};
     for (const JsonValue &each : json["series"].elements()) {
@@ -121,7 +122,8 @@ view::Body readBody(const JsonValue &json)
         view::SpansBody body;
         for (const JsonValue &row : spans["rows"].elements()) {
             const auto all = row["spans"].elements();
-            body.rows.push_back({bytesOf(row["name"]), all.empty() ? std::vector<view::Span>() : std::vector<view::Span>{{.text = bytesOf(all.back()["text"])}}});
+            body.rows.push_back({bytesOf(row["name"]),
+                                 all.empty() ? std::vector<view::Span>() : std::vector<view::Span>{{.text = bytesOf(all.back()["text"])}}});
         }
         return body;
     }
@@ -139,8 +141,10 @@ PanelView readView(const JsonValue &json)
     PanelView view;
     const std::string_view state = json["state"].string();
     view.type = bytesOf(json["type"]);
-    view.state = state == "done" ? view::PanelState::Done : state == "nodata" ? view::PanelState::NoData : state == "error" ? view::PanelState::Error
-                                                                                                                         : view::PanelState::Unsupported;
+    view.state = state == "done"     ? view::PanelState::Done
+                 : state == "nodata" ? view::PanelState::NoData
+                 : state == "error"  ? view::PanelState::Error
+                                     : view::PanelState::Unsupported;
     view.title = bytesOf(json["title"]);
     view.noValue = bytesOf(json["noValue"]);
     if (json["error"].isObject())
@@ -155,8 +159,8 @@ void readLayout(const JsonValue &line, DashboardContent &content)
     content.panels.clear(); // the newest counts
     for (const JsonValue &each : line["layout"].elements()) {
         const auto number = [&](std::string_view name) { return static_cast<int>(std::clamp<qint64>(each[name].integer(), 0, 100'000)); };
-        content.panels.push_back({each["id"].integer(), static_cast<int>(each["repeatIndex"].integer(-1)), each["type"].text(), each["title"].text(),
-                                  number("x"), number("y"), number("w"), number("h")});
+        content.panels.push_back({each["id"].integer(), static_cast<int>(each["repeatIndex"].integer(-1)), each["type"].text(),
+                                  each["title"].text(), number("x"), number("y"), number("w"), number("h")});
     }
 }
 

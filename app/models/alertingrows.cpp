@@ -66,27 +66,40 @@ Cell whole(qint64 number)
 
 std::vector<Column> evaluatorColumns()
 {
-    return {{u"node"_s, AlertingTexts::tr("Node")}, {u"state"_s, AlertingTexts::tr("State")}, {u"rules"_s, AlertingTexts::tr("Rules evaluated"), true},
-            {u"shards"_s, AlertingTexts::tr("Shards written"), true}, {u"heartbeat"_s, AlertingTexts::tr("Heartbeat"), true},
-            {u"clock"_s, AlertingTexts::tr("Clock, ms"), true}, {u"version"_s, AlertingTexts::tr("Version")}};
+    return {{u"node"_s, AlertingTexts::tr("Node")},
+            {u"state"_s, AlertingTexts::tr("State")},
+            {u"rules"_s, AlertingTexts::tr("Rules evaluated"), true},
+            {u"shards"_s, AlertingTexts::tr("Shards written"), true},
+            {u"heartbeat"_s, AlertingTexts::tr("Heartbeat"), true},
+            {u"clock"_s, AlertingTexts::tr("Clock, ms"), true},
+            {u"version"_s, AlertingTexts::tr("Version")}};
 }
 
 std::vector<Row> evaluatorRows(const ClusterReport &cluster, const AlertShardsAnswer &shards)
 {
     std::vector<Row> rows;
     for (const MemberReport &node : cluster.nodes) {
-        const auto part = std::find_if(shards.nodes.begin(), shards.nodes.end(), [&](const AlertEvaluator &each) { return each.id == node.id; });
+        const auto part =
+            std::find_if(shards.nodes.begin(), shards.nodes.end(), [&](const AlertEvaluator &each) { return each.id == node.id; });
         const AlertEvaluator evaluator = part == shards.nodes.end() ? AlertEvaluator{} : *part;
         const qint64 age = cluster.now - node.heartbeatAt;
-        rows.push_back({node.id, {{node.name, {}}, stateCell(node, cluster.now), whole(evaluator.rules), whole(evaluator.shards), {durationText(age), age},
-                                  {signedText(node.clockOffsetMs), node.clockOffsetMs}, {node.version, {}}}});
+        rows.push_back({node.id,
+                        {{node.name, {}},
+                         stateCell(node, cluster.now),
+                         whole(evaluator.rules),
+                         whole(evaluator.shards),
+                         {durationText(age), age},
+                         {signedText(node.clockOffsetMs), node.clockOffsetMs},
+                         {node.version, {}}}});
     }
     return rows;
 }
 
 std::vector<Column> holderColumns()
 {
-    return {{u"group"_s, AlertingTexts::tr("Group of rules")}, {u"rules"_s, AlertingTexts::tr("Rules"), true}, {u"node"_s, AlertingTexts::tr("States written by")},
+    return {{u"group"_s, AlertingTexts::tr("Group of rules")},
+            {u"rules"_s, AlertingTexts::tr("Rules"), true},
+            {u"node"_s, AlertingTexts::tr("States written by")},
             {u"age"_s, AlertingTexts::tr("Evaluated"), true}};
 }
 
@@ -97,7 +110,10 @@ std::vector<Row> holderRows(const AlertShardsAnswer &shards, qint64 now)
         const qint64 age = now - group.evaluatedTo;
         const Cell node = group.node.isEmpty() ? Cell{AlertingTexts::tr("nobody yet"), {}, State::Warning} : Cell{group.node, {}};
         rows.push_back({u"%1/%2/%3"_s.arg(group.orgId).arg(group.folderUid, group.group),
-                        {{group.group, {}}, whole(group.rules), node, group.evaluatedTo > 0 ? Cell{AlertingTexts::tr("%1 ago").arg(durationText(age)), age} : Cell{u"–"_s, 0}}});
+                        {{group.group, {}},
+                         whole(group.rules),
+                         node,
+                         group.evaluatedTo > 0 ? Cell{AlertingTexts::tr("%1 ago").arg(durationText(age)), age} : Cell{u"–"_s, 0}}});
     }
     return rows;
 }
@@ -115,8 +131,9 @@ Cell fateCell(const NotificationEntry &message)
 
 std::vector<Column> messageColumns()
 {
-    return {{u"time"_s, AlertingTexts::tr("Decided")}, {u"group"_s, AlertingTexts::tr("Message")}, {u"kind"_s, AlertingTexts::tr("Kind")},
-            {u"receiver"_s, AlertingTexts::tr("Receiver")}, {u"node"_s, AlertingTexts::tr("Sent by")}, {u"tries"_s, AlertingTexts::tr("Tries"), true},
+    return {{u"time"_s, AlertingTexts::tr("Decided")}, {u"group"_s, AlertingTexts::tr("Message")},
+            {u"kind"_s, AlertingTexts::tr("Kind")},    {u"receiver"_s, AlertingTexts::tr("Receiver")},
+            {u"node"_s, AlertingTexts::tr("Sent by")}, {u"tries"_s, AlertingTexts::tr("Tries"), true},
             {u"result"_s, AlertingTexts::tr("Result")}};
 }
 
@@ -124,15 +141,26 @@ std::vector<Row> messageRows(const std::vector<NotificationEntry> &messages)
 {
     std::vector<Row> rows;
     for (const NotificationEntry &message : messages) {
-        rows.push_back({message.nkey, {{timeText(message.decidedAt), message.decidedAt}, {message.title, {}, State::None, message.title}, wordFor(message.kind, kinds),
-                                       {message.receiver, {}}, {message.node.isEmpty() ? u"–"_s : message.node, {}}, whole(message.attempts), fateCell(message)}, {}, message.nkey});
+        rows.push_back({message.nkey,
+                        {{timeText(message.decidedAt), message.decidedAt},
+                         {message.title, {}, State::None, message.title},
+                         wordFor(message.kind, kinds),
+                         {message.receiver, {}},
+                         {message.node.isEmpty() ? u"–"_s : message.node, {}},
+                         whole(message.attempts),
+                         fateCell(message)},
+                        {},
+                        message.nkey});
     }
     return rows;
 }
 
 std::vector<Column> attemptColumns()
 {
-    return {{u"try"_s, AlertingTexts::tr("Try"), true}, {u"node"_s, AlertingTexts::tr("Node")}, {u"time"_s, AlertingTexts::tr("Sent at")}, {u"outcome"_s, AlertingTexts::tr("Outcome")}};
+    return {{u"try"_s, AlertingTexts::tr("Try"), true},
+            {u"node"_s, AlertingTexts::tr("Node")},
+            {u"time"_s, AlertingTexts::tr("Sent at")},
+            {u"outcome"_s, AlertingTexts::tr("Outcome")}};
 }
 
 std::vector<Row> attemptRows(const std::vector<NotificationAttempt> &attempts)
@@ -143,7 +171,11 @@ std::vector<Row> attemptRows(const std::vector<NotificationAttempt> &attempts)
         outcome.tip = attempt.detail;
         if (!attempt.detail.isEmpty())
             outcome.text += u": "_s + attempt.detail;
-        rows.push_back({u"%1/%2"_s.arg(attempt.fence).arg(attempt.attempt), {whole(static_cast<qint64>(rows.size()) + 1), {attempt.node, {}}, {timeText(attempt.armedAt.value_or(0)), attempt.armedAt.value_or(0)}, outcome}});
+        rows.push_back({u"%1/%2"_s.arg(attempt.fence).arg(attempt.attempt),
+                        {whole(static_cast<qint64>(rows.size()) + 1),
+                         {attempt.node, {}},
+                         {timeText(attempt.armedAt.value_or(0)), attempt.armedAt.value_or(0)},
+                         outcome}});
     }
     return rows;
 }

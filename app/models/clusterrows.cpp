@@ -48,10 +48,17 @@ State stateOfHealth(const QString &health)
 
 std::vector<Column> nodeColumns()
 {
-    return {{u"node"_s, ClusterRows::tr("Node")}, {u"state"_s, ClusterRows::tr("State")}, {u"shards"_s, ClusterRows::tr("Shards"), true},
-            {u"cpu"_s, ClusterRows::tr("CPU, %"), true}, {u"memory"_s, ClusterRows::tr("Memory, MB"), true}, {u"requests"_s, ClusterRows::tr("Requests/s"), true},
-            {u"p95"_s, ClusterRows::tr("p95, ms"), true}, {u"heartbeat"_s, ClusterRows::tr("Heartbeat"), true}, {u"clock"_s, ClusterRows::tr("Clock, ms"), true},
-            {u"version"_s, ClusterRows::tr("Version")}, {u"up"_s, ClusterRows::tr("Up for"), true}};
+    return {{u"node"_s, ClusterRows::tr("Node")},
+            {u"state"_s, ClusterRows::tr("State")},
+            {u"shards"_s, ClusterRows::tr("Shards"), true},
+            {u"cpu"_s, ClusterRows::tr("CPU, %"), true},
+            {u"memory"_s, ClusterRows::tr("Memory, MB"), true},
+            {u"requests"_s, ClusterRows::tr("Requests/s"), true},
+            {u"p95"_s, ClusterRows::tr("p95, ms"), true},
+            {u"heartbeat"_s, ClusterRows::tr("Heartbeat"), true},
+            {u"clock"_s, ClusterRows::tr("Clock, ms"), true},
+            {u"version"_s, ClusterRows::tr("Version")},
+            {u"up"_s, ClusterRows::tr("Up for"), true}};
 }
 
 std::vector<Row> nodeRows(const ClusterReport &cluster)
@@ -63,10 +70,18 @@ std::vector<Row> nodeRows(const ClusterReport &cluster)
         Cell name{node.name, {}, State::None, node.address, static_cast<int>(rows.size())};
         if (node.self)
             name.tip = ClusterRows::tr("%1. You are here.").arg(node.address);
-        rows.push_back({node.id, {name, stateCell(node, cluster.now), figure(node, static_cast<double>(node.shards)), figure(node, times(node.load.cpu, 100), 1),
-                                  figure(node, times(node.load.rssBytes, 1e-6)), figure(node, node.load.requestsPerSecond, 1), figure(node, node.load.p95Ms),
-                                  {durationText(age), age}, isGone ? Cell{u"–"_s, 0} : Cell{signedText(node.clockOffsetMs), node.clockOffsetMs},
-                                  {node.version, {}}, isGone ? Cell{u"–"_s, 0} : Cell{durationText(up), up}}});
+        rows.push_back({node.id,
+                        {name,
+                         stateCell(node, cluster.now),
+                         figure(node, static_cast<double>(node.shards)),
+                         figure(node, times(node.load.cpu, 100), 1),
+                         figure(node, times(node.load.rssBytes, 1e-6)),
+                         figure(node, node.load.requestsPerSecond, 1),
+                         figure(node, node.load.p95Ms),
+                         {durationText(age), age},
+                         isGone ? Cell{u"–"_s, 0} : Cell{signedText(node.clockOffsetMs), node.clockOffsetMs},
+                         {node.version, {}},
+                         isGone ? Cell{u"–"_s, 0} : Cell{durationText(up), up}}});
     }
     return rows;
 }
@@ -80,7 +95,8 @@ std::vector<Row> eventRows(const EventList &events)
 {
     std::vector<Row> rows;
     for (const EventReport &event : events.events)
-        rows.push_back({QString::number(event.id), {{timeText(event.time), event.id}, {event.node, {}}, {event.text, {}, State::None, event.text}}});
+        rows.push_back(
+            {QString::number(event.id), {{timeText(event.time), event.id}, {event.node, {}}, {event.text, {}, State::None, event.text}}});
     return rows;
 }
 
@@ -94,7 +110,9 @@ std::vector<Row> findingRows(const ClusterReport &cluster)
     std::vector<Row> rows;
     for (const FindingReport &finding : cluster.findings) {
         const bool isRed = finding.level == "red"_L1;
-        rows.push_back({finding.id, {{finding.text, isRed ? 0 : 1, isRed ? State::Down : State::Warning, finding.text}, {finding.advice, {}, State::None, finding.advice}}});
+        rows.push_back({finding.id,
+                        {{finding.text, isRed ? 0 : 1, isRed ? State::Down : State::Warning, finding.text},
+                         {finding.advice, {}, State::None, finding.advice}}});
     }
     return rows;
 }

@@ -23,8 +23,10 @@ std::vector<Row> rowsIn(const QString &folder, const HitsByFolder &hits)
         const bool isFolder = hit->type == "dash-folder"_L1;
         const QString order = (isFolder ? u"0 "_s : u"1 "_s) + hit->title; // folders first
         const Cell name{hit->title, order, State::None, hit->title, -1, isFolder ? u"folder"_s : u"layout-dashboard"_s};
-        rows.push_back({(isFolder ? u"folder/"_s : u"dashboard/"_s) + hit->uid, {name, {hit->tags.join(u", "_s), {}}},
-                        isFolder && !hit->uid.isEmpty() ? rowsIn(hit->uid, hits) : std::vector<Row>(), QVariant::fromValue(*hit)});
+        rows.push_back({(isFolder ? u"folder/"_s : u"dashboard/"_s) + hit->uid,
+                        {name, {hit->tags.join(u", "_s), {}}},
+                        isFolder && !hit->uid.isEmpty() ? rowsIn(hit->uid, hits) : std::vector<Row>(),
+                        QVariant::fromValue(*hit)});
     }
     return rows;
 }

@@ -68,7 +68,9 @@ Result<std::string> fileTextOf(std::string_view answer)
     const auto document = JsonDocument::parse(answer);
     if (!document || !document->root()["dashboard"].isObject())
         return fail(ErrorCode::BadGateway, FileTexts::tr("The answer has no dashboard."));
-    return withTopLevelMembers(document->root()["dashboard"].json(), {{"id", "null"}}).map([](const std::string &json) { return withLines(json); });
+    return withTopLevelMembers(document->root()["dashboard"].json(), {{"id", "null"}}).map([](const std::string &json) {
+        return withLines(json);
+    });
 }
 
 QString fileNameOf(const QString &title, const QString &uid)

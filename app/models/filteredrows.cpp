@@ -31,7 +31,8 @@ int columnCalled(const QAbstractItemModel &model, const QString &name)
     const auto *keyed = qobject_cast<const KeyedModel *>(&model);
     for (int column = 0; column < model.columnCount(); ++column) {
         const QString title = model.headerData(column, Qt::Horizontal).toString();
-        if (title.compare(name, Qt::CaseInsensitive) == 0 || (keyed && keyed->columns()[static_cast<std::size_t>(column)].id == name.toLower()))
+        if (title.compare(name, Qt::CaseInsensitive) == 0 ||
+            (keyed && keyed->columns()[static_cast<std::size_t>(column)].id == name.toLower()))
             return column;
     }
     return -1;

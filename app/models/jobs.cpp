@@ -79,7 +79,11 @@ void Jobs::publish()
 {
     std::vector<Row> rows;
     for (const Job &job : m_jobs)
-        rows.push_back({QString::number(job.number), {{timeText(job.startedAt), job.number}, {job.title, {}, State::None, job.title}, {job.result, {}, job.state, job.result}}, {}, job.number});
+        rows.push_back(
+            {QString::number(job.number),
+             {{timeText(job.startedAt), job.number}, {job.title, {}, State::None, job.title}, {job.result, {}, job.state, job.result}},
+             {},
+             job.number});
     m_rows.setRows(rows);
     Q_EMIT changed();
 }

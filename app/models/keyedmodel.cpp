@@ -25,8 +25,7 @@ struct KeyedModel::Item
 
 KeyedModel::KeyedModel(std::vector<Column> columns, QObject *parent)
     : QAbstractItemModel(parent), m_columns(std::move(columns)), m_root(std::make_unique<Item>(Row{}, nullptr, 0))
-{
-}
+{}
 
 KeyedModel::~KeyedModel() = default;
 
@@ -155,7 +154,8 @@ QVariant KeyedModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole: return cell.text;
     case Qt::ToolTipRole: return cell.tip.isEmpty() ? QVariant() : cell.tip;
-    case Qt::TextAlignmentRole: return QVariant::fromValue((m_columns[column].isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    case Qt::TextAlignmentRole:
+        return QVariant::fromValue((m_columns[column].isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     case OrderRole: return cell.order.isValid() ? cell.order : cell.text;
     case StateRole: return static_cast<int>(cell.state);
     case SeriesRole: return cell.series;

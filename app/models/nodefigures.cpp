@@ -11,7 +11,8 @@ using Sums = std::map<QString, std::map<qint64, double>>; // by node and time
 
 void add(const Frame &frame, std::string_view metric, Sums &sums)
 {
-    const auto time = std::find_if(frame.fields.begin(), frame.fields.end(), [](const Field &field) { return field.type() == FieldType::Time; });
+    const auto time =
+        std::find_if(frame.fields.begin(), frame.fields.end(), [](const Field &field) { return field.type() == FieldType::Time; });
     for (const Field &field : frame.fields) {
         const Labels labels = field.labels.value_or(Labels());
         const auto name = labels.find("__name__"), node = labels.find("node");

@@ -65,7 +65,8 @@ void goOn(const std::shared_ptr<Act> &act)
 void runOrders(ClusterClient &client, Jobs &jobs, QObject *context, const QString &title, std::vector<Order> orders,
                std::function<void(const OrderResults &)> done)
 {
-    const auto act = std::make_shared<Act>(Act{.client = client, .jobs = jobs, .context = context, .orders = std::move(orders), .done = std::move(done)});
+    const auto act = std::make_shared<Act>(
+        Act{.client = client, .jobs = jobs, .context = context, .orders = std::move(orders), .done = std::move(done)});
     const auto cancel = [weak = std::weak_ptr(act)] {
         if (const auto running = weak.lock())
             running->isCancelled = true;

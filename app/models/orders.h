@@ -11,7 +11,7 @@ struct Order
     QString about; // whose or which, for the report of what failed
     ApiCall call;
     std::function<Result<void>(const ApiAnswer &)> take = {}; // does something with the answer, and may find it unusable
-    bool needsTheOneBefore = false;                           // left out if that failed
+    bool needsTheOneBefore = false; // left out if that failed
 };
 
 /// What became of each order, in their order; shorter if the act was cancelled.

@@ -33,7 +33,8 @@ std::vector<Person> peopleOf(const std::vector<OrgUserReport> &members, const st
 {
     std::map<qint64, Person> people;
     for (const OrgUserReport &member : members)
-        people[member.userId] = {member.userId, member.login, member.name, member.email, member.role, member.lastSeenAt, false, member.isDisabled};
+        people[member.userId] = {member.userId, member.login,      member.name, member.email,
+                                 member.role,   member.lastSeenAt, false,       member.isDisabled};
     for (const UserReport &user : all) {
         Person &person = people[user.id];
         person = {user.id, user.login, user.name, user.email, person.role, user.lastSeenAt, user.isAdmin, user.isDisabled};
@@ -46,23 +47,33 @@ std::vector<Person> peopleOf(const std::vector<OrgUserReport> &members, const st
 
 QString roleText(const QString &role)
 {
-    return role == "Admin"_L1 ? PeopleTexts::tr("Admin") : role == "Editor"_L1 ? PeopleTexts::tr("Editor") : role == "Viewer"_L1 ? PeopleTexts::tr("Viewer")
-        : role == "None"_L1 ? PeopleTexts::tr("No role") : role.isEmpty() ? u"–"_s : role;
+    return role == "Admin"_L1    ? PeopleTexts::tr("Admin")
+           : role == "Editor"_L1 ? PeopleTexts::tr("Editor")
+           : role == "Viewer"_L1 ? PeopleTexts::tr("Viewer")
+           : role == "None"_L1   ? PeopleTexts::tr("No role")
+           : role.isEmpty()      ? u"–"_s
+                                 : role;
 }
 
 std::vector<Column> peopleColumns()
 {
-    return {{u"login"_s, PeopleTexts::tr("Login")}, {u"name"_s, PeopleTexts::tr("Name")}, {u"email"_s, PeopleTexts::tr("E-mail")}, {u"role"_s, PeopleTexts::tr("Role")},
-            {u"state"_s, PeopleTexts::tr("State")}, {u"seen"_s, PeopleTexts::tr("Last seen"), true}};
+    return {{u"login"_s, PeopleTexts::tr("Login")},  {u"name"_s, PeopleTexts::tr("Name")},
+            {u"email"_s, PeopleTexts::tr("E-mail")}, {u"role"_s, PeopleTexts::tr("Role")},
+            {u"state"_s, PeopleTexts::tr("State")},  {u"seen"_s, PeopleTexts::tr("Last seen"), true}};
 }
 
 std::vector<Row> peopleRows(const std::vector<Person> &people)
 {
     std::vector<Row> rows;
     for (const Person &person : people) {
-        const QString role = person.isServerAdmin ? PeopleTexts::tr("%1, server administrator").arg(roleText(person.role)) : roleText(person.role);
-        const Cell state = person.isDisabled ? Cell{PeopleTexts::tr("Disabled"), 1, State::Unknown} : Cell{PeopleTexts::tr("Active"), 0, State::Ok};
-        rows.push_back({QString::number(person.id), {{person.login, {}}, {person.name, {}}, {person.email, {}}, {role, {}}, state, lastSeenCell(person.lastSeenAt)}, {}, QVariant::fromValue(person)});
+        const QString role =
+            person.isServerAdmin ? PeopleTexts::tr("%1, server administrator").arg(roleText(person.role)) : roleText(person.role);
+        const Cell state =
+            person.isDisabled ? Cell{PeopleTexts::tr("Disabled"), 1, State::Unknown} : Cell{PeopleTexts::tr("Active"), 0, State::Ok};
+        rows.push_back({QString::number(person.id),
+                        {{person.login, {}}, {person.name, {}}, {person.email, {}}, {role, {}}, state, lastSeenCell(person.lastSeenAt)},
+                        {},
+                        QVariant::fromValue(person)});
     }
     return rows;
 }

@@ -71,7 +71,8 @@ void CommandPalette::list(const QString &typed)
     m_found->clear();
     for (const auto &[quality, action] : fitting) {
         const QString keys = action->shortcut().toString(QKeySequence::NativeText);
-        auto *item = new QListWidgetItem(action->icon(), keys.isEmpty() ? nameOf(*action) : u"%1    %2"_s.arg(nameOf(*action), keys), m_found);
+        auto *item =
+            new QListWidgetItem(action->icon(), keys.isEmpty() ? nameOf(*action) : u"%1    %2"_s.arg(nameOf(*action), keys), m_found);
         item->setData(Qt::UserRole, QVariant::fromValue(action));
     }
     m_found->setCurrentRow(0);

@@ -16,9 +16,9 @@ namespace mdash::console {
 using Phase = ConnectionState::Phase;
 
 ConnectPanel::ConnectPanel(ClusterClient &client, QWidget *parent)
-    : QWidget(parent), m_client(client), m_banner(new Banner(this)), m_address(new QLineEdit(this)), m_user(new QLineEdit(this)), m_secret(new QLineEdit(this)),
-      m_kind(new QComboBox(this)), m_userLabel(new QLabel(tr("&User"), this)), m_secretLabel(new QLabel(this)), m_certificate(new QLabel(this)),
-      m_submit(new QPushButton(tr("Sign in"), this))
+    : QWidget(parent), m_client(client), m_banner(new Banner(this)), m_address(new QLineEdit(this)), m_user(new QLineEdit(this)),
+      m_secret(new QLineEdit(this)), m_kind(new QComboBox(this)), m_userLabel(new QLabel(tr("&User"), this)),
+      m_secretLabel(new QLabel(this)), m_certificate(new QLabel(this)), m_submit(new QPushButton(tr("Sign in"), this))
 {
     m_address->setPlaceholderText(u"https://node-a:3000"_s);
     m_kind->addItem(tr("Password"), static_cast<int>(Credentials::Kind::Password));
@@ -80,7 +80,9 @@ void ConnectPanel::showKind()
     const auto kind = static_cast<Credentials::Kind>(m_kind->currentData().toInt());
     m_user->setVisible(kind == Credentials::Kind::Password);
     m_userLabel->setVisible(kind == Credentials::Kind::Password);
-    m_secretLabel->setText(kind == Credentials::Kind::Password ? tr("&Password") : kind == Credentials::Kind::Token ? tr("&Token") : tr("&Code"));
+    m_secretLabel->setText(kind == Credentials::Kind::Password ? tr("&Password")
+                           : kind == Credentials::Kind::Token  ? tr("&Token")
+                                                               : tr("&Code"));
 }
 
 void ConnectPanel::submit()
@@ -92,7 +94,8 @@ void ConnectPanel::submit()
     }
     if (m_secret->text().isEmpty())
         return m_secret->setFocus();
-    const Credentials credentials{static_cast<Credentials::Kind>(m_kind->currentData().toInt()), m_user->text().trimmed(), Secret(m_secret->text().toUtf8())};
+    const Credentials credentials{static_cast<Credentials::Kind>(m_kind->currentData().toInt()), m_user->text().trimmed(),
+                                  Secret(m_secret->text().toUtf8())};
     if (m_opened == *address && m_client.state().phase != Phase::Closed)
         return m_client.signIn(credentials);
     m_opened = *address;
@@ -110,9 +113,11 @@ void ConnectPanel::follow()
         m_secret->clear();
     if (state.phase == Phase::CertificateNeeded && state.certificate) {
         const CertificateQuestion &asked = *state.certificate;
-        m_banner->say(asked.isChanged ? State::Down : State::Warning, asked.isChanged ? tr("Another certificate.") : tr("Unknown certificate."),
-                      asked.isChanged ? tr("%1 showed another one before. Go on only if you know why it changed.").arg(shortAddress(asked.node))
-                                      : tr("Nobody vouches for %1. Compare the fingerprint with the one on its machine.").arg(shortAddress(asked.node)),
+        m_banner->say(asked.isChanged ? State::Down : State::Warning,
+                      asked.isChanged ? tr("Another certificate.") : tr("Unknown certificate."),
+                      asked.isChanged
+                          ? tr("%1 showed another one before. Go on only if you know why it changed.").arg(shortAddress(asked.node))
+                          : tr("Nobody vouches for %1. Compare the fingerprint with the one on its machine.").arg(shortAddress(asked.node)),
                       tr("Trust it"));
         m_certificate->setText(tr("SHA-256: %1\nIssued to: %2\nIssued by: %3\nValid until: %4\nProblem: %5")
                                    .arg(asked.fingerprint, asked.owner, asked.issuer, asked.validUntil, asked.problem));

@@ -69,7 +69,10 @@ void Looks::choose(Choice choice)
 
 void Looks::apply()
 {
-    const Look look = m_choice == Choice::Light ? Look::Light : m_choice == Choice::Dark ? Look::Dark : m_choice == Choice::Contrast ? Look::Contrast : m_desktop;
+    const Look look = m_choice == Choice::Light      ? Look::Light
+                      : m_choice == Choice::Dark     ? Look::Dark
+                      : m_choice == Choice::Contrast ? Look::Contrast
+                                                     : m_desktop;
     QApplication::setPalette(paletteOf(look));
 }
 

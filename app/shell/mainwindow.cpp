@@ -56,14 +56,16 @@ MainWindow::MainWindow(ClusterClient &client, ClusterNews &news, Jobs &jobs, Loo
 
     m_patience.setSingleShot(true);
     m_patience.setInterval(1500ms);
-    connect(&m_patience, &QTimer::timeout, this, [this] { m_trouble->say(State::Degraded, tr("Looking for a node."), m_client.state().problem, tr("Retry now")); });
+    connect(&m_patience, &QTimer::timeout, this,
+            [this] { m_trouble->say(State::Degraded, tr("Looking for a node."), m_client.state().problem, tr("Retry now")); });
     connect(m_trouble, &Banner::acted, &client, &ClusterClient::tryNow);
     connect(m_navigation, &Navigation::chosen, this, &MainWindow::go);
     connect(&client, &ClusterClient::stateChanged, this, &MainWindow::follow);
     connect(&news, &ClusterNews::changed, this, &MainWindow::followNews);
     connect(&client, &ClusterClient::wentOn, this, [this](const QString &from, const QString &to) {
         if (!from.isEmpty() && from != to)
-            statusBar()->showMessage(tr("Now on %1; %2 stopped answering at %3.").arg(to, from, timeText(QDateTime::currentMSecsSinceEpoch())), 10'000);
+            statusBar()->showMessage(
+                tr("Now on %1; %2 stopped answering at %3.").arg(to, from, timeText(QDateTime::currentMSecsSinceEpoch())), 10'000);
         refresh();
     });
     connect(&m_clock, &QTimer::timeout, this, &MainWindow::refresh);
@@ -157,8 +159,10 @@ void MainWindow::makeMenus()
 void MainWindow::makeLooksMenu(QMenu &menu)
 {
     auto *group = new QActionGroup(this);
-    const std::pair<Looks::Choice, QString> choices[] = {{Looks::Choice::System, tr("Colours of the &desktop")}, {Looks::Choice::Light, tr("&Light")},
-                                                         {Looks::Choice::Dark, tr("D&ark")}, {Looks::Choice::Contrast, tr("Strong &contrast")}};
+    const std::pair<Looks::Choice, QString> choices[] = {{Looks::Choice::System, tr("Colours of the &desktop")},
+                                                         {Looks::Choice::Light, tr("&Light")},
+                                                         {Looks::Choice::Dark, tr("D&ark")},
+                                                         {Looks::Choice::Contrast, tr("Strong &contrast")}};
     for (const auto &[choice, text] : choices) {
         QAction *action = act(menu, text, {}, [this, choice = choice] { m_looks.choose(choice); });
         action->setCheckable(true);
@@ -255,7 +259,8 @@ void MainWindow::follow()
     const ConnectionState &state = m_client.state();
     const bool isOnline = state.phase == Phase::Online;
     m_wasOnline = m_wasOnline || isOnline;
-    const bool asks = state.phase == Phase::Closed || state.phase == Phase::SignInNeeded || state.phase == Phase::CertificateNeeded || !m_wasOnline;
+    const bool asks =
+        state.phase == Phase::Closed || state.phase == Phase::SignInNeeded || state.phase == Phase::CertificateNeeded || !m_wasOnline;
     m_connect->setVisible(asks);
     m_stack->setVisible(m_wasOnline);
     if (state.phase == Phase::Searching && m_wasOnline) {
@@ -287,7 +292,8 @@ void MainWindow::followNews()
     if (!m_news.cluster())
         return m_health->say(State::None, {});
     const ClusterReport &cluster = *m_news.cluster();
-    const auto ready = std::count_if(cluster.nodes.begin(), cluster.nodes.end(), [](const MemberReport &node) { return node.state == "ready"_L1; });
+    const auto ready =
+        std::count_if(cluster.nodes.begin(), cluster.nodes.end(), [](const MemberReport &node) { return node.state == "ready"_L1; });
     m_health->say(stateOfHealth(cluster.health), tr("%1 of %2 up").arg(ready).arg(cluster.nodes.size()));
     for (const MemberReport &node : cluster.nodes) {
         if (!node.self)
@@ -295,7 +301,10 @@ void MainWindow::followNews()
         const QString own = QCoreApplication::applicationVersion();
         const bool isSame = node.version.section(u'.', 0, 1) == own.section(u'.', 0, 1);
         m_version->setText(node.version);
-        m_otherVersion = isSame ? QString() : tr("%1 runs %2, and this program is %3. What one of them does not know is left out.").arg(node.name, node.version, own);
+        m_otherVersion =
+            isSame
+                ? QString()
+                : tr("%1 runs %2, and this program is %3. What one of them does not know is left out.").arg(node.name, node.version, own);
     }
     follow();
 }

@@ -14,7 +14,7 @@ namespace mdash::console {
 struct ChartLine
 {
     QString name;
-    QString colour;              // as panelColour() takes it
+    QString colour; // as panelColour() takes it
     std::vector<QPointF> points; // epoch ms, value; a NaN is a gap
     double width = 1.5;
     double fill = 0; // 0…1: how dense the ground below it is

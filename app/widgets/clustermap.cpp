@@ -17,8 +17,11 @@ constexpr qreal boxHeight = 42, gap = 8, border = 12;
 
 QString databaseName(const QString &kind)
 {
-    static const std::pair<QLatin1StringView, QLatin1StringView> names[] = {
-        {"postgres"_L1, "PostgreSQL"_L1}, {"mysql"_L1, "MySQL"_L1}, {"mariadb"_L1, "MariaDB"_L1}, {"sqlite3"_L1, "SQLite"_L1}, {"sqlite"_L1, "SQLite"_L1}};
+    static const std::pair<QLatin1StringView, QLatin1StringView> names[] = {{"postgres"_L1, "PostgreSQL"_L1},
+                                                                            {"mysql"_L1, "MySQL"_L1},
+                                                                            {"mariadb"_L1, "MariaDB"_L1},
+                                                                            {"sqlite3"_L1, "SQLite"_L1},
+                                                                            {"sqlite"_L1, "SQLite"_L1}};
     for (const auto &[known, name] : names) {
         if (kind == known)
             return name;
@@ -66,10 +69,12 @@ void ClusterMap::drawBox(QPainter &painter, const QRectF &place, State state, co
     small.setPointSizeF(font().pointSizeF() * 0.85);
     painter.setFont(strong);
     painter.setPen(palette().color(QPalette::Text));
-    painter.drawText(text, Qt::AlignLeft | Qt::AlignTop, QFontMetrics(strong).elidedText(name, Qt::ElideRight, static_cast<int>(text.width())));
+    painter.drawText(text, Qt::AlignLeft | Qt::AlignTop,
+                     QFontMetrics(strong).elidedText(name, Qt::ElideRight, static_cast<int>(text.width())));
     painter.setFont(small);
     painter.setPen(colour(palette(), u"text2"_s));
-    painter.drawText(text, Qt::AlignLeft | Qt::AlignBottom, QFontMetrics(small).elidedText(note, Qt::ElideRight, static_cast<int>(text.width())));
+    painter.drawText(text, Qt::AlignLeft | Qt::AlignBottom,
+                     QFontMetrics(small).elidedText(note, Qt::ElideRight, static_cast<int>(text.width())));
 }
 
 void ClusterMap::paintEvent(QPaintEvent *)

@@ -56,14 +56,26 @@ struct RoleName
     QPalette::ColorRole role;
 };
 
-constexpr std::array roles{
-    RoleName{"Window", QPalette::Window}, RoleName{"WindowText", QPalette::WindowText}, RoleName{"Base", QPalette::Base},
-    RoleName{"AlternateBase", QPalette::AlternateBase}, RoleName{"ToolTipBase", QPalette::ToolTipBase}, RoleName{"ToolTipText", QPalette::ToolTipText},
-    RoleName{"PlaceholderText", QPalette::PlaceholderText}, RoleName{"Text", QPalette::Text}, RoleName{"Button", QPalette::Button},
-    RoleName{"ButtonText", QPalette::ButtonText}, RoleName{"BrightText", QPalette::BrightText}, RoleName{"Light", QPalette::Light},
-    RoleName{"Midlight", QPalette::Midlight}, RoleName{"Mid", QPalette::Mid}, RoleName{"Dark", QPalette::Dark},
-    RoleName{"Shadow", QPalette::Shadow}, RoleName{"Highlight", QPalette::Highlight}, RoleName{"HighlightedText", QPalette::HighlightedText},
-    RoleName{"Link", QPalette::Link}, RoleName{"LinkVisited", QPalette::LinkVisited}};
+constexpr std::array roles{RoleName{"Window", QPalette::Window},
+                           RoleName{"WindowText", QPalette::WindowText},
+                           RoleName{"Base", QPalette::Base},
+                           RoleName{"AlternateBase", QPalette::AlternateBase},
+                           RoleName{"ToolTipBase", QPalette::ToolTipBase},
+                           RoleName{"ToolTipText", QPalette::ToolTipText},
+                           RoleName{"PlaceholderText", QPalette::PlaceholderText},
+                           RoleName{"Text", QPalette::Text},
+                           RoleName{"Button", QPalette::Button},
+                           RoleName{"ButtonText", QPalette::ButtonText},
+                           RoleName{"BrightText", QPalette::BrightText},
+                           RoleName{"Light", QPalette::Light},
+                           RoleName{"Midlight", QPalette::Midlight},
+                           RoleName{"Mid", QPalette::Mid},
+                           RoleName{"Dark", QPalette::Dark},
+                           RoleName{"Shadow", QPalette::Shadow},
+                           RoleName{"Highlight", QPalette::Highlight},
+                           RoleName{"HighlightedText", QPalette::HighlightedText},
+                           RoleName{"Link", QPalette::Link},
+                           RoleName{"LinkVisited", QPalette::LinkVisited}};
 
 /// `text` or one of the palette's names of dashboards, such as `semi-dark-red`; invalid if it is none.
 QColor namedColour(const QPalette &palette, const std::string &name, bool isText)

@@ -36,8 +36,9 @@ public:
     {
         const auto group = mode == QIcon::Disabled ? QPalette::Disabled : QPalette::Active;
         const QColor pen = QGuiApplication::palette().color(group, QPalette::ButtonText);
-        const QString svg = u"<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 24 24\" fill=\"none\" stroke=\"%1\" stroke-width=\"1.75\""
-                            " stroke-linecap=\"round\" stroke-linejoin=\"round\">%2</svg>"_s;
+        const QString svg =
+            u"<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 24 24\" fill=\"none\" stroke=\"%1\" stroke-width=\"1.75\""
+            " stroke-linecap=\"round\" stroke-linejoin=\"round\">%2</svg>"_s;
         QSvgRenderer renderer(svg.arg(pen.name(), shapesOf(m_name)).toUtf8());
         renderer.render(painter, rect);
     }

@@ -6,7 +6,8 @@
 
 namespace mdash::console {
 
-Page::Page(PagePlace place, QWidget *parent) : QWidget(parent), m_place(std::move(place)), m_body(new QVBoxLayout(this)), m_banner(new Banner(this))
+Page::Page(PagePlace place, QWidget *parent)
+    : QWidget(parent), m_place(std::move(place)), m_body(new QVBoxLayout(this)), m_banner(new Banner(this))
 {
     m_body->setContentsMargins(10, 10, 10, 10);
     m_body->setSpacing(10);

@@ -54,7 +54,8 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
     const auto group = option.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
     painter->setFont(cell.font);
     painter->setPen(isColoured ? stateColours(option.palette, state).text : option.palette.color(group, QPalette::Text));
-    painter->drawText(place, static_cast<int>(cell.displayAlignment) | Qt::TextSingleLine, cell.fontMetrics.elidedText(text, Qt::ElideRight, place.width()));
+    painter->drawText(place, static_cast<int>(cell.displayAlignment) | Qt::TextSingleLine,
+                      cell.fontMetrics.elidedText(text, Qt::ElideRight, place.width()));
 }
 
 QSize RowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const

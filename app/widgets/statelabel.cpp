@@ -25,7 +25,8 @@ void StateLabel::say(State state, const QString &text)
 QSize StateLabel::sizeHint() const
 {
     const QMargins margins = contentsMargins();
-    return {fontMetrics().horizontalAdvance(text()) + (m_state == State::None ? 0 : mark) + margins.left() + margins.right() + 2, fontMetrics().height() + 6};
+    return {fontMetrics().horizontalAdvance(text()) + (m_state == State::None ? 0 : mark) + margins.left() + margins.right() + 2,
+            fontMetrics().height() + 6};
 }
 
 void StateLabel::paintEvent(QPaintEvent *)

@@ -13,8 +13,9 @@ namespace mdash::console {
 namespace {
 
 constexpr qint64 second = 1'000, minute = 60 * second, hour = 60 * minute, day = 24 * hour;
-constexpr std::array steps{second, 5 * second, 15 * second, 30 * second, minute, 2 * minute, 5 * minute, 10 * minute, 15 * minute, 20 * minute, 30 * minute,
-                           hour, 2 * hour, 3 * hour, 6 * hour, 12 * hour, day, 2 * day, 7 * day, 14 * day, 30 * day, 91 * day, 365 * day};
+constexpr std::array steps{second,      5 * second,  15 * second, 30 * second, minute,   2 * minute, 5 * minute, 10 * minute,
+                           15 * minute, 20 * minute, 30 * minute, hour,        2 * hour, 3 * hour,   6 * hour,   12 * hour,
+                           day,         2 * day,     7 * day,     14 * day,    30 * day, 91 * day,   365 * day};
 
 } // namespace
 

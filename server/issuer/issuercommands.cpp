@@ -16,21 +16,22 @@ namespace {
 
 constexpr qint64 daySeconds = 86'400, mostDays = 36'500;
 
-const QString help = u"Usage: metrics-dashboard-licence COMMAND [options]\n\n"
-                     "Commands:\n"
-                     "  make-key FILE          make a key that signs licences, in a new file that only you can read; prints its public key\n"
-                     "  public-key FILE        print the public key again: servers built with -DMDASH_LICENCE_KEYS=KEY accept what it signs\n"
-                     "  issue                  print a licence\n"
-                     "  show [FILE]            say what a licence says; without FILE it is read from standard input\n"
-                     "  check --for URL [FILE] end with 0 if a server at that address would accept it now, else say why not\n\n"
-                     "Options:\n"
-                     "  --key FILE             issue: the file that make-key wrote\n"
-                     "  --for URL              issue, check: root_url of the installation; only its host counts\n"
-                     "  --days N               issue: how long it is valid\n"
-                     "  --from YYYY-MM-DD      issue: its first day, UTC; default: now\n"
-                     "  --customer TEXT        issue: who it is for, as people call it\n"
-                     "  --trust KEY            show, check: a public key, beside those that the servers of this build trust\n"
-                     "  --help                 this text\n"_s;
+const QString help =
+    u"Usage: metrics-dashboard-licence COMMAND [options]\n\n"
+    "Commands:\n"
+    "  make-key FILE          make a key that signs licences, in a new file that only you can read; prints its public key\n"
+    "  public-key FILE        print the public key again: servers built with -DMDASH_LICENCE_KEYS=KEY accept what it signs\n"
+    "  issue                  print a licence\n"
+    "  show [FILE]            say what a licence says; without FILE it is read from standard input\n"
+    "  check --for URL [FILE] end with 0 if a server at that address would accept it now, else say why not\n\n"
+    "Options:\n"
+    "  --key FILE             issue: the file that make-key wrote\n"
+    "  --for URL              issue, check: root_url of the installation; only its host counts\n"
+    "  --days N               issue: how long it is valid\n"
+    "  --from YYYY-MM-DD      issue: its first day, UTC; default: now\n"
+    "  --customer TEXT        issue: who it is for, as people call it\n"
+    "  --trust KEY            show, check: a public key, beside those that the servers of this build trust\n"
+    "  --help                 this text\n"_s;
 
 tl::unexpected<Error> mistake(const QString &sentence)
 {
@@ -68,8 +69,8 @@ Result<QString> makeKey(const QString &path)
     QFile file(path);
     const SigningKey key = SigningKey::make();
     const QByteArray text = key.pem().reveal();
-    if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly) || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-        || file.write(text) != text.size() || !file.flush())
+    if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly) || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) ||
+        file.write(text) != text.size() || !file.flush())
         return mistake(u"cannot make \"%1\": %2"_s.arg(path, file.errorString()));
     return publicText(key);
 }
@@ -125,9 +126,9 @@ Result<QString> show(const QCommandLineParser &options, const QString &path)
     const std::string token = text->trimmed().toStdString();
     return claimsOf(token).map([&](const Licence &licence) {
         const auto genuine = readLicence(token, *keys);
-        return u"customer  %1\nfor       %2\nvalid     %3 to %4\nissued    %5\nid        %6\nsignature %7\n"_s
-            .arg(licence.customer, licence.url, timeText(licence.validFrom), timeText(licence.validUntil), timeText(licence.issuedAt), licence.id,
-                 genuine ? u"good"_s : u"NOT GOOD: "_s + genuine.error().detail);
+        return u"customer  %1\nfor       %2\nvalid     %3 to %4\nissued    %5\nid        %6\nsignature %7\n"_s.arg(
+            licence.customer, licence.url, timeText(licence.validFrom), timeText(licence.validUntil), timeText(licence.issuedAt),
+            licence.id, genuine ? u"good"_s : u"NOT GOOD: "_s + genuine.error().detail);
     });
 }
 

@@ -65,8 +65,10 @@ Result<QStringList> pendingSteps(const NodeOptions &options)
 Result<std::unique_ptr<Database>> openServedDatabase(const NodeOptions &options)
 {
     const bool isFile = options.database.kind == DatabaseKind::Sqlite;
-    const auto unused = fail(ErrorCode::NotFound, u"no node has worked with the database %1 yet: expected the settings of the node, by --config or its environment"_s
-                                                      .arg(isFile ? options.database.path : options.database.name));
+    const auto unused =
+        fail(ErrorCode::NotFound,
+             u"no node has worked with the database %1 yet: expected the settings of the node, by --config or its environment"_s.arg(
+                 isFile ? options.database.path : options.database.name));
     if (isFile && !QFile::exists(options.database.path))
         return unused;
     auto database = Database::open(options.database);

@@ -72,13 +72,14 @@ Result<std::unique_ptr<ClusterMember>> ClusterMember::join(const Node &node, con
     auto jobs = periodicJobs(node.base);
     jobs.insert(jobs.end(), upgrade->begin(), upgrade->end());
     bool isCopied = false;
-    auto membership = joinCluster(database, node.options.dataPath, identity, factsOf(node.options, address, Fingerprints(node.base.secretKey), jobs),
-                                  [&](std::chrono::milliseconds time) {
-                                      node.base.health.onDatabaseAnswered();
-                                      node.base.health.setProgress(u"a node with the same identity is running elsewhere"_s, {});
-                                      return waitFor(time);
-                                  },
-                                  [&] { isCopied = true; });
+    auto membership = joinCluster(
+        database, node.options.dataPath, identity, factsOf(node.options, address, Fingerprints(node.base.secretKey), jobs),
+        [&](std::chrono::milliseconds time) {
+            node.base.health.onDatabaseAnswered();
+            node.base.health.setProgress(u"a node with the same identity is running elsewhere"_s, {});
+            return waitFor(time);
+        },
+        [&] { isCopied = true; });
     if (!membership)
         return tl::unexpected(membership.error());
     if (isCopied) {
@@ -92,9 +93,11 @@ Result<std::unique_ptr<ClusterMember>> ClusterMember::join(const Node &node, con
 ClusterMember::ClusterMember(const Node &node, const DatabaseOptions &options, NodeMembership membership, Found found, Callbacks callbacks)
     : m_node(node), m_callbacks(std::move(callbacks)), m_membership(std::move(membership)),
       m_options(withOrigin(options, m_membership.owner())), m_clusterId(std::move(found.clusterId)), m_fingerprints(node.base.secretKey),
-      m_mustMatch(mustMatchValues(node.options)), m_figures(*node.base.registry), m_leases(m_membership.owner(), m_membership.name(), node.base.boot),
+      m_mustMatch(mustMatchValues(node.options)), m_figures(*node.base.registry),
+      m_leases(m_membership.owner(), m_membership.name(), node.base.boot),
       m_jobs(m_leases, std::move(found.jobs), [this](Database &database, const Jobs::Run &run) { onJobRun(database, run); }),
-      m_rounds(m_membership, m_leases, node.base.clock, node.base.boot, hooks()), m_thread(std::make_unique<ClusterThread>(m_options, m_rounds))
+      m_rounds(m_membership, m_leases, node.base.clock, node.base.boot, hooks()),
+      m_thread(std::make_unique<ClusterThread>(m_options, m_rounds))
 {
 }
 

@@ -31,8 +31,8 @@ public:
 
     /// Registers the node and begins its heartbeats, on a connection with @p options. Waits up to 16 s if another node has its identity.
     [[nodiscard]] static Result<std::unique_ptr<ClusterMember>> join(const Node &node, const DatabaseOptions &options, Database &database,
-                                                                     const NodeIdentity &identity,
-                                                                     const QString &address, Callbacks callbacks);
+                                                                     const NodeIdentity &identity, const QString &address,
+                                                                     Callbacks callbacks);
     ~ClusterMember();
 
     /// False if the cluster has another secret key; then the node must not serve.

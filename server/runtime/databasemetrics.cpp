@@ -8,7 +8,8 @@
 namespace mdash {
 DatabaseMetrics::DatabaseMetrics(prometheus::Registry &registry, DatabaseGate &gate, EventBus &bus)
     : m_gate(gate), m_bus(bus),
-      m_lag(registeredGauge(registry, "md_events_lag_seconds", "How long this node has been without the events of the cluster; 0 while it has them.")),
+      m_lag(registeredGauge(registry, "md_events_lag_seconds",
+                            "How long this node has been without the events of the cluster; 0 while it has them.")),
       m_reconnects(registeredCounter(registry, "md_db_reconnects_total", "Database connections that were lost and opened again.")),
       m_resyncs(registeredCounter(registry, "md_events_resync_total", "How often events were lost, so that everything was read anew."))
 {

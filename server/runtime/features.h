@@ -2,9 +2,9 @@
 
 #include "features/accesscontrol/accesscontrolfeature.h"
 #include "features/administration/administrationfeature.h"
-#include "features/alerting/evaluation/evaluationfeature.h"
-#include "features/alerting/delivery/alertdeliveryfeature.h"
 #include "features/alerting/alertingfeature.h"
+#include "features/alerting/delivery/alertdeliveryfeature.h"
+#include "features/alerting/evaluation/evaluationfeature.h"
 #include "features/correlations/correlationsfeature.h"
 #include "features/frontend/frontendfeature.h"
 #include "features/health/healthfeature.h"
@@ -22,67 +22,22 @@
 namespace mdash {
 
 /// What the features have once a node: thread-safe, outlives the workers. Each stands after those that it needs.
-struct NodeFeatureParts final : PartList<NodeBase, const NoParts,
-                                         SecretsNode,
-                                         QuotasNode,
-                                         UsersNode,
-                                         SessionsNode,
-                                         ContentNode,
-                                         DashboardsNode,
-                                         DataSourcesNode,
-                                         QueriesNode,
-                                         SelfMetricsNode,
-                                         NodesNode,
-                                         EvaluationNode,
-                                         AlertDeliveryNode,
-                                         AdministrationNode,
-                                         HealthNode,
-                                         ProvisioningNode,
-                                         PanelsNode,
-                                         LiveNode,
-                                         LicenceNode,
-                                         FrontendNode>
+struct NodeFeatureParts final
+    : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, UsersNode, SessionsNode, ContentNode, DashboardsNode, DataSourcesNode,
+               QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, AlertDeliveryNode, AdministrationNode, HealthNode, ProvisioningNode,
+               PanelsNode, LiveNode, LicenceNode, FrontendNode>
 {
     using PartList::PartList;
 };
 
 /// What the features have once a worker, on its thread. Each stands after those that it needs.
-struct WorkerFeatureParts final : PartList<WorkerBase, NodeFeatureParts,
-                                           SecretsWorker,
-                                           QuotasWorker,
-                                           PeopleWorker,
-                                           OrganisationsWorker,
-                                           UsersWorker,
-                                           TeamsWorker,
-                                           SessionsWorker,
-                                           InvitationsWorker,
-                                           PasswordResetsWorker,
-                                           PreferencesWorker,
-                                           PermissionsWorker,
-                                           ServiceAccountsWorker,
-                                           ContentWorker,
-                                           FoldersWorker,
-                                           DashboardsWorker,
-                                           SearchWorker,
-                                           AccessControlWorker,
-                                           StarsWorker,
-                                           ShortUrlsWorker,
-                                           DataSourcesWorker,
-                                           CorrelationsWorker,
-                                           QueriesWorker,
-                                           QueryHistoryWorker,
-                                           SelfMetricsWorker,
-                                           NodesWorker,
-                                           EvaluationWorker,
-                                           AdministrationWorker,
-                                           HealthWorker,
-                                           ProvisioningWorker,
-                                           AlertingWorker,
-                                           AlertDeliveryWorker,
-                                           PanelsWorker,
-                                           LiveWorker,
-                                           LicenceWorker,
-                                           FrontendWorker>
+struct WorkerFeatureParts final
+    : PartList<WorkerBase, NodeFeatureParts, SecretsWorker, QuotasWorker, PeopleWorker, OrganisationsWorker, UsersWorker, TeamsWorker,
+               SessionsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker, PermissionsWorker, ServiceAccountsWorker,
+               ContentWorker, FoldersWorker, DashboardsWorker, SearchWorker, AccessControlWorker, StarsWorker, ShortUrlsWorker,
+               DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker,
+               AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, PanelsWorker, LiveWorker,
+               LicenceWorker, FrontendWorker>
 {
     using PartList::PartList;
 };

@@ -83,7 +83,10 @@ private:
         std::string line;
         JsonWriter json(line);
         json.beginObject().member("t", QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs));
-        json.member("level", levelNames[static_cast<std::size_t>(levelOf(type))]).member("logger", category).member("msg", message).endObject();
+        json.member("level", levelNames[static_cast<std::size_t>(levelOf(type))])
+            .member("logger", category)
+            .member("msg", message)
+            .endObject();
         return QByteArray::fromStdString(line);
     }
 
@@ -95,8 +98,8 @@ private:
 LogSink readSink(const Settings &settings, const QString &mode)
 {
     const QString section = u"log."_s + mode, level = settings.text(section, u"level"_s);
-    return {settings.list(u"log"_s, u"mode"_s).contains(mode, Qt::CaseInsensitive), level.isEmpty() ? std::nullopt : std::optional(levelNamed(level)),
-            settings.text(section, u"format"_s) == "json"_L1};
+    return {settings.list(u"log"_s, u"mode"_s).contains(mode, Qt::CaseInsensitive),
+            level.isEmpty() ? std::nullopt : std::optional(levelNamed(level)), settings.text(section, u"format"_s) == "json"_L1};
 }
 
 LogFileOptions readLogFile(const Settings &settings)
@@ -115,7 +118,11 @@ LogFileOptions readLogFile(const Settings &settings)
 
 Result<LogOptions> readLogOptions(const Settings &settings)
 {
-    LogOptions log{levelNamed(settings.text(u"log"_s, u"level"_s)), {}, readSink(settings, u"console"_s), readSink(settings, u"file"_s), readLogFile(settings)};
+    LogOptions log{levelNamed(settings.text(u"log"_s, u"level"_s)),
+                   {},
+                   readSink(settings, u"console"_s),
+                   readSink(settings, u"file"_s),
+                   readLogFile(settings)};
     if (settings.text(u"DEFAULT"_s, u"app_mode"_s) == "development"_L1 && !settings.isConfigured(u"log"_s, u"level"_s))
         log.level = LogLevel::Debug;
     log.console.isOn = log.console.isOn || !log.file.isOn;
@@ -127,7 +134,8 @@ Result<LogOptions> readLogOptions(const Settings &settings)
     for (const QString &each : settings.list(u"log"_s, u"filters"_s)) {
         const auto match = filter.match(each);
         if (!match.hasMatch())
-            return fail(ErrorCode::InvalidInput, u"[log] filters = %1: expected a part and its level such as mdash.access:warn"_s.arg(each));
+            return fail(ErrorCode::InvalidInput,
+                        u"[log] filters = %1: expected a part and its level such as mdash.access:warn"_s.arg(each));
         log.filters.emplace_back(match.captured(1), levelNamed(match.captured(2)));
     }
     return log;
@@ -145,7 +153,8 @@ void setUpLog(const LogOptions &options)
                        "%{if-debug}debug%{endif}%{if-info}info%{endif}%{if-warning}warn%{endif}%{if-critical}error%{endif}%{if-fatal}error%{endif} "
                        "%{if-category}%{category} %{endif}%{message}"_s);
     static auto *const writer = new LogWriter(options); // never deleted: libraries log until the process has ended
-    qInstallMessageHandler([](QtMsgType type, const QMessageLogContext &context, const QString &message) { writer->write(type, context, message); });
+    qInstallMessageHandler(
+        [](QtMsgType type, const QMessageLogContext &context, const QString &message) { writer->write(type, context, message); });
 }
 
 } // namespace mdash

@@ -12,7 +12,8 @@ Result<void> LogFile::write(const QByteArray &line, const QDateTime &now)
 {
     const std::lock_guard lock(m_mutex);
     if ((isOpenAtPath() || open(now.date())) && m_options.rotates && m_lines > 0) {
-        const bool isFull = (m_options.mostLines > 0 && m_lines >= m_options.mostLines) || m_file.size() + line.size() > m_options.mostBytes;
+        const bool isFull =
+            (m_options.mostLines > 0 && m_lines >= m_options.mostLines) || m_file.size() + line.size() > m_options.mostBytes;
         if (isFull || (m_options.rotatesDaily && m_day != now.date()))
             rotate(now.date());
     }
@@ -26,7 +27,8 @@ Result<void> LogFile::write(const QByteArray &line, const QDateTime &now)
 bool LogFile::isOpenAtPath() const
 {
     struct stat opened = {}, named = {};
-    return m_file.isOpen() && fstat(m_file.handle(), &opened) == 0 && stat(QFile::encodeName(m_options.path).constData(), &named) == 0 && opened.st_ino == named.st_ino;
+    return m_file.isOpen() && fstat(m_file.handle(), &opened) == 0 && stat(QFile::encodeName(m_options.path).constData(), &named) == 0 &&
+           opened.st_ino == named.st_ino;
 }
 
 bool LogFile::open(QDate today)

@@ -2,7 +2,6 @@
 
 #include "platform/feature/registeredmetrics.h"
 
-
 namespace mdash {
 NodeFigures::NodeFigures(prometheus::Registry &registry)
     : m_tickedAt(std::chrono::steady_clock::now()),

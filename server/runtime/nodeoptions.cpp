@@ -41,7 +41,8 @@ ServerOptions readServer(const Settings &settings)
     server.isRootUrlConfigured = settings.isConfigured(u"server"_s, u"root_url"_s) || settings.isConfigured(u"server"_s, u"domain"_s);
     if (settings.boolean(u"server"_s, u"serve_from_sub_path"_s))
         server.subPath = server.rootUrl.path().chopped(1);
-    server.logsRequests = settings.boolean(u"server"_s, u"router_logging"_s) ||
+    server.logsRequests =
+        settings.boolean(u"server"_s, u"router_logging"_s) ||
         (settings.text(u"DEFAULT"_s, u"app_mode"_s) == "development"_L1 && !settings.isConfigured(u"server"_s, u"router_logging"_s));
     server.compresses = settings.boolean(u"server"_s, u"enable_gzip"_s);
     server.certFile = settings.path(u"server"_s, u"cert_file"_s);
@@ -247,7 +248,9 @@ Result<NodeOptions> readNodeOptions(const Settings &settings)
     if (!log)
         return tl::unexpected(log.error());
     options.log = *std::move(log);
-    if (auto done = checkFiles(settings, options).and_then([&] { return check(options); }).and_then([&] { return NodeFeatures::check(settings); }); !done)
+    if (auto done =
+            checkFiles(settings, options).and_then([&] { return check(options); }).and_then([&] { return NodeFeatures::check(settings); });
+        !done)
         return tl::unexpected(done.error());
     return options;
 }

@@ -19,7 +19,7 @@ struct ServerOptions
     QString domain;
     bool enforceDomain = false;
     QUrl rootUrl;           // path ends with '/'
-    QUrl advertisedUrl;     // of this node alone; empty: as it listens
+    QUrl advertisedUrl; // of this node alone; empty: as it listens
     bool isRootUrlConfigured = false;
     QString subPath;        // path of rootUrl without the last '/', if served from it; else empty
     bool logsRequests = false;

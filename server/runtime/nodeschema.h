@@ -6,6 +6,7 @@ namespace mdash {
 
 /// Brings the schema to this program's release, or waits @p patience for the node that does, and lets the features put into it what
 /// they need. Tells `node.health` how far it is. @p nodeId is this node's.
-[[nodiscard]] Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString &nodeId, std::chrono::seconds patience, Database &database);
+[[nodiscard]] Result<void> prepareSchema(NodeBase &node, NodeFeatures &features, const QString &nodeId, std::chrono::seconds patience,
+                                         Database &database);
 
 } // namespace mdash

@@ -14,8 +14,8 @@ Result<Secret> makeKey(const QString &path)
 {
     const Secret key(randomBytes(32).toHex());
     QSaveFile file(path);
-    const bool written = file.open(QIODevice::WriteOnly) && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-        && file.write(key.reveal()) == key.reveal().size() && file.commit();
+    const bool written = file.open(QIODevice::WriteOnly) && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) &&
+                         file.write(key.reveal()) == key.reveal().size() && file.commit();
     if (!written)
         return fail(ErrorCode::Internal, u"cannot write the secret key to \"%1\": %2"_s.arg(path, file.errorString()));
     return key;

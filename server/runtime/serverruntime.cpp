@@ -9,10 +9,10 @@
 #include "platform/storage/sqlfailure.h"
 #include "runtime/certificatewatch.h"
 #include "runtime/clustermember.h"
-#include "runtime/datafolder.h"
 #include "runtime/databasemetrics.h"
 #include "runtime/databaseprobe.h"
 #include "runtime/databaserights.h"
+#include "runtime/datafolder.h"
 #include "runtime/httpoptionsof.h"
 #include "runtime/nodefigures.h"
 #include "runtime/nodeschema.h"
@@ -188,7 +188,9 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
     if (!connection)
         return connection;
     isReached = true;
-    return prepareSchema(node, *features, identity.nodeId, options.migrationPatience, **connection).map([&] { return std::move(*connection); });
+    return prepareSchema(node, *features, identity.nodeId, options.migrationPatience, **connection).map([&] {
+        return std::move(*connection);
+    });
 }
 
 /// Where people reach this node itself.
@@ -222,17 +224,18 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
     cluster.reset(); // of a try that the database cut short
     node.url = url().toString(QUrl::FullyEncoded);
     const auto onMainThread = [&runtime](auto job) { QMetaObject::invokeMethod(&runtime, job, Qt::QueuedConnection); };
-    auto joined = ClusterMember::join({options, node, *features}, database, connection, identity, address(),
-                                      {[this] { return std::max<qint64>(0, bus->position()); },
-                                       [this](const NodeLook &look) {
-                                           node.health.onDatabaseAnswered();
-                                           gate->heard();
-                                           bus->tell(look.newestEvent);
-                                           features->onLook(look);
-                                       },
-                                       [this, onMainThread](bool isWanted) { onMainThread([this, isWanted] { followDrainOrder(isWanted); }); },
-                                       [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.identityTaken(); }); },
-                                       [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.databaseReplaced(); }); }});
+    auto joined =
+        ClusterMember::join({options, node, *features}, database, connection, identity, address(),
+                            {[this] { return std::max<qint64>(0, bus->position()); },
+                             [this](const NodeLook &look) {
+                                 node.health.onDatabaseAnswered();
+                                 gate->heard();
+                                 bus->tell(look.newestEvent);
+                                 features->onLook(look);
+                             },
+                             [this, onMainThread](bool isWanted) { onMainThread([this, isWanted] { followDrainOrder(isWanted); }); },
+                             [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.identityTaken(); }); },
+                             [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.databaseReplaced(); }); }});
     if (!joined)
         return tl::unexpected(explainRefusal(joined.error(), connection));
     cluster = std::move(*joined);
@@ -242,8 +245,8 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
     node.clockOffset = [this] { return cluster->clockOffset(); };
     return cluster->hasClusterKey(connection).map([this](bool hasKey) {
         const QString reason = options.security.secretKey.isEmpty()
-            ? u"[security] secret_key is not set, and the one that this node has made is not the cluster's"_s
-            : u"[security] secret_key differs from the one that the cluster was made with"_s;
+                                   ? u"[security] secret_key is not set, and the one that this node has made is not the cluster's"_s
+                                   : u"[security] secret_key differs from the one that the cluster was made with"_s;
         node.health.setProgress(hasKey ? QString() : reason, u"%1"_s.arg(schemaRelease));
     });
 }
@@ -276,7 +279,8 @@ std::shared_ptr<void> ServerRuntime::Private::makeGraph(Worker &worker)
     if (!connection)
         return nullptr;
     const auto isWatched = figures.watch(**connection);
-    std::shared_ptr<HandlerContext> graph = std::make_shared<WorkerGraph>(node, features->parts(), std::move(*connection), isWatched, worker);
+    std::shared_ptr<HandlerContext> graph =
+        std::make_shared<WorkerGraph>(node, features->parts(), std::move(*connection), isWatched, worker);
     if (!hasRouter.exchange(true))
         firstRouter.set_value(&graph->router());
     return graph;
@@ -316,8 +320,7 @@ void ServerRuntime::Private::startProbe()
 void ServerRuntime::Private::startWorkers()
 {
     auto router = firstRouter.get_future();
-    workers = std::make_unique<WorkerPool>(options.server.workerThreads, QueueLimit,
-                                           [this](Worker &worker) { return makeGraph(worker); });
+    workers = std::make_unique<WorkerPool>(options.server.workerThreads, QueueLimit, [this](Worker &worker) { return makeGraph(worker); });
     node.workers.attach(*workers);
     features->attach(*workers);
     node.health.setStallProbe([this] { return workers->stalledForMs(); });
@@ -328,13 +331,21 @@ void ServerRuntime::Private::startWorkers()
 /// What this node sees wrong with its own surroundings.
 void ServerRuntime::Private::tellOwnFindings()
 {
-    node.findings.set({u"listen-unavailable"_s, FindingLevel::Yellow, {}, {},
+    node.findings.set({u"listen-unavailable"_s,
+                       FindingLevel::Yellow,
+                       {},
+                       {},
                        u"Notifications of PostgreSQL do not reach this node, so it sees what others change up to a second later."_s,
-                       u"Let the nodes reach PostgreSQL without a pooler in transaction mode, or use one in session mode."_s, 0},
+                       u"Let the nodes reach PostgreSQL without a pooler in transaction mode, or use one in session mode."_s,
+                       0},
                       bus->isListenSwallowed());
-    node.findings.set({u"redis-unavailable"_s, FindingLevel::Yellow, u"ha_engine_address"_s, {},
+    node.findings.set({u"redis-unavailable"_s,
+                       FindingLevel::Yellow,
+                       u"ha_engine_address"_s,
+                       {},
                        u"Redis does not answer this node, so it sees what others change up to a second later."_s,
-                       u"Start Redis, or correct [live] ha_engine_address; nothing is lost meanwhile."_s, 0},
+                       u"Start Redis, or correct [live] ha_engine_address; nothing is lost meanwhile."_s,
+                       0},
                       bus->isRedisAway());
 }
 

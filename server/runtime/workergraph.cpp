@@ -12,7 +12,8 @@ concept KnowsRights = requires(Part &part) { part.authorizer(); };
 
 } // namespace
 
-WorkerGraph::WorkerGraph(NodeBase &node, NodeFeatureParts &nodeParts, std::unique_ptr<Database> database, std::shared_ptr<void> isWatched, Worker &worker)
+WorkerGraph::WorkerGraph(NodeBase &node, NodeFeatureParts &nodeParts, std::unique_ptr<Database> database, std::shared_ptr<void> isWatched,
+                         Worker &worker)
     : m_database(std::move(database)), m_isWatched(std::move(isWatched)), m_base{node, *m_database, worker}, m_parts(m_base, nodeParts)
 {
     m_parts.each([this](DeclaresRoutes auto &part) { part.declare(m_router); });

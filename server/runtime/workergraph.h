@@ -10,7 +10,8 @@ class WorkerGraph final : public HandlerContext
 {
 public:
     /// @p isWatched lives as long as the connection.
-    WorkerGraph(NodeBase &node, NodeFeatureParts &nodeParts, std::unique_ptr<Database> database, std::shared_ptr<void> isWatched, Worker &worker);
+    WorkerGraph(NodeBase &node, NodeFeatureParts &nodeParts, std::unique_ptr<Database> database, std::shared_ptr<void> isWatched,
+                Worker &worker);
 
     [[nodiscard]] const Router &router() const override { return m_router; }
     [[nodiscard]] Authenticator &authenticator() override { return *m_authenticator; }

@@ -23,7 +23,7 @@ struct AlertGroupHolder
     QString folderUid, group;
     qint64 rules = 0;
     qint64 shard = 0;
-    QString node;           // name of the holder; empty while there is none
+    QString node; // name of the holder; empty while there is none
     qint64 evaluatedTo = 0; // ms since 1970 UTC, by the database's clock: nothing before it is missing
 };
 
@@ -36,15 +36,20 @@ struct AlertShardsAnswer
 };
 
 template<>
-inline constexpr auto members<AlertEvaluator> = std::tuple{member("id", &AlertEvaluator::id), member("name", &AlertEvaluator::name),
-                                                           member("shards", &AlertEvaluator::shards), member("rules", &AlertEvaluator::rules)};
+inline constexpr auto members<AlertEvaluator> =
+    std::tuple{member("id", &AlertEvaluator::id), member("name", &AlertEvaluator::name), member("shards", &AlertEvaluator::shards),
+               member("rules", &AlertEvaluator::rules)};
 template<>
-inline constexpr auto members<AlertGroupHolder> = std::tuple{
-    member("orgId", &AlertGroupHolder::orgId), member("folderUid", &AlertGroupHolder::folderUid), member("group", &AlertGroupHolder::group),
-    member("rules", &AlertGroupHolder::rules), member("shard", &AlertGroupHolder::shard), member("node", &AlertGroupHolder::node),
-    member("evaluatedTo", &AlertGroupHolder::evaluatedTo)};
+inline constexpr auto members<AlertGroupHolder> = std::tuple{member("orgId", &AlertGroupHolder::orgId),
+                                                             member("folderUid", &AlertGroupHolder::folderUid),
+                                                             member("group", &AlertGroupHolder::group),
+                                                             member("rules", &AlertGroupHolder::rules),
+                                                             member("shard", &AlertGroupHolder::shard),
+                                                             member("node", &AlertGroupHolder::node),
+                                                             member("evaluatedTo", &AlertGroupHolder::evaluatedTo)};
 template<>
-inline constexpr auto members<AlertShardsAnswer> = std::tuple{member("mode", &AlertShardsAnswer::mode, "all|shard|single"),
-                                                              member("nodes", &AlertShardsAnswer::nodes), member("groups", &AlertShardsAnswer::groups)};
+inline constexpr auto members<AlertShardsAnswer> =
+    std::tuple{member("mode", &AlertShardsAnswer::mode, "all|shard|single"), member("nodes", &AlertShardsAnswer::nodes),
+               member("groups", &AlertShardsAnswer::groups)};
 
 } // namespace mdash

@@ -17,34 +17,33 @@ namespace mdash {
 struct NotificationEntry
 {
     QString nkey, groupId, integration, receiver, title; // integration: its uid; receiver: its contact point
-    QString kind;  // firing, resolved, repeat or test
+    QString kind; // firing, resolved, repeat or test
     QString state; // queued, claimed, sending, sent, unknown, dead or superseded
     qint64 firing = 0, resolved = 0;
     qint64 decidedAt = 0;
     std::optional<qint64> finishedAt;
     qint64 attempts = 0;
     bool isRepeatPossible = false; // the receiver may have it more than once
-    QString node;  // that sends it, or did last
+    QString node; // that sends it, or did last
     QString error; // of the last attempt
     friend bool operator==(const NotificationEntry &, const NotificationEntry &) = default;
 };
 template<>
-inline constexpr auto members<NotificationEntry> = std::tuple{
-    member("nkey", &NotificationEntry::nkey),
-    member("groupId", &NotificationEntry::groupId),
-    member("integration", &NotificationEntry::integration),
-    member("receiver", &NotificationEntry::receiver),
-    member("title", &NotificationEntry::title),
-    member("kind", &NotificationEntry::kind),
-    member("state", &NotificationEntry::state),
-    member("firing", &NotificationEntry::firing),
-    member("resolved", &NotificationEntry::resolved),
-    member("decidedAt", &NotificationEntry::decidedAt),
-    member("finishedAt", &NotificationEntry::finishedAt),
-    member("attempts", &NotificationEntry::attempts),
-    member("repeatPossible", &NotificationEntry::isRepeatPossible),
-    sparse("node", &NotificationEntry::node),
-    sparse("error", &NotificationEntry::error)};
+inline constexpr auto members<NotificationEntry> = std::tuple{member("nkey", &NotificationEntry::nkey),
+                                                              member("groupId", &NotificationEntry::groupId),
+                                                              member("integration", &NotificationEntry::integration),
+                                                              member("receiver", &NotificationEntry::receiver),
+                                                              member("title", &NotificationEntry::title),
+                                                              member("kind", &NotificationEntry::kind),
+                                                              member("state", &NotificationEntry::state),
+                                                              member("firing", &NotificationEntry::firing),
+                                                              member("resolved", &NotificationEntry::resolved),
+                                                              member("decidedAt", &NotificationEntry::decidedAt),
+                                                              member("finishedAt", &NotificationEntry::finishedAt),
+                                                              member("attempts", &NotificationEntry::attempts),
+                                                              member("repeatPossible", &NotificationEntry::isRepeatPossible),
+                                                              sparse("node", &NotificationEntry::node),
+                                                              sparse("error", &NotificationEntry::error)};
 
 /// Newest first.
 struct NotificationList
@@ -54,8 +53,8 @@ struct NotificationList
     friend bool operator==(const NotificationList &, const NotificationList &) = default;
 };
 template<>
-inline constexpr auto members<NotificationList> = std::tuple{
-    member("notifications", &NotificationList::notifications), member("next", &NotificationList::next)};
+inline constexpr auto members<NotificationList> =
+    std::tuple{member("notifications", &NotificationList::notifications), member("next", &NotificationList::next)};
 
 struct NotificationAttempt
 {
@@ -67,14 +66,11 @@ struct NotificationAttempt
     friend bool operator==(const NotificationAttempt &, const NotificationAttempt &) = default;
 };
 template<>
-inline constexpr auto members<NotificationAttempt> = std::tuple{
-    member("node", &NotificationAttempt::node),
-    member("fence", &NotificationAttempt::fence),
-    member("attempt", &NotificationAttempt::attempt),
-    member("armedAt", &NotificationAttempt::armedAt),
-    member("endedAt", &NotificationAttempt::endedAt),
-    member("outcome", &NotificationAttempt::outcome),
-    sparse("detail", &NotificationAttempt::detail)};
+inline constexpr auto members<NotificationAttempt> =
+    std::tuple{member("node", &NotificationAttempt::node),       member("fence", &NotificationAttempt::fence),
+               member("attempt", &NotificationAttempt::attempt), member("armedAt", &NotificationAttempt::armedAt),
+               member("endedAt", &NotificationAttempt::endedAt), member("outcome", &NotificationAttempt::outcome),
+               sparse("detail", &NotificationAttempt::detail)};
 
 /// Everything that is known of one message.
 struct NotificationDetails
@@ -87,12 +83,10 @@ struct NotificationDetails
     friend bool operator==(const NotificationDetails &, const NotificationDetails &) = default;
 };
 template<>
-inline constexpr auto members<NotificationDetails> = std::tuple{
-    member("notification", &NotificationDetails::notification),
-    member("rules", &NotificationDetails::rules),
-    member("attempts", &NotificationDetails::attempts),
-    member("explanation", &NotificationDetails::explanation),
-    member("payload", &NotificationDetails::payload)};
+inline constexpr auto members<NotificationDetails> =
+    std::tuple{member("notification", &NotificationDetails::notification), member("rules", &NotificationDetails::rules),
+               member("attempts", &NotificationDetails::attempts), member("explanation", &NotificationDetails::explanation),
+               member("payload", &NotificationDetails::payload)};
 
 /// What somebody knows of a message whose fate is unknown.
 struct NotificationSettlement
@@ -107,19 +101,18 @@ inline constexpr auto members<NotificationSettlement> = std::tuple{member("as", 
 struct FlushedIntegration
 {
     QString integration; // uid
-    QString reason; // fires, resolved, repeats, rerouted: a message was written; unchanged, waits, muted, inactive, suppressed, notWanted: none
+    QString
+        reason; // fires, resolved, repeats, rerouted: a message was written; unchanged, waits, muted, inactive, suppressed, notWanted: none
     QString sentence; // the same for people
     QStringList detail; // names of timings or ids of silences
     std::optional<QString> nkey; // of the message
     friend bool operator==(const FlushedIntegration &, const FlushedIntegration &) = default;
 };
 template<>
-inline constexpr auto members<FlushedIntegration> = std::tuple{
-    member("integration", &FlushedIntegration::integration),
-    member("reason", &FlushedIntegration::reason),
-    member("sentence", &FlushedIntegration::sentence),
-    sparse("detail", &FlushedIntegration::detail),
-    member("nkey", &FlushedIntegration::nkey)};
+inline constexpr auto members<FlushedIntegration> =
+    std::tuple{member("integration", &FlushedIntegration::integration), member("reason", &FlushedIntegration::reason),
+               member("sentence", &FlushedIntegration::sentence), sparse("detail", &FlushedIntegration::detail),
+               member("nkey", &FlushedIntegration::nkey)};
 
 struct NotificationGroup
 {
@@ -131,13 +124,10 @@ struct NotificationGroup
     friend bool operator==(const NotificationGroup &, const NotificationGroup &) = default;
 };
 template<>
-inline constexpr auto members<NotificationGroup> = std::tuple{
-    member("groupId", &NotificationGroup::groupId),
-    member("labels", &NotificationGroup::labels),
-    member("alerts", &NotificationGroup::alerts),
-    member("lookedAt", &NotificationGroup::lookedAt),
-    member("nextLookAt", &NotificationGroup::nextLookAt),
-    member("integrations", &NotificationGroup::integrations)};
+inline constexpr auto members<NotificationGroup> =
+    std::tuple{member("groupId", &NotificationGroup::groupId),       member("labels", &NotificationGroup::labels),
+               member("alerts", &NotificationGroup::alerts),         member("lookedAt", &NotificationGroup::lookedAt),
+               member("nextLookAt", &NotificationGroup::nextLookAt), member("integrations", &NotificationGroup::integrations)};
 
 struct NotificationGroupList
 {

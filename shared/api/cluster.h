@@ -18,15 +18,14 @@ struct LoadReport
     friend bool operator==(const LoadReport &, const LoadReport &) = default;
 };
 template<>
-inline constexpr auto members<LoadReport> = std::tuple{
-    member("requestsPerSecond", &LoadReport::requestsPerSecond),
-    member("p50Ms", &LoadReport::p50Ms),
-    member("p95Ms", &LoadReport::p95Ms),
-    member("queue", &LoadReport::queue),
-    member("rssBytes", &LoadReport::rssBytes),
-    member("cpu", &LoadReport::cpu),
-    member("sessions", &LoadReport::sessions),
-    member("sockets", &LoadReport::sockets)};
+inline constexpr auto members<LoadReport> = std::tuple{member("requestsPerSecond", &LoadReport::requestsPerSecond),
+                                                       member("p50Ms", &LoadReport::p50Ms),
+                                                       member("p95Ms", &LoadReport::p95Ms),
+                                                       member("queue", &LoadReport::queue),
+                                                       member("rssBytes", &LoadReport::rssBytes),
+                                                       member("cpu", &LoadReport::cpu),
+                                                       member("sessions", &LoadReport::sessions),
+                                                       member("sockets", &LoadReport::sockets)};
 
 struct MemberReport
 {
@@ -35,7 +34,7 @@ struct MemberReport
     QString address; // host and port, for people
     QString version;
     int release = 0; // of the schema
-    QString state;   // starting, ready, draining or gone
+    QString state; // starting, ready, draining or gone
     qint64 startedAt = 0, heartbeatAt = 0, clockOffsetMs = 0, lastEvent = 0, schema = 0;
     LoadReport load;
     std::optional<QString> waitsFor;
@@ -45,24 +44,23 @@ struct MemberReport
     friend bool operator==(const MemberReport &, const MemberReport &) = default;
 };
 template<>
-inline constexpr auto members<MemberReport> = std::tuple{
-    member("id", &MemberReport::id),
-    member("name", &MemberReport::name),
-    member("incarnation", &MemberReport::incarnation),
-    member("address", &MemberReport::address),
-    member("version", &MemberReport::version),
-    member("release", &MemberReport::release),
-    member("state", &MemberReport::state),
-    member("startedAt", &MemberReport::startedAt),
-    member("heartbeatAt", &MemberReport::heartbeatAt),
-    member("clockOffsetMs", &MemberReport::clockOffsetMs),
-    member("lastEvent", &MemberReport::lastEvent),
-    member("schema", &MemberReport::schema),
-    member("load", &MemberReport::load),
-    member("waitsFor", &MemberReport::waitsFor),
-    member("shards", &MemberReport::shards),
-    member("self", &MemberReport::self),
-    sparse("url", &MemberReport::url)};
+inline constexpr auto members<MemberReport> = std::tuple{member("id", &MemberReport::id),
+                                                         member("name", &MemberReport::name),
+                                                         member("incarnation", &MemberReport::incarnation),
+                                                         member("address", &MemberReport::address),
+                                                         member("version", &MemberReport::version),
+                                                         member("release", &MemberReport::release),
+                                                         member("state", &MemberReport::state),
+                                                         member("startedAt", &MemberReport::startedAt),
+                                                         member("heartbeatAt", &MemberReport::heartbeatAt),
+                                                         member("clockOffsetMs", &MemberReport::clockOffsetMs),
+                                                         member("lastEvent", &MemberReport::lastEvent),
+                                                         member("schema", &MemberReport::schema),
+                                                         member("load", &MemberReport::load),
+                                                         member("waitsFor", &MemberReport::waitsFor),
+                                                         member("shards", &MemberReport::shards),
+                                                         member("self", &MemberReport::self),
+                                                         sparse("url", &MemberReport::url)};
 
 struct FindingReport
 {
@@ -75,16 +73,15 @@ struct FindingReport
     friend bool operator==(const FindingReport &, const FindingReport &) = default;
 };
 template<>
-inline constexpr auto members<FindingReport> = std::tuple{
-    member("id", &FindingReport::id),
-    member("level", &FindingReport::level, "red|yellow"),
-    member("kind", &FindingReport::kind),
-    member("key", &FindingReport::key),
-    member("nodes", &FindingReport::nodes),
-    member("since", &FindingReport::since),
-    member("messageId", &FindingReport::messageId),
-    member("text", &FindingReport::text),
-    member("advice", &FindingReport::advice)};
+inline constexpr auto members<FindingReport> = std::tuple{member("id", &FindingReport::id),
+                                                          member("level", &FindingReport::level, "red|yellow"),
+                                                          member("kind", &FindingReport::kind),
+                                                          member("key", &FindingReport::key),
+                                                          member("nodes", &FindingReport::nodes),
+                                                          member("since", &FindingReport::since),
+                                                          member("messageId", &FindingReport::messageId),
+                                                          member("text", &FindingReport::text),
+                                                          member("advice", &FindingReport::advice)};
 
 struct LeaseReport
 {
@@ -93,24 +90,19 @@ struct LeaseReport
     friend bool operator==(const LeaseReport &, const LeaseReport &) = default;
 };
 template<>
-inline constexpr auto members<LeaseReport> = std::tuple{
-    member("name", &LeaseReport::name),
-    member("node", &LeaseReport::node),
-    member("epoch", &LeaseReport::epoch),
-    member("takenAt", &LeaseReport::takenAt),
-    member("leaseUntil", &LeaseReport::leaseUntil)};
+inline constexpr auto members<LeaseReport> =
+    std::tuple{member("name", &LeaseReport::name), member("node", &LeaseReport::node), member("epoch", &LeaseReport::epoch),
+               member("takenAt", &LeaseReport::takenAt), member("leaseUntil", &LeaseReport::leaseUntil)};
 
 struct HealthSentence
 {
     QString messageId, text; // in English; the catalogues have it by its id
-    RawJson args;            // what stands at %1, %2 and %3 of it: a list of numbers and texts
+    RawJson args; // what stands at %1, %2 and %3 of it: a list of numbers and texts
     friend bool operator==(const HealthSentence &, const HealthSentence &) = default;
 };
 template<>
-inline constexpr auto members<HealthSentence> = std::tuple{
-    member("messageId", &HealthSentence::messageId),
-    member("text", &HealthSentence::text),
-    member("args", &HealthSentence::args)};
+inline constexpr auto members<HealthSentence> = std::tuple{member("messageId", &HealthSentence::messageId),
+                                                           member("text", &HealthSentence::text), member("args", &HealthSentence::args)};
 
 struct DatabaseReport
 {
@@ -120,12 +112,9 @@ struct DatabaseReport
     friend bool operator==(const DatabaseReport &, const DatabaseReport &) = default;
 };
 template<>
-inline constexpr auto members<DatabaseReport> = std::tuple{
-    member("kind", &DatabaseReport::kind),
-    member("version", &DatabaseReport::version),
-    member("role", &DatabaseReport::role),
-    member("latencyMs", &DatabaseReport::latencyMs),
-    member("since", &DatabaseReport::since)};
+inline constexpr auto members<DatabaseReport> =
+    std::tuple{member("kind", &DatabaseReport::kind), member("version", &DatabaseReport::version), member("role", &DatabaseReport::role),
+               member("latencyMs", &DatabaseReport::latencyMs), member("since", &DatabaseReport::since)};
 
 /// Something that is done once in the cluster every so often.
 struct JobReport
@@ -139,12 +128,8 @@ struct JobReport
 };
 template<>
 inline constexpr auto members<JobReport> = std::tuple{
-    member("name", &JobReport::name),
-    member("dueAt", &JobReport::dueAt),
-    member("owner", &JobReport::owner),
-    member("startedAt", &JobReport::startedAt),
-    member("finishedAt", &JobReport::finishedAt),
-    member("result", &JobReport::result),
+    member("name", &JobReport::name),           member("dueAt", &JobReport::dueAt),           member("owner", &JobReport::owner),
+    member("startedAt", &JobReport::startedAt), member("finishedAt", &JobReport::finishedAt), member("result", &JobReport::result),
     member("message", &JobReport::message)};
 
 struct ClusterReport
@@ -161,36 +146,30 @@ struct ClusterReport
     friend bool operator==(const ClusterReport &, const ClusterReport &) = default;
 };
 template<>
-inline constexpr auto members<ClusterReport> = std::tuple{
-    member("clusterId", &ClusterReport::clusterId),
-    member("now", &ClusterReport::now),
-    member("health", &ClusterReport::health, "ok|degraded|down"),
-    member("sentence", &ClusterReport::sentence),
-    member("database", &ClusterReport::database),
-    member("nodes", &ClusterReport::nodes),
-    member("findings", &ClusterReport::findings),
-    member("leases", &ClusterReport::leases),
-    member("jobs", &ClusterReport::jobs)};
+inline constexpr auto members<ClusterReport> = std::tuple{member("clusterId", &ClusterReport::clusterId),
+                                                          member("now", &ClusterReport::now),
+                                                          member("health", &ClusterReport::health, "ok|degraded|down"),
+                                                          member("sentence", &ClusterReport::sentence),
+                                                          member("database", &ClusterReport::database),
+                                                          member("nodes", &ClusterReport::nodes),
+                                                          member("findings", &ClusterReport::findings),
+                                                          member("leases", &ClusterReport::leases),
+                                                          member("jobs", &ClusterReport::jobs)};
 
 struct EventReport
 {
     qint64 id = 0, time = 0;
     QString kind, node;
-    QString subject;         // whom or what it is about, if not the node
+    QString subject; // whom or what it is about, if not the node
     QString messageId, text; // in English; the catalogues have it by its id
-    QStringList args;        // what stands at %1, %2 and %3 of it
+    QStringList args; // what stands at %1, %2 and %3 of it
     friend bool operator==(const EventReport &, const EventReport &) = default;
 };
 template<>
-inline constexpr auto members<EventReport> = std::tuple{
-    member("id", &EventReport::id),
-    member("time", &EventReport::time),
-    member("kind", &EventReport::kind),
-    member("node", &EventReport::node),
-    member("subject", &EventReport::subject),
-    member("messageId", &EventReport::messageId),
-    member("text", &EventReport::text),
-    member("args", &EventReport::args)};
+inline constexpr auto members<EventReport> =
+    std::tuple{member("id", &EventReport::id),     member("time", &EventReport::time),       member("kind", &EventReport::kind),
+               member("node", &EventReport::node), member("subject", &EventReport::subject), member("messageId", &EventReport::messageId),
+               member("text", &EventReport::text), member("args", &EventReport::args)};
 
 /// GET /api/cluster/events.
 struct EventList

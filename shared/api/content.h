@@ -28,22 +28,21 @@ struct ContentHit
     friend bool operator==(const ContentHit &, const ContentHit &) = default;
 };
 template<>
-inline constexpr auto members<ContentHit> = std::tuple{
-    member("id", &ContentHit::id),
-    member("uid", &ContentHit::uid),
-    member("title", &ContentHit::title),
-    member("uri", &ContentHit::uri),
-    member("url", &ContentHit::url),
-    member("slug", &ContentHit::slug),
-    member("type", &ContentHit::type, "dash-folder|dash-db"),
-    member("tags", &ContentHit::tags),
-    member("isStarred", &ContentHit::isStarred),
-    member("folderId", &ContentHit::folderId),
-    member("folderUid", &ContentHit::folderUid),
-    member("folderTitle", &ContentHit::folderTitle),
-    member("folderUrl", &ContentHit::folderUrl),
-    member("sortMeta", &ContentHit::sortMeta),
-    member("isDeleted", &ContentHit::isDeleted)};
+inline constexpr auto members<ContentHit> = std::tuple{member("id", &ContentHit::id),
+                                                       member("uid", &ContentHit::uid),
+                                                       member("title", &ContentHit::title),
+                                                       member("uri", &ContentHit::uri),
+                                                       member("url", &ContentHit::url),
+                                                       member("slug", &ContentHit::slug),
+                                                       member("type", &ContentHit::type, "dash-folder|dash-db"),
+                                                       member("tags", &ContentHit::tags),
+                                                       member("isStarred", &ContentHit::isStarred),
+                                                       member("folderId", &ContentHit::folderId),
+                                                       member("folderUid", &ContentHit::folderUid),
+                                                       member("folderTitle", &ContentHit::folderTitle),
+                                                       member("folderUrl", &ContentHit::folderUrl),
+                                                       member("sortMeta", &ContentHit::sortMeta),
+                                                       member("isDeleted", &ContentHit::isDeleted)};
 
 struct AnnotationRights
 {
@@ -51,10 +50,9 @@ struct AnnotationRights
     friend bool operator==(const AnnotationRights &, const AnnotationRights &) = default;
 };
 template<>
-inline constexpr auto members<AnnotationRights> = std::tuple{
-    member("canAdd", &AnnotationRights::canAdd),
-    member("canEdit", &AnnotationRights::canEdit),
-    member("canDelete", &AnnotationRights::canDelete)};
+inline constexpr auto members<AnnotationRights> =
+    std::tuple{member("canAdd", &AnnotationRights::canAdd), member("canEdit", &AnnotationRights::canEdit),
+               member("canDelete", &AnnotationRights::canDelete)};
 
 struct AnnotationsPermissions
 {
@@ -62,9 +60,8 @@ struct AnnotationsPermissions
     friend bool operator==(const AnnotationsPermissions &, const AnnotationsPermissions &) = default;
 };
 template<>
-inline constexpr auto members<AnnotationsPermissions> = std::tuple{
-    member("dashboard", &AnnotationsPermissions::dashboard),
-    member("organization", &AnnotationsPermissions::organization)};
+inline constexpr auto members<AnnotationsPermissions> =
+    std::tuple{member("dashboard", &AnnotationsPermissions::dashboard), member("organization", &AnnotationsPermissions::organization)};
 
 /// What the server knows of a dashboard beside its text, and what the caller may do with it.
 struct DashboardMeta
@@ -89,35 +86,34 @@ struct DashboardMeta
     friend bool operator==(const DashboardMeta &, const DashboardMeta &) = default;
 };
 template<>
-inline constexpr auto members<DashboardMeta> = std::tuple{
-    member("type", &DashboardMeta::type),
-    member("isStarred", &DashboardMeta::isStarred),
-    member("canSave", &DashboardMeta::canSave),
-    member("canEdit", &DashboardMeta::canEdit),
-    member("canAdmin", &DashboardMeta::canAdmin),
-    member("canStar", &DashboardMeta::canStar),
-    member("canDelete", &DashboardMeta::canDelete),
-    member("slug", &DashboardMeta::slug),
-    member("url", &DashboardMeta::url),
-    member("expires", &DashboardMeta::expires),
-    member("created", &DashboardMeta::created),
-    member("updated", &DashboardMeta::updated),
-    member("updatedBy", &DashboardMeta::updatedBy),
-    member("createdBy", &DashboardMeta::createdBy),
-    member("version", &DashboardMeta::version),
-    member("hasAcl", &DashboardMeta::hasAcl),
-    member("isFolder", &DashboardMeta::isFolder),
-    member("folderId", &DashboardMeta::folderId),
-    member("folderUid", &DashboardMeta::folderUid),
-    member("folderTitle", &DashboardMeta::folderTitle),
-    member("folderUrl", &DashboardMeta::folderUrl),
-    member("provisioned", &DashboardMeta::provisioned),
-    member("provisionedExternalId", &DashboardMeta::provisionedExternalId),
-    member("annotationsPermissions", &DashboardMeta::annotationsPermissions),
-    member("staleForSeconds", &DashboardMeta::staleForSeconds),
-    member("hasPublicDashboard", &DashboardMeta::hasPublicDashboard),
-    member("publicDashboardUid", &DashboardMeta::publicDashboardUid),
-    member("publicDashboardEnabled", &DashboardMeta::publicDashboardEnabled)};
+inline constexpr auto members<DashboardMeta> = std::tuple{member("type", &DashboardMeta::type),
+                                                          member("isStarred", &DashboardMeta::isStarred),
+                                                          member("canSave", &DashboardMeta::canSave),
+                                                          member("canEdit", &DashboardMeta::canEdit),
+                                                          member("canAdmin", &DashboardMeta::canAdmin),
+                                                          member("canStar", &DashboardMeta::canStar),
+                                                          member("canDelete", &DashboardMeta::canDelete),
+                                                          member("slug", &DashboardMeta::slug),
+                                                          member("url", &DashboardMeta::url),
+                                                          member("expires", &DashboardMeta::expires),
+                                                          member("created", &DashboardMeta::created),
+                                                          member("updated", &DashboardMeta::updated),
+                                                          member("updatedBy", &DashboardMeta::updatedBy),
+                                                          member("createdBy", &DashboardMeta::createdBy),
+                                                          member("version", &DashboardMeta::version),
+                                                          member("hasAcl", &DashboardMeta::hasAcl),
+                                                          member("isFolder", &DashboardMeta::isFolder),
+                                                          member("folderId", &DashboardMeta::folderId),
+                                                          member("folderUid", &DashboardMeta::folderUid),
+                                                          member("folderTitle", &DashboardMeta::folderTitle),
+                                                          member("folderUrl", &DashboardMeta::folderUrl),
+                                                          member("provisioned", &DashboardMeta::provisioned),
+                                                          member("provisionedExternalId", &DashboardMeta::provisionedExternalId),
+                                                          member("annotationsPermissions", &DashboardMeta::annotationsPermissions),
+                                                          member("staleForSeconds", &DashboardMeta::staleForSeconds),
+                                                          member("hasPublicDashboard", &DashboardMeta::hasPublicDashboard),
+                                                          member("publicDashboardUid", &DashboardMeta::publicDashboardUid),
+                                                          member("publicDashboardEnabled", &DashboardMeta::publicDashboardEnabled)};
 
 /// GET /api/dashboards/uid/:uid.
 struct DashboardReport
@@ -126,7 +122,8 @@ struct DashboardReport
     RawJson dashboard; // as it was saved
 };
 template<>
-inline constexpr auto members<DashboardReport> = std::tuple{member("meta", &DashboardReport::meta), member("dashboard", &DashboardReport::dashboard)};
+inline constexpr auto members<DashboardReport> =
+    std::tuple{member("meta", &DashboardReport::meta), member("dashboard", &DashboardReport::dashboard)};
 
 /// POST /api/dashboards/db.
 struct DashboardToSave
@@ -137,11 +134,9 @@ struct DashboardToSave
     QString message; // of the version
 };
 template<>
-inline constexpr auto members<DashboardToSave> = std::tuple{
-    member("dashboard", &DashboardToSave::dashboard),
-    member("folderUid", &DashboardToSave::folderUid),
-    member("overwrite", &DashboardToSave::overwrite),
-    member("message", &DashboardToSave::message)};
+inline constexpr auto members<DashboardToSave> =
+    std::tuple{member("dashboard", &DashboardToSave::dashboard), member("folderUid", &DashboardToSave::folderUid),
+               member("overwrite", &DashboardToSave::overwrite), member("message", &DashboardToSave::message)};
 
 /// What a shared dashboard leaves open, and what stands for it here.
 struct DashboardInput
@@ -149,11 +144,9 @@ struct DashboardInput
     QString name, type, pluginId, value;
 };
 template<>
-inline constexpr auto members<DashboardInput> = std::tuple{
-    member("name", &DashboardInput::name),
-    member("type", &DashboardInput::type),
-    member("pluginId", &DashboardInput::pluginId),
-    member("value", &DashboardInput::value)};
+inline constexpr auto members<DashboardInput> =
+    std::tuple{member("name", &DashboardInput::name), member("type", &DashboardInput::type), member("pluginId", &DashboardInput::pluginId),
+               member("value", &DashboardInput::value)};
 
 /// POST /api/dashboards/import.
 struct DashboardToImport
@@ -164,11 +157,9 @@ struct DashboardToImport
     std::vector<DashboardInput> inputs;
 };
 template<>
-inline constexpr auto members<DashboardToImport> = std::tuple{
-    member("dashboard", &DashboardToImport::dashboard),
-    member("folderUid", &DashboardToImport::folderUid),
-    member("overwrite", &DashboardToImport::overwrite),
-    member("inputs", &DashboardToImport::inputs)};
+inline constexpr auto members<DashboardToImport> =
+    std::tuple{member("dashboard", &DashboardToImport::dashboard), member("folderUid", &DashboardToImport::folderUid),
+               member("overwrite", &DashboardToImport::overwrite), member("inputs", &DashboardToImport::inputs)};
 
 /// An element of GET /api/datasources.
 struct DataSourceReport
@@ -177,10 +168,8 @@ struct DataSourceReport
     bool isDefault = false;
 };
 template<>
-inline constexpr auto members<DataSourceReport> = std::tuple{
-    member("uid", &DataSourceReport::uid),
-    member("name", &DataSourceReport::name),
-    member("type", &DataSourceReport::type),
-    member("isDefault", &DataSourceReport::isDefault)};
+inline constexpr auto members<DataSourceReport> =
+    std::tuple{member("uid", &DataSourceReport::uid), member("name", &DataSourceReport::name), member("type", &DataSourceReport::type),
+               member("isDefault", &DataSourceReport::isDefault)};
 
 } // namespace mdash

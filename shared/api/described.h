@@ -28,8 +28,8 @@ struct Member
     Value Type::*place;
     bool isSparse = false;
     std::string_view choices{}; // what a text, or each of a list, may be: "left|right"; empty: anything
-    bool isNullable = false;    // an optional one without value is null, not left out
-    bool isDrawn = false;       // numbers for drawing, see api/plotnumbers.h; null stands for NaN
+    bool isNullable = false; // an optional one without value is null, not left out
+    bool isDrawn = false; // numbers for drawing, see api/plotnumbers.h; null stands for NaN
 };
 
 template<class Type, class Value>
@@ -123,8 +123,10 @@ constexpr void forEachMember(Visit &&visit)
 }
 
 template<class Value>
-concept DescribedList = requires(Value value) { typename Value::value_type; value.push_back(value.front()); } && !requires { typename Value::traits_type; }
-    && !requires(const Value &value) { value.toUtf8(); };
+concept DescribedList = requires(Value value) {
+    typename Value::value_type;
+    value.push_back(value.front());
+} && !requires { typename Value::traits_type; } && !requires(const Value &value) { value.toUtf8(); };
 template<class Value>
 concept DescribedMap = requires { typename Value::mapped_type; };
 template<class Value>
@@ -132,6 +134,9 @@ inline constexpr bool isVariant = false;
 template<class... Each>
 inline constexpr bool isVariant<std::variant<Each...>> = true;
 template<class Value>
-concept DescribedOptional = requires(const Value &value) { value.has_value(); *value; };
+concept DescribedOptional = requires(const Value &value) {
+    value.has_value();
+    *value;
+};
 
 } // namespace mdash

@@ -52,10 +52,12 @@ void writeMember(JsonWriter &json, const std::type_identity_t<Type> &object, con
 template<class Type, class Value, std::size_t Count>
 void writeMember(JsonWriter &json, const std::type_identity_t<Type> &object, const Alternatives<Type, Value, Count> &member)
 {
-    std::visit([&]<class Each>(const Each &value) {
-        if constexpr (!std::is_same_v<Each, std::monostate>)
-            writeJson(json.key(member.names[(object.*member.place).index() - 1]), value);
-    }, object.*member.place);
+    std::visit(
+        [&]<class Each>(const Each &value) {
+            if constexpr (!std::is_same_v<Each, std::monostate>)
+                writeJson(json.key(member.names[(object.*member.place).index() - 1]), value);
+        },
+        object.*member.place);
 }
 
 /// Writes @p value by its description.
@@ -69,12 +71,14 @@ void writeJson(JsonWriter &json, const Value &value)
         forEachMember<Value>([&](const auto &member) { writeMember(json, value, member); });
         json.endObject();
     } else if constexpr (isVariant<Value>) {
-        std::visit([&]<class Each>(const Each &each) {
-            if constexpr (std::is_same_v<Each, std::monostate>)
-                json.null();
-            else
-                writeJson(json, each);
-        }, value);
+        std::visit(
+            [&]<class Each>(const Each &each) {
+                if constexpr (std::is_same_v<Each, std::monostate>)
+                    json.null();
+                else
+                    writeJson(json, each);
+            },
+            value);
     } else if constexpr (Named<Value>) {
         json.value(nameOf(value));
     } else if constexpr (std::is_same_v<Value, RawJson>) {
@@ -178,7 +182,8 @@ template<Named Enum>
 }
 
 template<class Type, class Content>
-void DescribedReader::readMember(const JsonValue &from, const JsonPlace &place, const Member<Type, Content> &member, std::type_identity_t<Type> &into)
+void DescribedReader::readMember(const JsonValue &from, const JsonPlace &place, const Member<Type, Content> &member,
+                                 std::type_identity_t<Type> &into)
 {
     const JsonValue value = from.member(member.name);
     if (value.isNull() && (member.isSparse || DescribedOptional<Content>))
@@ -200,8 +205,8 @@ void DescribedReader::readMember(const JsonValue &from, const JsonPlace &place, 
 }
 
 template<class Type, class... Each, std::size_t Count>
-void DescribedReader::readMember(const JsonValue &from, const JsonPlace &place, const Alternatives<Type, std::variant<Each...>, Count> &member,
-                    std::type_identity_t<Type> &into)
+void DescribedReader::readMember(const JsonValue &from, const JsonPlace &place,
+                                 const Alternatives<Type, std::variant<Each...>, Count> &member, std::type_identity_t<Type> &into)
 {
     std::size_t index = 0;
     const auto readOne = [&]<class Content>(std::type_identity<Content>) {
@@ -248,7 +253,8 @@ void DescribedReader::read(const JsonValue &from, const JsonPlace &place, Value 
     } else if constexpr (isVariant<Value>) {
         readVariant(from, place, into);
     } else if constexpr (Named<Value>) {
-        const auto found = std::find_if(names<Value>.begin(), names<Value>.end(), [&](const auto &each) { return each.second == from.string(); });
+        const auto found =
+            std::find_if(names<Value>.begin(), names<Value>.end(), [&](const auto &each) { return each.second == from.string(); });
         if (found != names<Value>.end())
             into = found->first;
         else
@@ -282,8 +288,9 @@ void DescribedReader::read(const JsonValue &from, const JsonPlace &place, Value 
         readTruth(from, place, into);
     } else if constexpr (std::is_integral_v<Value>) {
         constexpr auto greatest = std::numeric_limits<Value>::max();
-        into = static_cast<Value>(readWhole(from, place, static_cast<qint64>(std::numeric_limits<Value>::min()),
-                                            std::in_range<qint64>(greatest) ? static_cast<qint64>(greatest) : std::numeric_limits<qint64>::max()));
+        into = static_cast<Value>(
+            readWhole(from, place, static_cast<qint64>(std::numeric_limits<Value>::min()),
+                      std::in_range<qint64>(greatest) ? static_cast<qint64>(greatest) : std::numeric_limits<qint64>::max()));
     } else if constexpr (std::is_same_v<Value, double>) {
         readNumber(from, place, into);
     } else {

@@ -31,12 +31,16 @@ struct FrontendSession
 };
 
 template<>
-inline constexpr auto members<SessionUser> = std::tuple{member("id", &SessionUser::id), member("login", &SessionUser::login), member("name", &SessionUser::name), member("email", &SessionUser::email)};
+inline constexpr auto members<SessionUser> = std::tuple{member("id", &SessionUser::id), member("login", &SessionUser::login),
+                                                        member("name", &SessionUser::name), member("email", &SessionUser::email)};
 template<>
-inline constexpr auto members<SessionPreferences> = std::tuple{member("theme", &SessionPreferences::theme), member("language", &SessionPreferences::language),
-    member("timezone", &SessionPreferences::timezone), member("weekStart", &SessionPreferences::weekStart), member("homeDashboardUID", &SessionPreferences::homeDashboardUid)};
+inline constexpr auto members<SessionPreferences> =
+    std::tuple{member("theme", &SessionPreferences::theme), member("language", &SessionPreferences::language),
+               member("timezone", &SessionPreferences::timezone), member("weekStart", &SessionPreferences::weekStart),
+               member("homeDashboardUID", &SessionPreferences::homeDashboardUid)};
 template<>
-inline constexpr auto members<FrontendSession> = std::tuple{member("user", &FrontendSession::user), member("orgId", &FrontendSession::orgId),
-    member("actions", &FrontendSession::actions), member("preferences", &FrontendSession::preferences)};
+inline constexpr auto members<FrontendSession> =
+    std::tuple{member("user", &FrontendSession::user), member("orgId", &FrontendSession::orgId),
+               member("actions", &FrontendSession::actions), member("preferences", &FrontendSession::preferences)};
 
 } // namespace mdash

@@ -9,7 +9,7 @@ namespace mdash {
 /// GET and POST /api/licensing/token. The claims have the names of JSON Web Tokens, with times in s; without a licence they are left out.
 struct LicenceReport
 {
-    QString state;   // "valid", "notYetValid", "expired", "otherHost", "unreadable" or "none"
+    QString state; // "valid", "notYetValid", "expired", "otherHost", "unreadable" or "none"
     QString message; // the same as a sentence
     QString warning; // what is wrong with the database's clock
     QString instance; // root_url
@@ -20,20 +20,19 @@ struct LicenceReport
     qint64 iat = 0, nbf = 0, exp = 0;
 };
 template<>
-inline constexpr auto members<LicenceReport> = std::tuple{
-    member("state", &LicenceReport::state),
-    member("message", &LicenceReport::message),
-    sparse("warning", &LicenceReport::warning),
-    member("instance", &LicenceReport::instance),
-    member("version", &LicenceReport::version),
-    member("installedAt", &LicenceReport::installedAt),
-    member("installedBy", &LicenceReport::installedBy),
-    sparse("jti", &LicenceReport::jti),
-    sparse("sub", &LicenceReport::sub),
-    sparse("company", &LicenceReport::company),
-    sparse("iat", &LicenceReport::iat),
-    sparse("nbf", &LicenceReport::nbf),
-    sparse("exp", &LicenceReport::exp)};
+inline constexpr auto members<LicenceReport> = std::tuple{member("state", &LicenceReport::state),
+                                                          member("message", &LicenceReport::message),
+                                                          sparse("warning", &LicenceReport::warning),
+                                                          member("instance", &LicenceReport::instance),
+                                                          member("version", &LicenceReport::version),
+                                                          member("installedAt", &LicenceReport::installedAt),
+                                                          member("installedBy", &LicenceReport::installedBy),
+                                                          sparse("jti", &LicenceReport::jti),
+                                                          sparse("sub", &LicenceReport::sub),
+                                                          sparse("company", &LicenceReport::company),
+                                                          sparse("iat", &LicenceReport::iat),
+                                                          sparse("nbf", &LicenceReport::nbf),
+                                                          sparse("exp", &LicenceReport::exp)};
 
 /// POST /api/licensing/token.
 struct NewLicence

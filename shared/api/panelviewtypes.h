@@ -59,10 +59,14 @@ template<>
 struct OtherForm<view::SpansBody>
 {
     using Form = view::SpansForm;
-    static Form of(const view::SpansBody &body) { return {body.range, body.rows, {body.legend, body.legendItems}, body.showValue, body.rowHeight}; }
+    static Form of(const view::SpansBody &body)
+    {
+        return {body.range, body.rows, {body.legend, body.legendItems}, body.showValue, body.rowHeight};
+    }
     static view::SpansBody from(Form form)
     {
-        return {form.range, std::move(form.rows), std::move(form.legend), std::move(form.legend.items), std::move(form.showValue), form.rowHeight};
+        return {form.range,    std::move(form.rows), std::move(form.legend), std::move(form.legend.items), std::move(form.showValue),
+                form.rowHeight};
     }
 };
 
@@ -87,208 +91,266 @@ struct OtherForm<view::TextNode>
 };
 
 template<>
-inline constexpr auto names<view::PanelState> = std::array{named(view::PanelState::Done, "done"), named(view::PanelState::NoData, "nodata"),
-                                                           named(view::PanelState::Error, "error"), named(view::PanelState::Unsupported, "unsupported")};
+inline constexpr auto names<view::PanelState> =
+    std::array{named(view::PanelState::Done, "done"), named(view::PanelState::NoData, "nodata"), named(view::PanelState::Error, "error"),
+               named(view::PanelState::Unsupported, "unsupported")};
 template<>
-inline constexpr auto members<Notice> = std::tuple{
-    member("severity", &Notice::severity, "info|warning|error"), member("text", &Notice::text)};
+inline constexpr auto members<Notice> =
+    std::tuple{member("severity", &Notice::severity, "info|warning|error"), member("text", &Notice::text)};
 template<>
-inline constexpr auto members<Unit> = std::tuple{
-    member("id", &Unit::id), member("kernel", &Unit::kernel), sparse("prefix", &Unit::prefix), sparse("suffix", &Unit::suffix),
-    member("decimals", &Unit::decimals), sparse("scale", &Unit::scale)};
+inline constexpr auto members<Unit> =
+    std::tuple{member("id", &Unit::id),         member("kernel", &Unit::kernel),     sparse("prefix", &Unit::prefix),
+               sparse("suffix", &Unit::suffix), member("decimals", &Unit::decimals), sparse("scale", &Unit::scale)};
 template<>
-inline constexpr auto members<view::Link> = std::tuple{
-    member("text", &view::Link::text), member("url", &view::Link::url), sparse("newTab", &view::Link::newTab),
-    sparse("icon", &view::Link::icon), sparse("tooltip", &view::Link::tooltip), sparse("menu", &view::Link::menu)};
+inline constexpr auto members<view::Link> =
+    std::tuple{member("text", &view::Link::text), member("url", &view::Link::url),         sparse("newTab", &view::Link::newTab),
+               sparse("icon", &view::Link::icon), sparse("tooltip", &view::Link::tooltip), sparse("menu", &view::Link::menu)};
 template<>
-inline constexpr auto members<view::Legend::LegendColumn> = std::tuple{
-    member("id", &view::Legend::LegendColumn::id), member("title", &view::Legend::LegendColumn::title)};
+inline constexpr auto members<view::Legend::LegendColumn> =
+    std::tuple{member("id", &view::Legend::LegendColumn::id), member("title", &view::Legend::LegendColumn::title)};
 template<>
-inline constexpr auto members<view::Legend> = std::tuple{
-    member("shown", &view::Legend::shown), member("placement", &view::Legend::placement, "bottom|right"),
-    member("mode", &view::Legend::mode, "list|table"), member("columns", &view::Legend::columns), sparse("sortBy", &view::Legend::sortBy),
-    sparse("sortDesc", &view::Legend::sortDesc), member("width", &view::Legend::width)};
+inline constexpr auto members<view::Legend> = std::tuple{member("shown", &view::Legend::shown),
+                                                         member("placement", &view::Legend::placement, "bottom|right"),
+                                                         member("mode", &view::Legend::mode, "list|table"),
+                                                         member("columns", &view::Legend::columns),
+                                                         sparse("sortBy", &view::Legend::sortBy),
+                                                         sparse("sortDesc", &view::Legend::sortDesc),
+                                                         member("width", &view::Legend::width)};
 template<>
-inline constexpr auto members<view::Scale> = std::tuple{
-    member("kind", &view::Scale::kind, "linear|log|symlog"), member("base", &view::Scale::base), member("linear", &view::Scale::linear)};
+inline constexpr auto members<view::Scale> = std::tuple{member("kind", &view::Scale::kind, "linear|log|symlog"),
+                                                        member("base", &view::Scale::base), member("linear", &view::Scale::linear)};
 template<>
-inline constexpr auto members<view::Axis> = std::tuple{
-    member("id", &view::Axis::id), member("side", &view::Axis::side, "left|right|hidden"), sparse("label", &view::Axis::label),
-    member("unit", &view::Axis::unit), member("min", &view::Axis::min), member("max", &view::Axis::max),
-    member("softMin", &view::Axis::softMin), member("softMax", &view::Axis::softMax), member("scale", &view::Axis::scale),
-    member("grid", &view::Axis::grid), member("width", &view::Axis::width), sparse("centreZero", &view::Axis::centreZero),
-    sparse("words", &view::Axis::words)};
+inline constexpr auto members<view::Axis> =
+    std::tuple{member("id", &view::Axis::id),           member("side", &view::Axis::side, "left|right|hidden"),
+               sparse("label", &view::Axis::label),     member("unit", &view::Axis::unit),
+               member("min", &view::Axis::min),         member("max", &view::Axis::max),
+               member("softMin", &view::Axis::softMin), member("softMax", &view::Axis::softMax),
+               member("scale", &view::Axis::scale),     member("grid", &view::Axis::grid),
+               member("width", &view::Axis::width),     sparse("centreZero", &view::Axis::centreZero),
+               sparse("words", &view::Axis::words)};
 template<>
-inline constexpr auto members<view::EvenTimes> = std::tuple{
-    member("start", &view::EvenTimes::start), member("step", &view::EvenTimes::step), member("count", &view::EvenTimes::count)};
+inline constexpr auto members<view::EvenTimes> =
+    std::tuple{member("start", &view::EvenTimes::start), member("step", &view::EvenTimes::step), member("count", &view::EvenTimes::count)};
 template<>
 inline constexpr auto members<view::SingleTimes> = std::tuple{member("t", &view::SingleTimes::t)};
 template<>
 inline constexpr auto members<view::Range> = std::tuple{member("from", &view::Range::from), member("to", &view::Range::to)};
 template<>
-inline constexpr auto members<view::Hidden> = std::tuple{
-    sparse("legend", &view::Hidden::legend), sparse("tooltip", &view::Hidden::tooltip), sparse("viz", &view::Hidden::viz)};
+inline constexpr auto members<view::Hidden> =
+    std::tuple{sparse("legend", &view::Hidden::legend), sparse("tooltip", &view::Hidden::tooltip), sparse("viz", &view::Hidden::viz)};
 template<>
-inline constexpr auto members<view::Stack> = std::tuple{
-    member("group", &view::Stack::group), member("mode", &view::Stack::mode, "normal|percent")};
+inline constexpr auto members<view::Stack> =
+    std::tuple{member("group", &view::Stack::group), member("mode", &view::Stack::mode, "normal|percent")};
 template<>
-inline constexpr auto members<view::ColourStop> = std::tuple{
-    member("from", &view::ColourStop::from), member("colour", &view::ColourStop::colour)};
+inline constexpr auto members<view::ColourStop> =
+    std::tuple{member("from", &view::ColourStop::from), member("colour", &view::ColourStop::colour)};
 template<>
-inline constexpr auto members<view::Series> = std::tuple{
-    member("name", &view::Series::name), member("colour", &view::Series::colour), member("axis", &view::Series::axis),
-    member("unit", &view::Series::unit), drawn(member("values", &view::Series::values)),
-    member("draw", &view::Series::draw, "line|bars|points"), member("width", &view::Series::width), sparse("dash", &view::Series::dash),
-    member("fill", &view::Series::fill), sparse("gradient", &view::Series::gradient, "opacity|hue|scheme"),
-    sparse("stops", &view::Series::stops), member("interpolation", &view::Series::interpolation, "linear|smooth|stepBefore|stepAfter"),
-    member("points", &view::Series::points, "auto|always|never"), member("pointSize", &view::Series::pointSize),
-    sparse("spanNulls", &view::Series::spanNulls), member("stack", &view::Series::stack), sparse("negate", &view::Series::negate),
-    sparse("fillBelowTo", &view::Series::fillBelowTo), sparse("hidden", &view::Series::hidden), member("legend", &view::Series::legend),
-    drawn(sparse("legendNumbers", &view::Series::legendNumbers)), sparse("links", &view::Series::links)};
+inline constexpr auto members<view::Series> =
+    std::tuple{member("name", &view::Series::name),
+               member("colour", &view::Series::colour),
+               member("axis", &view::Series::axis),
+               member("unit", &view::Series::unit),
+               drawn(member("values", &view::Series::values)),
+               member("draw", &view::Series::draw, "line|bars|points"),
+               member("width", &view::Series::width),
+               sparse("dash", &view::Series::dash),
+               member("fill", &view::Series::fill),
+               sparse("gradient", &view::Series::gradient, "opacity|hue|scheme"),
+               sparse("stops", &view::Series::stops),
+               member("interpolation", &view::Series::interpolation, "linear|smooth|stepBefore|stepAfter"),
+               member("points", &view::Series::points, "auto|always|never"),
+               member("pointSize", &view::Series::pointSize),
+               sparse("spanNulls", &view::Series::spanNulls),
+               member("stack", &view::Series::stack),
+               sparse("negate", &view::Series::negate),
+               sparse("fillBelowTo", &view::Series::fillBelowTo),
+               sparse("hidden", &view::Series::hidden),
+               member("legend", &view::Series::legend),
+               drawn(sparse("legendNumbers", &view::Series::legendNumbers)),
+               sparse("links", &view::Series::links)};
 template<>
-inline constexpr auto members<view::ThresholdBand> = std::tuple{
-    nullable("value", &view::ThresholdBand::value), member("to", &view::ThresholdBand::to), member("colour", &view::ThresholdBand::colour),
-    member("axis", &view::ThresholdBand::axis), member("mode", &view::ThresholdBand::mode, "line|area|line+area"),
-    sparse("dashed", &view::ThresholdBand::dashed)};
+inline constexpr auto members<view::ThresholdBand> = std::tuple{nullable("value", &view::ThresholdBand::value),
+                                                                member("to", &view::ThresholdBand::to),
+                                                                member("colour", &view::ThresholdBand::colour),
+                                                                member("axis", &view::ThresholdBand::axis),
+                                                                member("mode", &view::ThresholdBand::mode, "line|area|line+area"),
+                                                                sparse("dashed", &view::ThresholdBand::dashed)};
 template<>
-inline constexpr auto members<view::TimeRegion> = std::tuple{
-    member("from", &view::TimeRegion::from), member("to", &view::TimeRegion::to), member("colour", &view::TimeRegion::colour)};
+inline constexpr auto members<view::TimeRegion> =
+    std::tuple{member("from", &view::TimeRegion::from), member("to", &view::TimeRegion::to), member("colour", &view::TimeRegion::colour)};
 template<>
-inline constexpr auto members<view::Tooltip> = std::tuple{
-    member("mode", &view::Tooltip::mode, "single|multi|none"), member("sort", &view::Tooltip::sort, "none|asc|desc")};
+inline constexpr auto members<view::Tooltip> =
+    std::tuple{member("mode", &view::Tooltip::mode, "single|multi|none"), member("sort", &view::Tooltip::sort, "none|asc|desc")};
 template<>
-inline constexpr auto members<view::TimeSeriesBody> = std::tuple{
-    member("x", &view::TimeSeriesBody::x), member("range", &view::TimeSeriesBody::range), member("series", &view::TimeSeriesBody::series),
-    member("axes", &view::TimeSeriesBody::axes), sparse("thresholds", &view::TimeSeriesBody::thresholds),
-    member("legend", &view::TimeSeriesBody::legend), member("tooltip", &view::TimeSeriesBody::tooltip),
-    sparse("timeRegions", &view::TimeSeriesBody::timeRegions)};
+inline constexpr auto members<view::TimeSeriesBody> = std::tuple{member("x", &view::TimeSeriesBody::x),
+                                                                 member("range", &view::TimeSeriesBody::range),
+                                                                 member("series", &view::TimeSeriesBody::series),
+                                                                 member("axes", &view::TimeSeriesBody::axes),
+                                                                 sparse("thresholds", &view::TimeSeriesBody::thresholds),
+                                                                 member("legend", &view::TimeSeriesBody::legend),
+                                                                 member("tooltip", &view::TimeSeriesBody::tooltip),
+                                                                 sparse("timeRegions", &view::TimeSeriesBody::timeRegions)};
 template<>
 inline constexpr auto members<view::Spark> = std::tuple{member("x", &view::Spark::x), drawn(member("values", &view::Spark::values))};
 template<>
-inline constexpr auto members<view::GaugeStep> = std::tuple{
-    member("at", &view::GaugeStep::at), member("colour", &view::GaugeStep::colour), sparse("text", &view::GaugeStep::text)};
+inline constexpr auto members<view::GaugeStep> =
+    std::tuple{member("at", &view::GaugeStep::at), member("colour", &view::GaugeStep::colour), sparse("text", &view::GaugeStep::text)};
 template<>
 inline constexpr auto members<view::StatItem> = std::tuple{
-    member("name", &view::StatItem::name), member("text", &view::StatItem::text), sparse("prefix", &view::StatItem::prefix),
+    member("name", &view::StatItem::name),     member("text", &view::StatItem::text),       sparse("prefix", &view::StatItem::prefix),
     sparse("suffix", &view::StatItem::suffix), nullable("number", &view::StatItem::number), member("ratio", &view::StatItem::ratio),
-    member("min", &view::StatItem::min), member("max", &view::StatItem::max), member("colour", &view::StatItem::colour),
-    member("spark", &view::StatItem::spark), sparse("steps", &view::StatItem::steps), sparse("change", &view::StatItem::change),
+    member("min", &view::StatItem::min),       member("max", &view::StatItem::max),         member("colour", &view::StatItem::colour),
+    member("spark", &view::StatItem::spark),   sparse("steps", &view::StatItem::steps),     sparse("change", &view::StatItem::change),
     sparse("links", &view::StatItem::links)};
 template<>
-inline constexpr auto members<view::StatsBody> = std::tuple{
-    member("kind", &view::StatsBody::kind, "stat|gauge|bargauge"), member("items", &view::StatsBody::items),
-    member("orientation", &view::StatsBody::orientation, "auto|horizontal|vertical"),
-    member("textMode", &view::StatsBody::textMode, "auto|value|value_and_name|name|none"),
-    member("colourMode", &view::StatsBody::colourMode, "none|value|background|background_solid"),
-    member("graphMode", &view::StatsBody::graphMode, "none|area"), member("justify", &view::StatsBody::justify, "auto|center"),
-    sparse("displayMode", &view::StatsBody::displayMode, "basic|gradient|lcd"),
-    sparse("showThresholdLabels", &view::StatsBody::showThresholdLabels),
-    sparse("showThresholdMarkers", &view::StatsBody::showThresholdMarkers), sparse("showUnfilled", &view::StatsBody::showUnfilled),
-    member("titleSize", &view::StatsBody::titleSize), member("valueSize", &view::StatsBody::valueSize)};
+inline constexpr auto members<view::StatsBody> =
+    std::tuple{member("kind", &view::StatsBody::kind, "stat|gauge|bargauge"),
+               member("items", &view::StatsBody::items),
+               member("orientation", &view::StatsBody::orientation, "auto|horizontal|vertical"),
+               member("textMode", &view::StatsBody::textMode, "auto|value|value_and_name|name|none"),
+               member("colourMode", &view::StatsBody::colourMode, "none|value|background|background_solid"),
+               member("graphMode", &view::StatsBody::graphMode, "none|area"),
+               member("justify", &view::StatsBody::justify, "auto|center"),
+               sparse("displayMode", &view::StatsBody::displayMode, "basic|gradient|lcd"),
+               sparse("showThresholdLabels", &view::StatsBody::showThresholdLabels),
+               sparse("showThresholdMarkers", &view::StatsBody::showThresholdMarkers),
+               sparse("showUnfilled", &view::StatsBody::showUnfilled),
+               member("titleSize", &view::StatsBody::titleSize),
+               member("valueSize", &view::StatsBody::valueSize)};
 template<>
-inline constexpr auto members<view::TableColumn> = std::tuple{
-    member("name", &view::TableColumn::name), member("type", &view::TableColumn::type, "time|number|string|boolean"),
-    member("width", &view::TableColumn::width), member("minWidth", &view::TableColumn::minWidth),
-    member("align", &view::TableColumn::align, "left|center|right"),
-    member("cell", &view::TableColumn::cell,
-           "auto|color-text|color-background|color-background-solid|gauge-basic|gauge-gradient|gauge-lcd|sparkline|json|image"),
-    member("sortable", &view::TableColumn::sortable), member("filterable", &view::TableColumn::filterable)};
+inline constexpr auto members<view::TableColumn> =
+    std::tuple{member("name", &view::TableColumn::name),
+               member("type", &view::TableColumn::type, "time|number|string|boolean"),
+               member("width", &view::TableColumn::width),
+               member("minWidth", &view::TableColumn::minWidth),
+               member("align", &view::TableColumn::align, "left|center|right"),
+               member("cell", &view::TableColumn::cell,
+                      "auto|color-text|color-background|color-background-solid|gauge-basic|gauge-gradient|gauge-lcd|sparkline|json|image"),
+               member("sortable", &view::TableColumn::sortable),
+               member("filterable", &view::TableColumn::filterable)};
 template<>
-inline constexpr auto members<view::Cell> = std::tuple{
-    sparse("t", &view::Cell::text), sparse("v", &view::Cell::value), sparse("c", &view::Cell::colour), sparse("b", &view::Cell::background),
-    member("g", &view::Cell::ratio), drawn(sparse("s", &view::Cell::spark)), sparse("l", &view::Cell::links)};
+inline constexpr auto members<view::Cell> =
+    std::tuple{sparse("t", &view::Cell::text),       sparse("v", &view::Cell::value), sparse("c", &view::Cell::colour),
+               sparse("b", &view::Cell::background), member("g", &view::Cell::ratio), drawn(sparse("s", &view::Cell::spark)),
+               sparse("l", &view::Cell::links)};
 template<>
-inline constexpr auto members<view::TableSort> = std::tuple{
-    member("column", &view::TableSort::column), member("desc", &view::TableSort::desc)};
+inline constexpr auto members<view::TableSort> =
+    std::tuple{member("column", &view::TableSort::column), member("desc", &view::TableSort::desc)};
 template<>
-inline constexpr auto members<view::TableBody> = std::tuple{
-    member("columns", &view::TableBody::columns), member("rows", &view::TableBody::rows), sparse("footer", &view::TableBody::footer),
-    member("sort", &view::TableBody::sort), member("total", &view::TableBody::total), member("showHeader", &view::TableBody::showHeader),
-    sparse("cellHeight", &view::TableBody::cellHeight, "sm|md|lg"), sparse("pagination", &view::TableBody::pagination),
-    sparse("frames", &view::TableBody::frames)};
+inline constexpr auto members<view::TableBody> = std::tuple{member("columns", &view::TableBody::columns),
+                                                            member("rows", &view::TableBody::rows),
+                                                            sparse("footer", &view::TableBody::footer),
+                                                            member("sort", &view::TableBody::sort),
+                                                            member("total", &view::TableBody::total),
+                                                            member("showHeader", &view::TableBody::showHeader),
+                                                            sparse("cellHeight", &view::TableBody::cellHeight, "sm|md|lg"),
+                                                            sparse("pagination", &view::TableBody::pagination),
+                                                            sparse("frames", &view::TableBody::frames)};
 template<>
-inline constexpr auto members<view::Slice> = std::tuple{
-    member("name", &view::Slice::name), member("number", &view::Slice::number), member("text", &view::Slice::text),
-    member("ratio", &view::Slice::ratio), member("colour", &view::Slice::colour), sparse("legend", &view::Slice::legend)};
+inline constexpr auto members<view::Slice> =
+    std::tuple{member("name", &view::Slice::name),   member("number", &view::Slice::number), member("text", &view::Slice::text),
+               member("ratio", &view::Slice::ratio), member("colour", &view::Slice::colour), sparse("legend", &view::Slice::legend)};
 template<>
-inline constexpr auto members<view::SlicesBody> = std::tuple{
-    member("items", &view::SlicesBody::items), member("kind", &view::SlicesBody::kind, "pie|donut"),
-    member("labels", &view::SlicesBody::labels, "name|value|percent"), member("legend", &view::SlicesBody::legend)};
+inline constexpr auto members<view::SlicesBody> =
+    std::tuple{member("items", &view::SlicesBody::items), member("kind", &view::SlicesBody::kind, "pie|donut"),
+               member("labels", &view::SlicesBody::labels, "name|value|percent"), member("legend", &view::SlicesBody::legend)};
 template<>
-inline constexpr auto members<view::Bucket> = std::tuple{
-    member("text", &view::Bucket::text), member("from", &view::Bucket::from), member("to", &view::Bucket::to)};
+inline constexpr auto members<view::Bucket> =
+    std::tuple{member("text", &view::Bucket::text), member("from", &view::Bucket::from), member("to", &view::Bucket::to)};
 template<>
-inline constexpr auto members<view::HeatmapBody::ColourScale> = std::tuple{
-    member("min", &view::HeatmapBody::ColourScale::min), member("max", &view::HeatmapBody::ColourScale::max),
-    member("minText", &view::HeatmapBody::ColourScale::minText), member("maxText", &view::HeatmapBody::ColourScale::maxText),
-    member("exponent", &view::HeatmapBody::ColourScale::exponent)};
+inline constexpr auto members<view::HeatmapBody::ColourScale> =
+    std::tuple{member("min", &view::HeatmapBody::ColourScale::min), member("max", &view::HeatmapBody::ColourScale::max),
+               member("minText", &view::HeatmapBody::ColourScale::minText), member("maxText", &view::HeatmapBody::ColourScale::maxText),
+               member("exponent", &view::HeatmapBody::ColourScale::exponent)};
 template<>
-inline constexpr auto members<view::HeatmapBody> = std::tuple{
-    member("x", &view::HeatmapBody::x), member("y", &view::HeatmapBody::y), drawn(member("cells", &view::HeatmapBody::cells)),
-    member("colours", &view::HeatmapBody::colours), member("scale", &view::HeatmapBody::scale), member("unit", &view::HeatmapBody::unit)};
+inline constexpr auto members<view::HeatmapBody> = std::tuple{member("x", &view::HeatmapBody::x),
+                                                              member("y", &view::HeatmapBody::y),
+                                                              drawn(member("cells", &view::HeatmapBody::cells)),
+                                                              member("colours", &view::HeatmapBody::colours),
+                                                              member("scale", &view::HeatmapBody::scale),
+                                                              member("unit", &view::HeatmapBody::unit)};
 template<>
-inline constexpr auto members<view::BarSeries> = std::tuple{
-    member("name", &view::BarSeries::name), member("colour", &view::BarSeries::colour), drawn(member("values", &view::BarSeries::values)),
-    member("texts", &view::BarSeries::texts), sparse("legend", &view::BarSeries::legend)};
+inline constexpr auto members<view::BarSeries> =
+    std::tuple{member("name", &view::BarSeries::name), member("colour", &view::BarSeries::colour),
+               drawn(member("values", &view::BarSeries::values)), member("texts", &view::BarSeries::texts),
+               sparse("legend", &view::BarSeries::legend)};
 template<>
-inline constexpr auto members<view::BarsBody> = std::tuple{
-    member("categories", &view::BarsBody::categories), member("series", &view::BarsBody::series), member("axes", &view::BarsBody::axes),
-    member("orientation", &view::BarsBody::orientation, "horizontal|vertical"),
-    member("stacking", &view::BarsBody::stacking, "none|normal|percent"), member("legend", &view::BarsBody::legend),
-    member("groupWidth", &view::BarsBody::groupWidth), member("barWidth", &view::BarsBody::barWidth),
-    member("showValue", &view::BarsBody::showValue, "auto|always|never"), sparse("edges", &view::BarsBody::edges)};
+inline constexpr auto members<view::BarsBody> = std::tuple{member("categories", &view::BarsBody::categories),
+                                                           member("series", &view::BarsBody::series),
+                                                           member("axes", &view::BarsBody::axes),
+                                                           member("orientation", &view::BarsBody::orientation, "horizontal|vertical"),
+                                                           member("stacking", &view::BarsBody::stacking, "none|normal|percent"),
+                                                           member("legend", &view::BarsBody::legend),
+                                                           member("groupWidth", &view::BarsBody::groupWidth),
+                                                           member("barWidth", &view::BarsBody::barWidth),
+                                                           member("showValue", &view::BarsBody::showValue, "auto|always|never"),
+                                                           sparse("edges", &view::BarsBody::edges)};
 template<>
-inline constexpr auto members<view::Span> = std::tuple{
-    member("from", &view::Span::from), member("to", &view::Span::to), member("text", &view::Span::text),
-    member("colour", &view::Span::colour)};
+inline constexpr auto members<view::Span> = std::tuple{member("from", &view::Span::from), member("to", &view::Span::to),
+                                                       member("text", &view::Span::text), member("colour", &view::Span::colour)};
 template<>
 inline constexpr auto members<view::SpanRow> = std::tuple{member("name", &view::SpanRow::name), member("spans", &view::SpanRow::spans)};
 template<>
-inline constexpr auto members<view::LegendItem> = std::tuple{
-    member("name", &view::LegendItem::name), member("colour", &view::LegendItem::colour)};
+inline constexpr auto members<view::LegendItem> =
+    std::tuple{member("name", &view::LegendItem::name), member("colour", &view::LegendItem::colour)};
 template<>
-inline constexpr auto members<view::SpansLegend> = std::tuple_cat(members<view::Legend>, std::tuple{member("items", &view::SpansLegend::items)});
+inline constexpr auto members<view::SpansLegend> =
+    std::tuple_cat(members<view::Legend>, std::tuple{member("items", &view::SpansLegend::items)});
 template<>
-inline constexpr auto members<view::SpansForm> = std::tuple{
-    member("range", &view::SpansForm::range), member("rows", &view::SpansForm::rows), member("legend", &view::SpansForm::legend),
-    member("showValue", &view::SpansForm::showValue, "auto|always|never"), member("rowHeight", &view::SpansForm::rowHeight)};
+inline constexpr auto members<view::SpansForm> =
+    std::tuple{member("range", &view::SpansForm::range), member("rows", &view::SpansForm::rows), member("legend", &view::SpansForm::legend),
+               member("showValue", &view::SpansForm::showValue, "auto|always|never"), member("rowHeight", &view::SpansForm::rowHeight)};
 template<>
-inline constexpr auto members<view::LogLine> = std::tuple{
-    member("time", &view::LogLine::time), member("level", &view::LogLine::level), member("text", &view::LogLine::text),
-    member("labels", &view::LogLine::labels), sparse("detail", &view::LogLine::detail)};
+inline constexpr auto members<view::LogLine> =
+    std::tuple{member("time", &view::LogLine::time), member("level", &view::LogLine::level), member("text", &view::LogLine::text),
+               member("labels", &view::LogLine::labels), sparse("detail", &view::LogLine::detail)};
 template<>
-inline constexpr auto members<view::LogsBody> = std::tuple{
-    member("lines", &view::LogsBody::lines), member("showTime", &view::LogsBody::showTime),
-    member("showLabels", &view::LogsBody::showLabels), member("wrap", &view::LogsBody::wrap),
-    member("order", &view::LogsBody::order, "newest|oldest")};
+inline constexpr auto members<view::LogsBody> =
+    std::tuple{member("lines", &view::LogsBody::lines), member("showTime", &view::LogsBody::showTime),
+               member("showLabels", &view::LogsBody::showLabels), member("wrap", &view::LogsBody::wrap),
+               member("order", &view::LogsBody::order, "newest|oldest")};
 template<>
-inline constexpr auto members<view::TextElement> = std::tuple{
-    member("tag", &view::TextElement::tag), sparse("attrs", &view::TextElement::attributes),
-    sparse("children", &view::TextElement::children)};
+inline constexpr auto members<view::TextElement> =
+    std::tuple{member("tag", &view::TextElement::tag), sparse("attrs", &view::TextElement::attributes),
+               sparse("children", &view::TextElement::children)};
 template<>
-inline constexpr auto members<view::TextBody> = std::tuple{
-    member("nodes", &view::TextBody::nodes), member("plain", &view::TextBody::plain)};
+inline constexpr auto members<view::TextBody> =
+    std::tuple{member("nodes", &view::TextBody::nodes), member("plain", &view::TextBody::plain)};
 template<>
-inline constexpr auto members<view::ListBody> = std::tuple{
-    member("of", &view::ListBody::of, "dashboards|annotations"), member("limit", &view::ListBody::limit),
-    sparse("starred", &view::ListBody::starred), sparse("recent", &view::ListBody::recent), sparse("found", &view::ListBody::found),
-    sparse("headings", &view::ListBody::headings), sparse("keepTime", &view::ListBody::keepTime),
-    sparse("keepVariables", &view::ListBody::keepVariables), sparse("query", &view::ListBody::query), sparse("tags", &view::ListBody::tags),
-    sparse("folderUid", &view::ListBody::folderUid)};
+inline constexpr auto members<view::ListBody> = std::tuple{member("of", &view::ListBody::of, "dashboards|annotations"),
+                                                           member("limit", &view::ListBody::limit),
+                                                           sparse("starred", &view::ListBody::starred),
+                                                           sparse("recent", &view::ListBody::recent),
+                                                           sparse("found", &view::ListBody::found),
+                                                           sparse("headings", &view::ListBody::headings),
+                                                           sparse("keepTime", &view::ListBody::keepTime),
+                                                           sparse("keepVariables", &view::ListBody::keepVariables),
+                                                           sparse("query", &view::ListBody::query),
+                                                           sparse("tags", &view::ListBody::tags),
+                                                           sparse("folderUid", &view::ListBody::folderUid)};
 template<>
-inline constexpr auto members<view::PanelError> = std::tuple{
-    member("messageId", &view::PanelError::messageId), member("message", &view::PanelError::message),
-    sparse("hint", &view::PanelError::hint), sparse("refId", &view::PanelError::refId)};
+inline constexpr auto members<view::PanelError> =
+    std::tuple{member("messageId", &view::PanelError::messageId), member("message", &view::PanelError::message),
+               sparse("hint", &view::PanelError::hint), sparse("refId", &view::PanelError::refId)};
 template<>
-inline constexpr auto members<view::QueryInfo> = std::tuple{
-    member("refId", &view::QueryInfo::refId), member("text", &view::QueryInfo::text), member("source", &view::QueryInfo::source),
-    member("ms", &view::QueryInfo::milliseconds), member("points", &view::QueryInfo::points), sparse("sourceUid", &view::QueryInfo::sourceUid), sparse("expression", &view::QueryInfo::expression)};
+inline constexpr auto members<view::QueryInfo> =
+    std::tuple{member("refId", &view::QueryInfo::refId),          member("text", &view::QueryInfo::text),
+               member("source", &view::QueryInfo::source),        member("ms", &view::QueryInfo::milliseconds),
+               member("points", &view::QueryInfo::points),        sparse("sourceUid", &view::QueryInfo::sourceUid),
+               sparse("expression", &view::QueryInfo::expression)};
 template<>
 inline constexpr auto members<PanelView> = std::tuple{
-    member("type", &PanelView::type), member("state", &PanelView::state), member("title", &PanelView::title),
-    sparse("description", &PanelView::description), sparse("links", &PanelView::links), sparse("notices", &PanelView::notices),
-    member("error", &PanelView::error), sparse("queries", &PanelView::queries), member("count", &PanelView::count),
-    sparse("timeInfo", &PanelView::timeInfo), sparse("noValue", &PanelView::noValue),
+    member("type", &PanelView::type),
+    member("state", &PanelView::state),
+    member("title", &PanelView::title),
+    sparse("description", &PanelView::description),
+    sparse("links", &PanelView::links),
+    sparse("notices", &PanelView::notices),
+    member("error", &PanelView::error),
+    sparse("queries", &PanelView::queries),
+    member("count", &PanelView::count),
+    sparse("timeInfo", &PanelView::timeInfo),
+    sparse("noValue", &PanelView::noValue),
     alternatives(&PanelView::body, "timeseries", "stats", "table", "slices", "heatmap", "bars", "spans", "logs", "text", "list")};
 
 } // namespace mdash

@@ -15,47 +15,45 @@ struct OrgUserReport
 {
     qint64 userId = 0;
     QString login, name, email;
-    QString role;       // Viewer, Editor, Admin or None
+    QString role; // Viewer, Editor, Admin or None
     QString lastSeenAt; // ISO time; ten years ago stands for never
     bool isDisabled = false;
     friend bool operator==(const OrgUserReport &, const OrgUserReport &) = default;
 };
 template<>
-inline constexpr auto members<OrgUserReport> = std::tuple{
-    member("userId", &OrgUserReport::userId),
-    member("login", &OrgUserReport::login),
-    member("name", &OrgUserReport::name),
-    member("email", &OrgUserReport::email),
-    member("role", &OrgUserReport::role),
-    member("lastSeenAt", &OrgUserReport::lastSeenAt),
-    member("isDisabled", &OrgUserReport::isDisabled)};
+inline constexpr auto members<OrgUserReport> = std::tuple{member("userId", &OrgUserReport::userId),
+                                                          member("login", &OrgUserReport::login),
+                                                          member("name", &OrgUserReport::name),
+                                                          member("email", &OrgUserReport::email),
+                                                          member("role", &OrgUserReport::role),
+                                                          member("lastSeenAt", &OrgUserReport::lastSeenAt),
+                                                          member("isDisabled", &OrgUserReport::isDisabled)};
 
 /// An element of GET /api/users: anybody, for server administrators.
 struct UserReport
 {
     qint64 id = 0;
     QString uid, name, login, email;
-    QString avatarUrl;  // a path
+    QString avatarUrl; // a path
     bool isAdmin = false; // of the server
     bool isDisabled = false;
-    QString lastSeenAt;    // as above
+    QString lastSeenAt; // as above
     QString lastSeenAtAge; // in the largest whole unit, such as "2 days"
     QStringList authLabels;
     friend bool operator==(const UserReport &, const UserReport &) = default;
 };
 template<>
-inline constexpr auto members<UserReport> = std::tuple{
-    member("id", &UserReport::id),
-    member("uid", &UserReport::uid),
-    member("name", &UserReport::name),
-    member("login", &UserReport::login),
-    member("email", &UserReport::email),
-    member("avatarUrl", &UserReport::avatarUrl),
-    member("isAdmin", &UserReport::isAdmin),
-    member("isDisabled", &UserReport::isDisabled),
-    member("lastSeenAt", &UserReport::lastSeenAt),
-    member("lastSeenAtAge", &UserReport::lastSeenAtAge),
-    member("authLabels", &UserReport::authLabels)};
+inline constexpr auto members<UserReport> = std::tuple{member("id", &UserReport::id),
+                                                       member("uid", &UserReport::uid),
+                                                       member("name", &UserReport::name),
+                                                       member("login", &UserReport::login),
+                                                       member("email", &UserReport::email),
+                                                       member("avatarUrl", &UserReport::avatarUrl),
+                                                       member("isAdmin", &UserReport::isAdmin),
+                                                       member("isDisabled", &UserReport::isDisabled),
+                                                       member("lastSeenAt", &UserReport::lastSeenAt),
+                                                       member("lastSeenAtAge", &UserReport::lastSeenAtAge),
+                                                       member("authLabels", &UserReport::authLabels)};
 
 /// GET /api/users/search.
 struct UserPage
@@ -66,11 +64,8 @@ struct UserPage
     friend bool operator==(const UserPage &, const UserPage &) = default;
 };
 template<>
-inline constexpr auto members<UserPage> = std::tuple{
-    member("totalCount", &UserPage::totalCount),
-    member("users", &UserPage::users),
-    member("page", &UserPage::page),
-    member("perPage", &UserPage::perPage)};
+inline constexpr auto members<UserPage> = std::tuple{member("totalCount", &UserPage::totalCount), member("users", &UserPage::users),
+                                                     member("page", &UserPage::page), member("perPage", &UserPage::perPage)};
 
 /// GET /api/users/:id, /api/users/lookup and /api/user.
 struct ProfileReport
@@ -83,25 +78,24 @@ struct ProfileReport
     bool isDisabled = false, isExternal = false;
     QStringList authLabels;
     QString updatedAt, createdAt; // ISO times
-    QString avatarUrl;            // a path
+    QString avatarUrl; // a path
     friend bool operator==(const ProfileReport &, const ProfileReport &) = default;
 };
 template<>
-inline constexpr auto members<ProfileReport> = std::tuple{
-    member("id", &ProfileReport::id),
-    member("uid", &ProfileReport::uid),
-    member("email", &ProfileReport::email),
-    member("name", &ProfileReport::name),
-    member("login", &ProfileReport::login),
-    member("theme", &ProfileReport::theme),
-    member("orgId", &ProfileReport::orgId),
-    member("isGrafanaAdmin", &ProfileReport::isGrafanaAdmin),
-    member("isDisabled", &ProfileReport::isDisabled),
-    member("isExternal", &ProfileReport::isExternal),
-    member("authLabels", &ProfileReport::authLabels),
-    member("updatedAt", &ProfileReport::updatedAt),
-    member("createdAt", &ProfileReport::createdAt),
-    member("avatarUrl", &ProfileReport::avatarUrl)};
+inline constexpr auto members<ProfileReport> = std::tuple{member("id", &ProfileReport::id),
+                                                          member("uid", &ProfileReport::uid),
+                                                          member("email", &ProfileReport::email),
+                                                          member("name", &ProfileReport::name),
+                                                          member("login", &ProfileReport::login),
+                                                          member("theme", &ProfileReport::theme),
+                                                          member("orgId", &ProfileReport::orgId),
+                                                          member("isGrafanaAdmin", &ProfileReport::isGrafanaAdmin),
+                                                          member("isDisabled", &ProfileReport::isDisabled),
+                                                          member("isExternal", &ProfileReport::isExternal),
+                                                          member("authLabels", &ProfileReport::authLabels),
+                                                          member("updatedAt", &ProfileReport::updatedAt),
+                                                          member("createdAt", &ProfileReport::createdAt),
+                                                          member("avatarUrl", &ProfileReport::avatarUrl)};
 
 /// POST /api/admin/users.
 struct NewUser
@@ -110,11 +104,8 @@ struct NewUser
     Secret password;
 };
 template<>
-inline constexpr auto members<NewUser> = std::tuple{
-    member("login", &NewUser::login),
-    member("name", &NewUser::name),
-    member("email", &NewUser::email),
-    member("password", &NewUser::password)};
+inline constexpr auto members<NewUser> = std::tuple{member("login", &NewUser::login), member("name", &NewUser::name),
+                                                    member("email", &NewUser::email), member("password", &NewUser::password)};
 
 /// Its answer.
 struct MadeUser

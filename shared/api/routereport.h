@@ -11,14 +11,12 @@ struct RouteReport
 {
     QString method;
     QString path; // with `:name` for one part, `*rest` for all that follows
-    QString who;  // may ask: a right such as users:read, or "signed in"
+    QString who; // may ask: a right such as users:read, or "signed in"
     QString withoutDatabase;
 };
 template<>
-inline constexpr auto members<RouteReport> = std::tuple{
-    member("method", &RouteReport::method),
-    member("path", &RouteReport::path),
-    member("who", &RouteReport::who),
-    member("withoutDatabase", &RouteReport::withoutDatabase, "fails|remembers|serves")};
+inline constexpr auto members<RouteReport> =
+    std::tuple{member("method", &RouteReport::method), member("path", &RouteReport::path), member("who", &RouteReport::who),
+               member("withoutDatabase", &RouteReport::withoutDatabase, "fails|remembers|serves")};
 
 } // namespace mdash

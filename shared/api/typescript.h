@@ -81,14 +81,15 @@ std::string TypeScript::bodyOf()
             line(member.name, member.isSparse, member.isDrawn ? "(number | null)[]" : typeOf<Value>(member.choices));
         }
     };
-    const auto oneOfMany = [&]<class Owner, class... Each, std::size_t Count>(const Alternatives<Owner, std::variant<Each...>, Count> &member) {
-        std::size_t index = 0;
-        const auto each = [&]<class Value>(std::type_identity<Value>) {
-            if constexpr (!std::is_same_v<Value, std::monostate>)
-                line(member.names[index++], true, typeOf<Value>());
+    const auto oneOfMany =
+        [&]<class Owner, class... Each, std::size_t Count>(const Alternatives<Owner, std::variant<Each...>, Count> &member) {
+            std::size_t index = 0;
+            const auto each = [&]<class Value>(std::type_identity<Value>) {
+                if constexpr (!std::is_same_v<Value, std::monostate>)
+                    line(member.names[index++], true, typeOf<Value>());
+            };
+            (each(std::type_identity<Each>()), ...);
         };
-        (each(std::type_identity<Each>()), ...);
-    };
     forEachMember<Type>([&](const auto &member) {
         if constexpr (requires { one(member); })
             one(member);

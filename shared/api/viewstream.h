@@ -11,7 +11,7 @@ struct WantedPanel
     std::int64_t id = 0;
     std::optional<int> repeatIndex;
     double width = 640, height = 320; // pixels
-    std::string etag;                 // of the view that the page has
+    std::string etag; // of the view that the page has
 };
 
 struct WindowSize
@@ -22,10 +22,11 @@ struct WindowSize
 struct ViewRequest
 {
     std::string from, to;
-    std::string timezone;    // none: the dashboard's own
+    std::string timezone; // none: the dashboard's own
     std::string browserZone; // what a dashboard means that says `browser` or nothing, since only the page knows
-    std::string weekStart;   // where the dashboard names none: sunday, saturday, else Monday
-    std::map<std::string, std::vector<std::string>> variables; // what the user chose; `$__all` stands for All. Absent ones resolve by themselves
+    std::string weekStart; // where the dashboard names none: sunday, saturday, else Monday
+    std::map<std::string, std::vector<std::string>>
+        variables; // what the user chose; `$__all` stands for All. Absent ones resolve by themselves
     std::optional<std::vector<WantedPanel>> panels; // what is visible, in order. Absent: every panel instance
     std::optional<WindowSize> window; // instead of panels, when the layout is not known yet: only what stands in the first window
     std::map<std::string, bool> rows; // by id: those that the viewer opened or closed against what is saved
@@ -56,8 +57,8 @@ struct Placed
     std::string title;
     int x = 0, y = 0, w = 0, h = 0;
     std::optional<bool> collapsed; // rows: their panels are in the answer only when they are open
-    std::optional<int> panels;     // how many a collapsed row hides
-    std::optional<PlacedRow> row;  // that it stands under
+    std::optional<int> panels; // how many a collapsed row hides
+    std::optional<PlacedRow> row; // that it stands under
     bool transparent = false;
 };
 
@@ -78,12 +79,12 @@ struct DashboardLine
     std::string timezone, refresh;
     std::vector<std::string> refreshChoices;
     std::optional<int> weekStart; // 0 is Sunday; absent: Monday
-    int fiscalStart = 0;          // month in which fiscal years begin; 0 is January
-    int graphTooltip = 0;         // 1 shared crosshair, 2 shared tooltip
+    int fiscalStart = 0; // month in which fiscal years begin; 0 is January
+    int graphTooltip = 0; // 1 shared crosshair, 2 shared tooltip
     bool hideTimePicker = false;
     Links links;
     std::vector<std::string> variables; // whose lines follow, hidden ones too: the page is ready when all have come
-    std::vector<Placed> layout;         // sent again when a repeat's variable resolves later; the newest counts
+    std::vector<Placed> layout; // sent again when a repeat's variable resolves later; the newest counts
     std::vector<Notice> notices;
     std::vector<MissingSource> missingSources;
     std::optional<DashboardFolder> folder;
@@ -158,84 +159,115 @@ struct EndLine
 namespace mdash {
 
 template<>
-inline constexpr auto members<view::WantedPanel> = std::tuple{
-    member("id", &view::WantedPanel::id), member("repeatIndex", &view::WantedPanel::repeatIndex),
-    member("width", &view::WantedPanel::width), member("height", &view::WantedPanel::height), sparse("etag", &view::WantedPanel::etag)};
+inline constexpr auto members<view::WantedPanel> =
+    std::tuple{member("id", &view::WantedPanel::id), member("repeatIndex", &view::WantedPanel::repeatIndex),
+               member("width", &view::WantedPanel::width), member("height", &view::WantedPanel::height),
+               sparse("etag", &view::WantedPanel::etag)};
 template<>
-inline constexpr auto members<view::WindowSize> = std::tuple{
-    member("width", &view::WindowSize::width), member("height", &view::WindowSize::height)};
+inline constexpr auto members<view::WindowSize> =
+    std::tuple{member("width", &view::WindowSize::width), member("height", &view::WindowSize::height)};
 template<>
-inline constexpr auto members<view::ViewRequest> = std::tuple{
-    member("from", &view::ViewRequest::from), member("to", &view::ViewRequest::to), sparse("timezone", &view::ViewRequest::timezone),
-    sparse("browserZone", &view::ViewRequest::browserZone), sparse("weekStart", &view::ViewRequest::weekStart),
-    sparse("variables", &view::ViewRequest::variables), member("panels", &view::ViewRequest::panels),
-    member("window", &view::ViewRequest::window), sparse("rows", &view::ViewRequest::rows), sparse("inspect", &view::ViewRequest::inspect),
-    sparse("panelsOnly", &view::ViewRequest::panelsOnly)};
+inline constexpr auto members<view::ViewRequest> = std::tuple{member("from", &view::ViewRequest::from),
+                                                              member("to", &view::ViewRequest::to),
+                                                              sparse("timezone", &view::ViewRequest::timezone),
+                                                              sparse("browserZone", &view::ViewRequest::browserZone),
+                                                              sparse("weekStart", &view::ViewRequest::weekStart),
+                                                              sparse("variables", &view::ViewRequest::variables),
+                                                              member("panels", &view::ViewRequest::panels),
+                                                              member("window", &view::ViewRequest::window),
+                                                              sparse("rows", &view::ViewRequest::rows),
+                                                              sparse("inspect", &view::ViewRequest::inspect),
+                                                              sparse("panelsOnly", &view::ViewRequest::panelsOnly)};
 template<>
 inline constexpr auto members<view::RawRange> = std::tuple{member("from", &view::RawRange::from), member("to", &view::RawRange::to)};
 template<>
-inline constexpr auto members<view::ShownRange> = std::tuple{
-    member("from", &view::ShownRange::from), member("to", &view::ShownRange::to), member("raw", &view::ShownRange::raw)};
+inline constexpr auto members<view::ShownRange> =
+    std::tuple{member("from", &view::ShownRange::from), member("to", &view::ShownRange::to), member("raw", &view::ShownRange::raw)};
 template<>
-inline constexpr auto members<view::PlacedRow> = std::tuple{
-    member("id", &view::PlacedRow::id), member("repeatIndex", &view::PlacedRow::repeatIndex)};
+inline constexpr auto members<view::PlacedRow> =
+    std::tuple{member("id", &view::PlacedRow::id), member("repeatIndex", &view::PlacedRow::repeatIndex)};
 template<>
-inline constexpr auto members<view::Placed> = std::tuple{
-    member("id", &view::Placed::id), member("repeatIndex", &view::Placed::repeatIndex), member("type", &view::Placed::type),
-    member("title", &view::Placed::title), member("x", &view::Placed::x), member("y", &view::Placed::y), member("w", &view::Placed::w),
-    member("h", &view::Placed::h), member("collapsed", &view::Placed::collapsed), member("panels", &view::Placed::panels),
-    member("row", &view::Placed::row), sparse("transparent", &view::Placed::transparent)};
+inline constexpr auto members<view::Placed> = std::tuple{member("id", &view::Placed::id),
+                                                         member("repeatIndex", &view::Placed::repeatIndex),
+                                                         member("type", &view::Placed::type),
+                                                         member("title", &view::Placed::title),
+                                                         member("x", &view::Placed::x),
+                                                         member("y", &view::Placed::y),
+                                                         member("w", &view::Placed::w),
+                                                         member("h", &view::Placed::h),
+                                                         member("collapsed", &view::Placed::collapsed),
+                                                         member("panels", &view::Placed::panels),
+                                                         member("row", &view::Placed::row),
+                                                         sparse("transparent", &view::Placed::transparent)};
 template<>
-inline constexpr auto members<view::DashboardFolder> = std::tuple{
-    member("uid", &view::DashboardFolder::uid), member("title", &view::DashboardFolder::title)};
+inline constexpr auto members<view::DashboardFolder> =
+    std::tuple{member("uid", &view::DashboardFolder::uid), member("title", &view::DashboardFolder::title)};
 template<>
-inline constexpr auto members<view::DashboardLine> = std::tuple{
-    member("kind", &view::DashboardLine::kind, "dashboard"), member("uid", &view::DashboardLine::uid),
-    member("version", &view::DashboardLine::version), member("title", &view::DashboardLine::title),
-    member("tags", &view::DashboardLine::tags), sparse("description", &view::DashboardLine::description),
-    member("range", &view::DashboardLine::range), member("timezone", &view::DashboardLine::timezone),
-    member("refresh", &view::DashboardLine::refresh), member("refreshChoices", &view::DashboardLine::refreshChoices),
-    member("weekStart", &view::DashboardLine::weekStart), member("graphTooltip", &view::DashboardLine::graphTooltip),
-    sparse("fiscalStart", &view::DashboardLine::fiscalStart), sparse("missingSources", &view::DashboardLine::missingSources),
-    sparse("hideTimePicker", &view::DashboardLine::hideTimePicker), member("links", &view::DashboardLine::links),
-    member("variables", &view::DashboardLine::variables), member("layout", &view::DashboardLine::layout),
-    sparse("notices", &view::DashboardLine::notices), member("folder", &view::DashboardLine::folder),
-    member("canEdit", &view::DashboardLine::canEdit), member("starred", &view::DashboardLine::starred),
-    member("staleSince", &view::DashboardLine::staleSince)};
+inline constexpr auto members<view::DashboardLine> = std::tuple{member("kind", &view::DashboardLine::kind, "dashboard"),
+                                                                member("uid", &view::DashboardLine::uid),
+                                                                member("version", &view::DashboardLine::version),
+                                                                member("title", &view::DashboardLine::title),
+                                                                member("tags", &view::DashboardLine::tags),
+                                                                sparse("description", &view::DashboardLine::description),
+                                                                member("range", &view::DashboardLine::range),
+                                                                member("timezone", &view::DashboardLine::timezone),
+                                                                member("refresh", &view::DashboardLine::refresh),
+                                                                member("refreshChoices", &view::DashboardLine::refreshChoices),
+                                                                member("weekStart", &view::DashboardLine::weekStart),
+                                                                member("graphTooltip", &view::DashboardLine::graphTooltip),
+                                                                sparse("fiscalStart", &view::DashboardLine::fiscalStart),
+                                                                sparse("missingSources", &view::DashboardLine::missingSources),
+                                                                sparse("hideTimePicker", &view::DashboardLine::hideTimePicker),
+                                                                member("links", &view::DashboardLine::links),
+                                                                member("variables", &view::DashboardLine::variables),
+                                                                member("layout", &view::DashboardLine::layout),
+                                                                sparse("notices", &view::DashboardLine::notices),
+                                                                member("folder", &view::DashboardLine::folder),
+                                                                member("canEdit", &view::DashboardLine::canEdit),
+                                                                member("starred", &view::DashboardLine::starred),
+                                                                member("staleSince", &view::DashboardLine::staleSince)};
 template<>
-inline constexpr auto members<view::VariableChoice> = std::tuple{
-    member("text", &view::VariableChoice::text), member("value", &view::VariableChoice::value)};
+inline constexpr auto members<view::VariableChoice> =
+    std::tuple{member("text", &view::VariableChoice::text), member("value", &view::VariableChoice::value)};
 template<>
-inline constexpr auto members<view::VariableOption> = std::tuple{
-    member("text", &view::VariableOption::text), member("value", &view::VariableOption::value)};
+inline constexpr auto members<view::VariableOption> =
+    std::tuple{member("text", &view::VariableOption::text), member("value", &view::VariableOption::value)};
 template<>
-inline constexpr auto members<view::VariableLine> = std::tuple{
-    member("kind", &view::VariableLine::kind, "variable"), member("name", &view::VariableLine::name),
-    member("label", &view::VariableLine::label),
-    member("type", &view::VariableLine::type, "query|custom|constant|interval|datasource|textbox|adhoc"),
-    member("hide", &view::VariableLine::hide), member("state", &view::VariableLine::state, "loading|ready|error"),
-    sparse("multi", &view::VariableLine::multi), sparse("includeAll", &view::VariableLine::includeAll),
-    member("current", &view::VariableLine::current), member("options", &view::VariableLine::options),
-    member("more", &view::VariableLine::more), sparse("error", &view::VariableLine::error)};
+inline constexpr auto members<view::VariableLine> =
+    std::tuple{member("kind", &view::VariableLine::kind, "variable"),
+               member("name", &view::VariableLine::name),
+               member("label", &view::VariableLine::label),
+               member("type", &view::VariableLine::type, "query|custom|constant|interval|datasource|textbox|adhoc"),
+               member("hide", &view::VariableLine::hide),
+               member("state", &view::VariableLine::state, "loading|ready|error"),
+               sparse("multi", &view::VariableLine::multi),
+               sparse("includeAll", &view::VariableLine::includeAll),
+               member("current", &view::VariableLine::current),
+               member("options", &view::VariableLine::options),
+               member("more", &view::VariableLine::more),
+               sparse("error", &view::VariableLine::error)};
 template<>
-inline constexpr auto members<view::PanelLine> = std::tuple{
-    member("kind", &view::PanelLine::kind, "panel"), member("id", &view::PanelLine::id),
-    member("repeatIndex", &view::PanelLine::repeatIndex), member("etag", &view::PanelLine::etag), sparse("same", &view::PanelLine::same),
-    member("view", &view::PanelLine::view)};
+inline constexpr auto members<view::PanelLine> = std::tuple{member("kind", &view::PanelLine::kind, "panel"),
+                                                            member("id", &view::PanelLine::id),
+                                                            member("repeatIndex", &view::PanelLine::repeatIndex),
+                                                            member("etag", &view::PanelLine::etag),
+                                                            sparse("same", &view::PanelLine::same),
+                                                            member("view", &view::PanelLine::view)};
 template<>
-inline constexpr auto members<view::Annotation> = std::tuple{
-    member("time", &view::Annotation::time), member("timeEnd", &view::Annotation::timeEnd), member("title", &view::Annotation::title),
-    member("text", &view::Annotation::text), member("colour", &view::Annotation::colour), sparse("tags", &view::Annotation::tags),
-    sparse("panels", &view::Annotation::panels)};
+inline constexpr auto members<view::Annotation> =
+    std::tuple{member("time", &view::Annotation::time),     member("timeEnd", &view::Annotation::timeEnd),
+               member("title", &view::Annotation::title),   member("text", &view::Annotation::text),
+               member("colour", &view::Annotation::colour), sparse("tags", &view::Annotation::tags),
+               sparse("panels", &view::Annotation::panels)};
 template<>
-inline constexpr auto members<view::AnnotationsLine> = std::tuple{
-    member("kind", &view::AnnotationsLine::kind, "annotations"), member("items", &view::AnnotationsLine::items)};
+inline constexpr auto members<view::AnnotationsLine> =
+    std::tuple{member("kind", &view::AnnotationsLine::kind, "annotations"), member("items", &view::AnnotationsLine::items)};
 template<>
 inline constexpr auto members<view::MovedLine> = std::tuple{member("kind", &view::MovedLine::kind, "moved")};
 template<>
-inline constexpr auto members<view::ErrorLine> = std::tuple{
-    member("kind", &view::ErrorLine::kind, "error"), member("messageId", &view::ErrorLine::messageId),
-    member("message", &view::ErrorLine::message)};
+inline constexpr auto members<view::ErrorLine> =
+    std::tuple{member("kind", &view::ErrorLine::kind, "error"), member("messageId", &view::ErrorLine::messageId),
+               member("message", &view::ErrorLine::message)};
 template<>
 inline constexpr auto members<view::EndLine> = std::tuple{member("kind", &view::EndLine::kind, "end"), member("ms", &view::EndLine::ms)};
 

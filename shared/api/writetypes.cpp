@@ -21,12 +21,13 @@ int main(int count, char *arguments[])
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList>();
     types.add<NotificationList, NotificationDetails, NotificationSettlement, NotificationGroupList>();
-    types.add<view::ViewRequest, view::DashboardLine, view::VariableLine, view::PanelLine, view::AnnotationsLine, view::MovedLine, view::ErrorLine,
-              view::EndLine>();
+    types.add<view::ViewRequest, view::DashboardLine, view::VariableLine, view::PanelLine, view::AnnotationsLine, view::MovedLine,
+              view::ErrorLine, view::EndLine>();
     const std::string text = "// Made by the build of shared/api; change the descriptions there.\n" + types.text();
     const QString name = QString::fromLocal8Bit(arguments[1]);
     QSaveFile file(name);
-    if (!QDir().mkpath(QFileInfo(name).path()) || !file.open(QIODevice::WriteOnly) || file.write(text.data(), static_cast<qint64>(text.size())) < 0 || !file.commit())
+    if (!QDir().mkpath(QFileInfo(name).path()) || !file.open(QIODevice::WriteOnly) ||
+        file.write(text.data(), static_cast<qint64>(text.size())) < 0 || !file.commit())
         qFatal("%s cannot be written: %s", arguments[1], qPrintable(file.errorString()));
     return 0;
 }

@@ -13,19 +13,19 @@ namespace mdash {
 /// Places where tests make this process fail; docs/testing.md lists them and what MD_FAILPOINT says.
 enum class FailPoint {
     MigrationStatement, // a statement of a migration ran; its record is not written or not committed
-    SessionRotated,     // a session's token is replaced in the database; the answer with the new one is not sent
-    DashboardSaved,     // a save is committed; its answer is not sent
-    Heartbeat,          // the node's row is read and about to be written
+    SessionRotated, // a session's token is replaced in the database; the answer with the new one is not sent
+    DashboardSaved, // a save is committed; its answer is not sent
+    Heartbeat, // the node's row is read and about to be written
     // In the order of an alert's message:
     NotifyBeforeDecideCommit, // what a flush decided is written and not committed
-    NotifyDecided,            // it is committed
-    NotifyClaimed,            // a node has a message and has not begun to send it
-    NotifyConnected,          // the head of the request left; the database does not know that the body will
-    NotifyArmed,              // it knows; no byte of the body left
-    NotifyHalfBody,           // half of the body left
-    NotifyBodySent,           // all of it
-    NotifyAnswered,           // the receiver took it; that is noted on disk and not in the database
-    NotifyStored,             // and in the database
+    NotifyDecided, // it is committed
+    NotifyClaimed, // a node has a message and has not begun to send it
+    NotifyConnected, // the head of the request left; the database does not know that the body will
+    NotifyArmed, // it knows; no byte of the body left
+    NotifyHalfBody, // half of the body left
+    NotifyBodySent, // all of it
+    NotifyAnswered, // the receiver took it; that is noted on disk and not in the database
+    NotifyStored, // and in the database
 };
 
 /// What a text such as `dashboard.saved:exit@3` makes fail. Thread-safe once made.

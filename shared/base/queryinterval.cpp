@@ -79,7 +79,8 @@ Millis safeInterval(const TimeRange &range)
 {
     constexpr qint64 mostSteps = 10'999; // aligned to the step, a range may be one step longer
     const Millis least = distance(range, mostSteps);
-    const auto round = std::find_if(roundings.begin(), roundings.end(), [&](const Rounding &rounding) { return rounding.result >= least.count(); });
+    const auto round =
+        std::find_if(roundings.begin(), roundings.end(), [&](const Rounding &rounding) { return rounding.result >= least.count(); });
     return round == roundings.end() ? std::max(least, Millis(365 * day)) : Millis(round->result);
 }
 

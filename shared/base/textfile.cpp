@@ -28,7 +28,8 @@ Result<std::string> decodeWide(std::string_view bytes, QStringConverter::Encodin
     QStringDecoder decoder(encoding);
     const QString text = decoder(QByteArrayView(bytes));
     if (decoder.hasError() || bytes.size() % unit != 0 || !text.isValidUtf16())
-        return fail(ErrorCode::InvalidInput, u"the text begins as %1 and does not go on so: expected it saved as UTF-8"_s.arg(QLatin1StringView(decoder.name())));
+        return fail(ErrorCode::InvalidInput,
+                    u"the text begins as %1 and does not go on so: expected it saved as UTF-8"_s.arg(QLatin1StringView(decoder.name())));
     return text.toStdString();
 }
 

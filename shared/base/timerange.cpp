@@ -66,7 +66,8 @@ QDateTime roundedTo(const QDateTime &when, QStringView unit, RoundTo round, cons
     const char letter = unit.back().toLatin1();
     const int months = unit.startsWith(u'f') ? calendar.fiscalStart : 0;
     const auto start = [&](const QDateTime &within) {
-        return months == 0 ? startOf(within, letter, calendar.weekStart) : startOf(within.addMonths(-months), letter, calendar.weekStart).addMonths(months);
+        return months == 0 ? startOf(within, letter, calendar.weekStart)
+                           : startOf(within.addMonths(-months), letter, calendar.weekStart).addMonths(months);
     };
     return round == RoundTo::Start ? start(when) : start(shifted(start(when), 1, letter)).addMSecs(-1);
 }
@@ -83,7 +84,8 @@ QDateTime applyMath(std::string_view text, QDateTime when, RoundTo round, const 
             return {};
         at = match.capturedEnd();
         const QStringView unit = match.capturedView(3);
-        const qint64 amount = (match.capturedView(1) == u"-" ? -1 : 1) * (match.capturedLength(2) > 0 ? match.capturedView(2).toLongLong() : 1);
+        const qint64 amount =
+            (match.capturedView(1) == u"-" ? -1 : 1) * (match.capturedLength(2) > 0 ? match.capturedView(2).toLongLong() : 1);
         if (unit.isEmpty())
             when = roundedTo(when, match.capturedView(4), round, calendar);
         else if (unit == u"ms")
@@ -99,7 +101,8 @@ QDateTime applyMath(std::string_view text, QDateTime when, RoundTo round, const 
 /// Invalid if @p text is no date.
 QDateTime dateIn(std::string_view text, RoundTo round, const Calendar &calendar)
 {
-    static const QRegularExpression compactDate(u"^((?:19|20)\\d\\d)(\\d\\d)(\\d\\d)(?=T|$)"_s), compactTime(u"T(\\d\\d)(\\d\\d)(\\d\\d)"_s);
+    static const QRegularExpression compactDate(u"^((?:19|20)\\d\\d)(\\d\\d)(\\d\\d)(?=T|$)"_s),
+        compactTime(u"T(\\d\\d)(\\d\\d)(\\d\\d)"_s);
     constexpr qsizetype onlyMonth = 7, onlyDate = 10;
     QString iso = fromUtf8(text).replace(u' ', u'T');
     if (iso.size() > 4 && iso[4] != u'-' && (iso.size() == 8 || iso.contains(u'T')))
@@ -134,7 +137,8 @@ Result<TimePoint> parseTime(std::string_view text, TimePoint now, const Calendar
     if (text.starts_with("now"))
         when = applyMath(text.substr(3), QDateTime::fromMSecsSinceEpoch(now.time_since_epoch().count(), calendar.zone), round, calendar);
     else if (const std::size_t bars = text.find("||"); bars != std::string_view::npos)
-        when = applyMath(text.substr(bars + 2), dateIn(text.substr(0, bars), RoundTo::Start, calendar).toTimeZone(calendar.zone), round, calendar);
+        when = applyMath(text.substr(bars + 2), dateIn(text.substr(0, bars), RoundTo::Start, calendar).toTimeZone(calendar.zone), round,
+                         calendar);
     else
         when = dateIn(text, round, calendar);
     if (when.isValid())

@@ -16,11 +16,11 @@ struct TestClass
 // Several test classes are one program: QTEST_GUILESS_MAIN and its kin, which end in this macro of Qt's, add a class to it instead
 // of a main(). The build includes this header before each test.
 #undef QTEST_MAIN_WRAPPER
-#define QTEST_MAIN_WRAPPER(Class, ...)                                                                                 \
-    static int run##Class(int argc, char *argv[])                                                                      \
-    {                                                                                                                  \
-        __VA_ARGS__                                                                                                    \
-        Class object;                                                                                                  \
-        return QTest::qExec(&object, argc, argv);                                                                      \
-    }                                                                                                                  \
+#define QTEST_MAIN_WRAPPER(Class, ...)                                                                                                     \
+    static int run##Class(int argc, char *argv[])                                                                                          \
+    {                                                                                                                                      \
+        __VA_ARGS__                                                                                                                        \
+        Class object;                                                                                                                      \
+        return QTest::qExec(&object, argc, argv);                                                                                          \
+    }                                                                                                                                      \
     static const mdash::TestClass added##Class(__FILE__, run##Class);

@@ -84,7 +84,8 @@ const QString &postgresTemplate()
         const auto server = openOrDie(options);
         const QString shared = "md_test_template_"_L1 + schemaFingerprint();
         const auto exists = [&] {
-            return server->selectOne(u"SELECT 1 FROM pg_database WHERE datname = ?"_s, {shared}, [](const Row &) { return true; })->has_value();
+            return server->selectOne(u"SELECT 1 FROM pg_database WHERE datname = ?"_s, {shared}, [](const Row &) { return true; })
+                ->has_value();
         };
         if (exists())
             return shared;

@@ -4,7 +4,9 @@ import { after, before, beforeEach, describe, it } from 'node:test'
 import { axe, open, picture, ready, stage } from './support.mjs'
 
 let set
-before(async () => { set = await stage() })
+before(async () => {
+  set = await stage()
+})
 beforeEach(() => set.mock.reset())
 after(() => set.stop())
 
@@ -41,7 +43,10 @@ describe('rules', () => {
 
   it('say their instances, by a link of a message too, and give the focus back', async () => {
     const { page, context } = await alerting('grafana/lag/view?orgId=1')
-    assert.match(await detail(page).textContent(), /ledger-db is behind.*Fires after1.min.*Firing.*instanceledger-db.*6\.2.*Normal.*vault-db/)
+    assert.match(
+      await detail(page).textContent(),
+      /ledger-db is behind.*Fires after1.min.*Firing.*instanceledger-db.*6\.2.*Normal.*vault-db/,
+    )
     await page.keyboard.press('Escape')
     await detail(page).waitFor({ state: 'detached' })
     assert.equal(new URL(page.url()).pathname, '/alerting/list')
@@ -74,7 +79,10 @@ describe('notifications', () => {
     const { page, context } = await alerting('notifications')
     await page.getByRole('link', { name: 'Replication lag' }).click()
     await detail(page).getByText('node-b sent it again with the same key').waitFor()
-    assert.match(await detail(page).getByRole('listitem').filter({ hasText: '4XkR2m' }).textContent(), /node-bDelivered within 0\.5.s: 250 queued/)
+    assert.match(
+      await detail(page).getByRole('listitem').filter({ hasText: '4XkR2m' }).textContent(),
+      /node-bDelivered within 0\.5.s: 250 queued/,
+    )
     await picture(page, 'alerting-why')
     await context.close()
   })

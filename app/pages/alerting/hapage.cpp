@@ -136,9 +136,10 @@ void HaPage::showMessages()
     };
     const auto waiting = count("queued"_L1), lost = count("unknown"_L1), dead = count("dead"_L1);
     const State state = dead > 0 ? State::Down : lost > 0 ? State::Warning : waiting > 0 ? State::Degraded : State::Ok;
-    const QString mode = m_shards.mode == "all"_L1 ? tr("Every node evaluates every rule; one of them writes what it found, and one sends each message.")
-        : m_shards.mode == "shard"_L1 ? tr("Each node evaluates its share of the rules, and one sends each message.")
-                                      : tr("One node sends each message.");
+    const QString mode = m_shards.mode == "all"_L1
+                             ? tr("Every node evaluates every rule; one of them writes what it found, and one sends each message.")
+                         : m_shards.mode == "shard"_L1 ? tr("Each node evaluates its share of the rules, and one sends each message.")
+                                                       : tr("One node sends each message.");
     if (state == State::Ok)
         m_summary->say(state, tr("All told."), mode);
     else
@@ -151,15 +152,16 @@ void HaPage::explain(const QString &nkey)
     m_explained = nkey;
     if (nkey.isEmpty())
         return;
-    m_client.ask<NotificationDetails>({.path = u"/api/alerting/notifications/"_s + nkey}, this, [this, nkey](const Result<NotificationDetails> &details) {
-        if (nkey != m_explained)
-            return;
-        if (details)
-            showExplanation(*details);
-        else
-            m_sentences->setText(details.error().detail);
-        setReady();
-    });
+    m_client.ask<NotificationDetails>({.path = u"/api/alerting/notifications/"_s + nkey}, this,
+                                      [this, nkey](const Result<NotificationDetails> &details) {
+                                          if (nkey != m_explained)
+                                              return;
+                                          if (details)
+                                              showExplanation(*details);
+                                          else
+                                              m_sentences->setText(details.error().detail);
+                                          setReady();
+                                      });
 }
 
 void HaPage::showExplanation(const NotificationDetails &details)

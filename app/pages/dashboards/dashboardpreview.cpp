@@ -19,7 +19,12 @@ std::string viewBody(const QSize &window)
     std::string body;
     JsonWriter json(body);
     json.beginObject().member("browserZone", QString::fromUtf8(QTimeZone::systemTimeZoneId()));
-    json.key("window").beginObject().member("width", window.width()).member("height", window.height() * askedWindows).endObject().endObject();
+    json.key("window")
+        .beginObject()
+        .member("width", window.width())
+        .member("height", window.height() * askedWindows)
+        .endObject()
+        .endObject();
     return body;
 }
 
@@ -54,7 +59,9 @@ void DashboardPreview::refresh()
         const auto content = answer ? readDashboardContent(answer->body) : Result<DashboardContent>(tl::unexpected(answer.error()));
         if (content && content->problem.isEmpty() && !content->panels.empty())
             return show(*content);
-        say(!content ? content.error().detail : content->panels.empty() ? tr("%1 has no panels yet.").arg(content->title) : content->problem);
+        say(!content                  ? content.error().detail
+            : content->panels.empty() ? tr("%1 has no panels yet.").arg(content->title)
+                                      : content->problem);
         m_isShown = true;
         Q_EMIT ready();
     });
@@ -121,7 +128,8 @@ void DashboardPreview::arrange()
     int bottom = 0;
     for (const auto &[place, widget] : m_panels) {
         const int height = place.h * (rowHeight + gridGap) - gridGap;
-        const QRect where(static_cast<int>(place.x * column), place.y * (rowHeight + gridGap), static_cast<int>(place.w * column) - gridGap, height);
+        const QRect where(static_cast<int>(place.x * column), place.y * (rowHeight + gridGap), static_cast<int>(place.w * column) - gridGap,
+                          height);
         widget->setGeometry(where);
         bottom = std::max(bottom, where.bottom() + 1);
     }

@@ -49,14 +49,16 @@ QString namesOf(const std::vector<ContentHit> &dashboards)
     QStringList names;
     for (const ContentHit &each : dashboards)
         names.append(each.title);
-    return names.size() > 3 ? DashboardsPage::tr("%1 and %2 more").arg(names.first(3).join(u", "_s)).arg(names.size() - 3) : names.join(u", "_s);
+    return names.size() > 3 ? DashboardsPage::tr("%1 and %2 more").arg(names.first(3).join(u", "_s)).arg(names.size() - 3)
+                            : names.join(u", "_s);
 }
 
 } // namespace
 
 DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : Page({u"dashboards"_s, tr("Dashboards"), tr("Content"), u"layout-dashboard"_s}, parent), m_client(client), m_jobs(jobs), m_tree(dashboardColumns()),
-      m_view(new RowsView(m_tree, this)), m_preview(new DashboardPreview(client, this)), m_question(new Banner(this)), m_undo(new Banner(this)), m_conflict(new Banner(this))
+    : Page({u"dashboards"_s, tr("Dashboards"), tr("Content"), u"layout-dashboard"_s}, parent), m_client(client), m_jobs(jobs),
+      m_tree(dashboardColumns()), m_view(new RowsView(m_tree, this)), m_preview(new DashboardPreview(client, this)),
+      m_question(new Banner(this)), m_undo(new Banner(this)), m_conflict(new Banner(this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter, such as tag:linux node"), this);
     makeActs(*bar);
@@ -175,25 +177,28 @@ void DashboardsPage::dropEvent(QDropEvent *event)
 
 void DashboardsPage::importFiles(const QStringList &paths)
 {
-    m_client.ask<std::vector<DataSourceReport>>({.path = u"/api/datasources"_s}, this, [this, paths](const Result<std::vector<DataSourceReport>> &sources) {
-        QStringList names;
-        std::vector<DashboardToImport> dashboards;
-        for (const QString &path : paths) {
-            QFile file(path);
-            const bool isOpen = file.open(QIODevice::ReadOnly) && file.size() <= greatestDashboard;
-            const auto wanted = isOpen ? importOf(viewOf(file.readAll()), sources.value_or(std::vector<DataSourceReport>()))
-                                       : Result<DashboardToImport>(fail(ErrorCode::InvalidInput, file.isOpen() ? tr("It is longer than 16 MB.") : file.errorString()));
-            const QString name = QFileInfo(path).fileName();
-            if (!wanted) {
-                m_jobs.fail(m_jobs.start(tr("Import %1").arg(name)), wanted.error());
-                continue;
+    m_client.ask<std::vector<DataSourceReport>>(
+        {.path = u"/api/datasources"_s}, this, [this, paths](const Result<std::vector<DataSourceReport>> &sources) {
+            QStringList names;
+            std::vector<DashboardToImport> dashboards;
+            for (const QString &path : paths) {
+                QFile file(path);
+                const bool isOpen = file.open(QIODevice::ReadOnly) && file.size() <= greatestDashboard;
+                const auto wanted =
+                    isOpen ? importOf(viewOf(file.readAll()), sources.value_or(std::vector<DataSourceReport>()))
+                           : Result<DashboardToImport>(
+                                 fail(ErrorCode::InvalidInput, file.isOpen() ? tr("It is longer than 16 MB.") : file.errorString()));
+                const QString name = QFileInfo(path).fileName();
+                if (!wanted) {
+                    m_jobs.fail(m_jobs.start(tr("Import %1").arg(name)), wanted.error());
+                    continue;
+                }
+                names.append(name);
+                dashboards.push_back(*wanted);
             }
-            names.append(name);
-            dashboards.push_back(*wanted);
-        }
-        if (!dashboards.empty())
-            import(names, dashboards);
-    });
+            if (!dashboards.empty())
+                import(names, dashboards);
+        });
 }
 
 void DashboardsPage::import(const QStringList &names, const std::vector<DashboardToImport> &dashboards)
@@ -202,19 +207,23 @@ void DashboardsPage::import(const QStringList &names, const std::vector<Dashboar
     std::vector<Order> orders;
     for (std::size_t i = 0; i < dashboards.size(); ++i)
         orders.push_back({names[static_cast<qsizetype>(i)], ApiCall::order("POST", u"/api/dashboards/import"_s, jsonOf(dashboards[i]))});
-    runOrders(m_client, m_jobs, this, tr("Import %1").arg(names.join(u", "_s)), orders, [this, names, dashboards](const OrderResults &results) {
-        m_conflictNames.clear();
-        m_conflicts.clear();
-        for (std::size_t i = 0; i < results.size(); ++i) {
-            if (!results[i] && results[i].error().code == ErrorCode::PreconditionFailed) {
-                m_conflictNames.append(names[static_cast<qsizetype>(i)]);
-                m_conflicts.push_back(dashboards[i]);
-            }
-        }
-        if (!m_conflicts.empty())
-            m_conflict->say(State::Warning, {}, tr("There already: %1. The versions that are there stay in their history.").arg(m_conflictNames.join(u", "_s)), tr("Replace"));
-        refresh();
-    });
+    runOrders(m_client, m_jobs, this, tr("Import %1").arg(names.join(u", "_s)), orders,
+              [this, names, dashboards](const OrderResults &results) {
+                  m_conflictNames.clear();
+                  m_conflicts.clear();
+                  for (std::size_t i = 0; i < results.size(); ++i) {
+                      if (!results[i] && results[i].error().code == ErrorCode::PreconditionFailed) {
+                          m_conflictNames.append(names[static_cast<qsizetype>(i)]);
+                          m_conflicts.push_back(dashboards[i]);
+                      }
+                  }
+                  if (!m_conflicts.empty())
+                      m_conflict->say(
+                          State::Warning, {},
+                          tr("There already: %1. The versions that are there stay in their history.").arg(m_conflictNames.join(u", "_s)),
+                          tr("Replace"));
+                  refresh();
+              });
 }
 
 void DashboardsPage::chooseFolder()
@@ -231,7 +240,8 @@ void DashboardsPage::exportTo(const QString &folder)
     const auto dashboards = selected();
     std::vector<Order> orders;
     for (const ContentHit &each : dashboards)
-        orders.push_back({each.title, {.path = pathOf(each)}, [folder, each](const ApiAnswer &answer) { return writeFile(folder, each, answer); }});
+        orders.push_back(
+            {each.title, {.path = pathOf(each)}, [folder, each](const ApiAnswer &answer) { return writeFile(folder, each, answer); }});
     runOrders(m_client, m_jobs, this, tr("Export %1 to %2").arg(namesOf(dashboards), folder), orders, {});
 }
 
@@ -248,11 +258,14 @@ void DashboardsPage::deleteSelected()
     const auto deleted = std::make_shared<std::vector<Deleted>>();
     std::vector<Order> orders;
     for (const ContentHit &each : std::exchange(m_toDelete, {})) {
-        orders.push_back({each.title, {.path = pathOf(each)}, [deleted, each](const ApiAnswer &answer) -> Result<void> {
-            return fileTextOf(viewOf(answer.body)).map([&](const std::string &text) {
-                deleted->push_back({{.dashboard = {text}, .folderUid = each.folderUid, .overwrite = false, .message = tr("Deletion undone")}, each.title});
-            });
-        }});
+        orders.push_back(
+            {each.title, {.path = pathOf(each)}, [deleted, each](const ApiAnswer &answer) -> Result<void> {
+                 return fileTextOf(viewOf(answer.body)).map([&](const std::string &text) {
+                     deleted->push_back(
+                         {{.dashboard = {text}, .folderUid = each.folderUid, .overwrite = false, .message = tr("Deletion undone")},
+                          each.title});
+                 });
+             }});
         orders.push_back({.about = each.title, .call = ApiCall::order("DELETE", pathOf(each)), .needsTheOneBefore = true});
     }
     runOrders(m_client, m_jobs, this, tr("Delete dashboards"), orders, [this, deleted](const OrderResults &results) {
@@ -263,7 +276,8 @@ void DashboardsPage::deleteSelected()
             next += results[i - 1] ? 1 : 0;
         }
         if (!m_deleted->empty())
-            m_undo->say(State::Info, {}, tr("Deleted: %1. Undo brings the newest version back, without its history.").arg(m_deleted->size()), tr("Undo"));
+            m_undo->say(State::Info, {},
+                        tr("Deleted: %1. Undo brings the newest version back, without its history.").arg(m_deleted->size()), tr("Undo"));
         refresh();
     });
 }

@@ -42,7 +42,8 @@ QWidget *drawn(const view::TimeSeriesBody &body, QWidget *parent)
     ChartContent content{.from = body.range.from, .to = body.range.to, .lines = {}, .unit = {}};
     for (const view::Series &series : body.series) {
         if (!series.hidden.viz)
-            content.lines.push_back({text(series.name), text(series.colour), pointsOf(body.x, series.values), std::max(1.0, series.width), series.fill});
+            content.lines.push_back(
+                {text(series.name), text(series.colour), pointsOf(body.x, series.values), std::max(1.0, series.width), series.fill});
     }
     if (!body.axes.empty()) {
         content.unit = body.axes.front().unit;

@@ -41,8 +41,8 @@ QFrame *makeFrame(QWidget *parent)
 } // namespace
 
 LicencePage::LicencePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : Page({u"licence"_s, tr("Licence"), tr("System"), u"shield-check"_s}, parent), m_client(client), m_jobs(jobs), m_state(new Banner(this)),
-      m_problem(new Banner(this)), m_question(new Banner(this))
+    : Page({u"licence"_s, tr("Licence"), tr("System"), u"shield-check"_s}, parent), m_client(client), m_jobs(jobs),
+      m_state(new Banner(this)), m_problem(new Banner(this)), m_question(new Banner(this))
 {
     body().addWidget(m_state);
     body().addWidget(m_question);
@@ -93,7 +93,8 @@ QWidget *LicencePage::makeInstall()
     buttons->addWidget(file);
     buttons->addWidget(installButton);
     auto *layout = new QVBoxLayout(frame);
-    auto *heading = new QLabel(tr("A licence that is installed here holds on all nodes. The present one stays until another is accepted."), frame);
+    auto *heading =
+        new QLabel(tr("A licence that is installed here holds on all nodes. The present one stays until another is accepted."), frame);
     heading->setWordWrap(true);
     layout->addWidget(heading);
     layout->addWidget(m_problem);
@@ -127,7 +128,8 @@ void LicencePage::show(const LicenceReport &licence)
     m_installed->setText(licence.installedAt > 0 ? tr("%1 by %2").arg(timeText(licence.installedAt), licence.installedBy) : u"–"_s);
     m_id->setText(licence.jti.isEmpty() ? u"–"_s : licence.jti);
     m_remove->setEnabled(licence.state != "none"_L1);
-    Q_EMIT badgeChanged({verdict.state == State::Warning ? verdict.left : QString(), verdict.state == State::Ok || verdict.state == State::Info ? State::None : verdict.state});
+    Q_EMIT badgeChanged({verdict.state == State::Warning ? verdict.left : QString(),
+                         verdict.state == State::Ok || verdict.state == State::Info ? State::None : verdict.state});
 }
 
 void LicencePage::chooseFile()
@@ -143,7 +145,9 @@ void LicencePage::readFile(const QString &path)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly) || file.size() > greatestFile)
-        return m_problem->say(State::Warning, {}, file.isOpen() ? tr("%1 is too long for a licence.").arg(path) : tr("%1 cannot be read: %2").arg(path, file.errorString()));
+        return m_problem->say(State::Warning, {},
+                              file.isOpen() ? tr("%1 is too long for a licence.").arg(path)
+                                            : tr("%1 cannot be read: %2").arg(path, file.errorString()));
     m_token->setPlainText(QString::fromUtf8(decodeMarked(file.readAll())).trimmed());
     m_problem->clear();
 }
@@ -165,16 +169,17 @@ void LicencePage::install()
     if (token.isEmpty())
         return m_token->setFocus();
     const Jobs::Number job = m_jobs.start(tr("Install a licence"));
-    m_client.ask<LicenceReport>(ApiCall::order("POST", u"/api/licensing/token"_s, jsonOf(NewLicence{token})), this, [this, job](const Result<LicenceReport> &licence) {
-        if (!licence) {
-            m_jobs.fail(job, licence.error());
-            return m_problem->say(State::Warning, {}, licence.error().detail);
-        }
-        m_jobs.finish(job);
-        m_problem->clear();
-        m_token->clear();
-        show(*licence);
-    });
+    m_client.ask<LicenceReport>(ApiCall::order("POST", u"/api/licensing/token"_s, jsonOf(NewLicence{token})), this,
+                                [this, job](const Result<LicenceReport> &licence) {
+                                    if (!licence) {
+                                        m_jobs.fail(job, licence.error());
+                                        return m_problem->say(State::Warning, {}, licence.error().detail);
+                                    }
+                                    m_jobs.finish(job);
+                                    m_problem->clear();
+                                    m_token->clear();
+                                    show(*licence);
+                                });
 }
 
 void LicencePage::askToRemove()
@@ -186,13 +191,14 @@ void LicencePage::remove()
 {
     m_question->clear();
     const Jobs::Number job = m_jobs.start(tr("Remove the licence"));
-    m_client.send(ApiCall::order("DELETE", u"/api/licensing/token"_s, jsonOf(LicenceRemoval{m_licence.instance})), this, [this, job](const Result<ApiAnswer> &answer) {
-        if (answer)
-            m_jobs.finish(job);
-        else
-            m_jobs.fail(job, answer.error());
-        refresh();
-    });
+    m_client.send(ApiCall::order("DELETE", u"/api/licensing/token"_s, jsonOf(LicenceRemoval{m_licence.instance})), this,
+                  [this, job](const Result<ApiAnswer> &answer) {
+                      if (answer)
+                          m_jobs.finish(job);
+                      else
+                          m_jobs.fail(job, answer.error());
+                      refresh();
+                  });
 }
 
 } // namespace mdash::console

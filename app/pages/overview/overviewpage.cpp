@@ -37,8 +37,9 @@ ChartLine lineOf(const QString &name, int number, const std::vector<QPointF> &po
 } // namespace
 
 OverviewPage::OverviewPage(ClusterClient &client, ClusterNews &news, QWidget *parent)
-    : Page({u"overview"_s, tr("Overview"), {}, u"gauge"_s}, parent), m_client(client), m_news(news), m_health(new Banner(this)), m_map(new ClusterMap(this)),
-      m_nodes(nodeColumns()), m_findings(findingColumns()), m_events(eventColumns()), m_findingsView(new RowsView(m_findings, this))
+    : Page({u"overview"_s, tr("Overview"), {}, u"gauge"_s}, parent), m_client(client), m_news(news), m_health(new Banner(this)),
+      m_map(new ClusterMap(this)), m_nodes(nodeColumns()), m_findings(findingColumns()), m_events(eventColumns()),
+      m_findingsView(new RowsView(m_findings, this))
 {
     auto *nodes = new RowsView(m_nodes, this);
     auto *events = new RowsView(m_events, this);
@@ -152,7 +153,8 @@ void OverviewPage::showCluster(const ClusterReport &cluster)
         order.append(node.name);
     if (std::exchange(m_order, order) != order)
         showFigures(); // lines take the colours of the table
-    const auto ready = std::count_if(cluster.nodes.begin(), cluster.nodes.end(), [](const MemberReport &node) { return node.state == "ready"_L1; });
+    const auto ready =
+        std::count_if(cluster.nodes.begin(), cluster.nodes.end(), [](const MemberReport &node) { return node.state == "ready"_L1; });
     Q_EMIT badgeChanged({tr("%1 of %2").arg(ready).arg(cluster.nodes.size()), state == State::Ok ? State::None : state});
 }
 

@@ -56,7 +56,8 @@ void NewUserForm::submit()
         return m_login->setFocus();
     }
     m_banner->clear();
-    Q_EMIT submitted({m_login->text().trimmed(), m_name->text().trimmed(), m_email->text().trimmed(), Secret(m_password->text().toUtf8())}, m_role->currentData().toString());
+    Q_EMIT submitted({m_login->text().trimmed(), m_name->text().trimmed(), m_email->text().trimmed(), Secret(m_password->text().toUtf8())},
+                     m_role->currentData().toString());
 }
 
 void NewUserForm::refuse(const QString &reason)

@@ -69,13 +69,14 @@ void UsersPage::makeActs(FilterBar &bar)
 
 void UsersPage::refresh()
 {
-    m_client.ask<std::vector<OrgUserReport>>({.path = u"/api/org/users"_s}, this, [this](const Result<std::vector<OrgUserReport>> &members) {
-        if (!members)
-            return setFailed(members.error());
-        m_members = *members;
-        showPeople();
-        setReady();
-    });
+    m_client.ask<std::vector<OrgUserReport>>({.path = u"/api/org/users"_s}, this,
+                                             [this](const Result<std::vector<OrgUserReport>> &members) {
+                                                 if (!members)
+                                                     return setFailed(members.error());
+                                                 m_members = *members;
+                                                 showPeople();
+                                                 setReady();
+                                             });
     m_client.ask<std::vector<UserReport>>({.path = u"/api/users?perpage=5000"_s}, this, [this](const Result<std::vector<UserReport>> &all) {
         if (!all)
             return; // only server administrators see everybody
@@ -112,14 +113,16 @@ void UsersPage::enableActs()
 
 void UsersPage::addUser(const NewUser &user, const QString &role)
 {
-    m_client.ask<MadeUser>(ApiCall::order("POST", u"/api/admin/users"_s, jsonOf(user)), this, [this, user, role](const Result<MadeUser> &made) {
-        if (!made)
-            return m_form->refuse(made.error().detail);
-        m_form->clear();
-        const QString name = user.login.isEmpty() ? user.email : user.login;
-        runOrders(m_client, m_jobs, this, tr("Add user %1 as %2").arg(name, roleText(role)),
-                  {{name, ApiCall::order("PATCH", u"/api/org/users/%1"_s.arg(made->id), jsonOf(RoleChange{role}))}}, [this](const OrderResults &) { refresh(); });
-    });
+    m_client.ask<MadeUser>(ApiCall::order("POST", u"/api/admin/users"_s, jsonOf(user)), this,
+                           [this, user, role](const Result<MadeUser> &made) {
+                               if (!made)
+                                   return m_form->refuse(made.error().detail);
+                               m_form->clear();
+                               const QString name = user.login.isEmpty() ? user.email : user.login;
+                               runOrders(m_client, m_jobs, this, tr("Add user %1 as %2").arg(name, roleText(role)),
+                                         {{name, ApiCall::order("PATCH", u"/api/org/users/%1"_s.arg(made->id), jsonOf(RoleChange{role}))}},
+                                         [this](const OrderResults &) { refresh(); });
+                           });
 }
 
 void UsersPage::setRole(const QString &role)
@@ -131,7 +134,8 @@ void UsersPage::setRole(const QString &role)
         const std::string change = jsonOf(RoleChange{role});
         orders.push_back({person.login, ApiCall::order("PATCH", u"/api/org/users/%1"_s.arg(person.id), change)});
     }
-    runOrders(m_client, m_jobs, this, tr("Give %1 the role %2").arg(names.join(u", "_s), roleText(role)), orders, [this](const OrderResults &) { refresh(); });
+    runOrders(m_client, m_jobs, this, tr("Give %1 the role %2").arg(names.join(u", "_s), roleText(role)), orders,
+              [this](const OrderResults &) { refresh(); });
 }
 
 void UsersPage::switchAll(const std::vector<Person> &people, bool isOn)
@@ -175,7 +179,8 @@ void UsersPage::signOut()
         names.append(person.login);
         orders.push_back({person.login, ApiCall::order("POST", userPath(person, u"logout"_s))});
     }
-    runOrders(m_client, m_jobs, this, tr("Sign out %1 everywhere").arg(names.join(u", "_s)), orders, [this](const OrderResults &) { refresh(); });
+    runOrders(m_client, m_jobs, this, tr("Sign out %1 everywhere").arg(names.join(u", "_s)), orders,
+              [this](const OrderResults &) { refresh(); });
 }
 
 } // namespace mdash::console

@@ -14,9 +14,9 @@ struct AccessControlWorker
     AccessControlWorker(WorkerBase &worker, Needs needs)
         : routes(needs.get<PermissionsWorker>().service, needs.get<FoldersWorker>().service, needs.get<DashboardsWorker>().service,
                  needs.get<TeamsWorker>().service, needs.get<ServiceAccountsWorker>().service),
-          objectRoutes(needs.get<FoldersWorker>().service, needs.get<DashboardsWorker>().service, needs.get<PermissionsWorker>().service, worker.node.subUrl())
-    {
-    }
+          objectRoutes(needs.get<FoldersWorker>().service, needs.get<DashboardsWorker>().service, needs.get<PermissionsWorker>().service,
+                       worker.node.subUrl())
+    {}
     void declare(Router &router)
     {
         routes.declare(router);

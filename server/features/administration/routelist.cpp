@@ -35,16 +35,19 @@ QString withoutDatabase(WithoutDatabase what)
 
 void declareRouteList(Router &router)
 {
-    router.add({Method::Get, "/api/routes", Access::signedIn(), 1_KiB, [&router](const Request &, const Principal &) -> Reply {
+    router.add({Method::Get, "/api/routes", Access::signedIn(), 1_KiB,
+                [&router](const Request &, const Principal &) -> Reply {
                     std::vector<RouteReport> routes;
                     for (std::size_t i = 0; i < router.size(); ++i) {
                         const Route &route = router.at(i);
                         const std::string_view method = methodName(route.method);
-                        routes.push_back({QString::fromLatin1(method.data(), static_cast<qsizetype>(method.size())), QString::fromStdString(route.pattern),
-                                          whoMay(route.access), withoutDatabase(route.withoutDatabase)});
+                        routes.push_back({QString::fromLatin1(method.data(), static_cast<qsizetype>(method.size())),
+                                          QString::fromStdString(route.pattern), whoMay(route.access),
+                                          withoutDatabase(route.withoutDatabase)});
                     }
                     return Result<Response>(Response::json(jsonOf(routes)));
-                }, WithoutDatabase::Serves});
+                },
+                WithoutDatabase::Serves});
 }
 
 } // namespace mdash

@@ -3,10 +3,12 @@
 namespace mdash {
 
 AlertingWorker::AlertingWorker(WorkerBase &worker, Needs needs)
-    : rulesStore(worker.database), folders(needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<PermissionsWorker>().service),
+    : rulesStore(worker.database),
+      folders(needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<PermissionsWorker>().service),
       rules(worker.database, rulesStore, folders), groups(worker.database, rulesStore, rules, folders, needs.get<QuotasWorker>().service),
-      contents(rulesStore), configs(worker.database, needs.get<SecretsWorker>().box), notifications(configs), silencesStore(worker.database),
-      silences(worker.database, silencesStore), statesStore(worker.database), attempts(worker.database), states(rules, statesStore, silencesStore, configs),
+      contents(rulesStore), configs(worker.database, needs.get<SecretsWorker>().box), notifications(configs),
+      silencesStore(worker.database), silences(worker.database, silencesStore), statesStore(worker.database), attempts(worker.database),
+      states(rules, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, needs.get<FoldersWorker>().service), notificationFiles(notifications),
       m_alertmanager(states, notifications, attempts, worker.node.rootUrl.toString().toStdString())
 {

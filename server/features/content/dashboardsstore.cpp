@@ -72,7 +72,8 @@ Result<std::optional<DashboardRecord>> DashboardsStore::find(OrgId orgId, Dashbo
 
 Result<std::optional<DashboardEntry>> DashboardsStore::findByTitle(OrgId orgId, const QString &folderUid, const QString &title)
 {
-    static const QString sql = u"SELECT "_s + entryColumns + u" FROM dashboard d WHERE d.org_id = ? AND d.folder_uid = ? AND d.title = ? ORDER BY d.id LIMIT 1"_s;
+    static const QString sql =
+        u"SELECT "_s + entryColumns + u" FROM dashboard d WHERE d.org_id = ? AND d.folder_uid = ? AND d.title = ? ORDER BY d.id LIMIT 1"_s;
     return m_database.selectOne(sql, {orgId, folderUid, title}, readDashboard);
 }
 
@@ -115,7 +116,9 @@ Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
         if (auto done = m_database.execute(sql, {id}); !done)
             return tl::unexpected(done.error());
     }
-    for (const QString &sql : {u"DELETE FROM star WHERE org_id = ? AND dashboard_id = ?"_s, u"DELETE FROM source_choice WHERE org_id = ? AND dashboard_id = ?"_s, u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s}) {
+    for (const QString &sql :
+         {u"DELETE FROM star WHERE org_id = ? AND dashboard_id = ?"_s, u"DELETE FROM source_choice WHERE org_id = ? AND dashboard_id = ?"_s,
+          u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s}) {
         if (auto done = m_database.execute(sql, {orgId, id}); !done)
             return tl::unexpected(done.error());
     }

@@ -8,7 +8,9 @@ namespace mdash {
 struct CorrelationsWorker
 {
     using Needs = Uses<DataSourcesWorker>;
-    CorrelationsWorker(WorkerBase &worker, Needs needs) : store(worker.database), service(store, needs.get<DataSourcesWorker>().service), routes(service) {}
+    CorrelationsWorker(WorkerBase &worker, Needs needs)
+        : store(worker.database), service(store, needs.get<DataSourcesWorker>().service), routes(service)
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     CorrelationsStore store;

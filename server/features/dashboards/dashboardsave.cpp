@@ -191,7 +191,8 @@ Result<void> DashboardsService::resolveTitle(const Principal &caller, const Save
         return tl::unexpected(folder.error());
     if (*folder)
         return dashboardTitleOfFolder();
-    const bool keepsItsPlace = draft.existing && draft.existing->entry.title == draft.title && draft.existing->entry.folderUid == draft.folderUid;
+    const bool keepsItsPlace =
+        draft.existing && draft.existing->entry.title == draft.title && draft.existing->entry.folderUid == draft.folderUid;
     const bool isMeantByTitle = !draft.existing && draft.uid.isEmpty();
     if (keepsItsPlace || (command.overwrite && !isMeantByTitle))
         return {};

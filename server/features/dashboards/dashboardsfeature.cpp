@@ -20,7 +20,8 @@ std::string readHome(const QString &configured)
     const auto json = readTextFile(configured.isEmpty() ? u":/dashboards/home.json"_s : configured, 16).and_then(dashboardInFile);
     if (json)
         return *json;
-    qWarning().noquote() << "[dashboards] default_home_dashboard_path:" << configured << "is no readable dashboard; the built-in one is shown:" << json.error().detail;
+    qWarning().noquote() << "[dashboards] default_home_dashboard_path:" << configured
+                         << "is no readable dashboard; the built-in one is shown:" << json.error().detail;
     return configured.isEmpty() ? "{}" : readHome({});
 }
 
@@ -61,8 +62,8 @@ DashboardsWorker::DashboardsWorker(WorkerBase &worker, Needs needs)
     : service(worker.database, needs.get<ContentWorker>().dashboards, needs.get<ContentWorker>().folders, needs.get<ContentWorker>().tree,
               needs.get<PermissionsWorker>().service, needs.get<DashboardsNode>().memory,
               dashboardSettings(*worker.node.settings, needs.get<QuotasWorker>().service)),
-      importer(service), routes(service, importer, chosenHome(needs.get<PreferencesWorker>().service), worker.node.subUrl(), needs.get<DashboardsNode>().home)
-{
-}
+      importer(service),
+      routes(service, importer, chosenHome(needs.get<PreferencesWorker>().service), worker.node.subUrl(), needs.get<DashboardsNode>().home)
+{}
 
 } // namespace mdash

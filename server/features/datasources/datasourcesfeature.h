@@ -17,9 +17,9 @@ struct DataSourcesWorker
 {
     using Needs = Uses<DataSourcesNode, SecretsWorker>;
     DataSourcesWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database), service(worker.database, store, needs.get<SecretsWorker>().box, needs.get<DataSourcesNode>().settings), routes(service)
-    {
-    }
+        : store(worker.database), service(worker.database, store, needs.get<SecretsWorker>().box, needs.get<DataSourcesNode>().settings),
+          routes(service)
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     DataSourcesStore store;

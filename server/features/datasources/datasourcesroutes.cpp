@@ -28,9 +28,10 @@ void logMove(const DataSource &before, const DataSource &after, const QStringLis
         return;
     QStringList kept = after.secretNames;
     kept.removeIf([&](const QString &name) { return givenAnew.contains(name); });
-    qCWarning(lcDataSources) << "the address of a data source was changed" << "by" << (caller.login.isEmpty() ? caller.name : caller.login)
-        << "org" << caller.orgId.value << "name" << after.name << "uid" << after.uid << "from" << serverOf(before) << "to" << serverOf(after)
-        << "secrets kept" << kept.join(u", "_s);
+    qCWarning(lcDataSources) << "the address of a data source was changed"
+                             << "by" << (caller.login.isEmpty() ? caller.name : caller.login) << "org" << caller.orgId.value << "name"
+                             << after.name << "uid" << after.uid << "from" << serverOf(before) << "to" << serverOf(after) << "secrets kept"
+                             << kept.join(u", "_s);
 }
 
 void writeCommon(JsonWriter &json, const DataSource &source, OrgId orgId)

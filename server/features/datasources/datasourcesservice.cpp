@@ -1,8 +1,8 @@
 #include "features/datasources/datasourcesservice.h"
 
-#include "features/datasources/builtinsources.h"
 #include "base/badrequest.h"
 #include "features/content/slug.h"
+#include "features/datasources/builtinsources.h"
 #include "platform/crypto/random.h"
 
 #include <QUrl>

@@ -10,11 +10,10 @@ struct FoldersWorker
 {
     using Needs = Uses<ContentNode, ContentWorker, PermissionsWorker>;
     FoldersWorker(WorkerBase &worker, Needs needs)
-        : service(worker.database, needs.get<ContentWorker>().folders, needs.get<ContentWorker>().dashboards, needs.get<ContentWorker>().tree,
-                  needs.get<ContentNode>().catalogue, needs.get<PermissionsWorker>().service),
+        : service(worker.database, needs.get<ContentWorker>().folders, needs.get<ContentWorker>().dashboards,
+                  needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<PermissionsWorker>().service),
           routes(service, worker.node.subUrl())
-    {
-    }
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     FoldersService service;

@@ -217,7 +217,8 @@ Result<FolderView> FoldersService::update(const Principal &caller, const QString
     folder.description = change.description.value_or(folder.description);
     folder.updatedBy = caller.userId;
     const FolderEntry &stored = found->folder;
-    const bool isRepeated = stored.version > 1 && change.version == stored.version - 1 && stored.updatedBy == caller.userId &&
+    const bool isRepeated =
+        stored.version > 1 && change.version == stored.version - 1 && stored.updatedBy == caller.userId &&
         std::tie(folder.uid, folder.title, folder.description) == std::tie(stored.uid, stored.title, stored.description);
     if (!change.overwrite && isRepeated) // as a balancer does when the first answer was lost
         return found;
@@ -299,7 +300,8 @@ Result<void> FoldersService::removeAlertRules(Transaction &transaction, OrgId or
         if (!rules)
             return tl::unexpected(rules.error());
         if (*rules > 0 && !isWanted)
-            return fail(ErrorCode::InvalidInput, u"folder cannot be deleted: folder contains alert rules"_s, u"folders.containsAlertRules"_s);
+            return fail(ErrorCode::InvalidInput, u"folder cannot be deleted: folder contains alert rules"_s,
+                        u"folders.containsAlertRules"_s);
         if (auto done = *rules > 0 ? m_alertRules->remove(transaction, orgId, each.uid) : Result<void>(); !done)
             return done;
     }
@@ -371,7 +373,7 @@ Result<FolderCounts> FoldersService::counts(const Principal &caller, const QStri
             all.dashboards += isInside(dashboard->folderUid);
         return all;
     });
-    for (const QString &folder : counts && m_alertRules ? inside : QStringList()) {
+    for (const QString &folder : counts &&m_alertRules ? inside : QStringList()) {
         const auto rules = m_alertRules->count(caller.orgId, folder);
         if (!rules)
             return tl::unexpected(rules.error());

@@ -44,12 +44,16 @@ Result<void> FrontendNode::check(const Settings &settings)
 }
 
 FrontendWorker::FrontendWorker(WorkerBase &worker, Needs needs)
-    : sessionRoutes(needs.get<PermissionsWorker>().service, needs.get<PreferencesWorker>().service, needs.get<DashboardsWorker>().service, *worker.node.settings),
-      settingsRoutes(needs.get<DataSourcesWorker>().service, needs.get<LicenceWorker>().service, factsOf(worker.node, needs.get<QueriesWorker>().backends)), pluginsRoutes(compatibilityVersion),
-      pagesRoutes(webFiles(), worker.node.subUrl().toStdString(), worker.node.settings->text(u"users"_s, u"home_page"_s).mid(1).toStdString(),
-                  {worker.node.mailer.isOn(), worker.node.settings->text(u"users"_s, u"default_theme"_s).toUtf8(), QString::fromUtf8(productVersion).toUtf8()})
-{
-}
+    : sessionRoutes(needs.get<PermissionsWorker>().service, needs.get<PreferencesWorker>().service, needs.get<DashboardsWorker>().service,
+                    *worker.node.settings),
+      settingsRoutes(needs.get<DataSourcesWorker>().service, needs.get<LicenceWorker>().service,
+                     factsOf(worker.node, needs.get<QueriesWorker>().backends)),
+      pluginsRoutes(compatibilityVersion),
+      pagesRoutes(webFiles(), worker.node.subUrl().toStdString(),
+                  worker.node.settings->text(u"users"_s, u"home_page"_s).mid(1).toStdString(),
+                  {worker.node.mailer.isOn(), worker.node.settings->text(u"users"_s, u"default_theme"_s).toUtf8(),
+                   QString::fromUtf8(productVersion).toUtf8()})
+{}
 
 void FrontendWorker::declare(Router &router)
 {

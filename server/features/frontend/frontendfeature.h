@@ -20,7 +20,8 @@ struct FrontendNode
 
 struct FrontendWorker
 {
-    using Needs = Uses<PermissionsWorker, PreferencesWorker, DashboardsWorker, DataSourcesWorker, LicenceWorker, QueriesWorker, SelfMetricsWorker>; // the last one adds a kind of data source
+    using Needs = Uses<PermissionsWorker, PreferencesWorker, DashboardsWorker, DataSourcesWorker, LicenceWorker, QueriesWorker,
+                       SelfMetricsWorker>; // the last one adds a kind of data source
     FrontendWorker(WorkerBase &worker, Needs needs);
     void declare(Router &router);
 

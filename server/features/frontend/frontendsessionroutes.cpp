@@ -17,10 +17,10 @@ SessionPreferences configuredPreferences(const Settings &settings)
 
 } // namespace
 
-FrontendSessionRoutes::FrontendSessionRoutes(PermissionsService &permissions, PreferencesService &preferences, DashboardsService &dashboards, const Settings &settings)
+FrontendSessionRoutes::FrontendSessionRoutes(PermissionsService &permissions, PreferencesService &preferences,
+                                             DashboardsService &dashboards, const Settings &settings)
     : m_permissions(permissions), m_preferences(preferences), m_dashboards(dashboards), m_defaults(configuredPreferences(settings))
-{
-}
+{}
 
 void FrontendSessionRoutes::declare(Router &router)
 {
@@ -31,8 +31,9 @@ Result<SessionPreferences> FrontendSessionRoutes::preferencesOf(const Principal 
 {
     return m_preferences.effectiveFor(caller).map([&](const Preferences &chosen) {
         const bool hasHome = !chosen.homeDashboardUid.isEmpty() && m_dashboards.get(caller, chosen.homeDashboardUid);
-        return SessionPreferences{chosen.theme.isEmpty() ? m_defaults.theme : chosen.theme, chosen.language.isEmpty() ? m_defaults.language : chosen.language,
-                                  chosen.timezone, chosen.weekStart, hasHome ? chosen.homeDashboardUid : m_defaults.homeDashboardUid};
+        return SessionPreferences{chosen.theme.isEmpty() ? m_defaults.theme : chosen.theme,
+                                  chosen.language.isEmpty() ? m_defaults.language : chosen.language, chosen.timezone, chosen.weekStart,
+                                  hasHome ? chosen.homeDashboardUid : m_defaults.homeDashboardUid};
     });
 }
 

@@ -13,7 +13,8 @@ namespace mdash {
 class FrontendSessionRoutes
 {
 public:
-    FrontendSessionRoutes(PermissionsService &permissions, PreferencesService &preferences, DashboardsService &dashboards, const Settings &settings);
+    FrontendSessionRoutes(PermissionsService &permissions, PreferencesService &preferences, DashboardsService &dashboards,
+                          const Settings &settings);
     void declare(Router &router);
 
 private:

@@ -26,8 +26,7 @@ class FrontendSettingsRoutes
 public:
     FrontendSettingsRoutes(DataSourcesService &sources, LicenceService &licences, FrontendFacts facts)
         : m_sources(sources), m_licences(licences), m_facts(std::move(facts))
-    {
-    }
+    {}
     void declare(Router &router);
 
 private:

@@ -24,7 +24,8 @@ constexpr std::array<std::string_view, 29> PageRoots{
     "playlists", "plugins", "profile", "public-dashboards", "signup", "teams", "user", "users"};
 
 /// A page with what this node writes into it; none if the file is not embedded.
-std::shared_ptr<const std::string> filled(std::span<const WebFile> files, std::string_view path, const std::string &base, const PageFacts &facts)
+std::shared_ptr<const std::string> filled(std::span<const WebFile> files, std::string_view path, const std::string &base,
+                                          const PageFacts &facts)
 {
     const auto file = std::ranges::find(files, path, &WebFile::path);
     if (file == files.end())

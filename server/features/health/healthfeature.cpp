@@ -20,9 +20,9 @@ void HealthNode::declare(DirectRoutes &routes)
 HealthWorker::HealthWorker(WorkerBase &worker, Needs needs)
     : m_servesMetrics(worker.node.settings->boolean(u"metrics"_s, u"enabled"_s)),
       m_metricsRoutes(*worker.node.registry, needs.get<AdministrationWorker>().statistics, needs.get<AdministrationNode>().statistics,
-                      {worker.node.settings->text(u"metrics"_s, u"basic_auth_username"_s), worker.node.settings->secret(u"metrics"_s, u"basic_auth_password"_s)})
-{
-}
+                      {worker.node.settings->text(u"metrics"_s, u"basic_auth_username"_s),
+                       worker.node.settings->secret(u"metrics"_s, u"basic_auth_password"_s)})
+{}
 
 void HealthWorker::declare(Router &router)
 {

@@ -9,14 +9,14 @@ struct InvitationsWorker
 {
     using Needs = Uses<UsersNode, SessionsNode, OrganisationsWorker, UsersWorker, SessionsWorker>;
     InvitationsWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database, worker.node.settings->duration(QStringLiteral("users"), QStringLiteral("user_invite_max_lifetime_duration"))),
+        : store(worker.database,
+                worker.node.settings->duration(QStringLiteral("users"), QStringLiteral("user_invite_max_lifetime_duration"))),
           service(store, needs.get<UsersWorker>().service, needs.get<OrganisationsWorker>().service),
           routes(service, needs.get<OrganisationsWorker>().service,
                  {worker.node.mailer, worker.node.rootUrl.toString(QUrl::FullyEncoded),
                   worker.node.settings->boolean(QStringLiteral("emails"), QStringLiteral("welcome_email_on_sign_up"))},
                  needs.get<SessionsWorker>().service, needs.get<SessionsNode>().cookies, needs.get<UsersNode>().hasher, worker.worker)
-    {
-    }
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     InvitationsStore store;

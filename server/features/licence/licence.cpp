@@ -53,7 +53,8 @@ QString normalRootUrl(const QString &text)
         url.setHost(host);
     }
     url.setPath(url.path().endsWith(u'/') ? url.path() : url.path() + u'/');
-    return url.adjusted(QUrl::RemoveUserInfo | QUrl::RemoveQuery | QUrl::RemoveFragment | QUrl::NormalizePathSegments).toString(QUrl::FullyEncoded);
+    return url.adjusted(QUrl::RemoveUserInfo | QUrl::RemoveQuery | QUrl::RemoveFragment | QUrl::NormalizePathSegments)
+        .toString(QUrl::FullyEncoded);
 }
 
 QString licensedHost(const QString &url)

@@ -7,9 +7,9 @@ namespace mdash {
 /// What a licence says. Times are seconds since 1970, UTC.
 struct Licence
 {
-    QString id;       // of its token
+    QString id; // of its token
     QString customer;
-    QString url;      // of the installation that it is for, see normalRootUrl(); only the host counts
+    QString url; // of the installation that it is for, see normalRootUrl(); only the host counts
     qint64 issuedAt = 0;
     qint64 validFrom = 0;
     qint64 validUntil = 0;

@@ -20,7 +20,11 @@ QString pathIn(const Settings &settings)
 
 Finding refusedLicence(const QString &setting, const QString &reason)
 {
-    return {u"licence-refused"_s, FindingLevel::Yellow, setting, {}, u"The licence of [enterprise] %1 is not used: %2"_s.arg(setting, reason),
+    return {u"licence-refused"_s,
+            FindingLevel::Yellow,
+            setting,
+            {},
+            u"The licence of [enterprise] %1 is not used: %2"_s.arg(setting, reason),
             u"Put the licence there that the vendor sent for this address, or take the setting away; what holds goes on."_s};
 }
 
@@ -30,8 +34,7 @@ LicenceNode::LicenceNode(NodeBase &node)
     : m_node(node), m_rootUrl(node.rootUrl.toString(QUrl::FullyEncoded)),
       m_text(QString::fromUtf8(node.settings->secret(section, textKey).reveal())), m_path(pathIn(*node.settings)),
       m_isPathConfigured(!node.settings->path(section, pathKey).isEmpty()), m_memory(node.clock)
-{
-}
+{}
 
 void LicenceNode::tick()
 {

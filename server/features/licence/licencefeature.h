@@ -44,8 +44,7 @@ struct LicenceWorker
     LicenceWorker(WorkerBase &worker, Needs needs)
         : store(worker.database), service(store, needs.get<LicenceNode>().memory(), needs.get<LicenceNode>().rootUrl()),
           routes(service, needs.get<LicenceNode>().rootUrl())
-    {
-    }
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     LicenceStore store;

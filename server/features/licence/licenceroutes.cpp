@@ -65,8 +65,13 @@ Result<Response> LicenceRoutes::remove(const Request &request, const Principal &
 
 Response LicenceRoutes::answer(const LicenceStatus &status) const
 {
-    LicenceReport report{.state = stateName(status), .message = status.sentence, .warning = status.warning, .instance = m_rootUrl,
-                         .version = status.version, .installedAt = status.installedAt, .installedBy = status.installedBy};
+    LicenceReport report{.state = stateName(status),
+                         .message = status.sentence,
+                         .warning = status.warning,
+                         .instance = m_rootUrl,
+                         .version = status.version,
+                         .installedAt = status.installedAt,
+                         .installedBy = status.installedBy};
     if (const auto &licence = status.licence) {
         report.jti = licence->id;
         report.sub = licence->url;

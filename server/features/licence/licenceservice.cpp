@@ -21,7 +21,8 @@ qint64 timeFor(const StoredLicence &stored)
 
 tl::unexpected<Error> olderThanHeld()
 {
-    return fail(ErrorCode::Conflict, u"The licence that holds was issued later than this one. To go back to this one, remove the other first."_s,
+    return fail(ErrorCode::Conflict,
+                u"The licence that holds was issued later than this one. To go back to this one, remove the other first."_s,
                 u"licence.older"_s);
 }
 
@@ -55,7 +56,8 @@ LicenceStatus LicenceService::statusOf(const StoredLicence &stored) const
     status.installedAt = stored.installedAt;
     status.installedBy = stored.installedBy;
     if (wentBack(stored))
-        status.warning = u"The database's clock was set back by more than a day. Until it is right again, the licence is judged by the latest time that it has shown."_s;
+        status.warning =
+            u"The database's clock was set back by more than a day. Until it is right again, the licence is judged by the latest time that it has shown."_s;
     if (stored.token.isEmpty()) {
         status.sentence = u"No licence is installed. The open edition works without one."_s;
         return status;
@@ -131,7 +133,8 @@ Result<bool> LicenceService::offer(const QString &token, const QString &by)
 Result<void> LicenceService::remove(const QString &instance, const QString &by)
 {
     if (normalRootUrl(instance).isEmpty() || normalRootUrl(instance) != normalRootUrl(m_rootUrl))
-        return fail(ErrorCode::Unprocessable, u"instance is \"%1\": expected the address of this installation, %2"_s.arg(instance, m_rootUrl));
+        return fail(ErrorCode::Unprocessable,
+                    u"instance is \"%1\": expected the address of this installation, %2"_s.arg(instance, m_rootUrl));
     return m_store.remove(by).and_then([&](bool isRemoved) -> Result<void> {
         m_memory.clear();
         if (!isRemoved)

@@ -15,7 +15,7 @@ struct LicenceStatus
     std::optional<Licence> licence; // as far as this program can read it
     std::optional<LicenceState> state; // set with licence
     QString sentence;
-    QString warning;  // about the database's clock; usually empty
+    QString warning; // about the database's clock; usually empty
     qint64 version = 0;
     qint64 installedAt = 0; // or removed, ms
     QString installedBy;
@@ -41,16 +41,16 @@ private:
     TimePoint m_readAt;
 };
 
-/// The licence of the installation: one for all nodes, in the database, judged by the database's clock. It allows what is sold and never takes
-/// anything away. One per worker.
+/// The licence of the installation: one for all nodes, in the database, judged by the database's clock. It allows what is sold and never
+/// takes anything away. One per worker.
 class LicenceService
 {
 public:
     /// @p rootUrl and @p trusted are what it must be for and signed by.
-    LicenceService(LicenceStore &store, LicenceMemory &memory, QString rootUrl, const std::vector<VerifyingKey> &trusted = trustedLicenceKeys())
+    LicenceService(LicenceStore &store, LicenceMemory &memory, QString rootUrl,
+                   const std::vector<VerifyingKey> &trusted = trustedLicenceKeys())
         : m_store(store), m_memory(memory), m_rootUrl(std::move(rootUrl)), m_trusted(trusted)
-    {
-    }
+    {}
 
     /// At most a second old.
     [[nodiscard]] Result<LicenceStatus> current();
@@ -60,7 +60,8 @@ public:
     Result<LicenceStatus> install(const QString &token, const QString &by);
     /// The same for what a node's settings name. True if it is the licence now; an older one is no mistake there.
     Result<bool> offer(const QString &token, const QString &by);
-    /// @p instance names the installation, against mistakes. Fails with Unprocessable if it is another one, with NotFound if there is no licence.
+    /// @p instance names the installation, against mistakes. Fails with Unprocessable if it is another one, with NotFound if there is no
+    /// licence.
     Result<void> remove(const QString &instance, const QString &by);
 
 private:

@@ -7,14 +7,14 @@ namespace mdash {
 /// The row of the table licence, which holds for the whole cluster.
 struct StoredLicence
 {
-    qint64 version = 0;        // grows with each change
-    QString token;             // empty: none
-    qint64 issuedAt = 0;       // of the token, s
+    qint64 version = 0; // grows with each change
+    QString token; // empty: none
+    qint64 issuedAt = 0; // of the token, s
     qint64 newestIssuedAt = 0; // of all that were ever given, s
-    qint64 latestTime = 0;     // that the database's clock has shown, ms
-    qint64 installedAt = 0;    // ms
-    QString installedBy;       // a user, or a node and its setting
-    qint64 now = 0;            // of the database, ms
+    qint64 latestTime = 0; // that the database's clock has shown, ms
+    qint64 installedAt = 0; // ms
+    QString installedBy; // a user, or a node and its setting
+    qint64 now = 0; // of the database, ms
 };
 
 class LicenceStore

@@ -62,8 +62,8 @@ Result<Licence> readClaims(std::string_view json)
     const JsonValue claims = document ? document->root() : JsonValue();
     if (!claims.isObject() || !hasEachMemberOnce(claims) || claims["iss"].string() != issuer || claims["aud"].string() != product)
         return refused(u"That is no licence for this product."_s);
-    const Licence licence{claims["jti"].text(), claims["company"].text(), claims["sub"].text(), claims["iat"].integer(-1),
-                          claims["nbf"].integer(-1), claims["exp"].integer(-1)};
+    const Licence licence{claims["jti"].text(),      claims["company"].text(),  claims["sub"].text(),
+                          claims["iat"].integer(-1), claims["nbf"].integer(-1), claims["exp"].integer(-1)};
     if (licence.id.isEmpty() || licence.url.isEmpty() || std::min({licence.issuedAt, licence.validFrom, licence.validUntil}) < 0)
         return refused(u"The licence lacks what this release needs: an id, an address, or one of its times."_s);
     return licence;
@@ -119,7 +119,8 @@ Result<std::vector<VerifyingKey>> parseLicenceKeys(const QString &text)
         const auto bytes = decode(each.toStdString());
         const auto key = bytes ? VerifyingKey::of(*bytes) : std::nullopt;
         if (!key)
-            return fail(ErrorCode::InvalidInput, u"%1 is no public key: expected 43 characters as \"metrics-dashboard-licence make-key\" prints them"_s.arg(each));
+            return fail(ErrorCode::InvalidInput,
+                        u"%1 is no public key: expected 43 characters as \"metrics-dashboard-licence make-key\" prints them"_s.arg(each));
         keys.push_back(*key);
     }
     return keys;

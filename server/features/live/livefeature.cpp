@@ -16,7 +16,8 @@ constexpr int ticksBetweenReviews = 30;
 LiveOptions liveOptions(const NodeBase &node)
 {
     const qint64 connections = node.settings->integer(u"live"_s, u"max_connections"_s);
-    return {connections < 0 ? std::numeric_limits<int>::max() : static_cast<int>(connections), compatibilityVersion, node.name().toStdString()};
+    return {connections < 0 ? std::numeric_limits<int>::max() : static_cast<int>(connections), compatibilityVersion,
+            node.name().toStdString()};
 }
 
 } // namespace
@@ -26,8 +27,7 @@ LiveNode::LiveNode(NodeBase &node)
       m_clients(registeredGauge(*node.registry, "md_live_clients", "Live connections of browsers and programs.")),
       m_lost(registeredCounter(*node.registry, "md_live_lost_messages_total",
                                "Live messages that came too fast for the other nodes, or while the database was away."))
-{
-}
+{}
 
 void LiveNode::follow(EventBus &bus)
 {
@@ -40,11 +40,12 @@ void LiveNode::follow(EventBus &bus)
 
 void LiveNode::attach(PostTo<Worker> post)
 {
-    hub.attach([post = std::move(post)](LiveHub::Task task) { return post([task = std::move(task)](Worker &worker) { task(worker.service); }); },
-               [this](const std::string &channel, const std::string &data) {
-                   if (m_relay)
-                       m_relay->send(channel, data);
-               });
+    hub.attach(
+        [post = std::move(post)](LiveHub::Task task) { return post([task = std::move(task)](Worker &worker) { task(worker.service); }); },
+        [this](const std::string &channel, const std::string &data) {
+            if (m_relay)
+                m_relay->send(channel, data);
+        });
     if (m_relay)
         m_relay->start();
 }

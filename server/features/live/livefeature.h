@@ -40,12 +40,12 @@ struct LiveWorker
 {
     using Needs = Uses<SessionsNode, LiveNode, PeopleWorker, ContentWorker, PermissionsWorker, DashboardsWorker, QueriesWorker>;
     LiveWorker(WorkerBase &worker, Needs needs)
-        : callers(worker.database), service(needs.get<LiveNode>().hub, needs.get<DashboardsWorker>().service, needs.get<ContentWorker>().dashboards,
-                                            needs.get<PeopleWorker>().users, callers, needs.get<SessionsNode>().lifetimes,
-                                            {needs.get<QueriesWorker>().service, needs.get<PermissionsWorker>().authorizer(), worker.node.clock}),
+        : callers(worker.database),
+          service(needs.get<LiveNode>().hub, needs.get<DashboardsWorker>().service, needs.get<ContentWorker>().dashboards,
+                  needs.get<PeopleWorker>().users, callers, needs.get<SessionsNode>().lifetimes,
+                  {needs.get<QueriesWorker>().service, needs.get<PermissionsWorker>().authorizer(), worker.node.clock}),
           routes(needs.get<LiveNode>().hub, service, worker.node.clock)
-    {
-    }
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     LiveCallersStore callers;

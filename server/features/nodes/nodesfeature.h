@@ -23,9 +23,9 @@ struct NodesWorker
 {
     using Needs = Uses<SelfMetricsWorker>;
     NodesWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database), service(store), routes(service, needs.get<SelfMetricsWorker>().service, worker.node.clock, worker.node.nodeId)
-    {
-    }
+        : store(worker.database), service(store),
+          routes(service, needs.get<SelfMetricsWorker>().service, worker.node.clock, worker.node.nodeId)
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     NodesStore store;

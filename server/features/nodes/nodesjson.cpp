@@ -39,8 +39,9 @@ qint64 sinceOf(const ClusterOverview &overview)
 
 MemberReport reportOf(const ClusterNode &node, bool isSelf)
 {
-    MemberReport report{node.id, node.name, node.incarnation, node.address, node.version, node.release, nodeStateName(node.state),
-                        node.startedAt, node.heartbeatAt, node.clockOffset, node.lastEvent, node.release};
+    MemberReport report{
+        node.id,        node.name,        node.incarnation, node.address,   node.version, node.release, nodeStateName(node.state),
+        node.startedAt, node.heartbeatAt, node.clockOffset, node.lastEvent, node.release};
     report.self = isSelf;
     const auto document = JsonDocument::parse(node.detail.toStdString());
     if (!document)
@@ -118,7 +119,10 @@ QString textOf(const ClusterEventRow &event)
 std::string toJson(const ClusterOverview &overview, const QString &selfId)
 {
     const DatabaseFacts &database = overview.database;
-    ClusterReport report{overview.state.clusterId, overview.state.now, levelName(overview.health.level), sentenceOf(overview.health),
+    ClusterReport report{overview.state.clusterId,
+                         overview.state.now,
+                         levelName(overview.health.level),
+                         sentenceOf(overview.health),
                          {database.kind, database.version, u"primary"_s, database.latencyMs, sinceOf(overview)}};
     for (const ClusterNode &node : overview.state.nodes)
         report.nodes.push_back(reportOf(node, node.id == selfId));
@@ -152,7 +156,8 @@ std::string toJson(const std::vector<ClusterEventRow> &events)
 {
     EventList list;
     for (const ClusterEventRow &event : events)
-        list.events.push_back({event.id, event.at, event.kind, event.node, event.subject, u"cluster.event."_s + event.kind, textOf(event), argumentsOf(event)});
+        list.events.push_back({event.id, event.at, event.kind, event.node, event.subject, u"cluster.event."_s + event.kind, textOf(event),
+                               argumentsOf(event)});
     return jsonOf(list);
 }
 

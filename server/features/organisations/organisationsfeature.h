@@ -11,9 +11,9 @@ struct OrganisationsWorker
     using Needs = Uses<PeopleWorker>;
     OrganisationsWorker(WorkerBase &worker, Needs needs)
         : service(needs.get<PeopleWorker>().organisations, needs.get<PeopleWorker>().members, needs.get<PeopleWorker>().users),
-          routes(service, worker.node.settings->boolean(QStringLiteral("users"), QStringLiteral("allow_org_create"))), membersRoutes(service, worker.node.clock)
-    {
-    }
+          routes(service, worker.node.settings->boolean(QStringLiteral("users"), QStringLiteral("allow_org_create"))),
+          membersRoutes(service, worker.node.clock)
+    {}
     void declare(Router &router)
     {
         routes.declare(router);

@@ -1,8 +1,8 @@
 #include "features/panels/annotations.h"
 
 #include "base/queryinterval.h"
-#include "panels/variables/interpolate.h"
 #include "panels/fields/viewcolours.h"
+#include "panels/variables/interpolate.h"
 
 #include <algorithm>
 #include <cmath>

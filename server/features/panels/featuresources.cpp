@@ -72,7 +72,9 @@ Result<DataSourceList> FeatureSources::dataSources(OrgId orgId)
 Result<std::vector<SourceChoice>> FeatureSources::sourceChoices(DashboardId id)
 {
     return m_choices.find(id)
-        .and_then([](const std::optional<QString> &json) { return json ? readAnswer<SourceChoiceList>(json->toStdString()) : SourceChoiceList(); })
+        .and_then([](const std::optional<QString> &json) {
+            return json ? readAnswer<SourceChoiceList>(json->toStdString()) : SourceChoiceList();
+        })
         .map([](SourceChoiceList list) { return std::move(list.choices); });
 }
 

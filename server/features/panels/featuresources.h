@@ -17,10 +17,11 @@ class FeatureSources final : public PanelSources
 {
 public:
     /// @p subUrl: the path under which the node is served, without a slash at its end. @p home: JSON of the dashboard `~home`.
-    FeatureSources(Database &database, DashboardsService &dashboards, SearchService &search, DataSourcesService &dataSources, OrganisationsService &organisations,
-                   SeenSources &seen, const QueryBackends &backends, QString subUrl, const std::string &home)
-        : m_choices(database), m_dashboards(dashboards), m_search(search), m_dataSources(dataSources), m_organisations(organisations), m_seen(seen), m_backends(backends),
-          m_subUrl(std::move(subUrl)), m_home(home)
+    FeatureSources(Database &database, DashboardsService &dashboards, SearchService &search, DataSourcesService &dataSources,
+                   OrganisationsService &organisations, SeenSources &seen, const QueryBackends &backends, QString subUrl,
+                   const std::string &home)
+        : m_choices(database), m_dashboards(dashboards), m_search(search), m_dataSources(dataSources), m_organisations(organisations),
+          m_seen(seen), m_backends(backends), m_subUrl(std::move(subUrl)), m_home(home)
     {
     }
 

@@ -1,8 +1,8 @@
 #include "features/panels/modelcache.h"
 
-#include "panels/variables/interpolate.h"
 #include "panels/queries/querytext.h"
 #include "panels/upgrade/upgrade.h"
+#include "panels/variables/interpolate.h"
 
 #include <algorithm>
 

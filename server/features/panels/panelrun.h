@@ -2,9 +2,9 @@
 
 #include "features/panels/answers.h"
 #include "features/panels/queryplanner.h"
-#include "panels/variables/builtins.h"
 #include "panels/layout.h"
 #include "panels/panelview.h"
+#include "panels/variables/builtins.h"
 
 namespace mdash {
 

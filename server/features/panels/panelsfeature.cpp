@@ -9,7 +9,11 @@ namespace {
 
 ViewParts viewParts(WorkerBase &worker, PanelsNode &node, PanelSources &sources)
 {
-    return {sources, node.queries, node.variables, worker.node.clock, [&worker = worker.worker](std::function<void()> job) { worker.post(std::move(job)); },
+    return {sources,
+            node.queries,
+            node.variables,
+            worker.node.clock,
+            [&worker = worker.worker](std::function<void()> job) { worker.post(std::move(job)); },
             [&health = worker.node.health] { return health.state() == NodeState::Draining; }};
 }
 
@@ -22,10 +26,10 @@ void PanelsNode::follow(EventBus &bus)
 }
 
 PanelsWorker::PanelsWorker(WorkerBase &worker, Needs needs)
-    : sources(worker.database, needs.get<DashboardsWorker>().service, needs.get<SearchWorker>().service, needs.get<DataSourcesWorker>().service,
-              needs.get<OrganisationsWorker>().service, needs.get<PanelsNode>().seenSources, needs.get<QueriesWorker>().backends, worker.node.subUrl(), needs.get<DashboardsNode>().home),
+    : sources(worker.database, needs.get<DashboardsWorker>().service, needs.get<SearchWorker>().service,
+              needs.get<DataSourcesWorker>().service, needs.get<OrganisationsWorker>().service, needs.get<PanelsNode>().seenSources,
+              needs.get<QueriesWorker>().backends, worker.node.subUrl(), needs.get<DashboardsNode>().home),
       service(viewParts(worker, needs.get<PanelsNode>(), sources), needs.get<PanelsNode>().models), routes(service)
-{
-}
+{}
 
 } // namespace mdash

@@ -47,7 +47,8 @@ void PanelsRoutes::declare(Router &router)
     router.add({Method::Get, "/api/dashboards/uid/:uid/variables/:name/options", reads, 0, handler(this, &PanelsRoutes::options)});
     const Access writes = Access::to("dashboards:create|dashboards:write");
     router.add({Method::Post, "/api/dashboards/missing-datasources", writes, 16_MiB, handler(this, &PanelsRoutes::missingSources)});
-    router.add({Method::Put, "/api/dashboards/uid/:uid/datasources", Access::to("dashboards:write"), 16_KiB, handler(this, &PanelsRoutes::chooseSources)});
+    router.add({Method::Put, "/api/dashboards/uid/:uid/datasources", Access::to("dashboards:write"), 16_KiB,
+                handler(this, &PanelsRoutes::chooseSources)});
 }
 
 Result<Response> PanelsRoutes::missingSources(const Request &request, const Principal &caller)

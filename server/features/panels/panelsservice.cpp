@@ -118,7 +118,9 @@ std::vector<MissingSource> PanelsService::addStandInsOf(const Loaded &loaded, Da
 Result<std::vector<MissingSource>> PanelsService::missingSources(const Principal &caller, std::string_view dashboard)
 {
     return m_models.load({}, 0, dashboard).and_then([&](const LoadedDashboardPtr &upgraded) {
-        return m_parts.sources.dataSources(caller.orgId).map([&](DataSourceList sources) { return addStandInsOf({{}, upgraded}, sources); });
+        return m_parts.sources.dataSources(caller.orgId).map([&](DataSourceList sources) {
+            return addStandInsOf({{}, upgraded}, sources);
+        });
     });
 }
 
@@ -134,10 +136,14 @@ Result<void> PanelsService::chooseSources(const Principal &caller, const QString
         return tl::unexpected(sources.error());
     const auto missing = addStandIns(*sources, loaded->dashboard->sources, choices);
     for (const SourceChoice &choice : choices) {
-        const auto isTaken = [&](const MissingSource &one) { return one.isChosen && one.name == choice.name && one.type == choice.type && one.uid == choice.uid; };
+        const auto isTaken = [&](const MissingSource &one) {
+            return one.isChosen && one.name == choice.name && one.type == choice.type && one.uid == choice.uid;
+        };
         if (std::ranges::none_of(missing, isTaken))
-            return fail(ErrorCode::InvalidInput, u"choices: \"%1\" for \"%2\" of type \"%3\": expected a data source of that type for one that the dashboard lacks"_s
-                .arg(fromUtf8(choice.uid), fromUtf8(choice.name), fromUtf8(choice.type)));
+            return fail(
+                ErrorCode::InvalidInput,
+                u"choices: \"%1\" for \"%2\" of type \"%3\": expected a data source of that type for one that the dashboard lacks"_s.arg(
+                    fromUtf8(choice.uid), fromUtf8(choice.name), fromUtf8(choice.type)));
     }
     return m_parts.sources.keepSourceChoices(caller.orgId, loaded->stored.id, choices);
 }
@@ -168,7 +174,17 @@ Result<std::shared_ptr<BodyStream>> PanelsService::begin(const Principal &caller
     const QString orgName = loaded.dashboard->namesOrganisation ? m_parts.sources.organisationName(caller.orgId) : QString();
     auto missing = addStandInsOf(loaded, *sources);
     auto stream = std::make_shared<BodyStream>();
-    ViewSubject subject{caller, std::move(loaded.stored), std::move(loaded.dashboard), std::move(request), time->range, time->zone, time->rawFrom, time->rawTo, trusted, orgName, std::move(missing)};
+    ViewSubject subject{caller,
+                        std::move(loaded.stored),
+                        std::move(loaded.dashboard),
+                        std::move(request),
+                        time->range,
+                        time->zone,
+                        time->rawFrom,
+                        time->rawTo,
+                        trusted,
+                        orgName,
+                        std::move(missing)};
     std::make_shared<ViewRun>(m_parts, std::move(subject), std::move(*sources), stream)->begin();
     return stream;
 }

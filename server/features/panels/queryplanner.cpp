@@ -4,8 +4,8 @@
 #include "base/queryinterval.h"
 #include "base/utf8.h"
 #include "features/panels/panelfilters.h"
-#include "panels/variables/interpolate.h"
 #include "panels/queries/querytext.h"
+#include "panels/variables/interpolate.h"
 
 #include <algorithm>
 #include <array>
@@ -92,14 +92,16 @@ std::string lengthInWords(const std::string &text)
 /// `6h` and `now/d` reach up to now, `+6h` from now on.
 void applyRelativeTime(PanelTime &time, const std::string &text, const PlanInput &input)
 {
-    static const std::map<std::string, std::string> named{{"now/d", "today so far"}, {"now/w", "this week so far"}, {"now/M", "this month so far"}, {"now/y", "this year so far"}};
+    static const std::map<std::string, std::string> named{
+        {"now/d", "today so far"}, {"now/w", "this week so far"}, {"now/M", "this month so far"}, {"now/y", "this year so far"}};
     const bool isAhead = text.starts_with('+') || text.starts_with("now+");
     std::string end = text.starts_with("now") ? text : (isAhead || text.starts_with('-') ? "now" : "now-") + text;
     if (text.find('-') == 4 && !parseTime(end, input.now, input.calendar, RoundTo::Start))
         end = text; // a date
     const auto range = parseTimeRange(isAhead ? "now" : end, isAhead ? end : "now", input.now, input.calendar);
     if (!range)
-        time.problems.push_back("The panel's relative time (timeFrom) \"" + text + "\" is not applied: expected one like 6h, now/d or now-2y/y.");
+        time.problems.push_back("The panel's relative time (timeFrom) \"" + text +
+                                "\" is not applied: expected one like 6h, now/d or now-2y/y.");
     if (!range || !input.isRelative)
         return;
     time.range = *range;

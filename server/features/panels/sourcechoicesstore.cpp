@@ -8,7 +8,8 @@ namespace mdash {
 
 Result<std::optional<QString>> SourceChoicesStore::find(DashboardId id)
 {
-    return m_database.selectOne(u"SELECT choices FROM source_choice WHERE dashboard_id = ?"_s, {id}, [](const Row &row) { return row.text(0); });
+    return m_database.selectOne(u"SELECT choices FROM source_choice WHERE dashboard_id = ?"_s, {id},
+                                [](const Row &row) { return row.text(0); });
 }
 
 Result<void> SourceChoicesStore::put(OrgId orgId, DashboardId id, const QString &json)

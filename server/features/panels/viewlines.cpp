@@ -23,7 +23,8 @@ std::int64_t millisOf(TimePoint time)
 view::Placed placed(const PanelInstance &instance, const std::string &title)
 {
     const PanelModel &panel = *instance.panel;
-    view::Placed place{panel.id, instance.repeatIndex, panel.type, title, instance.grid.x, instance.grid.y, instance.grid.w, instance.grid.h};
+    view::Placed place{panel.id,        instance.repeatIndex, panel.type,      title,
+                       instance.grid.x, instance.grid.y,      instance.grid.w, instance.grid.h};
     if (panel.isRow()) {
         place.collapsed = instance.collapsed;
         if (instance.collapsed)
@@ -127,7 +128,8 @@ std::string annotationsLine(const std::vector<AnnotationItem> &items)
 {
     view::AnnotationsLine line;
     for (const AnnotationItem &item : items)
-        line.items.push_back({item.time, item.timeEnd, item.title, item.text, item.colour, item.tags, {item.panels.begin(), item.panels.end()}});
+        line.items.push_back(
+            {item.time, item.timeEnd, item.title, item.text, item.colour, item.tags, {item.panels.begin(), item.panels.end()}});
     return lineOf(line);
 }
 

@@ -1,11 +1,11 @@
 #pragma once
 
 #include "features/panels/annotations.h"
-#include "panels/queries/missingsources.h"
-#include "panels/variables/builtins.h"
 #include "panels/dashboardmodel.h"
 #include "panels/layout.h"
 #include "panels/panelview.h"
+#include "panels/queries/missingsources.h"
+#include "panels/variables/builtins.h"
 #include "panels/variables/variableresolver.h"
 
 #include <string>

@@ -1,8 +1,8 @@
 #include "features/panels/viewrun.h"
 
+#include "panels/fields/viewmacros.h"
 #include "panels/variables/interpolate.h"
 #include "panels/views/view.h"
-#include "panels/fields/viewmacros.h"
 
 #include <algorithm>
 
@@ -267,8 +267,15 @@ void ViewRun::start(std::size_t index)
 void ViewRun::plan(Job &job)
 {
     const bool isRelative = m_subject.rawFrom.starts_with("now");
-    job.plan = planPanel({.dashboard = model(), .panel = *job.instance.panel, .scope = *job.scope, .sources = m_dataSources, .range = m_subject.range,
-                          .isRelative = isRelative, .isMoving = isRelative || m_subject.rawTo.starts_with("now"), .calendar = {m_subject.zone, weekStartOf(model(), m_subject.request), model().time.fiscalStart}, .now = m_begun,
+    job.plan = planPanel({.dashboard = model(),
+                          .panel = *job.instance.panel,
+                          .scope = *job.scope,
+                          .sources = m_dataSources,
+                          .range = m_subject.range,
+                          .isRelative = isRelative,
+                          .isMoving = isRelative || m_subject.rawTo.starts_with("now"),
+                          .calendar = {m_subject.zone, weekStartOf(model(), m_subject.request), model().time.fiscalStart},
+                          .now = m_begun,
                           .width = job.wanted.width});
 }
 

@@ -12,8 +12,7 @@ struct PasswordResetsWorker
         : store(worker.database), service(store, needs.get<UsersWorker>().service, needs.get<SessionsWorker>().throttle, worker.node.mailer,
                                           worker.node.rootUrl.toString(QUrl::FullyEncoded)),
           routes(service, needs.get<UsersNode>().hasher, worker.worker)
-    {
-    }
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     PasswordResetsStore store;

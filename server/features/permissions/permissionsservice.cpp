@@ -67,9 +67,9 @@ Result<CallerRights> PermissionsService::rightsOf(const Principal &caller)
 
 bool PermissionsService::holdsByRole(const Action &action, const Principal &caller) const
 {
-    return holds(action, caller.role, caller.isServerAdmin)
-        || (m_editorsCanAdmin && caller.role == OrgRole::Editor && action.name == "teams:create")
-        || (m_viewersCanEdit && caller.role == OrgRole::Viewer && action.name == "datasources:explore");
+    return holds(action, caller.role, caller.isServerAdmin) ||
+           (m_editorsCanAdmin && caller.role == OrgRole::Editor && action.name == "teams:create") ||
+           (m_viewersCanEdit && caller.role == OrgRole::Viewer && action.name == "datasources:explore");
 }
 
 Result<bool> PermissionsService::hasAction(const Principal &caller, std::string_view action)

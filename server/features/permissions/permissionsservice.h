@@ -11,7 +11,9 @@ class PermissionsService
 {
 public:
     /// @p editorsCanAdmin is `[users] editors_can_admin`: editors may make teams.
-    PermissionsService(PermissionsStore &store, bool editorsCanAdmin, bool viewersCanEdit = false) : m_store(store), m_editorsCanAdmin(editorsCanAdmin), m_viewersCanEdit(viewersCanEdit) {}
+    PermissionsService(PermissionsStore &store, bool editorsCanAdmin, bool viewersCanEdit = false)
+        : m_store(store), m_editorsCanAdmin(editorsCanAdmin), m_viewersCanEdit(viewersCanEdit)
+    {}
 
     /// The caller's right on one object. At most one statement; none for administrators.
     [[nodiscard]] Result<Right> rightOn(const Principal &caller, const SecuredObject &object);

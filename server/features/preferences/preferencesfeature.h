@@ -8,7 +8,9 @@ namespace mdash {
 struct PreferencesWorker
 {
     using Needs = Uses<TeamsWorker>;
-    PreferencesWorker(WorkerBase &worker, Needs needs) : store(worker.database), service(store), routes(service, needs.get<TeamsWorker>().service) {}
+    PreferencesWorker(WorkerBase &worker, Needs needs)
+        : store(worker.database), service(store), routes(service, needs.get<TeamsWorker>().service)
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     PreferencesStore store;

@@ -9,9 +9,9 @@ namespace mdash {
 
 struct ProvisioningRules
 {
-    bool mayDelete = true;                                   // what no file names any more
-    bool mayDeleteAll = false;                               // also what came from a folder without any file
-    std::function<bool()> goesOn = [] { return true; };      // false: stop before the next file
+    bool mayDelete = true; // what no file names any more
+    bool mayDeleteAll = false; // also what came from a folder without any file
+    std::function<bool()> goesOn = [] { return true; }; // false: stop before the next file
     std::function<void(const QString &)> tell = [](const QString &) {}; // what was not applied, and why
 };
 

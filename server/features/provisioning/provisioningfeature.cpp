@@ -36,7 +36,8 @@ Result<void> ProvisioningNode::start()
         std::promise<Result<Outcome>> applied;
         const bool isPosted = m_post([this, &applied](Worker &worker) { applied.set_value(look(worker, true)); });
         const auto outcome = isPosted ? applied.get_future().get() : Result<Outcome>(Outcome::Applied);
-        const bool isAgain = outcome ? *outcome == Outcome::Busy && std::chrono::steady_clock::now() < givesUpAt : isAway(outcome.error(), m_node.database);
+        const bool isAgain =
+            outcome ? *outcome == Outcome::Busy && std::chrono::steady_clock::now() < givesUpAt : isAway(outcome.error(), m_node.database);
         if (!isAgain)
             return outcome.map([](Outcome) {});
         std::this_thread::sleep_for(ProvisioningPause);
@@ -77,13 +78,13 @@ std::vector<MustMatch> ProvisioningNode::mustMatch() const
 }
 
 ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Needs needs)
-    : service(worker.database, needs.get<DataSourcesWorker>().service, needs.get<DashboardsWorker>().service, needs.get<FoldersWorker>().service, kinds,
-              worker.node.settings->path(u"paths"_s, u"provisioning"_s), environmentOfProcess()),
-      turn(worker.database, service, *worker.node.leases, worker.node.nodeId,
-           [&prints = needs.get<ProvisioningNode>().prints](const QString &hash) { return prints.print(provisioningFilesName(), hash); },
-           needs.get<ProvisioningNode>().hash),
+    : service(worker.database, needs.get<DataSourcesWorker>().service, needs.get<DashboardsWorker>().service,
+              needs.get<FoldersWorker>().service, kinds, worker.node.settings->path(u"paths"_s, u"provisioning"_s), environmentOfProcess()),
+      turn(
+          worker.database, service, *worker.node.leases, worker.node.nodeId,
+          [&prints = needs.get<ProvisioningNode>().prints](const QString &hash) { return prints.print(provisioningFilesName(), hash); },
+          needs.get<ProvisioningNode>().hash),
       routes(turn)
-{
-}
+{}
 
 } // namespace mdash

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/datasources/datasourcesfeature.h"
 #include "features/dashboards/dashboardsfeature.h"
+#include "features/datasources/datasourcesfeature.h"
 #include "features/folders/foldersfeature.h"
 #include "features/provisioning/provisioningroutes.h"
 #include "platform/cluster/mustmatch.h"

@@ -167,7 +167,8 @@ QStringList dashboardFilesOf(const DashboardProvider &provider)
     return paths;
 }
 
-Result<std::vector<ProvisioningFile>> readProvisioningFiles(const QString &folder, const QStringList &keys, const QMap<QString, QString> &environment)
+Result<std::vector<ProvisioningFile>> readProvisioningFiles(const QString &folder, const QStringList &keys,
+                                                            const QMap<QString, QString> &environment)
 {
     std::vector<ProvisioningFile> files;
     for (const QString &path : yamlFilesIn(folder)) {

@@ -61,7 +61,8 @@ struct DashboardProvider
 /// SHA-256 over the paths and bytes of all files that provisioning reads, 64 hexadecimal digits: equal on nodes with equal files,
 /// wherever their folders lie. It changes with the environment variables and files that the YAML files refer to.
 /// @p otherFolders of @p root hold YAML files of other kinds.
-[[nodiscard]] Result<QString> hashOfFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders = {});
+[[nodiscard]] Result<QString> hashOfFiles(const QString &root, const QMap<QString, QString> &environment,
+                                          const QStringList &otherFolders = {});
 
 /// The same without the dashboards, which may be many.
 [[nodiscard]] QString hashOfYamlFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders);

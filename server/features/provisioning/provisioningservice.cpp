@@ -64,12 +64,12 @@ struct ProvisioningService::File
     QString checksum;
 };
 
-ProvisioningService::ProvisioningService(Database &database, DataSourcesService &sources, DashboardsService &dashboards, FoldersService &folders,
-                                         const ProvisionedKinds &others, QString root, QMap<QString, QString> environment)
-    : m_store(database), m_organisations(database), m_sources(sources), m_dashboards(dashboards), m_dashboardsStore(database), m_folders(folders),
-      m_foldersStore(database), m_others(others), m_root(std::move(root)), m_environment(std::move(environment))
-{
-}
+ProvisioningService::ProvisioningService(Database &database, DataSourcesService &sources, DashboardsService &dashboards,
+                                         FoldersService &folders, const ProvisionedKinds &others, QString root,
+                                         QMap<QString, QString> environment)
+    : m_store(database), m_organisations(database), m_sources(sources), m_dashboards(dashboards), m_dashboardsStore(database),
+      m_folders(folders), m_foldersStore(database), m_others(others), m_root(std::move(root)), m_environment(std::move(environment))
+{}
 
 Result<QString> ProvisioningService::filesHash() const
 {
@@ -338,7 +338,8 @@ Result<void> ProvisioningService::checkOwner(const DashboardProvider &provider, 
     });
     if (other == known.end())
         return {};
-    return fail(ErrorCode::Conflict, u"%1 has the same %2: expected one of its own"_s.arg(other->externalId, uid.isEmpty() ? u"title, and neither has a uid"_s : u"uid"_s));
+    return fail(ErrorCode::Conflict, u"%1 has the same %2: expected one of its own"_s.arg(
+                                         other->externalId, uid.isEmpty() ? u"title, and neither has a uid"_s : u"uid"_s));
 }
 
 Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, const File &file, Known &known)

@@ -35,12 +35,10 @@ bool answersMultiStatus(const Settings &settings)
 } // namespace
 
 QueriesNode::QueriesNode(NodeBase &node)
-    : m_egress(egressOptions(*node.settings)),
-      m_queries(registeredCounter(*node.registry, "md_queries_total", "Queries to data sources.")),
+    : m_egress(egressOptions(*node.settings)), m_queries(registeredCounter(*node.registry, "md_queries_total", "Queries to data sources.")),
       m_errors(registeredCounter(*node.registry, "md_query_errors_total", "Queries to data sources that failed.")),
       m_seconds(registeredCounter(*node.registry, "md_query_seconds_total", "Time that data sources took, summed."))
-{
-}
+{}
 
 void QueriesNode::tick()
 {
@@ -72,8 +70,7 @@ QueriesWorker::QueriesWorker(WorkerBase &worker, Needs needs)
       service(needs.get<DataSourcesWorker>().service, backends, worker.node.workers.executor()),
       routes(service, worker.node.workers.executor(), worker.node.clock, answersMultiStatus(*worker.node.settings)),
       proxyRoutes(service, needs.get<QueriesNode>().egress(), worker.node.workers.executor(), worker.node.clock)
-{
-}
+{}
 
 void QueriesWorker::declare(Router &router)
 {

@@ -16,7 +16,9 @@ struct QuotasNode
 struct QuotasWorker
 {
     using Needs = Uses<QuotasNode>;
-    QuotasWorker(WorkerBase &worker, Needs needs) : store(worker.database), service(store, needs.get<QuotasNode>().settings), routes(service) {}
+    QuotasWorker(WorkerBase &worker, Needs needs)
+        : store(worker.database), service(store, needs.get<QuotasNode>().settings), routes(service)
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     QuotasStore store;

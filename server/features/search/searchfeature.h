@@ -10,10 +10,10 @@ struct SearchWorker
 {
     using Needs = Uses<ContentNode, ContentWorker, PermissionsWorker>;
     SearchWorker(WorkerBase &worker, Needs needs)
-        : service(needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<ContentWorker>().dashboards, needs.get<PermissionsWorker>().service),
+        : service(needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<ContentWorker>().dashboards,
+                  needs.get<PermissionsWorker>().service),
           routes(service, worker.node.subUrl())
-    {
-    }
+    {}
     void declare(Router &router) { routes.declare(router); }
 
     SearchService service;

@@ -12,10 +12,9 @@ struct ServiceAccountsWorker
     using Needs = Uses<PermissionsWorker>;
     ServiceAccountsWorker(WorkerBase &worker, Needs needs)
         : store(worker.database), tokensStore(worker.database), service(store, needs.get<PermissionsWorker>().service),
-          tokens(tokensStore, worker.node.settings->integer(QStringLiteral("auth"), QStringLiteral("api_key_max_seconds_to_live"))), routes(service),
-          tokensRoutes(service, tokens), apiKeysRoutes(tokens)
-    {
-    }
+          tokens(tokensStore, worker.node.settings->integer(QStringLiteral("auth"), QStringLiteral("api_key_max_seconds_to_live"))),
+          routes(service), tokensRoutes(service, tokens), apiKeysRoutes(tokens)
+    {}
     void declare(Router &router)
     {
         routes.declare(router);

@@ -48,9 +48,8 @@ struct LoginRoutes::SignIn
 void LoginRoutes::declare(Router &router)
 {
     for (const auto &[path, keeper] : {std::pair("/login", Keeper::Cookie), std::pair("/api/login/console", Keeper::Program)}) {
-        router.add({Method::Post, path, Access::everyone(), 16_KiB, [this, keeper = keeper](const Request &request, const Principal &) {
-                        return signIn(request, keeper);
-                    }});
+        router.add({Method::Post, path, Access::everyone(), 16_KiB,
+                    [this, keeper = keeper](const Request &request, const Principal &) { return signIn(request, keeper); }});
     }
     router.add({Method::Post, "/api/login/console/end", Access::user(), 1_KiB, handler(this, &LoginRoutes::endSession)});
     router.add({Method::Get, "/logout", Access::everyone(), 1_KiB, handler(this, &LoginRoutes::signOut)});
@@ -70,7 +69,8 @@ Reply LoginRoutes::signIn(const Request &request, Keeper keeper)
         return bad;
     if (user.isEmpty() && password.isEmpty() && !code.isEmpty()) {
         return m_codes.use(code).and_then([&](const std::optional<Identity> &who) {
-            return who ? begin(*who, request, keeper) : fail(ErrorCode::Unauthenticated, u"Invalid or expired sign-in code"_s, u"login.code"_s);
+            return who ? begin(*who, request, keeper)
+                       : fail(ErrorCode::Unauthenticated, u"Invalid or expired sign-in code"_s, u"login.code"_s);
         });
     }
     if (user.trimmed().isEmpty() || password.isEmpty())

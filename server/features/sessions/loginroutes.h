@@ -19,7 +19,8 @@ public:
     /// @p subUrl is the path of root_url without its last slash.
     LoginRoutes(PasswordCheck &passwords, SignInCodesStore &codes, SessionsService &sessions, UsersStore &users, PasswordHasher &hasher,
                 const SessionCookies &cookies, std::string subUrl, Worker &worker)
-        : m_passwords(passwords), m_codes(codes), m_sessions(sessions), m_users(users), m_hasher(hasher), m_cookies(cookies), m_subUrl(std::move(subUrl)), m_worker(worker)
+        : m_passwords(passwords), m_codes(codes), m_sessions(sessions), m_users(users), m_hasher(hasher), m_cookies(cookies),
+          m_subUrl(std::move(subUrl)), m_worker(worker)
     {
     }
     void declare(Router &router);

@@ -15,8 +15,9 @@ Result<Secret> makeSignInCode(Database &database, const QString &login)
     if (!schema)
         return tl::unexpected(schema.error());
     if (schema->expanded < schemaRelease)
-        return fail(ErrorCode::Conflict, u"the database is of release %1, this program of release %2: start a node of it first"_s
-                                             .arg(schema->expanded).arg(schemaRelease));
+        return fail(ErrorCode::Conflict,
+                    u"the database is of release %1, this program of release %2: start a node of it first"_s.arg(schema->expanded)
+                        .arg(schemaRelease));
     return userOrAdministrator(database, login).and_then([&](const User &user) -> Result<Secret> {
         if (user.isDisabled)
             return fail(ErrorCode::Conflict, u"%1 is disabled and cannot sign in"_s.arg(user.login));

@@ -13,7 +13,8 @@ namespace {
 SessionLifetimes lifetimesOf(const Settings &settings)
 {
     constexpr qint64 shortestMinutes = 3; // between two rotations
-    return {settings.duration(u"auth"_s, u"login_maximum_lifetime_duration"_s), settings.duration(u"auth"_s, u"login_maximum_inactive_lifetime_duration"_s),
+    return {settings.duration(u"auth"_s, u"login_maximum_lifetime_duration"_s),
+            settings.duration(u"auth"_s, u"login_maximum_inactive_lifetime_duration"_s),
             std::chrono::minutes(std::max(shortestMinutes, settings.integer(u"auth"_s, u"token_rotation_interval_minutes"_s))),
             settings.duration(u"server"_s, u"request_timeout"_s)};
 }
@@ -57,11 +58,14 @@ AuthenticationOptions authenticationOptions(const NodeBase &node)
 } // namespace
 
 SessionsNode::SessionsNode(NodeBase &node, Needs needs)
-    : tokens(node.secretKey), lifetimes(lifetimesOf(*node.settings)), cookies(cookieOptions(node)), passwords(needs.get<UsersNode>().hasher, node.clock),
-      throttleKey(deriveKey(node.secretKey, "login-throttle")), checked(node.clock, node.settings->boolean(u"database"_s, u"serve_stale"_s)),
-      authentication(authenticationOptions(node)), m_cookieName(node.settings->text(u"auth"_s, u"login_cookie_name"_s)), m_findings(node.findings), m_hasher(needs.get<UsersNode>().hasher),
+    : tokens(node.secretKey), lifetimes(lifetimesOf(*node.settings)), cookies(cookieOptions(node)),
+      passwords(needs.get<UsersNode>().hasher, node.clock), throttleKey(deriveKey(node.secretKey, "login-throttle")),
+      checked(node.clock, node.settings->boolean(u"database"_s, u"serve_stale"_s)), authentication(authenticationOptions(node)),
+      m_cookieName(node.settings->text(u"auth"_s, u"login_cookie_name"_s)), m_findings(node.findings),
+      m_hasher(needs.get<UsersNode>().hasher),
       m_hashQueue(registeredGauge(*node.registry, "md_login_hash_queue", "Password hashes that run or wait.")),
-      m_active(registeredGauge(*node.registry, "md_sessions_active", "Sessions of the whole cluster that were seen in the last 15 minutes."))
+      m_active(
+          registeredGauge(*node.registry, "md_sessions_active", "Sessions of the whole cluster that were seen in the last 15 minutes."))
 {
     const auto add = [&](const char *name, const char *help, const std::atomic<std::int64_t> &count) {
         m_counts.emplace_back(&registeredCounter(*node.registry, name, help), &count);
@@ -82,8 +86,9 @@ Result<void> SessionsNode::check(const Settings &settings)
 {
     const SessionLifetimes lifetimes = lifetimesOf(settings);
     if (lifetimes.grace >= lifetimes.rotation)
-        return fail(ErrorCode::InvalidInput,
-                    u"[server] request_timeout: expected less than [auth] token_rotation_interval_minutes, or a rotation could overtake a request"_s);
+        return fail(
+            ErrorCode::InvalidInput,
+            u"[server] request_timeout: expected less than [auth] token_rotation_interval_minutes, or a rotation could overtake a request"_s);
     const QUrl rootUrl(settings.text(u"server"_s, u"root_url"_s));
     const bool isRoot = rootUrl.path().isEmpty() || rootUrl.path() == "/"_L1;
     if (settings.boolean(u"security"_s, u"cookie_host_prefix"_s) && (rootUrl.scheme() != "https"_L1 || !isRoot))
@@ -96,9 +101,12 @@ std::vector<PeriodicJob> SessionsNode::jobs(NodeBase &node)
     constexpr Millis endedSessionsKeptFor = 24h;
     const SessionLifetimes lifetimes = lifetimesOf(*node.settings);
     return {guardedJob(u"sessions"_s, 10min,
-                       [lifetimes](Database &database) { return SessionsStore(database).removeEnded(lifetimes, endedSessionsKeptFor, Jobs::batchRows); }),
+                       [lifetimes](Database &database) {
+                           return SessionsStore(database).removeEnded(lifetimes, endedSessionsKeptFor, Jobs::batchRows);
+                       }),
             sessionNoticesJob(node.mailer, node.rootUrl.toString(QUrl::FullyEncoded)),
-            guardedJob(u"login-throttles"_s, 10min, [](Database &database) { return LoginThrottleStore(database).removeOver(Jobs::batchRows); })};
+            guardedJob(u"login-throttles"_s, 10min,
+                       [](Database &database) { return LoginThrottleStore(database).removeOver(Jobs::batchRows); })};
 }
 
 /// Who was seen is remembered for while the database is away, until a node changes something about it.
@@ -131,26 +139,31 @@ std::vector<MustMatch> SessionsNode::mustMatch() const
 void SessionsNode::tellStrangeProxy()
 {
     const QString proxy = QString::fromStdString(counters.signIns.strangeProxy());
-    const Finding finding{u"proxy-untrusted"_s, FindingLevel::Yellow, u"trusted_proxies"_s, {},
-                          u"Nearly everybody signs in through %1, whose word on who asks does not count here, so all seem to be one client and wrong passwords"
-                          " of one slow down the others."_s.arg(proxy),
-                          u"If that is your balancer, add it to [server] trusted_proxies on all nodes, and restart them."_s, 0};
+    const Finding finding{
+        u"proxy-untrusted"_s,
+        FindingLevel::Yellow,
+        u"trusted_proxies"_s,
+        {},
+        u"Nearly everybody signs in through %1, whose word on who asks does not count here, so all seem to be one client and wrong passwords"
+        " of one slow down the others."_s.arg(proxy),
+        u"If that is your balancer, add it to [server] trusted_proxies on all nodes, and restart them."_s,
+        0};
     m_findings.set(finding, !proxy.isEmpty());
 }
 
 SessionsWorker::SessionsWorker(WorkerBase &worker, Needs needs)
     : store(worker.database), authenticationStore(worker.database), throttleStore(worker.database), signInCodes(worker.database),
-      service(store, needs.get<SessionsNode>().tokens, needs.get<SessionsNode>().lifetimes, needs.get<SessionsNode>().checked, needs.get<SessionsNode>().counters),
+      service(store, needs.get<SessionsNode>().tokens, needs.get<SessionsNode>().lifetimes, needs.get<SessionsNode>().checked,
+              needs.get<SessionsNode>().counters),
       throttle(throttleStore, needs.get<SessionsNode>().throttleKey, needs.get<SessionsNode>().counters),
       passwords(authenticationStore, throttle, needs.get<SessionsNode>().passwords, needs.get<UsersNode>().hasher,
                 [&delay = needs.get<SessionsNode>().delay](std::chrono::milliseconds time) { return delay.after(time); }),
       sessionAuthenticator(authenticationStore, service, needs.get<UsersWorker>().service, needs.get<SessionsNode>().cookies, passwords,
                            needs.get<SessionsNode>().authentication),
-      loginRoutes(passwords, signInCodes, service, needs.get<PeopleWorker>().users, needs.get<UsersNode>().hasher, needs.get<SessionsNode>().cookies,
-                  worker.node.subUrl().toStdString(), worker.worker),
+      loginRoutes(passwords, signInCodes, service, needs.get<PeopleWorker>().users, needs.get<UsersNode>().hasher,
+                  needs.get<SessionsNode>().cookies, worker.node.subUrl().toStdString(), worker.worker),
       routes(service, needs.get<UsersWorker>().service, worker.node.subUrl().toStdString())
-{
-}
+{}
 
 void SessionsWorker::declare(Router &router)
 {

@@ -43,10 +43,10 @@ Result<std::optional<StoredSession>> SessionsStore::find(const QString &sidHash,
 Result<SessionId> SessionsStore::insert(UserId userId, const QString &sidHash, const QString &clientIp, const QString &userAgent, qint64 n)
 {
     return m_database.transact([&](Transaction &) -> Result<SessionId> {
-        const auto id = m_database.insert(
-            u"INSERT INTO user_session (sid_hash, user_id, n, created_at, rotated_at, seen_at, client_ip, user_agent)"
-            " VALUES (?, ?, ?, DBNOW, DBNOW, DBNOW, ?, ?)"_s,
-            {sidHash, userId, n, clientIp, userAgent});
+        const auto id =
+            m_database.insert(u"INSERT INTO user_session (sid_hash, user_id, n, created_at, rotated_at, seen_at, client_ip, user_agent)"
+                              " VALUES (?, ?, ?, DBNOW, DBNOW, DBNOW, ?, ?)"_s,
+                              {sidHash, userId, n, clientIp, userAgent});
         if (!id)
             return tl::unexpected(id.error());
         const auto seen = m_database.execute(u"UPDATE user_account SET last_seen_at = DBNOW WHERE id = ?"_s, {userId});

@@ -23,7 +23,8 @@ Result<Secret> SignInCodesStore::make(UserId userId)
     const Secret code(QByteArray::fromStdString(randomAlphanumeric(codeLength)));
     return m_database.execute(u"DELETE FROM sign_in_code WHERE created_at <= DBNOW - ?"_s, {lifetimeMs})
         .and_then([&](qint64) {
-            return m_database.execute(u"INSERT INTO sign_in_code (code_hash, user_id, created_at) VALUES (?, ?, DBNOW)"_s, {hashOf(code), userId});
+            return m_database.execute(u"INSERT INTO sign_in_code (code_hash, user_id, created_at) VALUES (?, ?, DBNOW)"_s,
+                                      {hashOf(code), userId});
         })
         .map([&](qint64) { return code; });
 }
@@ -34,7 +35,9 @@ Result<std::optional<Identity>> SignInCodesStore::use(const Secret &code)
     return m_database.transact([&](Transaction &) -> Result<std::optional<Identity>> {
         const auto user = m_database.selectOne(u"SELECT u.id, u.login FROM sign_in_code c JOIN user_account u ON u.id = c.user_id"
                                                " WHERE c.code_hash = ? AND c.created_at > DBNOW - ? AND u.is_disabled = 0"_s,
-                                               {hash, lifetimeMs}, [](const Row &row) { return Identity{row.id<UserId>(0), row.text(1)}; });
+                                               {hash, lifetimeMs}, [](const Row &row) {
+                                                   return Identity{row.id<UserId>(0), row.text(1)};
+                                               });
         if (!user || !*user)
             return user;
         const auto taken = m_database.execute(u"DELETE FROM sign_in_code WHERE code_hash = ?"_s, {hash});

@@ -9,7 +9,9 @@ namespace mdash {
 struct TeamsWorker
 {
     using Needs = Uses<PeopleWorker>;
-    TeamsWorker(WorkerBase &worker, Needs needs) : store(worker.database), service(store, needs.get<PeopleWorker>().users), routes(service), membersRoutes(service) {}
+    TeamsWorker(WorkerBase &worker, Needs needs)
+        : store(worker.database), service(store, needs.get<PeopleWorker>().users), routes(service), membersRoutes(service)
+    {}
     void declare(Router &router)
     {
         routes.declare(router);

@@ -33,15 +33,15 @@ UsersNode::UsersNode(NodeBase &node)
       firstStart(hasher, firstStartOptions(*node.settings), [&node](const QString &login, const QString &password) {
           node.tellOperator(u"sign in as %1 with the password %2 (shown this once)"_s.arg(login, password));
       })
-{
-}
+{}
 
 UsersWorker::UsersWorker(WorkerBase &worker, Needs needs)
-    : service(needs.get<PeopleWorker>().users, needs.get<PeopleWorker>().organisations, needs.get<PeopleWorker>().members, needs.get<UsersNode>().newUsers),
-      routes(service, needs.get<OrganisationsWorker>().service, worker.node.clock), adminRoutes(service, needs.get<UsersNode>().hasher, worker.worker),
+    : service(needs.get<PeopleWorker>().users, needs.get<PeopleWorker>().organisations, needs.get<PeopleWorker>().members,
+              needs.get<UsersNode>().newUsers),
+      routes(service, needs.get<OrganisationsWorker>().service, worker.node.clock),
+      adminRoutes(service, needs.get<UsersNode>().hasher, worker.worker),
       signedInRoutes(service, needs.get<OrganisationsWorker>().service, needs.get<UsersNode>().hasher, worker.worker)
-{
-}
+{}
 
 void UsersWorker::declare(Router &router)
 {

@@ -15,8 +15,17 @@ std::vector<UserReport> reportsOf(const std::vector<User> &users, TimePoint now)
     reports.reserve(users.size());
     for (const User &user : users) {
         const LastSeen seen = lastSeenOf(user.lastSeenAt, now);
-        reports.push_back({user.id.value, user.uid, user.name, user.login, user.email, QString::fromStdString(avatarPath(user.email, user.login)),
-                           user.isAdmin, user.isDisabled, seen.at, seen.age, {}});
+        reports.push_back({user.id.value,
+                           user.uid,
+                           user.name,
+                           user.login,
+                           user.email,
+                           QString::fromStdString(avatarPath(user.email, user.login)),
+                           user.isAdmin,
+                           user.isDisabled,
+                           seen.at,
+                           seen.age,
+                           {}});
     }
     return reports;
 }
@@ -30,7 +39,8 @@ QString profileTime(qint64 at)
 
 std::string profileJson(const User &user)
 {
-    ProfileReport report{user.id.value, user.uid, user.email, user.name, user.login, user.theme, user.orgId.value, user.isAdmin, user.isDisabled};
+    ProfileReport report{user.id.value, user.uid,         user.email,   user.name,      user.login,
+                         user.theme,    user.orgId.value, user.isAdmin, user.isDisabled};
     report.updatedAt = profileTime(user.updatedAt);
     report.createdAt = profileTime(user.createdAt);
     report.avatarUrl = QString::fromStdString(avatarPath(user.email, user.login));

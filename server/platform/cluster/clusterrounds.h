@@ -16,9 +16,9 @@ struct ClusterHooks
     std::function<void()> onJobsDue;             // only while ready
     std::function<void(Database &)> afterBeat;   // looks after the others
     std::function<void()> onIdentityTaken;       // another process is this node now: end with status 5
-    std::function<void()> onStored = [] {};      // a heartbeat
-    std::function<void()> onEmptied = [] {};     // the database has lost its tables; called each round
-    std::function<void()> onReplaced = [] {};    // it is another cluster's now; called each round
+    std::function<void()> onStored = [] {}; // a heartbeat
+    std::function<void()> onEmptied = [] {}; // the database has lost its tables; called each round
+    std::function<void()> onReplaced = [] {}; // it is another cluster's now; called each round
 };
 
 /// What a node does in the cluster again and again: looks at its row, renews its leases, writes its heartbeat each 5 s ± 10 %.

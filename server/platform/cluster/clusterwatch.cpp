@@ -49,7 +49,8 @@ Result<std::pair<ClusterState, std::vector<Finding>>> watchCluster(NodesStore &s
         if (!isMarked)
             return tl::unexpected(isMarked.error());
         if (*isMarked)
-            qCWarning(lcWatch).noquote() << "node is gone: it has not been heard of for 15 s" << "name" << node.name << "id" << node.id;
+            qCWarning(lcWatch).noquote() << "node is gone: it has not been heard of for 15 s"
+                                         << "name" << node.name << "id" << node.id;
     }
     auto findings = findingsOf(*state);
     return recordFindings(store, *state, findings, self).map([&] { return std::pair(std::move(*state), std::move(findings)); });

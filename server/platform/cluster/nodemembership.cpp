@@ -108,17 +108,24 @@ Result<bool> NodeMembership::beat(Database &database, const NodeReport &report)
 
 Result<NodeLook> NodeMembership::look(Database &database)
 {
-    const QString sql = u"SELECT DBNOW, %1, n.incarnation, n.state, n.wanted, (%2), s.last_id, (SELECT COALESCE(MAX(id), 0) FROM live_message),"
-                        " (SELECT contracted FROM schema_state WHERE one = 1),"
-                        " (SELECT cluster_id FROM schema_state WHERE one = 1) FROM cluster_event_seq s"
-                        " LEFT JOIN cluster_node n ON n.node_id = ? WHERE s.one = 1"_s.arg(database.dialect().isReadOnly(),
-                                                                                          Jobs::dueCount(m_facts.jobs.size()));
+    const QString sql =
+        u"SELECT DBNOW, %1, n.incarnation, n.state, n.wanted, (%2), s.last_id, (SELECT COALESCE(MAX(id), 0) FROM live_message),"
+        " (SELECT contracted FROM schema_state WHERE one = 1),"
+        " (SELECT cluster_id FROM schema_state WHERE one = 1) FROM cluster_event_seq s"
+        " LEFT JOIN cluster_node n ON n.node_id = ? WHERE s.one = 1"_s.arg(database.dialect().isReadOnly(),
+                                                                           Jobs::dueCount(m_facts.jobs.size()));
     SqlValues values(m_facts.jobs.begin(), m_facts.jobs.end());
     values.emplace_back(m_identity.nodeId);
     const auto found = database.selectOne(sql, values, [&](const Row &row) {
         const qint64 incarnation = row.integer(2); // 0 without a row
-        return NodeLook{row.integer(0), row.truth(1), incarnation > m_incarnation, incarnation < m_incarnation, row.text(3) == "gone"_L1,
-                        row.text(4) == "drain"_L1, row.integer(5) > 0, row.integer(6), row.integer(7), static_cast<int>(row.integer(8)), row.text(9)};
+        return NodeLook{row.integer(0),
+                        row.truth(1),
+                        incarnation > m_incarnation,
+                        incarnation<m_incarnation, row.text(3) == "gone"_L1, row.text(4) == "drain"_L1, row.integer(5)> 0,
+                        row.integer(6),
+                        row.integer(7),
+                        static_cast<int>(row.integer(8)),
+                        row.text(9)};
     });
     if (!found)
         return tl::unexpected(found.error());

@@ -166,8 +166,8 @@ std::optional<QString> problemWith(const SettingKey &key, const QString &value)
     }
     case Type::Url: {
         const QUrl url(value, QUrl::StrictMode);
-        good = (value.isEmpty() && key.defaultValue.isEmpty())
-            || (url.isValid() && !url.host().isEmpty() && (url.scheme() == "http"_L1 || url.scheme() == "https"_L1));
+        good = (value.isEmpty() && key.defaultValue.isEmpty()) ||
+               (url.isValid() && !url.host().isEmpty() && (url.scheme() == "http"_L1 || url.scheme() == "https"_L1));
         break;
     }
     case Type::Networks: {

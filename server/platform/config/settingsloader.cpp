@@ -1,5 +1,5 @@
-#include "platform/config/expander.h"
 #include "base/textfile.h"
+#include "platform/config/expander.h"
 #include "platform/config/inifile.h"
 #include "platform/config/settings.h"
 
@@ -15,7 +15,8 @@ namespace mdash {
 namespace {
 
 /// Of servers that agree among themselves who tells of an alert.
-const QString gossipSettings = u"the settings [unified_alerting] ha_… have no effect: nodes agree through the database, without ports of their own"_s;
+const QString gossipSettings =
+    u"the settings [unified_alerting] ha_… have no effect: nodes agree through the database, without ports of their own"_s;
 
 /// After the name of a variable: it names a file that holds the value, as containers get their secrets.
 constexpr QLatin1StringView fileSuffix("__FILE");

@@ -46,8 +46,8 @@ std::optional<VerifyingKey> VerifyingKey::of(QByteArrayView bytes)
 bool VerifyingKey::verifies(QByteArrayView message, QByteArrayView signature) const
 {
     const Context context(EVP_MD_CTX_new(), EVP_MD_CTX_free);
-    return context && EVP_DigestVerifyInit(context.get(), nullptr, nullptr, nullptr, m_key.get()) == 1
-        && EVP_DigestVerify(context.get(), unsignedData(signature), static_cast<std::size_t>(signature.size()), unsignedData(message),
+    return context && EVP_DigestVerifyInit(context.get(), nullptr, nullptr, nullptr, m_key.get()) == 1 &&
+           EVP_DigestVerify(context.get(), unsignedData(signature), static_cast<std::size_t>(signature.size()), unsignedData(message),
                             static_cast<std::size_t>(message.size())) == 1;
 }
 
@@ -81,8 +81,9 @@ QByteArray SigningKey::sign(QByteArrayView message) const
     const Context context(EVP_MD_CTX_new(), EVP_MD_CTX_free);
     QByteArray signature(signatureSize, Qt::Uninitialized);
     std::size_t size = signatureSize;
-    mustSucceed(context && EVP_DigestSignInit(context.get(), nullptr, nullptr, nullptr, m_key.get()) == 1
-            && EVP_DigestSign(context.get(), unsignedData(signature), &size, unsignedData(message), static_cast<std::size_t>(message.size())) == 1);
+    mustSucceed(context && EVP_DigestSignInit(context.get(), nullptr, nullptr, nullptr, m_key.get()) == 1 &&
+                EVP_DigestSign(context.get(), unsignedData(signature), &size, unsignedData(message),
+                               static_cast<std::size_t>(message.size())) == 1);
     return signature;
 }
 

@@ -34,7 +34,8 @@ class SigningKey
 {
 public:
     [[nodiscard]] static SigningKey make();
-    /// Reads what pem() or `openssl genpkey -algorithm ed25519` wrote. Fails with InvalidInput for anything else, an encrypted key among it.
+    /// Reads what pem() or `openssl genpkey -algorithm ed25519` wrote. Fails with InvalidInput for anything else, an encrypted key among
+    /// it.
     [[nodiscard]] static Result<SigningKey> fromPem(const Secret &text);
     [[nodiscard]] Secret pem() const;
 

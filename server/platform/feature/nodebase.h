@@ -27,8 +27,7 @@ struct NodeBase
 {
     NodeBase(std::shared_ptr<const Settings> given, QUrl root, SmtpOptions smtp)
         : settings(std::move(given)), rootUrl(std::move(root)), mailer(std::move(smtp), clock)
-    {
-    }
+    {}
     NodeBase(const NodeBase &) = delete;
     NodeBase &operator=(const NodeBase &) = delete;
 

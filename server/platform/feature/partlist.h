@@ -14,7 +14,10 @@ class Uses
 public:
     explicit Uses(Others &...others) : m_others(others...) {}
     template<class Other>
-    [[nodiscard]] Other &get() const { return std::get<Other &>(m_others); }
+    [[nodiscard]] Other &get() const
+    {
+        return std::get<Other &>(m_others);
+    }
 
 private:
     std::tuple<Others &...> m_others;
@@ -44,19 +47,28 @@ public:
     PartList &operator=(const PartList &) = delete;
 
     template<class Part>
-    [[nodiscard]] Part &get() { return *std::get<std::unique_ptr<Part>>(m_parts); }
+    [[nodiscard]] Part &get()
+    {
+        return *std::get<std::unique_ptr<Part>>(m_parts);
+    }
     /// Calls @p call with each part that it takes.
     template<class Call>
     void each(Call call)
     {
-        const auto one = [&call](auto &part) { if constexpr (std::is_invocable_v<Call, decltype(part)>) call(part); };
+        const auto one = [&call](auto &part) {
+            if constexpr (std::is_invocable_v<Call, decltype(part)>)
+                call(part);
+        };
         (one(get<Parts>()), ...);
     }
     /// The same in the reverse order.
     template<class Call>
     void eachBackwards(Call call)
     {
-        const auto one = [&call](auto &part) { if constexpr (std::is_invocable_v<Call, decltype(part)>) call(part); };
+        const auto one = [&call](auto &part) {
+            if constexpr (std::is_invocable_v<Call, decltype(part)>)
+                call(part);
+        };
         [&]<std::size_t... I>(std::index_sequence<I...>) {
             (one(*std::get<sizeof...(Parts) - 1 - I>(m_parts)), ...);
         }(std::index_sequence_for<Parts...>{});
@@ -65,7 +77,10 @@ public:
     template<class Call>
     static void eachType(Call call)
     {
-        const auto one = [&call](auto type) { if constexpr (std::is_invocable_v<Call, decltype(type)>) call(type); };
+        const auto one = [&call](auto type) {
+            if constexpr (std::is_invocable_v<Call, decltype(type)>)
+                call(type);
+        };
         (one(std::type_identity<Parts>{}), ...);
     }
 
@@ -88,7 +103,7 @@ private:
     template<class Part, class... Others>
     std::unique_ptr<Part> makeWith(Base &base, std::type_identity<Uses<Others...>>)
     {
-        static_assert(((placeOf<Others>() < placeOf<Part>() || Below::template has<Others>) && ...), "a part stands after all that it needs");
+        static_assert(((placeOf<Others>() < placeOf<Part>() || Below::template has<Others>)&&...), "a part stands after all that it needs");
         return std::make_unique<Part>(base, Uses<Others...>(find<Others>()...));
     }
     template<class Part>

@@ -17,7 +17,7 @@ struct Authentication
     std::optional<Error> error;
     /// A program sent the credential by itself, which no browser adds for other sites: the request needs no cross-site check.
     bool isByHeader = false;
-    std::string redirect;                // a page load that must be repeated, for another one got the new token; else empty
+    std::string redirect; // a page load that must be repeated, for another one got the new token; else empty
     /// The answer needs a slow hash that runs elsewhere: ask again, on a worker, when this is finished. An error ends
     /// the request.
     std::optional<QFuture<Result<void>>> wait;

@@ -107,7 +107,8 @@ bool HttpSession::leaveSubPath()
         return true;
     }
     if (m_method == Method::Get) // as bookmarks of before the sub path ask
-        send(redirectOnce(prefix + std::string(m_target.path) + (m_target.query.empty() ? "" : "?" + std::string(m_target.query)), m_target.query, 302, ProxyMismatch::PathCutOff));
+        send(redirectOnce(prefix + std::string(m_target.path) + (m_target.query.empty() ? "" : "?" + std::string(m_target.query)),
+                          m_target.query, 302, ProxyMismatch::PathCutOff));
     else
         refuse(ErrorCode::NotFound, "Not found");
     return false;

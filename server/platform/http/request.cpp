@@ -40,8 +40,8 @@ bool isJsonContentType(std::string_view value)
     std::string_view type = value.substr(0, value.find(';'));
     while (type.ends_with(' ') || type.ends_with('\t'))
         type.remove_suffix(1);
-    return boost::beast::iequals(type, "application/json") || boost::beast::iequals(type, "text/json")
-        || (type.size() > 5 && boost::beast::iequals(type.substr(type.size() - 5), "+json"));
+    return boost::beast::iequals(type, "application/json") || boost::beast::iequals(type, "text/json") ||
+           (type.size() > 5 && boost::beast::iequals(type.substr(type.size() - 5), "+json"));
 }
 
 } // namespace

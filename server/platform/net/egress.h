@@ -65,7 +65,8 @@ struct EgressResponse
 
 struct EgressOptions
 {
-    std::vector<std::string> allowList{}; // host or host:port; empty = any, also of private networks and this machine, where what people monitor is
+    std::vector<std::string>
+        allowList{}; // host or host:port; empty = any, also of private networks and this machine, where what people monitor is
     std::vector<int> ownPorts{};          // where this node listens; never reachable on an address of this machine
     std::string userAgent = "Metrics-Dashboard";
     int maxConnectionsPerHost = 32;

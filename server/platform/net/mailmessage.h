@@ -29,7 +29,7 @@ struct MailMessage
     std::string from;
     std::vector<std::string> to;
     std::vector<std::string> head; // fields of RFC 5322, folded; without those of MIME
-    std::string text, html;        // UTF-8, lines end with \r\n
+    std::string text, html; // UTF-8, lines end with \r\n
 };
 
 /// @p text as it goes to a mail server, its domain in ASCII. Fails with InvalidInput for what is no address of that form.

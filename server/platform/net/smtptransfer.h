@@ -14,7 +14,8 @@ class SmtpTransfer
 {
 public:
     /// All outlive this object. @p mayBegin as for Mailer::send().
-    SmtpTransfer(const SmtpOptions &server, const MailMessage &message, const std::atomic<bool> &isStopping, const std::function<bool()> &mayBegin);
+    SmtpTransfer(const SmtpOptions &server, const MailMessage &message, const std::atomic<bool> &isStopping,
+                 const std::function<bool()> &mayBegin);
     SmtpTransfer(const SmtpTransfer &) = delete;
     SmtpTransfer &operator=(const SmtpTransfer &) = delete;
 

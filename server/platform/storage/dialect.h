@@ -20,7 +20,8 @@ public:
     /// `{skiplocked}`: after it, leaves out rows that another transaction has locked;
     /// `{ifabsent key}`: end of an INSERT that does nothing when the row exists; `key` is any column of the table.
     /// `{of table}`: end of DROP INDEX.
-    /// On MySQL a CREATE TABLE gets InnoDB, a row format that allows long indexes, and the collation utf8mb4_bin, which ignores spaces at the end of a text.
+    /// On MySQL a CREATE TABLE gets InnoDB, a row format that allows long indexes, and the collation utf8mb4_bin, which ignores spaces at
+    /// the end of a text.
     [[nodiscard]] QString expand(const QString &sql) const;
     /// Plain INSERT of so many rows. Parameters: the columns, row by row.
     [[nodiscard]] QString insert(const QString &table, const QStringList &columns, qsizetype rows = 1) const;
@@ -28,7 +29,8 @@ public:
     [[nodiscard]] QString upsert(const QString &table, const QStringList &keys, const QStringList &values, qsizetype rows = 1) const;
     /// INSERT that does nothing if a unique index is in its way. Parameters: keys, then values. To learn whether the row is
     /// new call Database::insertIfAbsent(): MySQL counts one row in both cases.
-    [[nodiscard]] QString insertIfAbsent(const QString &table, const QStringList &keys, const QStringList &values, qsizetype rows = 1) const;
+    [[nodiscard]] QString insertIfAbsent(const QString &table, const QStringList &keys, const QStringList &values,
+                                         qsizetype rows = 1) const;
     /// `LOWER(column) LIKE LOWER(?) ESCAPE …`. Bind the result of likePattern(). Ignores case as far as the database's locale
     /// knows letters; SQLite knows all of Unicode here.
     [[nodiscard]] QString containsIgnoringCase(const QString &column) const;

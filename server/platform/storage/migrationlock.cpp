@@ -14,9 +14,11 @@ namespace {
 /// has no SHA1().
 Result<QString> mysqlName(Database &database)
 {
-    return database.selectOne(u"SELECT DATABASE()"_s, {}, [](const Row &row) { return row.text(0); }).map([](const std::optional<QString> &name) {
-        return u"md_migrate_"_s + QString::fromLatin1(QCryptographicHash::hash(name.value_or(QString()).toUtf8(), QCryptographicHash::Sha1).toHex());
-    });
+    return database.selectOne(u"SELECT DATABASE()"_s, {}, [](const Row &row) { return row.text(0); })
+        .map([](const std::optional<QString> &name) {
+            return u"md_migrate_"_s +
+                   QString::fromLatin1(QCryptographicHash::hash(name.value_or(QString()).toUtf8(), QCryptographicHash::Sha1).toHex());
+        });
 }
 constexpr qint64 postgresKey = 0x6d645f6d69677261; // "md_migra"; keys of another database do not meet it
 

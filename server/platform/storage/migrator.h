@@ -47,11 +47,10 @@ struct MigrationOptions
 
 /// Brings the schema to this release: numbered files `storage/migrations/<r>_<step>_<name>.<phase>.sql`, embedded as
 /// `:/migrations`, each recorded with its checksum and never edited after release. One node migrates, the others wait
-/// (docs/architecture.md, How the schema changes). Re-runnable after a kill at any statement. A SQLite file that holds data is copied first, beside itself.
-/// What an older program uses is taken away only when no node runs it: fails with PreconditionFailed, naming them, if they are
-/// still there after 16 s, by which time one that was killed counts as gone.
-/// Fails with PreconditionFailed for a wrong checksum or a schema from a later release, with Timeout if nothing moved for
-/// the patience. Blocks; @p report is called on this thread.
+/// (docs/architecture.md, How the schema changes). Re-runnable after a kill at any statement. A SQLite file that holds data is copied
+/// first, beside itself. What an older program uses is taken away only when no node runs it: fails with PreconditionFailed, naming them, if
+/// they are still there after 16 s, by which time one that was killed counts as gone. Fails with PreconditionFailed for a wrong checksum or
+/// a schema from a later release, with Timeout if nothing moved for the patience. Blocks; @p report is called on this thread.
 [[nodiscard]] Result<void> migrate(Database &database, const MigrationOptions &options);
 
 /// Steps that did not run yet.

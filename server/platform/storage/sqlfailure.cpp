@@ -157,12 +157,14 @@ Error toError(SqlFailure failure)
         return {ErrorCode::Unavailable,
                 u"The database does not confirm commits: its synchronous standby may be gone, or the disk of its log stalls. A change "
                 "that was under way may still take effect"_s,
-                databaseStalled, {}};
+                databaseStalled,
+                {}};
     case SqlFailure::Emptied:
         return {ErrorCode::Unavailable,
                 u"The tables of the database are gone, as if it was dropped and made anew. Restore a backup, or run "
                 "\"metrics-dashboard-server migrate\" to begin with an empty database; the nodes then serve again by themselves"_s,
-                databaseEmptied, {}};
+                databaseEmptied,
+                {}};
     case SqlFailure::Crowded: return unavailable(u"The database has no connections or memory left"_s);
     case SqlFailure::TooLarge:
         return {ErrorCode::TooLarge, u"This is more than the database takes at once; raise its setting max_allowed_packet"_s, {}, {}};

@@ -10,21 +10,21 @@ namespace mdash {
 /// Why a statement or a connection failed, from the codes of the three databases.
 enum class SqlFailure {
     None,
-    Conflict,       // a unique index is violated
-    Transient,      // serialisation failure, deadlock, busy file: a new attempt of the transaction may succeed
+    Conflict, // a unique index is violated
+    Transient, // serialisation failure, deadlock, busy file: a new attempt of the transaction may succeed
     ConnectionLost, // the connection is of no use any more
-    ReadOnly,       // the server became a replica: the connection is of no use any more
-    Timeout,        // the statement was cancelled after its time
-    Full,           // no space on the database's disk
-    Stalled,        // commits hang, see WriteWatch
-    Emptied,        // a table is gone under a node that serves
-    Crowded,        // no connections, no memory at the database
-    TooLarge,       // MySQL: more than the server takes at once
-    Damaged,        // SQLite: the file is damaged, or no database
-    Moved,          // SQLite: the file was deleted or replaced while it was open
-    Refused,        // password, database name or rights are wrong: trying again does not help
-    StalePlan,      // the prepared statement does not fit the table any more, or is unknown
-    Mistake,        // everything else: the SQL is wrong
+    ReadOnly, // the server became a replica: the connection is of no use any more
+    Timeout, // the statement was cancelled after its time
+    Full, // no space on the database's disk
+    Stalled, // commits hang, see WriteWatch
+    Emptied, // a table is gone under a node that serves
+    Crowded, // no connections, no memory at the database
+    TooLarge, // MySQL: more than the server takes at once
+    Damaged, // SQLite: the file is damaged, or no database
+    Moved, // SQLite: the file was deleted or replaced while it was open
+    Refused, // password, database name or rights are wrong: trying again does not help
+    StalePlan, // the prepared statement does not fit the table any more, or is unknown
+    Mistake, // everything else: the SQL is wrong
 };
 
 [[nodiscard]] SqlFailure classify(DatabaseKind kind, const QSqlError &error);

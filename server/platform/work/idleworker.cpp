@@ -12,8 +12,7 @@ IdleWorker::IdleWorker()
           }
           (*shared)(); // the queue is full: rather here than never, somebody waits for it
       })
-{
-}
+{}
 
 void IdleWorker::attach(WorkerPool &workers)
 {

@@ -3,8 +3,8 @@
 #include "frames/fieldmatcher.h"
 #include "frames/fieldnames.h"
 #include "panels/fields/fieldoptionsread.h"
-#include "panels/variables/interpolate.h"
 #include "panels/fields/viewmacros.h"
+#include "panels/variables/interpolate.h"
 
 #include <algorithm>
 #include <cmath>

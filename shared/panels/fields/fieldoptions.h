@@ -3,9 +3,9 @@
 #include "base/json.h"
 #include "frames/frame.h"
 #include "frames/valueformat.h"
-#include "panels/panelview.h"
 #include "panels/fields/viewcontext.h"
 #include "panels/fields/viewmappings.h"
+#include "panels/panelview.h"
 
 #include <optional>
 #include <string>

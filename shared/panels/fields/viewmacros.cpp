@@ -2,8 +2,8 @@
 
 #include "frames/fieldnames.h"
 #include "frames/numbertext.h"
-#include "panels/variables/interpolate.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/variables/interpolate.h"
 
 #include <algorithm>
 #include <array>

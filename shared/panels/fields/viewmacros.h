@@ -2,8 +2,8 @@
 
 #include "frames/frame.h"
 #include "panels/fields/fieldoptions.h"
-#include "panels/variables/scope.h"
 #include "panels/fields/viewcontext.h"
+#include "panels/variables/scope.h"
 
 #include <optional>
 #include <string>

@@ -1,10 +1,10 @@
 #include "panels/fields/viewreduce.h"
 
 #include "base/regex.h"
-#include "panels/variables/interpolate.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/variables/interpolate.h"
 
 #include <algorithm>
 

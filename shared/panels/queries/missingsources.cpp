@@ -20,7 +20,8 @@ struct LanguageHint
 LanguageHint hintOfText(std::string_view query)
 {
     static const QRegularExpression strings(uR"("(?:[^"\\]|\\.)*+"|`[^`]*+`|\$\{[^{}]*+\})"_s);
-    static const QRegularExpression influx(uR"(^\s*show\s+(tag|field|measurements|retention|series)|\|>|\$timeFilter|^\s*import\s)"_s, QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression influx(uR"(^\s*show\s+(tag|field|measurements|retention|series)|\|>|\$timeFilter|^\s*import\s)"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression sql(uR"(^\s*(select|with)\s)"_s, QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression pipeline(uR"(\}\s*(\||!~|!=\s*"))"_s);
     static const QRegularExpression streams(uR"((^|\()\s*\{(?![^{}]*__name__)\s*\w)"_s);
@@ -58,8 +59,10 @@ LanguageHint hintOfQuery(const JsonValue &query)
 /// One name for the plug-ins that take the same queries.
 std::string familyOf(std::string_view written)
 {
-    static const std::map<std::string, std::string> families{{"grafana-testdata-datasource", "testdata"}, {"grafana-postgresql-datasource", "postgres"},
-        {"victoriametrics-metrics-datasource", "prometheus"}, {"victoriametrics-datasource", "prometheus"}};
+    static const std::map<std::string, std::string> families{{"grafana-testdata-datasource", "testdata"},
+                                                             {"grafana-postgresql-datasource", "postgres"},
+                                                             {"victoriametrics-metrics-datasource", "prometheus"},
+                                                             {"victoriametrics-datasource", "prometheus"}};
     const std::string type = lowered(written);
     const auto found = families.find(type);
     return found == families.end() ? type : found->second;
@@ -85,13 +88,15 @@ public:
         if (panel.isRow() || panel.type == "text" || panel.datasource.isDashboard())
             return;
         for (const Target &target : panel.targets)
-            add(target.datasource, [&] { return hintOfQuery(target.model); }, panel.id);
+            add(
+                target.datasource, [&] { return hintOfQuery(target.model); }, panel.id);
     }
 
     void add(SourceRef ref, const std::function<LanguageHint()> &hintOf, qint64 panelId = 0)
     {
         const auto isVariable = [this](const std::string &name) { return m_variables.contains(name); };
-        if (ref.isMixed() || ref.isDashboard() || ref.isExpression() || ref.isBuiltIn() || std::ranges::any_of(referencedNames(ref.uid), isVariable))
+        if (ref.isMixed() || ref.isDashboard() || ref.isExpression() || ref.isBuiltIn() ||
+            std::ranges::any_of(referencedNames(ref.uid), isVariable))
             return;
         ref.uid = interpolate(ref.uid, m_constants);
         std::set<qint64> &panels = m_panels[{ref.uid, ref.type}];
@@ -130,8 +135,8 @@ MissingSource withStandIn(MissingSource missing, const DataSourceList &sources, 
     });
     for (const DataSourceEntry &candidate : missing.candidates) {
         missing.isChosen = choices && std::ranges::any_of(*choices, [&](const SourceChoice &choice) {
-            return choice.name == missing.name && choice.type == missing.type && choice.uid == candidate.uid;
-        });
+                               return choice.name == missing.name && choice.type == missing.type && choice.uid == candidate.uid;
+                           });
         const bool isObvious = !missing.type.empty() && (missing.candidates.size() == 1 || (candidate.isDefault && choices));
         if (missing.isChosen || isObvious)
             missing.uid = candidate.uid;
@@ -159,7 +164,8 @@ std::vector<NamedSource> namedSources(const DashboardModel &dashboard)
     return census.result();
 }
 
-std::vector<MissingSource> addStandIns(DataSourceList &sources, const std::vector<NamedSource> &named, const std::optional<std::vector<SourceChoice>> &choices)
+std::vector<MissingSource> addStandIns(DataSourceList &sources, const std::vector<NamedSource> &named,
+                                       const std::optional<std::vector<SourceChoice>> &choices)
 {
     std::map<std::pair<std::string, std::string>, std::vector<const NamedSource *>> lacking; // by name and type
     for (const NamedSource &each : named) {

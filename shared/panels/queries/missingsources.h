@@ -35,6 +35,7 @@ struct SourceChoice
 
 /// Gives each of @p named that @p sources lacks a stand-in there: the chosen one, else the only, else the default data source of its
 /// type. Where @p choices are not known, the default is not taken, since it may be against a choice.
-std::vector<MissingSource> addStandIns(DataSourceList &sources, const std::vector<NamedSource> &named, const std::optional<std::vector<SourceChoice>> &choices);
+std::vector<MissingSource> addStandIns(DataSourceList &sources, const std::vector<NamedSource> &named,
+                                       const std::optional<std::vector<SourceChoice>> &choices);
 
 } // namespace mdash

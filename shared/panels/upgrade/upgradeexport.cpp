@@ -1,5 +1,5 @@
-#include "panels/variables/reference.h"
 #include "panels/upgrade/dashboardupgrades.h"
+#include "panels/variables/reference.h"
 
 #include <map>
 

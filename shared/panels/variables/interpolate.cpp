@@ -1,8 +1,8 @@
 #include "panels/variables/interpolate.h"
 
 #include "base/percentencoding.h"
-#include "panels/variables/interpolateformats.h"
 #include "panels/queries/querylexer.h"
+#include "panels/variables/interpolateformats.h"
 #include "panels/variables/reference.h"
 
 #include <algorithm>
@@ -67,7 +67,8 @@ private:
 
 bool isUrlFormat(std::string_view format)
 {
-    return format == "raw" || format == "percentencode" || format == "uriencode" || format == "queryparam" || format.starts_with("customqueryparam");
+    return format == "raw" || format == "percentencode" || format == "uriencode" || format == "queryparam" ||
+           format.starts_with("customqueryparam");
 }
 
 bool isUrlMacro(std::string_view name)

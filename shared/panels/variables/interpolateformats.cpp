@@ -106,9 +106,8 @@ std::string queryParameters(std::string_view name, const ScopeValue &value, std:
     if (value.filters && value.values.empty())
         return percentEncode(parameter) + "="; // none, in place of those that the dashboard has
     const std::vector<std::string> word = {value.all ? "$__all" : value.inUrl};
-    return joined(word.front().empty() ? value.values : word, "&", [&](const std::string &one) {
-        return percentEncode(parameter) + "=" + percentEncode(prefix + one);
-    });
+    return joined(word.front().empty() ? value.values : word, "&",
+                  [&](const std::string &one) { return percentEncode(parameter) + "=" + percentEncode(prefix + one); });
 }
 
 std::string texts(const ScopeValue &value)

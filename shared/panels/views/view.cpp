@@ -1,10 +1,10 @@
 #include "panels/views/view.h"
 
 #include "frames/transformations.h"
+#include "panels/fields/viewmacros.h"
 #include "panels/variables/builtins.h"
 #include "panels/variables/interpolate.h"
 #include "panels/views/viewbuilders.h"
-#include "panels/fields/viewmacros.h"
 
 #include <algorithm>
 #include <array>

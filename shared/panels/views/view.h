@@ -2,8 +2,8 @@
 
 #include "frames/frame.h"
 #include "panels/dashboardmodel.h"
-#include "panels/panelview.h"
 #include "panels/fields/viewcontext.h"
+#include "panels/panelview.h"
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "panels/panelview.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/panelview.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
+#include "panels/fields/viewvalue.h"
 #include "panels/views/viewaxes.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/views/viewlegend.h"
-#include "panels/fields/viewvalue.h"
 
 #include "frames/fieldnames.h"
 #include "frames/numbertext.h"

@@ -2,8 +2,8 @@
 
 #include "panels/dashboardmodel.h"
 #include "panels/fields/fieldoptions.h"
-#include "panels/panelview.h"
 #include "panels/fields/viewcontext.h"
+#include "panels/panelview.h"
 
 #include <initializer_list>
 #include <string>

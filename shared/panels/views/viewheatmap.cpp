@@ -1,7 +1,7 @@
 #include "panels/fields/viewbuckets.h"
-#include "panels/views/viewbuilders.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/views/viewbuilders.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "panels/views/viewhtml.h"
 
-#include "panels/views/viewhtmltokens.h"
 #include "panels/fields/viewmacros.h"
+#include "panels/views/viewhtmltokens.h"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "base/json.h"
-#include "panels/panelview.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/panelview.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
-#include "panels/views/viewbuilders.h"
-#include "panels/views/viewlegend.h"
 #include "panels/fields/viewreduce.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/views/viewbuilders.h"
+#include "panels/views/viewlegend.h"
 
 #include "frames/numbertext.h"
 

@@ -1,6 +1,6 @@
+#include "panels/fields/viewvalue.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/views/viewlegend.h"
-#include "panels/fields/viewvalue.h"
 
 #include "frames/numbertext.h"
 #include "frames/reducers.h"

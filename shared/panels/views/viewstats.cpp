@@ -1,10 +1,10 @@
 #include "panels/fields/fieldoptionsread.h"
-#include "panels/views/viewbuilders.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewjoin.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewreduce.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/views/viewbuilders.h"
 
 #include "frames/numbertext.h"
 

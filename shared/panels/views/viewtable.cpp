@@ -1,6 +1,6 @@
-#include "panels/views/viewbuilders.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/views/viewbuilders.h"
 
 #include "frames/fieldnames.h"
 #include "frames/reducers.h"

@@ -1,12 +1,12 @@
-#include "panels/views/viewaxes.h"
-#include "panels/views/viewbuilders.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewjoin.h"
-#include "panels/views/viewlegend.h"
 #include "panels/fields/viewlong.h"
 #include "panels/fields/viewmacros.h"
-#include "panels/views/viewregions.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/views/viewaxes.h"
+#include "panels/views/viewbuilders.h"
+#include "panels/views/viewlegend.h"
+#include "panels/views/viewregions.h"
 
 #include "frames/reducers.h"
 

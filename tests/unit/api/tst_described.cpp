@@ -52,11 +52,12 @@ inline constexpr auto names<Colour> = std::array{named(Colour::Red, "red"), name
 template<>
 inline constexpr auto members<Wheel> = std::tuple{member("size", &Wheel::size), member("maker", &Wheel::maker)};
 template<>
-inline constexpr auto members<Car> = std::tuple{
-    member("name", &Car::name), member("plate", &Car::plate), member("id", &Car::id), sparse("seats", &Car::seats),
-    sparse("isSold", &Car::isSold), member("colour", &Car::colour), member("wheels", &Car::wheels), sparse("tags", &Car::tags),
-    sparse("prices", &Car::prices), sparse("speeds", &Car::speeds), member("extra", &Car::extra), sparse("side", &Car::side, "left|right"),
-    member("spare", &Car::spare)};
+inline constexpr auto members<Car> =
+    std::tuple{member("name", &Car::name),     member("plate", &Car::plate),   member("id", &Car::id),
+               sparse("seats", &Car::seats),   sparse("isSold", &Car::isSold), member("colour", &Car::colour),
+               member("wheels", &Car::wheels), sparse("tags", &Car::tags),     sparse("prices", &Car::prices),
+               sparse("speeds", &Car::speeds), member("extra", &Car::extra),   sparse("side", &Car::side, "left|right"),
+               member("spare", &Car::spare)};
 template<>
 inline constexpr auto members<SignIn> = std::tuple{member("user", &SignIn::user), member("password", &SignIn::password)};
 
@@ -80,17 +81,26 @@ class tst_Described : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void writes_membersInOrderWithoutWhatSaysNothing()
-    {
-        QCOMPARE(jsonOf(Car{u"Ada"_s, "B 1", 7, 4, false, Colour::Red}), plain);
-    }
+    void writes_membersInOrderWithoutWhatSaysNothing() { QCOMPARE(jsonOf(Car{u"Ada"_s, "B 1", 7, 4, false, Colour::Red}), plain); }
 
     void everythingWritten_isReadBackTheSame()
     {
-        const Car car{u"Ä\"da"_s, "B 1", -(qint64(1) << 60), 200, true, Colour::Red, {{0.1, u"M"_s}, {17, std::nullopt}}, {u"a"_s, u""_s},
-                      {{u"de"_s, 5}, {u"fr"_s, 6}}, {1.5, std::nullopt}, {R"({"a":[1,2]})"}, "right", Wheel{3, std::nullopt}};
+        const Car car{u"Ä\"da"_s,
+                      "B 1",
+                      -(qint64(1) << 60),
+                      200,
+                      true,
+                      Colour::Red,
+                      {{0.1, u"M"_s}, {17, std::nullopt}},
+                      {u"a"_s, u""_s},
+                      {{u"de"_s, 5}, {u"fr"_s, 6}},
+                      {1.5, std::nullopt},
+                      {R"({"a":[1,2]})"},
+                      "right",
+                      Wheel{3, std::nullopt}};
         const std::string json = jsonOf(car);
-        QVERIFY2(json.find(R"("prices":{"de":5,"fr":6},"speeds":[1.5,null],"extra":{"a":[1,2]},"side":"right","spare":{"size":3}})") != std::string::npos,
+        QVERIFY2(json.find(R"("prices":{"de":5,"fr":6},"speeds":[1.5,null],"extra":{"a":[1,2]},"side":"right","spare":{"size":3}})") !=
+                     std::string::npos,
                  json.c_str());
         const auto read = readAnswer<Car>(json);
         QVERIFY2(read, qPrintable(read ? QString() : read.error().detail));
@@ -99,7 +109,8 @@ private Q_SLOTS:
 
     void reads_ignoringCaseAndWhatIsUnknown()
     {
-        const auto car = readAnswer<Car>(R"({"NAME":"Ada","plate":"","id":7.0,"colour":"green","wheels":[],"extra":1,"price":[{}],"seats":null})");
+        const auto car =
+            readAnswer<Car>(R"({"NAME":"Ada","plate":"","id":7.0,"colour":"green","wheels":[],"extra":1,"price":[{}],"seats":null})");
         QVERIFY(car);
         QCOMPARE(car->name, u"Ada"_s);
         QCOMPARE(car->seats, std::uint8_t(4));
@@ -111,19 +122,32 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("from");
         QTest::addColumn<QByteArray>("to");
         QTest::addColumn<QString>("problem");
-        QTest::newRow("absent") << R"("name":"Ada",)"_ba << ""_ba << u"name: expected text, got nothing"_s;
-        QTest::newRow("null") << R"("Ada")"_ba << "null"_ba << u"name: expected text, got null"_s;
-        QTest::newRow("NUL") << R"("Ada")"_ba << R"("a\u0000")"_ba << uR"(name: expected text without NUL characters, got "a\u0000")"_s;
-        QTest::newRow("fraction") << R"("id":7)"_ba << R"("id":7.5)"_ba << u"id: expected a whole number, got 7.5"_s;
-        QTest::newRow("beyond the type") << R"("id":7)"_ba << R"("id":7,"seats":256)"_ba << u"seats: expected a whole number from 0 to 255, got 256"_s;
-        QTest::newRow("enum") << R"("red")"_ba << R"("blue")"_ba << uR"(colour: expected one of red, green, got "blue")"_s;
-        QTest::newRow("choice") << R"("id":7)"_ba << R"("id":7,"side":"top")"_ba << uR"(side: expected one of left, right, got "top")"_s;
-        QTest::newRow("no list") << R"("wheels":[])"_ba << R"("wheels":{})"_ba << u"wheels: expected a list, got an object"_s;
-        QTest::newRow("no map") << R"("id":7)"_ba << R"("id":7,"prices":[1])"_ba << u"prices: expected an object, got a list"_s;
-        QTest::newRow("in a map") << R"("id":7)"_ba << R"("id":7,"prices":{"de":"5"})"_ba << uR"(prices.de: expected a whole number, got "5")"_s;
-        QTest::newRow("in a list") << R"("wheels":[])"_ba << R"("wheels":[{"size":1},{"size":"x"}])"_ba << uR"(wheels[1].size: expected a number, got "x")"_s;
-        QTest::newRow("element") << R"("wheels":[])"_ba << R"("wheels":[1])"_ba << u"wheels[0]: expected an object, got 1"_s;
-        QTest::newRow("the first of two") << R"("Ada","plate":"B 1")"_ba << R"("Ada","plate":1,"seats":true)"_ba << u"plate: expected text, got 1"_s;
+        QTest::newRow("absent") << R"("name":"Ada",)"_ba
+                                << ""_ba << u"name: expected text, got nothing"_s;
+        QTest::newRow("null") << R"("Ada")"_ba
+                              << "null"_ba << u"name: expected text, got null"_s;
+        QTest::newRow("NUL") << R"("Ada")"_ba
+                             << R"("a\u0000")"_ba << uR"(name: expected text without NUL characters, got "a\u0000")"_s;
+        QTest::newRow("fraction") << R"("id":7)"_ba
+                                  << R"("id":7.5)"_ba << u"id: expected a whole number, got 7.5"_s;
+        QTest::newRow("beyond the type") << R"("id":7)"_ba
+                                         << R"("id":7,"seats":256)"_ba << u"seats: expected a whole number from 0 to 255, got 256"_s;
+        QTest::newRow("enum") << R"("red")"_ba
+                              << R"("blue")"_ba << uR"(colour: expected one of red, green, got "blue")"_s;
+        QTest::newRow("choice") << R"("id":7)"_ba
+                                << R"("id":7,"side":"top")"_ba << uR"(side: expected one of left, right, got "top")"_s;
+        QTest::newRow("no list") << R"("wheels":[])"_ba
+                                 << R"("wheels":{})"_ba << u"wheels: expected a list, got an object"_s;
+        QTest::newRow("no map") << R"("id":7)"_ba
+                                << R"("id":7,"prices":[1])"_ba << u"prices: expected an object, got a list"_s;
+        QTest::newRow("in a map") << R"("id":7)"_ba
+                                  << R"("id":7,"prices":{"de":"5"})"_ba << uR"(prices.de: expected a whole number, got "5")"_s;
+        QTest::newRow("in a list") << R"("wheels":[])"_ba
+                                   << R"("wheels":[{"size":1},{"size":"x"}])"_ba << uR"(wheels[1].size: expected a number, got "x")"_s;
+        QTest::newRow("element") << R"("wheels":[])"_ba
+                                 << R"("wheels":[1])"_ba << u"wheels[0]: expected an object, got 1"_s;
+        QTest::newRow("the first of two") << R"("Ada","plate":"B 1")"_ba
+                                          << R"("Ada","plate":1,"seats":true)"_ba << u"plate: expected text, got 1"_s;
         QTest::newRow("no object") << QByteArray::fromStdString(plain) << "[]"_ba << u"the body: expected an object, got a list"_s;
     }
     void whatIsWrong_isNamedWithTheExpectation()

@@ -121,15 +121,27 @@ private Q_SLOTS:
         series.links = {{"docs", "/d/a", true}};
         series.hidden.tooltip = true;
         series.stack = view::Stack{"g"};
-        comesBack("timeseries", view::TimeSeriesBody{.x = std::vector<std::int64_t>{5, 7}, .series = {series}, .thresholds = {{}, {1.5, 2.5}}});
-        comesBack("stat", view::StatsBody{.items = {{.name = "a", .text = "1", .number = 1, .spark = view::Spark{{1, 2}, {3, 4}}, .steps = {{0.5, "red"}}}, {}}});
-        comesBack("table", view::TableBody{.columns = {{"a"}}, .rows = {{{"1", 1.0}, {"b", std::string("b")}, {}}}, .sort = view::TableSort{0, true}, .total = 1});
+        comesBack("timeseries",
+                  view::TimeSeriesBody{.x = std::vector<std::int64_t>{5, 7}, .series = {series}, .thresholds = {{}, {1.5, 2.5}}});
+        comesBack(
+            "stat",
+            view::StatsBody{
+                .items = {{.name = "a", .text = "1", .number = 1, .spark = view::Spark{{1, 2}, {3, 4}}, .steps = {{0.5, "red"}}}, {}}});
+        comesBack("table", view::TableBody{.columns = {{"a"}},
+                                           .rows = {{{"1", 1.0}, {"b", std::string("b")}, {}}},
+                                           .sort = view::TableSort{0, true},
+                                           .total = 1});
         comesBack("piechart", view::SlicesBody{.items = {{"a", 1, "1", 1, "red", {"1"}}}, .labels = {"name", "percent"}});
-        comesBack("heatmap", view::HeatmapBody{.x = {{"1", 0, 1}}, .y = {{"2", 1, 2}}, .cells = {3}, .colours = {"heat-1"}, .scale = {0, 3, "0", "3", 0.5}});
+        comesBack(
+            "heatmap",
+            view::HeatmapBody{.x = {{"1", 0, 1}}, .y = {{"2", 1, 2}}, .cells = {3}, .colours = {"heat-1"}, .scale = {0, 3, "0", "3", 0.5}});
         comesBack("barchart", view::BarsBody{.categories = {"a"}, .series = {{"s", "red", {1}, {"1"}, {}}}, .edges = {0, 1}});
-        comesBack("state-timeline", view::SpansBody{.range = {1, 2}, .rows = {{"r", {{1, 2, "up", "green"}}}}, .legendItems = {{"up", "green"}}, .rowHeight = 0.9});
+        comesBack(
+            "state-timeline",
+            view::SpansBody{.range = {1, 2}, .rows = {{"r", {{1, 2, "up", "green"}}}}, .legendItems = {{"up", "green"}}, .rowHeight = 0.9});
         comesBack("logs", view::LogsBody{.lines = {{1, "info", "text", {{"job", "a"}}, "more"}}, .wrap = true});
-        comesBack("text", view::TextBody{{{{}, "bare", {}, {}}, {"p", {}, {{"class", "x"}}, {{{}, "", {}, {}}, {"br", {}, {}, {}}}}}, "bare"});
+        comesBack("text",
+                  view::TextBody{{{{}, "bare", {}, {}}, {"p", {}, {{"class", "x"}}, {{{}, "", {}, {}}, {"br", {}, {}, {}}}}}, "bare"});
         comesBack("dashlist", view::ListBody{.of = "dashboards", .starred = true, .limit = 10, .tags = {"a"}});
     }
 

@@ -25,7 +25,10 @@ struct Node : FakeUpstream
         say("/api/login/console", R"({"token":"session-1","expiresAt":1})");
         say("/api/thing", R"({"from":")" + name + R"("})");
     }
-    void say(const std::string &path, std::string body, int status = 200) { answer(path, std::move(body), status, "X-Mdash-Node: " + name + "\r\n"); }
+    void say(const std::string &path, std::string body, int status = 200)
+    {
+        answer(path, std::move(body), status, "X-Mdash-Node: " + name + "\r\n");
+    }
     [[nodiscard]] QUrl address() const { return QUrl(QString::fromStdString(url())); }
     /// Requests for @p path that came with @p authorization.
     [[nodiscard]] int count(const std::string &path, const std::string &authorization = {}) const
@@ -233,7 +236,8 @@ private Q_SLOTS:
         client.open(QUrl(u"https://127.0.0.1:1"_s), ana);
         client.learn({u"http://node-b:3000"_s, u"node-c:3000"_s, u"http://127.0.0.1:3001"_s});
 
-        QCOMPARE(client.nodes(), (QList<QUrl>{QUrl(u"https://127.0.0.1:1"_s), QUrl(u"https://node-c:3000"_s), QUrl(u"http://127.0.0.1:3001"_s)}));
+        QCOMPARE(client.nodes(),
+                 (QList<QUrl>{QUrl(u"https://127.0.0.1:1"_s), QUrl(u"https://node-c:3000"_s), QUrl(u"http://127.0.0.1:3001"_s)}));
     }
 
     void news_tellTheClientOfTheOtherNodes()

@@ -13,16 +13,14 @@ class tst_DashboardText : public QObject
 private Q_SLOTS:
     void fileTextOf_keepsOrderAndNumbers()
     {
-        const auto text = fileTextOf("{\"meta\":{},\"dashboard\":{\"id\":7,\"title\":\"a \\\"b\\\" {\",\"z\":[],\"a\":[1.5,{\"x\":12345678901234567}]}}");
+        const auto text =
+            fileTextOf("{\"meta\":{},\"dashboard\":{\"id\":7,\"title\":\"a \\\"b\\\" {\",\"z\":[],\"a\":[1.5,{\"x\":12345678901234567}]}}");
         const std::string expected = "{\n  \"id\": null,\n  \"title\": \"a \\\"b\\\" {\",\n  \"z\": [],\n  \"a\": [\n    1.5,\n    {\n"
                                      "      \"x\": 12345678901234567\n    }\n  ]\n}\n";
         QCOMPARE(text.value(), expected);
     }
 
-    void fileNameOf_staysInItsFolder()
-    {
-        QCOMPARE(fileNameOf(u"../../etc/pass*wd"_s, u"a/b"_s), u"-..-etc-pass-wd (a-b).json"_s);
-    }
+    void fileNameOf_staysInItsFolder() { QCOMPARE(fileNameOf(u"../../etc/pass*wd"_s, u"a/b"_s), u"-..-etc-pass-wd (a-b).json"_s); }
 
     void importOf_takesFilesAndAnswers()
     {
@@ -34,7 +32,8 @@ private Q_SLOTS:
 
     void importOf_choosesTheDefaultSourceOfTheType()
     {
-        const std::vector<mdash::DataSourceReport> sources{{.uid = u"one"_s, .name = {}, .type = u"prometheus"_s}, {.uid = u"two"_s, .name = {}, .type = u"prometheus"_s, .isDefault = true},
+        const std::vector<mdash::DataSourceReport> sources{{.uid = u"one"_s, .name = {}, .type = u"prometheus"_s},
+                                                           {.uid = u"two"_s, .name = {}, .type = u"prometheus"_s, .isDefault = true},
                                                            {.uid = u"logs"_s, .name = {}, .type = u"loki"_s}};
         const auto wanted = importOf(R"({"title":"t","__inputs":[{"name":"DS","type":"datasource","pluginId":"prometheus"}]})", sources);
         QCOMPARE(wanted->inputs.front().value, u"two"_s);

@@ -31,7 +31,9 @@ private Q_SLOTS:
         QFETCH(QString, filter);
         QFETCH(QString, names);
         KeyedModel model({{u"name"_s, u"Name"_s}, {u"role"_s, u"Rolle"_s}});
-        model.setRows({{u"1"_s, {{u"Ana"_s, {}}, {u"Admin"_s, {}}}}, {u"2"_s, {{u"Kim"_s, {}}, {u"Server admin"_s, {}}}}, {u"3"_s, {{u"Ann-Lee"_s, {}}, {u"Viewer"_s, {}}}}});
+        model.setRows({{u"1"_s, {{u"Ana"_s, {}}, {u"Admin"_s, {}}}},
+                       {u"2"_s, {{u"Kim"_s, {}}, {u"Server admin"_s, {}}}},
+                       {u"3"_s, {{u"Ann-Lee"_s, {}}, {u"Viewer"_s, {}}}}});
         FilteredRows rows(model);
 
         rows.setFilter(filter);

@@ -26,7 +26,8 @@ private Q_SLOTS:
         KeyedModel model({{u"key"_s, u"Key"_s}, {u"text"_s, u"Text"_s}});
         const QAbstractItemModelTester tester(&model);
         model.setRows({row(u"a"_s, u"1"_s), row(u"b"_s, u"2"_s)});
-        QSignalSpy changed(&model, &QAbstractItemModel::dataChanged), reset(&model, &QAbstractItemModel::modelReset), inserted(&model, &QAbstractItemModel::rowsInserted);
+        QSignalSpy changed(&model, &QAbstractItemModel::dataChanged), reset(&model, &QAbstractItemModel::modelReset),
+            inserted(&model, &QAbstractItemModel::rowsInserted);
 
         model.setRows({row(u"a"_s, u"1"_s), row(u"b"_s, u"3"_s)});
 

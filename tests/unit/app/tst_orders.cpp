@@ -26,7 +26,9 @@ private Q_SLOTS:
         OrderResults results;
 
         runOrders(client, jobs, this, u"Do it"_s,
-                  {{u"first"_s, ApiCall::order("POST", u"/good"_s)}, {u"second"_s, ApiCall::order("POST", u"/bad"_s)}, {u"third"_s, ApiCall::order("POST", u"/good"_s)}},
+                  {{u"first"_s, ApiCall::order("POST", u"/good"_s)},
+                   {u"second"_s, ApiCall::order("POST", u"/bad"_s)},
+                   {u"third"_s, ApiCall::order("POST", u"/good"_s)}},
                   [&](const OrderResults &all) { results = all; });
 
         QTRY_COMPARE(results.size(), 3U);

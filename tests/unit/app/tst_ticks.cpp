@@ -19,10 +19,7 @@ private Q_SLOTS:
         QCOMPARE(roundNumbers(-3, 3, 2), (std::vector<double>{-5, 0, 5}));
     }
 
-    void roundNumbers_ofNoRangeAreStillTwo()
-    {
-        QCOMPARE(roundNumbers(5, 5, 4).size(), 2U);
-    }
+    void roundNumbers_ofNoRangeAreStillTwo() { QCOMPARE(roundNumbers(5, 5, 4).size(), 2U); }
 
     void timeTicks_standAtRoundTimes()
     {

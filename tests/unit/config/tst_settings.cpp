@@ -172,8 +172,9 @@ private Q_SLOTS:
 
     void load_saysOnceThatGossipHasNoEffect()
     {
-        const auto settings = load("[unified_alerting]\nha_peers = a:9094,b:9094\nha_listen_address = 0.0.0.0:9094\nha_single_node_evaluation = true\n",
-                                   {{u"GF_UNIFIED_ALERTING_HA_PEER_TIMEOUT"_s, u"15s"_s}});
+        const auto settings =
+            load("[unified_alerting]\nha_peers = a:9094,b:9094\nha_listen_address = 0.0.0.0:9094\nha_single_node_evaluation = true\n",
+                 {{u"GF_UNIFIED_ALERTING_HA_PEER_TIMEOUT"_s, u"15s"_s}});
         QCOMPARE(settings->warnings().size(), 1);
         QVERIFY(settings->warnings()[0].contains(u"have no effect"_s));
         QVERIFY(settings->boolean(u"unified_alerting"_s, u"ha_single_node_evaluation"_s));

@@ -125,7 +125,8 @@ private Q_SLOTS:
         QVERIFY(showLater(31) && node.customer().isEmpty());
         QCOMPARE(node.licences.current()->state, LicenceState::Expired);
         QVERIFY(node.licences.current()->warning.contains("set back"_L1));
-        QVERIFY2(node.licences.install(token(u"B"_s, now + 1), {}), "a newer licence knows the time better than a clock that once was wrong");
+        QVERIFY2(node.licences.install(token(u"B"_s, now + 1), {}),
+                 "a newer licence knows the time better than a clock that once was wrong");
         QCOMPARE(node.customer(), u"B"_s);
     }
 

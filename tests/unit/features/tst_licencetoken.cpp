@@ -21,7 +21,7 @@ const std::vector<VerifyingKey> trusted{SigningKey::make().verifyingKey(), key.v
 Licence licenceNumber(int number)
 {
     return {u"id-%1"_s.arg(number), u"Büro »%1«"_s.arg(number), u"https://metrics-%1.example.org/"_s.arg(number), 1'800'000'000 + number,
-            1'800'000'000, 1'900'000'000 + number};
+            1'800'000'000,          1'900'000'000 + number};
 }
 
 /// JSON in which ' stands for " and KID for the id of our key.
@@ -31,7 +31,8 @@ QByteArray json(const char *text)
 }
 
 const QByteArray goodHeader = json("{'alg':'EdDSA','kid':'KID','typ':'JWT'}");
-const QByteArray claims = json("{'iss':'metrics-dashboard-licence','aud':'metrics-dashboard-server','sub':'https://a.example/','jti':'1','iat':1,'nbf':1,'exp':9,'company':'A'}");
+const QByteArray claims = json(
+    "{'iss':'metrics-dashboard-licence','aud':'metrics-dashboard-server','sub':'https://a.example/','jti':'1','iat':1,'nbf':1,'exp':9,'company':'A'}");
 
 /// What somebody makes who can sign with @p signer.
 std::string crafted(const QByteArray &header, const QByteArray &content = claims, const SigningKey &signer = key)
@@ -100,10 +101,12 @@ private Q_SLOTS:
         for (const char *member : {"jku", "x5u", "x5c", "crit"})
             QTest::newRow(member) << crafted(QByteArray(goodHeader).replace("typ", member));
         const QByteArray embedded = json("{'alg':'EdDSA','jwk':{'kty':'OKP','crv':'Ed25519','x':'KEY'},'typ':'JWT'}");
-        QTest::newRow("embedded key")
-            << crafted(QByteArray(embedded).replace("KEY", QByteArray::fromStdString(base64Url(stranger.verifyingKey().bytes()))), claims, stranger);
+        QTest::newRow("embedded key") << crafted(
+            QByteArray(embedded).replace("KEY", QByteArray::fromStdString(base64Url(stranger.verifyingKey().bytes()))), claims, stranger);
         QTest::newRow("member twice in the header") << crafted(json("{'alg':'none','alg':'EdDSA','kid':'KID','typ':'JWT'}"));
-        const auto claiming = [](const char *before, const char *after) { return crafted(goodHeader, QByteArray(claims).replace(json(before), json(after))); };
+        const auto claiming = [](const char *before, const char *after) {
+            return crafted(goodHeader, QByteArray(claims).replace(json(before), json(after)));
+        };
         QTest::newRow("member twice in the claims") << claiming("'exp':9", "'exp':1,'exp':9");
         QTest::newRow("for another product") << claiming("metrics-dashboard-server", "another");
         QTest::newRow("without an end") << claiming("'exp':9,", "");

@@ -84,7 +84,8 @@ private Q_SLOTS:
         write(folder, u"alerting/rules.yaml"_s, "groups: [{name: $NAME}]\n");
         QVERIFY(hashOfFiles(folder.path(), {}, {u"alerting"_s}).value() != before);
 
-        const auto files = readProvisioningFiles(folder.filePath(u"alerting"_s), {u"groups"_s, u"contactPoints"_s}, {{u"NAME"_s, u"cpu"_s}});
+        const auto files =
+            readProvisioningFiles(folder.filePath(u"alerting"_s), {u"groups"_s, u"contactPoints"_s}, {{u"NAME"_s, u"cpu"_s}});
         QVERIFY2(files, files ? "" : qPrintable(files.error().detail));
         QCOMPARE(files->front().content["groups"].list()->front()["name"].text().value(), u"cpu"_s);
         const auto unread = readProvisioningFiles(folder.filePath(u"alerting"_s), {u"contactPoints"_s}, {});

@@ -47,7 +47,8 @@ private Q_SLOTS:
         TEST_DATABASE(database);
         IdentityFixture fixture(database);
         const Secret code = *SignInCodesStore(database).make(fixture.addUser(u"ada"_s));
-        const QString stored = *database->selectOne(u"SELECT code_hash FROM sign_in_code"_s, {}, [](const Row &row) { return row.text(0); }).value();
+        const QString stored =
+            *database->selectOne(u"SELECT code_hash FROM sign_in_code"_s, {}, [](const Row &row) { return row.text(0); }).value();
         QCOMPARE(stored.size(), 64);
         QVERIFY(!stored.contains(QString::fromLatin1(code.reveal())));
     }

@@ -225,8 +225,8 @@ private Q_SLOTS:
     void send_checksEverySpellingOfAnAddress_data()
     {
         QTest::addColumn<QByteArray>("host");
-        for (const char *host : {"127.0.0.1", "127.1", "2130706433", "0x7f000001", "0x7f.0.0.1", "017700000001", "0177.0.0.1", "localhost", "LOCALHOST",
-                                 "localhost.", "[::1]", "[::ffff:127.0.0.1]", "[0:0:0:0:0:ffff:7f00:1]", "user@127.0.0.1"})
+        for (const char *host : {"127.0.0.1", "127.1", "2130706433", "0x7f000001", "0x7f.0.0.1", "017700000001", "0177.0.0.1", "localhost",
+                                 "LOCALHOST", "localhost.", "[::1]", "[::ffff:127.0.0.1]", "[0:0:0:0:0:ffff:7f00:1]", "user@127.0.0.1"})
             QTest::newRow(host) << QByteArray(host);
     }
     void send_checksEverySpellingOfAnAddress()

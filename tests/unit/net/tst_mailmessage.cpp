@@ -22,8 +22,8 @@ private Q_SLOTS:
     void writeMail_saysWhoWhenAndWhat()
     {
         const QByteArrayList lines = linesOf({{u"ada@example.org"_s, u"Ada"_s}, u"News"_s, u"a"_s, u"b"_s, u"id-7"_s});
-        for (const char *line : {"Date: 14 Nov 2023 22:13:20 +0000", "From: Metrics", " <md@example.org>", "To: Ada", " <ada@example.org>", "Subject: News",
-                                 "Message-ID: <id-7@example.org>"})
+        for (const char *line : {"Date: 14 Nov 2023 22:13:20 +0000", "From: Metrics", " <md@example.org>", "To: Ada", " <ada@example.org>",
+                                 "Subject: News", "Message-ID: <id-7@example.org>"})
             QVERIFY2(lines.contains(line), line);
     }
 

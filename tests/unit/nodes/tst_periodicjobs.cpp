@@ -24,8 +24,12 @@ std::vector<PeriodicJob> jobs()
 {
     static const QTemporaryDir home;
     static const auto settings = std::make_shared<const Settings>(
-        Settings::load({home.path(), {}, {u"cfg:auth.login_maximum_lifetime_duration=30d"_s, u"cfg:auth.login_maximum_inactive_lifetime_duration=7d"_s,
-                                               u"cfg:dashboards.versions_to_keep=2"_s}, {}}).value());
+        Settings::load({home.path(),
+                        {},
+                        {u"cfg:auth.login_maximum_lifetime_duration=30d"_s, u"cfg:auth.login_maximum_inactive_lifetime_duration=7d"_s,
+                         u"cfg:dashboards.versions_to_keep=2"_s},
+                        {}})
+            .value());
     static NodeBase node(settings, QUrl(u"http://localhost:3000/"_s), {});
     return periodicJobs(node);
 }

@@ -1,10 +1,10 @@
 #include "panelfixture.h"
 
 #include "frames/transformations.h"
-#include "panels/variables/builtins.h"
 #include "panels/layout.h"
 #include "panels/queries/querytext.h"
 #include "panels/upgrade/upgrade.h"
+#include "panels/variables/builtins.h"
 #include "panels/variables/variableresolver.h"
 #include "support/corpus.h"
 #include "support/mutations.h"

@@ -1,6 +1,6 @@
-#include "panels/variables/builtins.h"
 #include "panels/queries/querytext.h"
 #include "panels/upgrade/upgrade.h"
+#include "panels/variables/builtins.h"
 #include "panels/variables/variableresolver.h"
 
 #include "support/jsontext.h"

@@ -38,8 +38,8 @@ private Q_SLOTS:
 
     void values_thatMeanNoLimitAreTaken()
     {
-        const auto options = Settings::load({m_home.path(), {}, {u"cfg:log.level=critical"_s,
-                                                                 u"cfg:remote_cache.type=memcached"_s}, {}}).and_then(readNodeOptions);
+        const auto options = Settings::load({m_home.path(), {}, {u"cfg:log.level=critical"_s, u"cfg:remote_cache.type=memcached"_s}, {}})
+                                 .and_then(readNodeOptions);
         QVERIFY2(options, options ? "" : qPrintable(options.error().detail));
         QCOMPARE(options->log.level, u"error"_s);
     }

@@ -32,7 +32,10 @@ struct Floor
 struct Chair
 {
     using Needs = Uses<Floor, Cellar>;
-    Chair(Base &base, Needs needs) : floor(needs.get<Floor>()), height(needs.get<Cellar>().depth + 1), log(base.log) { log += u"chair made"_s; }
+    Chair(Base &base, Needs needs) : floor(needs.get<Floor>()), height(needs.get<Cellar>().depth + 1), log(base.log)
+    {
+        log += u"chair made"_s;
+    }
     ~Chair() { log += u"chair ended"_s; }
 
     Floor &floor;

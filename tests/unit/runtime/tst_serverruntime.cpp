@@ -16,9 +16,14 @@ class tst_serverruntime : public QObject
 
     static NodeOptions nodeIn(const QString &folder)
     {
-        const QStringList settings{u"cfg:paths.data="_s + folder, u"cfg:database.path=node.db"_s, u"cfg:server.http_addr=127.0.0.1"_s, u"cfg:server.http_port=0"_s,
-                                   u"cfg:server.root_url=http://localhost:3000/"_s, u"cfg:server.worker_threads=2"_s,
-                                   u"cfg:server.io_threads=1"_s, u"cfg:security.disable_initial_admin_creation=true"_s};
+        const QStringList settings{u"cfg:paths.data="_s + folder,
+                                   u"cfg:database.path=node.db"_s,
+                                   u"cfg:server.http_addr=127.0.0.1"_s,
+                                   u"cfg:server.http_port=0"_s,
+                                   u"cfg:server.root_url=http://localhost:3000/"_s,
+                                   u"cfg:server.worker_threads=2"_s,
+                                   u"cfg:server.io_threads=1"_s,
+                                   u"cfg:security.disable_initial_admin_creation=true"_s};
         return Settings::load({folder, {}, settings, {}}).and_then(readNodeOptions).value();
     }
     static RawAnswer get(const ServerRuntime &node, const std::string &path)

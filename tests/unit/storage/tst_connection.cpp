@@ -114,9 +114,12 @@ void TestConnection::open_judgesRefusalsByTheirCode_data()
     QTest::addColumn<QByteArray>("code");
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<bool>("isForGood");
-    QTest::newRow("starts") << "57P03"_ba << "das Datenbanksystem startet"_ba << false;
-    QTest::newRow("full") << "53300"_ba << "trop de clients"_ba << false;
-    QTest::newRow("wrong password") << "28P01"_ba << "starting up"_ba << true;
+    QTest::newRow("starts") << "57P03"_ba
+                            << "das Datenbanksystem startet"_ba << false;
+    QTest::newRow("full") << "53300"_ba
+                          << "trop de clients"_ba << false;
+    QTest::newRow("wrong password") << "28P01"_ba
+                                    << "starting up"_ba << true;
 }
 
 /// What a server says in its own language decides nothing.

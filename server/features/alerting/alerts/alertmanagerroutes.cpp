@@ -39,12 +39,16 @@ Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Pr
     const auto filter = filterOf(request);
     if (!filter)
         return tl::unexpected(filter.error());
-    const bool active = request.queryBoolean("active", true), silenced = request.queryBoolean("silenced", true), inhibited = request.queryBoolean("inhibited", true);
+    const bool active = request.queryBoolean("active", true), silenced = request.queryBoolean("silenced", true),
+               inhibited = request.queryBoolean("inhibited", true);
     const QString receiver = request.query("receiver").value_or(QString());
     return m_states.firing(caller).map([&](FiringAlerts firing) {
         std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
-            const bool isShown = alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty()) : active;
-            const bool isReceived = receiver.isEmpty() || std::ranges::any_of(alert.groups, [&](const AlertGroupKey &each) { return each.route->receiver == receiver; });
+            const bool isShown =
+                alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty()) : active;
+            const bool isReceived = receiver.isEmpty() || std::ranges::any_of(alert.groups, [&](const AlertGroupKey &each) {
+                                        return each.route->receiver == receiver;
+                                    });
             return !isShown || !isReceived || !matchesAll(*filter, alert.instance.labels);
         });
         return firing;
@@ -137,13 +141,18 @@ Result<Response> AlertmanagerRoutes::contactPoints(const Request &, const Princi
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginArray();
         for (const StoredContactPoint &point : document->contactPoints) {
-            json.beginObject().member("name", point.name).member("active", usesContactPoint(document->policies, point.name)).key("integrations").beginArray();
+            json.beginObject()
+                .member("name", point.name)
+                .member("active", usesContactPoint(document->policies, point.name))
+                .key("integrations")
+                .beginArray();
             for (const StoredIntegration &each : point.integrations) {
                 const auto known = attempts->find(each.uid);
                 const NewestAttempt attempt = known == attempts->end() ? NewestAttempt{} : known->second;
                 json.beginObject().member("name", each.type).member("sendResolved", each.tellsResolved);
                 json.member("lastNotifyAttempt", formatTimestamp(attempt.armedAt));
-                json.member("lastNotifyAttemptDuration", formatDuration(Millis(attempt.endedAt.value_or(attempt.armedAt) - attempt.armedAt)));
+                json.member("lastNotifyAttemptDuration",
+                            formatDuration(Millis(attempt.endedAt.value_or(attempt.armedAt) - attempt.armedAt)));
                 writeText(json, "lastNotifyAttemptError", attempt.isDelivered ? std::string() : attempt.detail.toStdString());
                 json.endObject();
             }
@@ -169,7 +178,11 @@ Result<Response> AlertmanagerRoutes::status(const Request &, const Principal &ca
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginObject().key("cluster").beginObject().member("status", "ready").key("peers").beginArray().endArray().endObject();
             json.rawMember("config", withMembersOfObject(config, {{"original", original}}));
-            json.member("uptime", formatTimestamp(0)).key("versionInfo").beginObject().member("version", productVersion).member("revision", productCommit);
+            json.member("uptime", formatTimestamp(0))
+                .key("versionInfo")
+                .beginObject()
+                .member("version", productVersion)
+                .member("revision", productCommit);
             json.member("branch", "").member("buildDate", "").member("buildUser", "").member("goVersion", "").endObject().endObject();
         }));
     });

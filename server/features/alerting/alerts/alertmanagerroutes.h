@@ -14,8 +14,7 @@ public:
     /// @p rootUrl ends with '/'.
     AlertmanagerRoutes(AlertStatesService &states, NotificationsService &notifications, AttemptsStore &attempts, std::string rootUrl)
         : m_states(states), m_notifications(notifications), m_attempts(attempts), m_rootUrl(std::move(rootUrl))
-    {
-    }
+    {}
     void declare(Router &router);
 
 private:

@@ -20,7 +20,7 @@ struct ActiveAlert
 {
     AlertInstance instance;
     std::vector<AlertGroupKey> groups; // of FiringAlerts::config
-    QStringList silencedBy;  // ids
+    QStringList silencedBy; // ids
     std::vector<std::string> inhibitedBy; // hashes of instances
 
     [[nodiscard]] bool isSuppressed() const { return !silencedBy.isEmpty() || !inhibitedBy.empty(); }
@@ -38,8 +38,7 @@ class AlertStatesService
 public:
     AlertStatesService(AlertRulesService &rules, AlertStatesStore &states, SilencesStore &silences, NotificationConfigStore &configs)
         : m_rules(rules), m_states(states), m_silences(silences), m_configs(configs)
-    {
-    }
+    {}
 
     /// In the order of folder, group and place.
     [[nodiscard]] Result<std::vector<AlertRuleStanding>> rules(const Principal &caller, const AlertRulesStore::Filter &filter);

@@ -47,7 +47,8 @@ std::string shownValue(const AlertRule &rule, const std::string &values)
     return text;
 }
 
-void writeAlert(JsonWriter &json, const Labels &labels, const Labels &annotations, const std::string &state, qint64 since, const std::string &value)
+void writeAlert(JsonWriter &json, const Labels &labels, const Labels &annotations, const std::string &state, qint64 since,
+                const std::string &value)
 {
     json.beginObject().key("labels");
     writeLabels(json, labels);
@@ -109,7 +110,8 @@ void writeAlertsOf(JsonWriter &json, const AlertRuleStanding &standing, const Ru
             continue;
         --left;
         const std::string state = nameOf(each.state).toStdString() + (each.reason.empty() ? std::string() : " (" + each.reason + ')');
-        writeAlert(json, shownLabels(each.labels, standing.rule, format), each.annotations, state, each.since, shownValue(standing.rule, each.value));
+        writeAlert(json, shownLabels(each.labels, standing.rule, format), each.annotations, state, each.since,
+                   shownValue(standing.rule, each.value));
     }
     for (const Labels &labels : standing.state.normal.labels) {
         if (left == 0)

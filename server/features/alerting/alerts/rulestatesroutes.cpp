@@ -23,13 +23,14 @@ std::size_t limitOf(const Request &request, std::initializer_list<std::string_vi
 void keepWanted(std::vector<AlertRuleStanding> &standings, const Request &request)
 {
     const QStringList names = request.queryAll("rule_name"), states = request.queryAll("state");
-    const QString partOfName = request.query("search.rule_name").value_or(QString()), partOfFolder = request.query("search.folder").value_or(QString());
+    const QString partOfName = request.query("search.rule_name").value_or(QString()),
+                  partOfFolder = request.query("search.folder").value_or(QString());
     std::erase_if(standings, [&](const AlertRuleStanding &each) {
         const std::string_view state = stateOf(each);
         const bool isInState = states.isEmpty() || states.contains(QLatin1StringView(state.data(), static_cast<qsizetype>(state.size())));
         const bool isNamed = names.isEmpty() || names.contains(each.rule.title);
-        return !isInState || !isNamed || !each.rule.title.contains(partOfName, Qt::CaseInsensitive)
-               || !each.rule.folderTitle.contains(partOfFolder, Qt::CaseInsensitive);
+        return !isInState || !isNamed || !each.rule.title.contains(partOfName, Qt::CaseInsensitive) ||
+               !each.rule.folderTitle.contains(partOfFolder, Qt::CaseInsensitive);
     });
     standings.resize(std::min(standings.size(), limitOf(request, {"rule_limit", "limit_rules"})));
 }
@@ -48,7 +49,9 @@ void writeStateGroup(JsonWriter &json, Standings::const_iterator first, Standing
         countStates(totals, *each);
         lastEvaluation = std::max(lastEvaluation, each->lastEvaluation);
     }
-    json.endArray().member("interval", static_cast<qint64>(first->rule.interval.count())).member("lastEvaluation", formatTimestamp(lastEvaluation));
+    json.endArray()
+        .member("interval", static_cast<qint64>(first->rule.interval.count()))
+        .member("lastEvaluation", formatTimestamp(lastEvaluation));
     json.member("evaluationTime", 0).key("totals");
     writeTotals(json, totals);
     json.endObject();

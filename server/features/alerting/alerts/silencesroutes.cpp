@@ -103,7 +103,9 @@ Result<Response> SilencesRoutes::put(const Request &request, const Principal &ca
     return request.json()
         .and_then([](const JsonDocument &body) { return readSilence(body.root()); })
         .and_then([&](Silence silence) { return m_silences.put(caller, std::move(silence)); })
-        .map([](const QString &id) { return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("silenceID", id).endObject(); })); });
+        .map([](const QString &id) {
+            return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("silenceID", id).endObject(); }));
+        });
 }
 
 Result<Response> SilencesRoutes::get(const Request &request, const Principal &caller)

@@ -7,7 +7,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const QString selectSilence = u"SELECT id, matchers, starts_at, ends_at, updated_at, created_by, comment FROM alert_silence WHERE org_id = ?"_s;
+const QString selectSilence =
+    u"SELECT id, matchers, starts_at, ends_at, updated_at, created_by, comment FROM alert_silence WHERE org_id = ?"_s;
 
 Silence readSilence(const Row &row)
 {
@@ -22,9 +23,8 @@ Silence readSilence(const Row &row)
 
 Result<qint64> SilencesStore::now()
 {
-    return m_database.selectOne(u"SELECT DBNOW"_s, {}, [](const Row &row) { return row.integer(0); }).map([](const std::optional<qint64> &time) {
-        return time.value_or(0);
-    });
+    return m_database.selectOne(u"SELECT DBNOW"_s, {}, [](const Row &row) { return row.integer(0); })
+        .map([](const std::optional<qint64> &time) { return time.value_or(0); });
 }
 
 Result<std::vector<Silence>> SilencesStore::list(OrgId orgId, qint64 endingAfter)
@@ -39,14 +39,23 @@ Result<std::optional<Silence>> SilencesStore::find(OrgId orgId, const QString &i
 
 Result<void> SilencesStore::put(OrgId orgId, const Silence &silence)
 {
-    const SqlValues values{SqlValue::text(matchersJson(silence.matchers)), silence.startsAt, silence.endsAt, silence.createdBy, silence.comment, silence.id, orgId};
-    const auto updated = m_database.execute(u"UPDATE alert_silence SET matchers = ?, starts_at = ?, ends_at = ?, created_by = ?, comment = ?,"
-                                            " updated_at = DBNOW WHERE id = ? AND org_id = ?"_s, values);
+    const SqlValues values{SqlValue::text(matchersJson(silence.matchers)),
+                           silence.startsAt,
+                           silence.endsAt,
+                           silence.createdBy,
+                           silence.comment,
+                           silence.id,
+                           orgId};
+    const auto updated =
+        m_database.execute(u"UPDATE alert_silence SET matchers = ?, starts_at = ?, ends_at = ?, created_by = ?, comment = ?,"
+                           " updated_at = DBNOW WHERE id = ? AND org_id = ?"_s,
+                           values);
     if (!updated || *updated > 0)
         return updated.map([](qint64) {});
     return m_database
         .execute(u"INSERT INTO alert_silence (matchers, starts_at, ends_at, created_by, comment, id, org_id, updated_at)"
-                 " VALUES (?, ?, ?, ?, ?, ?, ?, DBNOW)"_s, values)
+                 " VALUES (?, ?, ?, ?, ?, ?, ?, DBNOW)"_s,
+                 values)
         .map([](qint64) {});
 }
 

@@ -23,7 +23,9 @@ constexpr Millis idleGroupsKeptFor = 24h;
 /// What the looking thread owns.
 struct AlertDeliveryNode::Graph
 {
-    Graph(std::unique_ptr<Database> connection, KeyRing &keys) : database(std::move(connection)), dataKeys(*database), secrets(keys, dataKeys), configs(*database, secrets) {}
+    Graph(std::unique_ptr<Database> connection, KeyRing &keys)
+        : database(std::move(connection)), dataKeys(*database), secrets(keys, dataKeys), configs(*database, secrets)
+    {}
 
     /// In that version: one that the database has lost in a fail-over counts no more.
     Result<NotificationConfigPtr> configOf(OrgId orgId, qint64 version)
@@ -42,7 +44,9 @@ struct AlertDeliveryNode::Graph
     std::unique_ptr<Notifier> notifier;
 };
 
-AlertDeliveryNode::AlertDeliveryNode(NodeBase &node, Needs needs) : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_metrics(*node.registry) {}
+AlertDeliveryNode::AlertDeliveryNode(NodeBase &node, Needs needs)
+    : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_metrics(*node.registry)
+{}
 
 AlertDeliveryNode::~AlertDeliveryNode()
 {
@@ -55,9 +59,14 @@ void AlertDeliveryNode::start()
         return;
     EgressOptions egress;
     egress.ownPorts = {static_cast<int>(m_node.settings->integer(u"server"_s, u"http_port"_s))};
-    m_sender = std::make_unique<MessageSender>(SenderMeans{.database = m_node.database, .owner = m_node.leases->owner(),
-                                                           .dataFolder = m_node.settings->path(u"paths"_s, u"data"_s), .egress = std::move(egress),
-                                                           .mailer = m_node.mailer, .clock = m_node.clock, .boot = m_node.boot, .metrics = m_metrics});
+    m_sender = std::make_unique<MessageSender>(SenderMeans{.database = m_node.database,
+                                                           .owner = m_node.leases->owner(),
+                                                           .dataFolder = m_node.settings->path(u"paths"_s, u"data"_s),
+                                                           .egress = std::move(egress),
+                                                           .mailer = m_node.mailer,
+                                                           .clock = m_node.clock,
+                                                           .boot = m_node.boot,
+                                                           .metrics = m_metrics});
     m_thread = std::thread([this] { run(); });
 }
 
@@ -84,9 +93,14 @@ std::unique_ptr<AlertDeliveryNode::Graph> AlertDeliveryNode::connect()
     if (!state)
         return nullptr;
     Graph &made = *graph;
-    FlushNode node{.owner = m_node.leases->owner(), .clusterId = state->clusterId, .rootUrl = m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString(),
-                   .configOf = [&made](OrgId orgId, qint64 version) { return made.configOf(orgId, version); }, .whyUnsendable = {}, .hasRoom = {}};
-    graph->notifier = std::make_unique<Notifier>(*graph->database, *m_sender, NotifierMeans{.node = std::move(node), .boot = m_node.boot, .metrics = m_metrics});
+    FlushNode node{.owner = m_node.leases->owner(),
+                   .clusterId = state->clusterId,
+                   .rootUrl = m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString(),
+                   .configOf = [&made](OrgId orgId, qint64 version) { return made.configOf(orgId, version); },
+                   .whyUnsendable = {},
+                   .hasRoom = {}};
+    graph->notifier = std::make_unique<Notifier>(*graph->database, *m_sender,
+                                                 NotifierMeans{.node = std::move(node), .boot = m_node.boot, .metrics = m_metrics});
     return graph;
 }
 
@@ -115,33 +129,36 @@ void AlertDeliveryNode::run()
         const bool isMore = look(graph);
         lock.lock();
         if (!isMore) // not all nodes at once
-            m_stopped.wait_for(lock, Notifier::interval * QRandomGenerator::global()->bounded(70, 131) / 100, [this] { return m_isStopping; });
+            m_stopped.wait_for(lock, Notifier::interval * QRandomGenerator::global()->bounded(70, 131) / 100,
+                               [this] { return m_isStopping; });
     }
 }
 
 AlertDeliveryWorker::AlertDeliveryWorker(WorkerBase &worker, Needs needs)
     : ledger(worker.database),
-      routes(ledger, worker.node.clock, [rules = &needs.get<AlertingWorker>().rules, rights = &needs.get<PermissionsWorker>().service](const Principal &caller) {
-          return rights->rightsOf(caller).and_then([&](const CallerRights &all) -> Result<std::optional<std::set<QString>>> {
-              if (all.uniform().value_or(Right::None) >= Right::View)
-                  return std::nullopt;
-              return rules->list(caller, {}).map([](const std::vector<AlertRule> &found) {
-                  std::set<QString> uids;
-                  for (const AlertRule &rule : found)
-                      uids.insert(rule.uid);
-                  return std::optional(std::move(uids));
-              });
-          });
-      })
-{
-}
+      routes(ledger, worker.node.clock,
+             [rules = &needs.get<AlertingWorker>().rules, rights = &needs.get<PermissionsWorker>().service](const Principal &caller) {
+                 return rights->rightsOf(caller).and_then([&](const CallerRights &all) -> Result<std::optional<std::set<QString>>> {
+                     if (all.uniform().value_or(Right::None) >= Right::View)
+                         return std::nullopt;
+                     return rules->list(caller, {}).map([](const std::vector<AlertRule> &found) {
+                         std::set<QString> uids;
+                         for (const AlertRule &rule : found)
+                             uids.insert(rule.uid);
+                         return std::optional(std::move(uids));
+                     });
+                 });
+             })
+{}
 
 std::vector<PeriodicJob> AlertDeliveryWorker::jobs(NodeBase &node)
 {
     const Millis keptFor = node.settings->duration(u"unified_alerting"_s, u"notification_log_retention"_s);
     return {
-        guardedJob(u"alert-messages"_s, 1h, [keptFor](Database &database) { return MessageLedger(database).removeMessages(keptFor, Jobs::batchRows); }),
-        guardedJob(u"alert-groups"_s, 1h, [](Database &database) { return MessageLedger(database).removeIdleGroups(idleGroupsKeptFor, Jobs::batchRows); }),
+        guardedJob(u"alert-messages"_s, 1h,
+                   [keptFor](Database &database) { return MessageLedger(database).removeMessages(keptFor, Jobs::batchRows); }),
+        guardedJob(u"alert-groups"_s, 1h,
+                   [](Database &database) { return MessageLedger(database).removeIdleGroups(idleGroupsKeptFor, Jobs::batchRows); }),
     };
 }
 

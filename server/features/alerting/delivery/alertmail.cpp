@@ -9,7 +9,8 @@ namespace {
 
 QString row(const QString &name, const QString &value)
 {
-    return u"<tr><td style=\"color:#666;padding-right:1em\">"_s + name.toHtmlEscaped() + u"</td><td>"_s + value.toHtmlEscaped() + u"</td></tr>\n"_s;
+    return u"<tr><td style=\"color:#666;padding-right:1em\">"_s + name.toHtmlEscaped() + u"</td><td>"_s + value.toHtmlEscaped() +
+           u"</td></tr>\n"_s;
 }
 
 QString link(const QString &text, const JsonValue &url)
@@ -20,8 +21,9 @@ QString link(const QString &text, const JsonValue &url)
 QString alertHtml(const JsonValue &alert)
 {
     const bool isFiring = alert["status"].string() == "firing";
-    QString html = u"<h2 style=\"font-size:18px;color:%1\">%2: %3</h2>\n<table>\n"_s
-                       .arg(isFiring ? u"#c4162a"_s : u"#1a7f4b"_s, isFiring ? u"Firing"_s : u"Resolved"_s, alert["labels"]["alertname"].text().toHtmlEscaped());
+    QString html = u"<h2 style=\"font-size:18px;color:%1\">%2: %3</h2>\n<table>\n"_s.arg(
+        isFiring ? u"#c4162a"_s : u"#1a7f4b"_s, isFiring ? u"Firing"_s : u"Resolved"_s,
+        alert["labels"]["alertname"].text().toHtmlEscaped());
     for (const char *member : {"annotations", "labels"}) {
         for (const auto &[name, value] : alert[member].members())
             html += row(QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())), value.text());
@@ -54,12 +56,15 @@ Result<Mail> alertMail(const ClaimedMessage &message, const Integration &integra
     if (!payload)
         return tl::unexpected(payload.error());
     const JsonValue root = payload->root();
-    Mail mail{.to = {addresses.front(), {}}, .subject = root["title"].text(), .text = root["message"].text() + u'\n', .html = {},
+    Mail mail{.to = {addresses.front(), {}},
+              .subject = root["title"].text(),
+              .text = root["message"].text() + u'\n',
+              .html = {},
               .id = QString::fromStdString(message.nkey)};
     for (qsizetype i = 1; i < addresses.size(); ++i)
         mail.others.push_back({addresses[i], {}});
-    mail.html = u"<!doctype html>\n<html lang=\"en\">\n<head><meta charset=\"utf-8\"><title>"_s + mail.subject.toHtmlEscaped()
-        + u"</title></head>\n<body style=\"font:16px/1.5 sans-serif;max-width:44em\">\n"_s;
+    mail.html = u"<!doctype html>\n<html lang=\"en\">\n<head><meta charset=\"utf-8\"><title>"_s + mail.subject.toHtmlEscaped() +
+                u"</title></head>\n<body style=\"font:16px/1.5 sans-serif;max-width:44em\">\n"_s;
     for (const JsonValue &alert : root["alerts"].elements())
         mail.html += alertHtml(alert);
     mail.html += u"</body>\n</html>\n"_s;
@@ -72,7 +77,10 @@ DeliveryReport mailReport(const Result<void> &sent)
     if (sent)
         return {.result = Delivered};
     const ErrorCode code = sent.error().code;
-    return {.result = code == ErrorCode::Timeout ? Unsure : code == ErrorCode::Unavailable ? NotDelivered : Rejected, .detail = sent.error().detail};
+    return {.result = code == ErrorCode::Timeout       ? Unsure
+                      : code == ErrorCode::Unavailable ? NotDelivered
+                                                       : Rejected,
+            .detail = sent.error().detail};
 }
 
 } // namespace mdash

@@ -18,9 +18,9 @@ struct ClaimedMessage
     qint64 seq = 0;
     bool isSentOnce = false; // never again where nobody knows whether it arrived
     std::string payload;
-    int fence = 0;   // of the claim: results under an older one count for nothing
+    int fence = 0; // of the claim: results under an older one count for nothing
     int attempt = 0; // how often its body was let go before
-    int doubts = 0;  // above 0 the receiver may have it already
+    int doubts = 0; // above 0 the receiver may have it already
     qint64 decidedAt = 0, claimedAt = 0;
     qint64 configVersion = 0; // newest of the organisation when it was claimed
 };

@@ -20,8 +20,7 @@ DeliveryMetrics::DeliveryMetrics(prometheus::Registry &registry)
                                     .Name("md_notify_takeovers_total")
                                     .Help("Messages taken from a node that was late; armed: it may have sent them.")
                                     .Register(registry))
-{
-}
+{}
 
 DeliveryMetrics::DeliveryMetrics(prometheus::Registry &registry, prometheus::Family<prometheus::Counter> &takeOverFamily)
     : decided(notifyCounter(registry, "md_notify_decided_total", "Messages about alerts that this node decided.")),
@@ -41,7 +40,6 @@ DeliveryMetrics::DeliveryMetrics(prometheus::Registry &registry, prometheus::Fam
                        .Help("Time from the decision to the receiver's answer.")
                        .Register(registry)
                        .Add({}, prometheus::Histogram::BucketBoundaries{0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300}))
-{
-}
+{}
 
 } // namespace mdash

@@ -9,10 +9,10 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 latestLook = 5'000;     // ms by which nodes may be late for a slot; a repetition does not wait a whole interval for that
+constexpr qint64 latestLook = 5'000; // ms by which nodes may be late for a slot; a repetition does not wait a whole interval for that
 
 constexpr std::array messageStates{"queued"_L1, "claimed"_L1, "sending"_L1, "sent"_L1, "unknown"_L1, "dead"_L1, "superseded"_L1};
-constexpr std::array flushReasons{"fires"_L1, "resolved"_L1, "repeats"_L1, "rerouted"_L1, "unchanged"_L1,
+constexpr std::array flushReasons{"fires"_L1, "resolved"_L1, "repeats"_L1,  "rerouted"_L1,   "unchanged"_L1,
                                   "waits"_L1, "muted"_L1,    "inactive"_L1, "suppressed"_L1, "notWanted"_L1};
 
 bool isSourceFor(const InhibitRule &rule, const Labels &source, const Labels &target)
@@ -21,16 +21,16 @@ bool isSourceFor(const InhibitRule &rule, const Labels &source, const Labels &ta
         const auto found = labels.find(name);
         return found == labels.end() ? std::string_view() : std::string_view(found->second);
     };
-    return matchesAll(rule.source, source)
-        && std::ranges::all_of(rule.equal, [&](const std::string &name) { return valueIn(source, name) == valueIn(target, name); })
-        && !(matchesAll(rule.source, target) && matchesAll(rule.target, source)); // two of a kind do not hush each other
+    return matchesAll(rule.source, source) &&
+           std::ranges::all_of(rule.equal, [&](const std::string &name) { return valueIn(source, name) == valueIn(target, name); }) &&
+           !(matchesAll(rule.source, target) && matchesAll(rule.target, source)); // two of a kind do not hush each other
 }
 
 bool isInhibited(const FlushQuestion &question, const Labels &labels)
 {
     return std::ranges::any_of(question.config.inhibitRules, [&](const InhibitRule &rule) {
-        return matchesAll(rule.target, labels)
-            && std::ranges::any_of(question.firingLabels, [&](const Labels &source) { return isSourceFor(rule, source, labels); });
+        return matchesAll(rule.target, labels) &&
+               std::ranges::any_of(question.firingLabels, [&](const Labels &source) { return isSourceFor(rule, source, labels); });
     });
 }
 
@@ -89,8 +89,9 @@ void FlushDecision::findTiming()
 {
     const auto holdsNow = [&](const std::string &name) {
         const auto timing = m_question.config.timings.find(name);
-        return timing != m_question.config.timings.end()
-            && std::ranges::any_of(timing->second, [&](const TimeInterval &each) { return each.contains(TimePoint(Millis(m_question.instant))); });
+        return timing != m_question.config.timings.end() && std::ranges::any_of(timing->second, [&](const TimeInterval &each) {
+                   return each.contains(TimePoint(Millis(m_question.instant)));
+               });
     };
     const auto &active = m_question.route.activeTimings;
     if (!active.empty() && std::ranges::none_of(active, holdsNow)) {
@@ -108,7 +109,8 @@ FlushDecision::Known FlushDecision::knownTo(const ToldIntegration &told) const
 {
     const ToldSet held = told.held();
     // Nobody could send it. The ledger says so once, not at each flush.
-    if (told.last && told.last->state == MessageState::Dead && told.last->fence == 0 && told.last->configVersion == m_question.config.version)
+    if (told.last && told.last->state == MessageState::Dead && told.last->fence == 0 &&
+        told.last->configVersion == m_question.config.version)
         return {held, told.last->tells, told.last->decidedAt};
     return {held, held, told.lastToldAt()};
 }
@@ -285,7 +287,8 @@ FlushAnswer decide(const FlushQuestion &question)
         for (const Integration &integration : point->integrations) {
             const auto known = std::ranges::find(told, integration.uid, &ToldIntegration::integrationUid);
             if (known == told.end()) {
-                answer.integrations.push_back(decision.decideFor(integration, {.integrationUid = integration.uid, .seq = question.gridFrom}));
+                answer.integrations.push_back(
+                    decision.decideFor(integration, {.integrationUid = integration.uid, .seq = question.gridFrom}));
                 continue;
             }
             answer.integrations.push_back(decision.decideFor(integration, *known));

@@ -15,7 +15,7 @@ struct LastMessage
 {
     std::string nkey;
     MessageState state = MessageState::Queued;
-    int fence = 0;  // how often somebody took it to send it; 0 and Dead: it cannot be sent as long as the configuration says so
+    int fence = 0; // how often somebody took it to send it; 0 and Dead: it cannot be sent as long as the configuration says so
     int doubts = 0; // events after which it may have arrived although nobody knows
     qint64 configVersion = 0, decidedAt = 0;
     ToldSet tells;
@@ -60,13 +60,17 @@ struct FlushQuestion
 
 enum class FlushReason {
     // a message is written:
-    Fires, Resolved, Repeats, Rerouted,
+    Fires,
+    Resolved,
+    Repeats,
+    Rerouted,
     // none is:
     Unchanged, // it knows
-    Waits,     // its last message is under way, or will be tried again
-    Muted, Inactive, // timings; `detail` names one
+    Waits, // its last message is under way, or will be tried again
+    Muted,
+    Inactive, // timings; `detail` names one
     Suppressed, // all that is new is silenced or inhibited; `detail` names the silences
-    NotWanted,  // something resolved, and it does not want to hear of that
+    NotWanted, // something resolved, and it does not want to hear of that
 };
 [[nodiscard]] QLatin1StringView nameOf(FlushReason reason);
 

@@ -70,7 +70,8 @@ std::string messageKey(const QString &clusterId, const QString &integrationUid, 
 {
     constexpr std::string_view digits = "abcdefghijklmnopqrstuvwxyz234567";
     constexpr int digitBits = 5;
-    QByteArray text = clusterId.toUtf8() + '\n' + integrationUid.toUtf8() + '\n' + QByteArray::fromStdString(groupId) + '\n' + QByteArray::number(seq);
+    QByteArray text =
+        clusterId.toUtf8() + '\n' + integrationUid.toUtf8() + '\n' + QByteArray::fromStdString(groupId) + '\n' + QByteArray::number(seq);
     text += '\n' + content.tells.bytes();
     for (const std::size_t i : content.resolved)
         text += '\n' + QByteArray::number(toldHashOf(instances[i]));
@@ -90,13 +91,15 @@ Result<GroupFlusher::DueGroups> GroupFlusher::findDue()
 {
     DueGroups due;
     return m_database
-        .forEach(u"SELECT '' AS group_id, 0 AS late, SCANNOW AS now UNION ALL SELECT group_id, late, now FROM (SELECT group_id, SCANNOW - next_flush_at AS late,"
-                 " SCANNOW AS now FROM alert_group WHERE next_flush_at <= SCANNOW ORDER BY next_flush_at LIMIT %1) AS due"_s.arg(mostDue),
-                 {}, [&](const Row &row) {
-                     due.now = row.integer(2);
-                     if (std::string id = row.utf8(0); !trimmed(id).empty())
-                         due.groups.push_back({std::move(id), row.integer(1)});
-                 })
+        .forEach(
+            u"SELECT '' AS group_id, 0 AS late, SCANNOW AS now UNION ALL SELECT group_id, late, now FROM (SELECT group_id, SCANNOW - next_flush_at AS late,"
+            " SCANNOW AS now FROM alert_group WHERE next_flush_at <= SCANNOW ORDER BY next_flush_at LIMIT %1) AS due"_s.arg(mostDue),
+            {},
+            [&](const Row &row) {
+                due.now = row.integer(2);
+                if (std::string id = row.utf8(0); !trimmed(id).empty())
+                    due.groups.push_back({std::move(id), row.integer(1)});
+            })
         .map([&] { return std::move(due); });
 }
 
@@ -106,24 +109,25 @@ Result<std::optional<GroupFlusher::Group>> GroupFlusher::lock(const std::string 
                                 " (SELECT MAX(version) FROM alert_config WHERE alert_config.org_id = alert_group.org_id)"
                                 " FROM alert_group WHERE group_id = ? AND next_flush_at <= DBNOW {forupdate} {skiplocked}"_s,
                                 {SqlValue::text(groupId)}, [&](const Row &row) {
-                                    return Group{groupId, row.id<OrgId>(0), row.utf8(1), readLabels(row.utf8(2)), row.integer(3), row.integer(4), row.integer(5)};
+                                    return Group{groupId,        row.id<OrgId>(0), row.utf8(1),   readLabels(row.utf8(2)),
+                                                 row.integer(3), row.integer(4),   row.integer(5)};
                                 });
 }
 
 Result<GroupFlusher::Members> GroupFlusher::readMembers(const Group &group)
 {
     Members members;
-    const auto read = m_database.forEach(
-        u"SELECT m.rule_uid, m.labels_hash, i.labels_hash, %1 FROM alert_group_member m LEFT JOIN alert_instance i"
-        " ON i.org_id = m.org_id AND i.rule_uid = m.rule_uid AND i.labels_hash = m.labels_hash WHERE m.group_id = ?"
-        " ORDER BY i.starts_at, m.rule_uid, m.labels_hash"_s.arg(instanceColumns(u"i"_s)),
-        {SqlValue::text(group.id)}, [&](const Row &row) {
-            constexpr int firstOfInstance = 3;
-            if (row.isNull(2))
-                members.orphans.push_back({row.text(0), row.utf8(1)});
-            else
-                members.instances.push_back(readInstance(row, firstOfInstance));
-        });
+    const auto read =
+        m_database.forEach(u"SELECT m.rule_uid, m.labels_hash, i.labels_hash, %1 FROM alert_group_member m LEFT JOIN alert_instance i"
+                           " ON i.org_id = m.org_id AND i.rule_uid = m.rule_uid AND i.labels_hash = m.labels_hash WHERE m.group_id = ?"
+                           " ORDER BY i.starts_at, m.rule_uid, m.labels_hash"_s.arg(instanceColumns(u"i"_s)),
+                           {SqlValue::text(group.id)}, [&](const Row &row) {
+                               constexpr int firstOfInstance = 3;
+                               if (row.isNull(2))
+                                   members.orphans.push_back({row.text(0), row.utf8(1)});
+                               else
+                                   members.instances.push_back(readInstance(row, firstOfInstance));
+                           });
     return read.map([&] { return std::move(members); });
 }
 
@@ -131,7 +135,8 @@ Result<std::vector<ActiveSilence>> GroupFlusher::readSilences(const Group &group
 {
     std::vector<ActiveSilence> silences;
     return m_database
-        .forEach(u"SELECT id, matchers FROM alert_silence WHERE org_id = ? AND ends_at > ? AND starts_at <= ?"_s, {group.orgId, group.now, group.now},
+        .forEach(u"SELECT id, matchers FROM alert_silence WHERE org_id = ? AND ends_at > ? AND starts_at <= ?"_s,
+                 {group.orgId, group.now, group.now},
                  [&](const Row &row) {
                      const auto document = JsonDocument::parse(row.utf8(1));
                      const auto matchers = document.and_then([](const JsonDocument &json) { return readMatchers(json.root()); });
@@ -176,8 +181,9 @@ Result<FlushedGroup> GroupFlusher::decideAndWrite(const Group &group)
         return tl::unexpected(config.error());
     const NotificationRoute *route = findRoute((*config)->root, group.routeUid);
     if (!route) {
-        return m_database.execute(u"UPDATE alert_group SET next_flush_at = ?, last_why = ? WHERE group_id = ?"_s,
-                                  {group.now + waitsForRoute, u"{\"reason\":\"noRoute\"}"_s, SqlValue::text(group.id)})
+        return m_database
+            .execute(u"UPDATE alert_group SET next_flush_at = ?, last_why = ? WHERE group_id = ?"_s,
+                     {group.now + waitsForRoute, u"{\"reason\":\"noRoute\"}"_s, SqlValue::text(group.id)})
             .map([](qint64) { return FlushedGroup(); });
     }
     auto members = readMembers(group);
@@ -186,12 +192,19 @@ Result<FlushedGroup> GroupFlusher::decideAndWrite(const Group &group)
     auto firing = silences ? readFiring(group, **config) : tl::unexpected(silences.error());
     if (!firing)
         return tl::unexpected(firing.error());
-    const FlushQuestion question{.config = **config, .route = *route, .instances = std::move(members->instances), .told = *std::move(told),
-                                 .silences = *std::move(silences), .firingLabels = *std::move(firing), .gridFrom = group.gridFrom, .instant = group.now};
+    const FlushQuestion question{.config = **config,
+                                 .route = *route,
+                                 .instances = std::move(members->instances),
+                                 .told = *std::move(told),
+                                 .silences = *std::move(silences),
+                                 .firingLabels = *std::move(firing),
+                                 .gridFrom = group.gridFrom,
+                                 .instant = group.now};
     return write(group, question, decide(question), members->orphans);
 }
 
-Result<FlushedGroup> GroupFlusher::write(const Group &group, const FlushQuestion &question, const FlushAnswer &answer, const std::vector<Member> &orphans)
+Result<FlushedGroup> GroupFlusher::write(const Group &group, const FlushQuestion &question, const FlushAnswer &answer,
+                                         const std::vector<Member> &orphans)
 {
     FlushedGroup flushed;
     qint64 nextFlushAt = answer.nextFlushAt;
@@ -213,7 +226,9 @@ Result<FlushedGroup> GroupFlusher::write(const Group &group, const FlushQuestion
             continue;
         const qint64 seq = known == question.told.end() ? group.gridFrom : known->seq;
         auto nkey = flush.message ? insert(group, question, flush, seq + 1, flushed) : Result<std::string>();
-        const auto done = nkey ? m_told.write(group.id, flush.integrationUid, flush.message ? seq + 1 : seq, *flush.told, flush.toldAt, *nkey) : tl::unexpected(nkey.error());
+        const auto done =
+            nkey ? m_told.write(group.id, flush.integrationUid, flush.message ? seq + 1 : seq, *flush.told, flush.toldAt, *nkey)
+                 : tl::unexpected(nkey.error());
         if (!done)
             return tl::unexpected(done.error());
         nkeys[i] = *std::move(nkey);
@@ -224,42 +239,76 @@ Result<FlushedGroup> GroupFlusher::write(const Group &group, const FlushQuestion
     const auto done = endMessagesOf(answer.removedIntegrations, question.told).and_then([&] { return removeMembers(group, left); });
     if (!done)
         return tl::unexpected(done.error());
-    return m_database.execute(u"UPDATE alert_group SET next_flush_at = ?, flushes = flushes + 1, last_why = ? WHERE group_id = ?"_s,
-                              {nextFlushAt, SqlValue::text(whyJson(answer, nkeys, group.now)), SqlValue::text(group.id)})
+    return m_database
+        .execute(u"UPDATE alert_group SET next_flush_at = ?, flushes = flushes + 1, last_why = ? WHERE group_id = ?"_s,
+                 {nextFlushAt, SqlValue::text(whyJson(answer, nkeys, group.now)), SqlValue::text(group.id)})
         .map([&](qint64) { return std::move(flushed); });
 }
 
 Result<bool> GroupFlusher::supersede(const ToldIntegration &told)
 {
-    return m_database.execute(u"UPDATE alert_outbox SET state = 'superseded', finished_at = DBNOW WHERE nkey = ? AND state = 'queued' AND fence = ?"_s,
-                              {SqlValue::text(told.last->nkey), told.last->fence})
+    return m_database
+        .execute(u"UPDATE alert_outbox SET state = 'superseded', finished_at = DBNOW WHERE nkey = ? AND state = 'queued' AND fence = ?"_s,
+                 {SqlValue::text(told.last->nkey), told.last->fence})
         .map(anyRow);
 }
 
-Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion &question, const IntegrationFlush &flush, qint64 seq, FlushedGroup &flushed)
+Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion &question, const IntegrationFlush &flush, qint64 seq,
+                                         FlushedGroup &flushed)
 {
     const MessageContent &content = *flush.message;
     const auto [point, integration] = findIntegration(question.config, flush.integrationUid);
-    const MessageSubject subject{group.orgId, point->name, group.routeUid + ':' + writeLabels(group.labels), group.labels, m_node.rootUrl, mostAlertsOf(*integration)};
+    const MessageSubject subject{group.orgId,  point->name,    group.routeUid + ':' + writeLabels(group.labels),
+                                 group.labels, m_node.rootUrl, mostAlertsOf(*integration)};
     MessagePayload payload = messagePayload(subject, question.instances, content);
-    ClaimedMessage message{.nkey = messageKey(m_node.clusterId, flush.integrationUid, group.id, seq, question.instances, content), .orgId = group.orgId,
-                           .groupId = group.id, .integrationUid = flush.integrationUid, .seq = seq, .isSentOnce = !integration->repeatsWhenUnsure,
-                           .payload = std::move(payload.json), .fence = 1, .decidedAt = group.now, .claimedAt = group.now,
+    ClaimedMessage message{.nkey = messageKey(m_node.clusterId, flush.integrationUid, group.id, seq, question.instances, content),
+                           .orgId = group.orgId,
+                           .groupId = group.id,
+                           .integrationUid = flush.integrationUid,
+                           .seq = seq,
+                           .isSentOnce = !integration->repeatsWhenUnsure,
+                           .payload = std::move(payload.json),
+                           .fence = 1,
+                           .decidedAt = group.now,
+                           .claimedAt = group.now,
                            .configVersion = question.config.version};
     const QString problem = m_node.whyUnsendable(*integration);
     const bool isOurs = problem.isEmpty() && m_node.hasRoom(*integration);
     const MessageState state = !problem.isEmpty() ? MessageState::Dead : isOurs ? MessageState::Claimed : MessageState::Queued;
     const auto claimTime = static_cast<qint64>(OutboxStore::claimTime.count());
     const auto done = m_database.execute(
-        m_database.dialect().insert(u"alert_outbox"_s, {u"nkey"_s, u"org_id"_s, u"group_id"_s, u"integration_uid"_s, u"seq"_s, u"kind"_s, u"delivery"_s,
-                                                        u"config_version"_s, u"payload"_s, u"tells"_s, u"state"_s, u"owner"_s, u"fence"_s, u"lease_ms"_s,
-                                                        u"lease_until"_s, u"attempt"_s, u"amb"_s, u"available_at"_s, u"decided_at"_s, u"decided_by"_s,
-                                                        u"finished_at"_s, u"last_error"_s, u"receiver"_s, u"title"_s, u"firing"_s, u"resolved"_s}),
-        {SqlValue::text(message.nkey), group.orgId, SqlValue::text(group.id), flush.integrationUid, seq, kindOf(flush),
-         message.isSentOnce ? u"amo"_s : u"alo"_s, question.config.version, SqlValue::text(message.payload), content.tells.bytes(), QString(nameOf(state)),
-         isOurs ? m_node.owner : QString(), isOurs ? 1 : 0, claimTime, isOurs ? group.now + claimTime : 0, 0, 0, group.now, group.now, m_node.owner,
-         problem.isEmpty() ? SqlValue(std::nullopt) : SqlValue(group.now), problem, point->name.left(longestTitle), payload.title.left(longestTitle),
-         static_cast<qint64>(content.firing.size()), static_cast<qint64>(content.resolved.size())});
+        m_database.dialect().insert(
+            u"alert_outbox"_s,
+            {u"nkey"_s,           u"org_id"_s,   u"group_id"_s, u"integration_uid"_s, u"seq"_s,        u"kind"_s,       u"delivery"_s,
+             u"config_version"_s, u"payload"_s,  u"tells"_s,    u"state"_s,           u"owner"_s,      u"fence"_s,      u"lease_ms"_s,
+             u"lease_until"_s,    u"attempt"_s,  u"amb"_s,      u"available_at"_s,    u"decided_at"_s, u"decided_by"_s, u"finished_at"_s,
+             u"last_error"_s,     u"receiver"_s, u"title"_s,    u"firing"_s,          u"resolved"_s}),
+        {SqlValue::text(message.nkey),
+         group.orgId,
+         SqlValue::text(group.id),
+         flush.integrationUid,
+         seq,
+         kindOf(flush),
+         message.isSentOnce ? u"amo"_s : u"alo"_s,
+         question.config.version,
+         SqlValue::text(message.payload),
+         content.tells.bytes(),
+         QString(nameOf(state)),
+         isOurs ? m_node.owner : QString(),
+         isOurs ? 1 : 0,
+         claimTime,
+         isOurs ? group.now + claimTime : 0,
+         0,
+         0,
+         group.now,
+         group.now,
+         m_node.owner,
+         problem.isEmpty() ? SqlValue(std::nullopt) : SqlValue(group.now),
+         problem,
+         point->name.left(longestTitle),
+         payload.title.left(longestTitle),
+         static_cast<qint64>(content.firing.size()),
+         static_cast<qint64>(content.resolved.size())});
     if (!done)
         return tl::unexpected(done.error());
     if (const auto named = nameRules(message, question, content); !named)
@@ -294,8 +343,9 @@ Result<void> GroupFlusher::endMessagesOf(const QStringList &integrations, const 
     for (const ToldIntegration &each : told) {
         if (!integrations.contains(each.integrationUid))
             continue;
-        const auto ended = m_database.execute(u"UPDATE alert_outbox SET state = 'dead', finished_at = DBNOW, last_error = ? WHERE nkey = ? AND state = 'queued'"_s,
-                                              {u"the receiver was removed from its contact point"_s, SqlValue::text(each.last->nkey)});
+        const auto ended = m_database.execute(
+            u"UPDATE alert_outbox SET state = 'dead', finished_at = DBNOW, last_error = ? WHERE nkey = ? AND state = 'queued'"_s,
+            {u"the receiver was removed from its contact point"_s, SqlValue::text(each.last->nkey)});
         if (!ended)
             return tl::unexpected(ended.error());
     }
@@ -313,7 +363,8 @@ Result<void> GroupFlusher::removeMembers(const Group &group, const std::vector<M
             each.append(u"(rule_uid = ? AND labels_hash = ?)"_s);
             values.insert(values.end(), {members[i].ruleUid, SqlValue::text(members[i].labelsHash)});
         }
-        const auto removed = m_database.execute(u"DELETE FROM alert_group_member WHERE group_id = ? AND (%1)"_s.arg(each.join(" OR "_L1)), values);
+        const auto removed =
+            m_database.execute(u"DELETE FROM alert_group_member WHERE group_id = ? AND (%1)"_s.arg(each.join(" OR "_L1)), values);
         if (!removed)
             return tl::unexpected(removed.error());
     }

@@ -76,10 +76,12 @@ private:
     Result<std::vector<ActiveSilence>> readSilences(const Group &group);
     Result<std::vector<Labels>> readFiring(const Group &group, const NotificationConfig &config);
     Result<FlushedGroup> decideAndWrite(const Group &group);
-    Result<FlushedGroup> write(const Group &group, const FlushQuestion &question, const FlushAnswer &answer, const std::vector<Member> &orphans);
+    Result<FlushedGroup> write(const Group &group, const FlushQuestion &question, const FlushAnswer &answer,
+                               const std::vector<Member> &orphans);
     /// False if the last message was taken meanwhile by somebody who sends it.
     Result<bool> supersede(const ToldIntegration &told);
-    Result<std::string> insert(const Group &group, const FlushQuestion &question, const IntegrationFlush &flush, qint64 seq, FlushedGroup &flushed);
+    Result<std::string> insert(const Group &group, const FlushQuestion &question, const IntegrationFlush &flush, qint64 seq,
+                               FlushedGroup &flushed);
     Result<void> nameRules(const ClaimedMessage &message, const FlushQuestion &question, const MessageContent &content);
     Result<void> endMessagesOf(const QStringList &integrations, const std::vector<ToldIntegration> &told);
     Result<void> removeMembers(const Group &group, const std::vector<Member> &members);

@@ -46,13 +46,15 @@ QStringList explain(const MessageLedger::Found &message, const std::vector<Notif
                           u"The other nodes did not send it: the database gives a message to one node at a time."_s};
     for (std::size_t i = 1; i < attempts.size(); ++i) {
         if (attempts[i].node != attempts[i - 1].node && !attempts[i].node.isEmpty())
-            sentences.append(u"Node %1 took it over from node %2, which had not finished in time."_s.arg(attempts[i].node, attempts[i - 1].node));
+            sentences.append(
+                u"Node %1 took it over from node %2, which had not finished in time."_s.arg(attempts[i].node, attempts[i - 1].node));
     }
     for (const NotificationAttempt &attempt : attempts) {
         const bool isDoubtful = attempt.outcome == "lost"_L1 || attempt.outcome == "unsure"_L1;
         if (isDoubtful && message.entry.isRepeatPossible)
-            sentences.append(u"It may have arrived more than once, with the same key, since nobody knows how attempt %1 of node %2 ended: %3."_s
-                                 .arg(QString::number(attempt.attempt), attempt.node, attempt.detail));
+            sentences.append(
+                u"It may have arrived more than once, with the same key, since nobody knows how attempt %1 of node %2 ended: %3."_s.arg(
+                    QString::number(attempt.attempt), attempt.node, attempt.detail));
     }
     return sentences;
 }

@@ -8,15 +8,28 @@ namespace mdash {
 namespace {
 
 constexpr qint64 mostGroups = 5'000;
-const QString entryColumns = u"o.nkey, o.group_id, o.integration_uid, o.receiver, o.title, o.kind, o.state, o.firing, o.resolved, o.decided_at,"
-                             " o.finished_at, o.attempt, o.amb, o.last_error, COALESCE(n.name, o.owner)"_s;
+const QString entryColumns =
+    u"o.nkey, o.group_id, o.integration_uid, o.receiver, o.title, o.kind, o.state, o.firing, o.resolved, o.decided_at,"
+    " o.finished_at, o.attempt, o.amb, o.last_error, COALESCE(n.name, o.owner)"_s;
 const QString entryTables = u"alert_outbox o LEFT JOIN cluster_node n ON n.node_id = SUBSTR(o.owner, 1, 36)"_s;
 
 NotificationEntry readEntry(const Row &row)
 {
-    return {.nkey = row.text(0), .groupId = row.text(1), .integration = row.text(2), .receiver = row.text(3), .title = row.text(4), .kind = row.text(5),
-            .state = row.text(6), .firing = row.integer(7), .resolved = row.integer(8), .decidedAt = row.integer(9), .finishedAt = row.optionalInteger(10),
-            .attempts = row.integer(11), .isRepeatPossible = row.integer(12) > 0, .node = row.text(14), .error = row.text(13)};
+    return {.nkey = row.text(0),
+            .groupId = row.text(1),
+            .integration = row.text(2),
+            .receiver = row.text(3),
+            .title = row.text(4),
+            .kind = row.text(5),
+            .state = row.text(6),
+            .firing = row.integer(7),
+            .resolved = row.integer(8),
+            .decidedAt = row.integer(9),
+            .finishedAt = row.optionalInteger(10),
+            .attempts = row.integer(11),
+            .isRepeatPossible = row.integer(12) > 0,
+            .node = row.text(14),
+            .error = row.text(13)};
 }
 
 void readWhy(std::string_view json, NotificationGroup &group)
@@ -28,7 +41,8 @@ void readWhy(std::string_view json, NotificationGroup &group)
     if (root["at"].exists())
         group.lookedAt = root["at"].integer();
     for (const JsonValue &each : root["integrations"].elements()) {
-        FlushedIntegration flushed{.integration = each["uid"].text(), .reason = each["reason"].text(), .sentence = {}, .detail = {}, .nkey = {}};
+        FlushedIntegration flushed{
+            .integration = each["uid"].text(), .reason = each["reason"].text(), .sentence = {}, .detail = {}, .nkey = {}};
         for (const JsonValue &detail : each["detail"].elements())
             flushed.detail.append(detail.text());
         flushed.sentence = flushSentence(flushed.reason, flushed.detail);
@@ -74,33 +88,44 @@ Result<std::vector<NotificationEntry>> MessageLedger::list(OrgId orgId, const Fi
         where += u" AND "_s + condition;
         values.insert(values.end(), with.begin(), with.end());
     };
-    ask(!filter.rule.isEmpty(), u"o.nkey IN (SELECT nkey FROM alert_message_rule WHERE org_id = ? AND rule_uid = ?)"_s, {orgId, filter.rule});
+    ask(!filter.rule.isEmpty(), u"o.nkey IN (SELECT nkey FROM alert_message_rule WHERE org_id = ? AND rule_uid = ?)"_s,
+        {orgId, filter.rule});
     ask(!filter.group.isEmpty(), u"o.group_id = ?"_s, {filter.group});
     ask(!filter.integration.isEmpty(), u"o.integration_uid = ?"_s, {filter.integration});
     ask(!filter.state.isEmpty(), u"o.state = ?"_s, {filter.state});
     ask(filter.from > 0, u"o.decided_at >= ?"_s, {filter.from});
     ask(filter.to > 0, u"o.decided_at <= ?"_s, {filter.to});
-    ask(!filter.beforeKey.isEmpty(), u"(o.decided_at < ? OR (o.decided_at = ? AND o.nkey < ?))"_s, {filter.beforeTime, filter.beforeTime, filter.beforeKey});
-    return m_database.select(u"SELECT %1 FROM %2 WHERE %3 ORDER BY o.decided_at DESC, o.nkey DESC LIMIT %4"_s.arg(entryColumns, entryTables, where).arg(limit),
-                             values, readEntry);
+    ask(!filter.beforeKey.isEmpty(), u"(o.decided_at < ? OR (o.decided_at = ? AND o.nkey < ?))"_s,
+        {filter.beforeTime, filter.beforeTime, filter.beforeKey});
+    return m_database.select(
+        u"SELECT %1 FROM %2 WHERE %3 ORDER BY o.decided_at DESC, o.nkey DESC LIMIT %4"_s.arg(entryColumns, entryTables, where).arg(limit),
+        values, readEntry);
 }
 
 Result<std::optional<MessageLedger::Found>> MessageLedger::find(OrgId orgId, const QString &nkey)
 {
-    return m_database.selectOne(u"SELECT %1, o.payload, COALESCE(d.name, o.decided_by) FROM %2 LEFT JOIN cluster_node d"
-                                " ON d.node_id = SUBSTR(o.decided_by, 1, 36) WHERE o.org_id = ? AND o.nkey = ?"_s.arg(entryColumns, entryTables),
-                                {orgId, nkey}, [](const Row &row) { return Found{readEntry(row), row.text(16), row.utf8(15)}; });
+    return m_database.selectOne(
+        u"SELECT %1, o.payload, COALESCE(d.name, o.decided_by) FROM %2 LEFT JOIN cluster_node d"
+        " ON d.node_id = SUBSTR(o.decided_by, 1, 36) WHERE o.org_id = ? AND o.nkey = ?"_s.arg(entryColumns, entryTables),
+        {orgId, nkey}, [](const Row &row) {
+            return Found{readEntry(row), row.text(16), row.utf8(15)};
+        });
 }
 
 Result<std::vector<NotificationAttempt>> MessageLedger::attempts(const QString &nkey)
 {
-    return m_database.select(u"SELECT COALESCE(n.name, a.node), a.fence, a.attempt, a.armed_at, a.ended_at, a.outcome, a.detail FROM alert_attempt a"
-                             " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(a.node, 1, 36) WHERE a.nkey = ? ORDER BY a.fence, a.attempt"_s,
-                             {nkey}, [](const Row &row) {
-                                 return NotificationAttempt{.node = row.text(0), .fence = row.integer(1), .attempt = row.integer(2),
-                                                            .armedAt = row.integer(3) > 0 ? std::optional(row.integer(3)) : std::nullopt,
-                                                            .endedAt = row.optionalInteger(4), .outcome = row.text(5), .detail = row.text(6)};
-                             });
+    return m_database.select(
+        u"SELECT COALESCE(n.name, a.node), a.fence, a.attempt, a.armed_at, a.ended_at, a.outcome, a.detail FROM alert_attempt a"
+        " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(a.node, 1, 36) WHERE a.nkey = ? ORDER BY a.fence, a.attempt"_s,
+        {nkey}, [](const Row &row) {
+            return NotificationAttempt{.node = row.text(0),
+                                       .fence = row.integer(1),
+                                       .attempt = row.integer(2),
+                                       .armedAt = row.integer(3) > 0 ? std::optional(row.integer(3)) : std::nullopt,
+                                       .endedAt = row.optionalInteger(4),
+                                       .outcome = row.text(5),
+                                       .detail = row.text(6)};
+        });
 }
 
 Result<std::map<QString, QStringList>> MessageLedger::rulesOf(const std::vector<NotificationEntry> &messages)
@@ -112,8 +137,9 @@ Result<std::map<QString, QStringList>> MessageLedger::rulesOf(const std::vector<
     if (keys.empty())
         return rules;
     const QString marks = QStringList(static_cast<qsizetype>(keys.size()), u"?"_s).join(u',');
-    return m_database.forEach(u"SELECT nkey, rule_uid FROM alert_message_rule WHERE nkey IN (%1) ORDER BY rule_uid"_s.arg(marks), keys,
-                              [&](const Row &row) { rules[row.text(0)].append(row.text(1)); })
+    return m_database
+        .forEach(u"SELECT nkey, rule_uid FROM alert_message_rule WHERE nkey IN (%1) ORDER BY rule_uid"_s.arg(marks), keys,
+                 [&](const Row &row) { rules[row.text(0)].append(row.text(1)); })
         .map([&] { return std::move(rules); });
 }
 
@@ -121,14 +147,17 @@ Result<bool> MessageLedger::settle(OrgId orgId, const QString &nkey, bool hasArr
 {
     return m_database.transact([&](Transaction &) -> Result<bool> {
         // A new fence: a result that comes late has nothing to say any more.
-        const QString change = hasArrived ? u"state = 'sent'"_s : u"state = 'queued', finished_at = NULL, amb = amb + 1, available_at = DBNOW"_s;
-        const auto settled = m_database.execute(u"UPDATE alert_outbox SET %1, fence = fence + 1 WHERE org_id = ? AND nkey = ? AND state = 'unknown'"_s.arg(change),
-                                                {orgId, nkey});
+        const QString change =
+            hasArrived ? u"state = 'sent'"_s : u"state = 'queued', finished_at = NULL, amb = amb + 1, available_at = DBNOW"_s;
+        const auto settled = m_database.execute(
+            u"UPDATE alert_outbox SET %1, fence = fence + 1 WHERE org_id = ? AND nkey = ? AND state = 'unknown'"_s.arg(change),
+            {orgId, nkey});
         if (!settled || *settled == 0)
             return settled.map(anyRow);
-        return m_database.execute(u"INSERT INTO alert_attempt (nkey, fence, attempt, node, armed_at, ended_at, outcome, detail)"
-                                  " SELECT nkey, fence, attempt, '', 0, DBNOW, 'settled', ? FROM alert_outbox WHERE nkey = ?"_s,
-                                  {(hasArrived ? u"%1 said that it arrived"_s : u"%1 had it sent again"_s).arg(who), nkey})
+        return m_database
+            .execute(u"INSERT INTO alert_attempt (nkey, fence, attempt, node, armed_at, ended_at, outcome, detail)"
+                     " SELECT nkey, fence, attempt, '', 0, DBNOW, 'settled', ? FROM alert_outbox WHERE nkey = ?"_s,
+                     {(hasArrived ? u"%1 said that it arrived"_s : u"%1 had it sent again"_s).arg(who), nkey})
             .map(anyRow);
     });
 }
@@ -136,26 +165,30 @@ Result<bool> MessageLedger::settle(OrgId orgId, const QString &nkey, bool hasArr
 Result<std::vector<MessageLedger::Group>> MessageLedger::groups(OrgId orgId)
 {
     std::map<QString, Group> found;
-    const auto read = m_database.forEach(u"SELECT group_id, group_labels, next_flush_at, last_why FROM alert_group WHERE org_id = ? ORDER BY next_flush_at LIMIT %1"_s.arg(mostGroups),
-                                         {orgId}, [&](const Row &row) {
-                                             NotificationGroup group{.groupId = row.text(0), .labels = {}, .alerts = 0, .lookedAt = {}, .nextLookAt = {}, .integrations = {}};
-                                             for (const auto &[name, value] : readLabels(row.utf8(1)))
-                                                 group.labels[QString::fromStdString(name)] = QString::fromStdString(value);
-                                             if (row.integer(2) != neverFlushed)
-                                                 group.nextLookAt = row.integer(2);
-                                             readWhy(row.utf8(3), group);
-                                             const QString id = group.groupId;
-                                             found[id].group = std::move(group);
-                                         });
+    const auto read = m_database.forEach(
+        u"SELECT group_id, group_labels, next_flush_at, last_why FROM alert_group WHERE org_id = ? ORDER BY next_flush_at LIMIT %1"_s.arg(
+            mostGroups),
+        {orgId}, [&](const Row &row) {
+            NotificationGroup group{
+                .groupId = row.text(0), .labels = {}, .alerts = 0, .lookedAt = {}, .nextLookAt = {}, .integrations = {}};
+            for (const auto &[name, value] : readLabels(row.utf8(1)))
+                group.labels[QString::fromStdString(name)] = QString::fromStdString(value);
+            if (row.integer(2) != neverFlushed)
+                group.nextLookAt = row.integer(2);
+            readWhy(row.utf8(3), group);
+            const QString id = group.groupId;
+            found[id].group = std::move(group);
+        });
     const auto members = read.and_then([&] {
-        return m_database.forEach(u"SELECT group_id, rule_uid, COUNT(*) FROM alert_group_member WHERE org_id = ? GROUP BY group_id, rule_uid"_s, {orgId},
-                                  [&](const Row &row) {
-                                      const auto group = found.find(row.text(0));
-                                      if (group == found.end())
-                                          return;
-                                      group->second.rules.append(row.text(1));
-                                      group->second.group.alerts += row.integer(2);
-                                  });
+        return m_database.forEach(
+            u"SELECT group_id, rule_uid, COUNT(*) FROM alert_group_member WHERE org_id = ? GROUP BY group_id, rule_uid"_s, {orgId},
+            [&](const Row &row) {
+                const auto group = found.find(row.text(0));
+                if (group == found.end())
+                    return;
+                group->second.rules.append(row.text(1));
+                group->second.group.alerts += row.integer(2);
+            });
     });
     return members.map([&] {
         std::vector<Group> groups;
@@ -183,17 +216,19 @@ Result<qint64> MessageLedger::removeMessages(Millis olderThan, qint64 most)
 {
     return removeByKey(u"SELECT nkey FROM alert_outbox WHERE finished_at < DBNOW - ? AND state IN ('sent', 'unknown', 'dead', 'superseded')"
                        " AND NOT EXISTS (SELECT 1 FROM alert_told WHERE open_nkey = alert_outbox.nkey) LIMIT %1"_s.arg(most),
-                       {static_cast<qint64>(olderThan.count())}, u"nkey"_s, {u"alert_attempt"_s, u"alert_message_rule"_s, u"alert_outbox"_s});
+                       {static_cast<qint64>(olderThan.count())}, u"nkey"_s,
+                       {u"alert_attempt"_s, u"alert_message_rule"_s, u"alert_outbox"_s});
 }
 
 Result<qint64> MessageLedger::removeIdleGroups(Millis olderThan, qint64 most)
 {
-    return removeByKey(u"SELECT group_id FROM alert_group WHERE next_flush_at = ? AND grid_from < DBNOW - ?"
-                       " AND NOT EXISTS (SELECT 1 FROM alert_group_member WHERE alert_group_member.group_id = alert_group.group_id)"
-                       " AND NOT EXISTS (SELECT 1 FROM alert_outbox WHERE alert_outbox.group_id = alert_group.group_id AND (finished_at IS NULL OR finished_at > DBNOW - ?))"
-                       " LIMIT %1 {forupdate} {skiplocked}"_s.arg(most), // whoever wakes one now waits, and makes it anew
-                       {neverFlushed, static_cast<qint64>(olderThan.count()), static_cast<qint64>(olderThan.count())}, u"group_id"_s,
-                       {u"alert_told"_s, u"alert_group"_s});
+    return removeByKey(
+        u"SELECT group_id FROM alert_group WHERE next_flush_at = ? AND grid_from < DBNOW - ?"
+        " AND NOT EXISTS (SELECT 1 FROM alert_group_member WHERE alert_group_member.group_id = alert_group.group_id)"
+        " AND NOT EXISTS (SELECT 1 FROM alert_outbox WHERE alert_outbox.group_id = alert_group.group_id AND (finished_at IS NULL OR finished_at > DBNOW - ?))"
+        " LIMIT %1 {forupdate} {skiplocked}"_s.arg(most), // whoever wakes one now waits, and makes it anew
+        {neverFlushed, static_cast<qint64>(olderThan.count()), static_cast<qint64>(olderThan.count())}, u"group_id"_s,
+        {u"alert_told"_s, u"alert_group"_s});
 }
 
 } // namespace mdash

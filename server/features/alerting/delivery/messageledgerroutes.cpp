@@ -17,7 +17,6 @@ bool isVisible(const QStringList &rules, const std::optional<std::set<QString>> 
     return !visible || std::ranges::all_of(rules, [&](const QString &rule) { return visible->contains(rule); });
 }
 
-
 } // namespace
 
 void MessageLedgerRoutes::declare(Router &router)
@@ -112,7 +111,10 @@ Result<Response> MessageLedgerRoutes::read(const Request &request, const Princip
     auto attempts = message ? m_ledger.attempts(message->entry.nkey) : tl::unexpected(message.error());
     if (!attempts)
         return tl::unexpected(attempts.error());
-    NotificationDetails details{.notification = message->entry, .rules = rules, .attempts = {}, .explanation = explain(*message, *attempts),
+    NotificationDetails details{.notification = message->entry,
+                                .rules = rules,
+                                .attempts = {},
+                                .explanation = explain(*message, *attempts),
                                 .payload = {message->payload}};
     details.attempts = *std::move(attempts);
     return Response::json(jsonOf(details));

@@ -18,8 +18,7 @@ public:
 
     MessageLedgerRoutes(MessageLedger &ledger, const Clock &clock, VisibleRules visibleRules)
         : m_ledger(ledger), m_clock(clock), m_visibleRules(std::move(visibleRules))
-    {
-    }
+    {}
     void declare(Router &router);
 
 private:

@@ -55,7 +55,8 @@ void writeValues(JsonWriter &json, std::string_view text)
     json.key("values").beginObject();
     for (std::size_t at = text.find(variable); at != std::string_view::npos;) {
         const std::size_t next = text.find(variable, at + 1);
-        const std::string_view entry = text.substr(at + variable.size(), next == std::string_view::npos ? next : next - at - variable.size());
+        const std::string_view entry =
+            text.substr(at + variable.size(), next == std::string_view::npos ? next : next - at - variable.size());
         const std::size_t place = entry.rfind(number);
         double value = 0;
         if (place != std::string_view::npos) {
@@ -75,7 +76,10 @@ public:
         : m_root(subject.rootUrl), m_org("?orgId=" + std::to_string(subject.orgId.value)), m_alert(alert)
     {}
 
-    [[nodiscard]] std::string rule() const { return m_root + "alerting/grafana/" + percentEncode(m_alert.instance.ruleUid.toStdString()) + "/view" + m_org; }
+    [[nodiscard]] std::string rule() const
+    {
+        return m_root + "alerting/grafana/" + percentEncode(m_alert.instance.ruleUid.toStdString()) + "/view" + m_org;
+    }
     [[nodiscard]] std::string silence() const
     {
         std::string url = m_root + "alerting/silence/new" + m_org + "&alertmanager=grafana";

@@ -11,7 +11,7 @@ struct MessageSubject
     QString receiver; // name of the contact point
     std::string groupKey; // equal for all messages of a group
     Labels groupLabels;
-    std::string rootUrl;  // of this installation, ends in '/'
+    std::string rootUrl; // of this installation, ends in '/'
     std::size_t mostAlerts = 0; // that the receiver wants in one message; 0: all
 };
 
@@ -23,6 +23,7 @@ struct MessagePayload
 
 /// The JSON object that webhook receivers know: `receiver`, `status`, `alerts`, what they have in common, `title` and `message` for people.
 /// At most 1 MiB: what does not fit is counted in `truncatedAlerts`. Labels and annotations that begin with `__` are ours and stay here.
-[[nodiscard]] MessagePayload messagePayload(const MessageSubject &subject, const std::vector<AlertInstance> &instances, const MessageContent &content);
+[[nodiscard]] MessagePayload messagePayload(const MessageSubject &subject, const std::vector<AlertInstance> &instances,
+                                            const MessageContent &content);
 
 } // namespace mdash

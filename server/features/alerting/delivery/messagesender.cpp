@@ -26,8 +26,7 @@ const QString placeholderAddress = u"example@email.com"_s;
 } // namespace
 
 MessageSender::MessageSender(SenderMeans means)
-    : m_means(std::move(means)), m_journal(m_means.dataFolder, m_means.clock), m_egress(m_means.egress),
-      m_thread([this] { run(); })
+    : m_means(std::move(means)), m_journal(m_means.dataFolder, m_means.clock), m_egress(m_means.egress), m_thread([this] { run(); })
 {
     m_link->sender = this;
 }
@@ -291,7 +290,8 @@ Result<void> MessageSender::store(const Sending &sending, const DeliveryReport &
     if (!isOurs && isOurs.error().code == ErrorCode::Unavailable)
         return tl::unexpected(isOurs.error());
     if (!isOurs)
-        qCCritical(lcNotify).noquote() << "the result of message" << QString::fromStdString(sending.message.nkey) << "is lost:" << isOurs.error().detail;
+        qCCritical(lcNotify).noquote() << "the result of message" << QString::fromStdString(sending.message.nkey)
+                                       << "is lost:" << isOurs.error().detail;
     count(sending, report, isOurs.value_or(false));
     return {};
 }
@@ -311,7 +311,8 @@ void MessageSender::count(const Sending &sending, const DeliveryReport &report, 
         metrics.dead.Increment();
     if (report.result == DeliveryResult::Unsure)
         (sending.message.isSentOnce ? metrics.unknown : metrics.repeatPossible).Increment();
-    qCWarning(lcNotify).noquote() << "message not delivered" << "integration" << sending.message.integrationUid << "message"
+    qCWarning(lcNotify).noquote() << "message not delivered"
+                                  << "integration" << sending.message.integrationUid << "message"
                                   << QString::fromStdString(sending.message.nkey) << "reason" << report.detail;
 }
 

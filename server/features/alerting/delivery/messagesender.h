@@ -65,7 +65,7 @@ private:
         Millis startedAt{}; // by the boot clock
         std::atomic<qint64> armedAt{0}; // by the database's clock; 0: the body was not let go
         std::shared_ptr<BodyGate> gate; // of a webhook
-        std::promise<bool> mayBegin;    // of a mail
+        std::promise<bool> mayBegin; // of a mail
     };
     using SendingPtr = std::shared_ptr<Sending>;
     struct Event

@@ -21,8 +21,7 @@ NotifierMeans withSender(NotifierMeans means, MessageSender &sender)
 Notifier::Notifier(Database &database, MessageSender &sender, NotifierMeans means)
     : m_database(database), m_sender(sender), m_means(withSender(std::move(means), sender)), m_flusher(database, m_means.node),
       m_outbox(database, m_means.node.owner)
-{
-}
+{}
 
 Result<bool> Notifier::run()
 {
@@ -32,9 +31,8 @@ Result<bool> Notifier::run()
         m_hasRecovered = false;
     }
     const auto isMore = recover().and_then([this] { return m_flusher.findDue(); }).and_then([this](const GroupFlusher::DueGroups &due) {
-        return flushDue(due).and_then([&](bool hasGroups) {
-            return takeDue(due.now).map([hasGroups](bool hasMessages) { return hasGroups || hasMessages; });
-        });
+        return flushDue(due).and_then(
+            [&](bool hasGroups) { return takeDue(due.now).map([hasGroups](bool hasMessages) { return hasGroups || hasMessages; }); });
     });
     if (!isMore)
         m_healthySince.reset();
@@ -64,7 +62,8 @@ Result<bool> Notifier::flushDue(const GroupFlusher::DueGroups &due)
         if (!flushed && flushed.error().code == ErrorCode::Unavailable)
             return tl::unexpected(flushed.error());
         if (!flushed) {
-            qCCritical(lcNotify).noquote() << "nothing is told of alert group" << QString::fromStdString(groupId) << "reason" << flushed.error().detail;
+            qCCritical(lcNotify).noquote() << "nothing is told of alert group" << QString::fromStdString(groupId) << "reason"
+                                           << flushed.error().detail;
             continue;
         }
         if (!*flushed)

@@ -19,7 +19,7 @@ class Notifier
 {
 public:
     static constexpr Millis interval{1'000};
-    static constexpr Millis hold{10'000};       // of unbroken connection, before messages of other nodes are taken
+    static constexpr Millis hold{10'000}; // of unbroken connection, before messages of other nodes are taken
     static constexpr Millis clockJump{2'000}, suspension{38'000}; // a database's clock that jumped ends leases too early
 
     Notifier(Database &database, MessageSender &sender, NotifierMeans means);
@@ -40,7 +40,7 @@ private:
     const NotifierMeans m_means;
     GroupFlusher m_flusher;
     OutboxStore m_outbox;
-    int m_openings = 0;                   // of the connection
+    int m_openings = 0; // of the connection
     std::optional<Millis> m_healthySince; // by the boot clock; none before the first look, and after a failure
     std::optional<qint64> m_databaseLead; // of its clock before the boot clock, ms
     Millis m_suspendedTo{0};

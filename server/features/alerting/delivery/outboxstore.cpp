@@ -44,12 +44,19 @@ Millis deliveryBackoff(int tries)
 
 Result<std::vector<WaitingMessage>> OutboxStore::find(const QString &where, const SqlValues &values)
 {
-    return m_database.select(u"SELECT nkey, integration_uid, state, owner, fence, attempt, delivery FROM alert_outbox WHERE %1 ORDER BY decided_at LIMIT %2"_s
-                                 .arg(where).arg(mostFound),
-                             values, [](const Row &row) {
-                                 return WaitingMessage{row.utf8(0), row.text(1), messageStateOf(row.text(2)), row.text(3), static_cast<int>(row.integer(4)),
-                                                       static_cast<int>(row.integer(5)), row.text(6) == "amo"_L1};
-                             });
+    return m_database.select(
+        u"SELECT nkey, integration_uid, state, owner, fence, attempt, delivery FROM alert_outbox WHERE %1 ORDER BY decided_at LIMIT %2"_s
+            .arg(where)
+            .arg(mostFound),
+        values, [](const Row &row) {
+            return WaitingMessage{row.utf8(0),
+                                  row.text(1),
+                                  messageStateOf(row.text(2)),
+                                  row.text(3),
+                                  static_cast<int>(row.integer(4)),
+                                  static_cast<int>(row.integer(5)),
+                                  row.text(6) == "amo"_L1};
+        });
 }
 
 Result<std::vector<WaitingMessage>> OutboxStore::findDue(const QStringList &busyIntegrations, bool takesOver)
@@ -84,9 +91,10 @@ Result<std::optional<ClaimedMessage>> OutboxStore::claim(const WaitingMessage &m
     const SqlValues which{SqlValue::text(message.nkey), message.fence};
     if (message.state == MessageState::Sending && message.isSentOnce) {
         return m_database.transact([&](Transaction &) -> Result<std::optional<ClaimedMessage>> {
-            const auto ended = m_database.execute(u"UPDATE alert_outbox SET state = 'unknown', finished_at = DBNOW, last_error = ? WHERE nkey = ?"
-                                                  " AND fence = ? AND state = 'sending' AND delivery = 'amo' AND (lease_until < DBNOW OR owner = ?)"_s,
-                                                  {u"nobody knows whether it arrived, and it must not arrive twice"_s, which[0], which[1], former});
+            const auto ended =
+                m_database.execute(u"UPDATE alert_outbox SET state = 'unknown', finished_at = DBNOW, last_error = ? WHERE nkey = ?"
+                                   " AND fence = ? AND state = 'sending' AND delivery = 'amo' AND (lease_until < DBNOW OR owner = ?)"_s,
+                                   {u"nobody knows whether it arrived, and it must not arrive twice"_s, which[0], which[1], former});
             if (!ended)
                 return tl::unexpected(ended.error());
             const auto noted = *ended > 0 ? writeLostAttempt(message) : Result<void>();
@@ -95,12 +103,13 @@ Result<std::optional<ClaimedMessage>> OutboxStore::claim(const WaitingMessage &m
     }
     return m_database.transact([&](Transaction &) -> Result<std::optional<ClaimedMessage>> {
         // amb first: MySQL assigns from left to right.
-        const auto taken = m_database.execute(u"UPDATE alert_outbox SET amb = amb + (CASE WHEN state = 'sending' THEN 1 ELSE 0 END), fence = fence + 1,"
-                                              " owner = ?, state = 'claimed', lease_until = DBNOW + ? WHERE nkey = ? AND fence = ?"
-                                              " AND ((state = 'queued' AND available_at <= DBNOW)"
-                                              " OR (state = 'claimed' AND (lease_until < DBNOW OR owner = ?))"
-                                              " OR (state = 'sending' AND delivery = 'alo' AND (lease_until < DBNOW OR owner = ?)))"_s,
-                                              {m_owner, static_cast<qint64>(claimTime.count()), which[0], which[1], former, former});
+        const auto taken =
+            m_database.execute(u"UPDATE alert_outbox SET amb = amb + (CASE WHEN state = 'sending' THEN 1 ELSE 0 END), fence = fence + 1,"
+                               " owner = ?, state = 'claimed', lease_until = DBNOW + ? WHERE nkey = ? AND fence = ?"
+                               " AND ((state = 'queued' AND available_at <= DBNOW)"
+                               " OR (state = 'claimed' AND (lease_until < DBNOW OR owner = ?))"
+                               " OR (state = 'sending' AND delivery = 'alo' AND (lease_until < DBNOW OR owner = ?)))"_s,
+                               {m_owner, static_cast<qint64>(claimTime.count()), which[0], which[1], former, former});
         if (!taken)
             return tl::unexpected(taken.error());
         if (*taken == 0)
@@ -108,16 +117,24 @@ Result<std::optional<ClaimedMessage>> OutboxStore::claim(const WaitingMessage &m
         const auto noted = message.state == MessageState::Sending ? writeLostAttempt(message) : Result<void>();
         if (!noted)
             return tl::unexpected(noted.error());
-        return m_database.selectOne(u"SELECT org_id, group_id, seq, payload, fence, attempt, amb, decided_at, DBNOW,"
-                                    " (SELECT MAX(version) FROM alert_config WHERE alert_config.org_id = alert_outbox.org_id) FROM alert_outbox WHERE nkey = ?"_s,
-                                    {which[0]}, [&](const Row &row) {
-                                        return ClaimedMessage{.nkey = message.nkey, .orgId = row.id<OrgId>(0), .groupId = row.utf8(1),
-                                                              .integrationUid = message.integrationUid, .seq = row.integer(2),
-                                                              .isSentOnce = message.isSentOnce, .payload = row.utf8(3),
-                                                              .fence = static_cast<int>(row.integer(4)), .attempt = static_cast<int>(row.integer(5)),
-                                                              .doubts = static_cast<int>(row.integer(6)), .decidedAt = row.integer(7),
-                                                              .claimedAt = row.integer(8), .configVersion = row.integer(9)};
-                                    });
+        return m_database.selectOne(
+            u"SELECT org_id, group_id, seq, payload, fence, attempt, amb, decided_at, DBNOW,"
+            " (SELECT MAX(version) FROM alert_config WHERE alert_config.org_id = alert_outbox.org_id) FROM alert_outbox WHERE nkey = ?"_s,
+            {which[0]}, [&](const Row &row) {
+                return ClaimedMessage{.nkey = message.nkey,
+                                      .orgId = row.id<OrgId>(0),
+                                      .groupId = row.utf8(1),
+                                      .integrationUid = message.integrationUid,
+                                      .seq = row.integer(2),
+                                      .isSentOnce = message.isSentOnce,
+                                      .payload = row.utf8(3),
+                                      .fence = static_cast<int>(row.integer(4)),
+                                      .attempt = static_cast<int>(row.integer(5)),
+                                      .doubts = static_cast<int>(row.integer(6)),
+                                      .decidedAt = row.integer(7),
+                                      .claimedAt = row.integer(8),
+                                      .configVersion = row.integer(9)};
+            });
     });
 }
 
@@ -159,13 +176,14 @@ Result<bool> OutboxStore::finish(const ClaimedMessage &message, const DeliveryRe
             return counted;
         const int attempt = message.attempt + (report.armedAt > 0 ? 1 : 0);
         const QString detail = *counted || report.result != DeliveryResult::Delivered
-            ? report.detail
-            : u"delivered late: another node had taken the message over"_s;
+                                   ? report.detail
+                                   : u"delivered late: another node had taken the message over"_s;
         // Whoever took the message over has noted this attempt as lost.
         return m_database
             .execute(m_database.dialect().upsert(u"alert_attempt"_s, {u"nkey"_s, u"fence"_s, u"attempt"_s},
                                                  {u"node"_s, u"armed_at"_s, u"ended_at"_s, u"outcome"_s, u"detail"_s}),
-                     {SqlValue::text(message.nkey), message.fence, attempt, m_owner, report.armedAt, report.endedAt, QString(nameOf(report)), detail})
+                     {SqlValue::text(message.nkey), message.fence, attempt, m_owner, report.armedAt, report.endedAt,
+                      QString(nameOf(report)), detail})
             .map([&](qint64) { return *counted; });
     });
 }
@@ -173,9 +191,10 @@ Result<bool> OutboxStore::finish(const ClaimedMessage &message, const DeliveryRe
 Result<bool> OutboxStore::finishDelivered(const std::string &nkey, int fence)
 {
     return m_database
-        .execute(u"UPDATE alert_outbox SET state = 'sent', finished_at = DBNOW, last_error = '' WHERE nkey = ? AND fence = ? AND owner LIKE ?"
-                 " AND state IN ('sending', 'unknown')"_s,
-                 {SqlValue::text(nkey), fence, nodeOf(m_owner) + u"/%"_s})
+        .execute(
+            u"UPDATE alert_outbox SET state = 'sent', finished_at = DBNOW, last_error = '' WHERE nkey = ? AND fence = ? AND owner LIKE ?"
+            " AND state IN ('sending', 'unknown')"_s,
+            {SqlValue::text(nkey), fence, nodeOf(m_owner) + u"/%"_s})
         .map(anyRow);
 }
 

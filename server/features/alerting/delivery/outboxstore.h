@@ -10,7 +10,7 @@ namespace mdash {
 enum class DeliveryResult {
     Delivered,
     NotDelivered, // surely: no byte of the body left, or the receiver said that it did not take it
-    Rejected,     // and never will be
+    Rejected, // and never will be
     Unsure,
 };
 

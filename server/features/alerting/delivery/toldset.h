@@ -10,7 +10,10 @@ namespace mdash {
 
 /// The same on each node: told sets name instances by it.
 [[nodiscard]] quint64 toldHashOf(const QString &ruleUid, std::string_view labelsHash);
-[[nodiscard]] inline quint64 toldHashOf(const AlertInstance &instance) { return toldHashOf(instance.ruleUid, instance.labelsHash); }
+[[nodiscard]] inline quint64 toldHashOf(const AlertInstance &instance)
+{
+    return toldHashOf(instance.ruleUid, instance.labelsHash);
+}
 
 /// The instances of a group that a receiver holds as firing, surely or maybe: after a message of which nobody knows whether it arrived
 /// both can be true. As alert_told.told and alert_outbox.tells have it: sorted, 8 bytes of the hash and 1 byte.

@@ -8,23 +8,31 @@ namespace mdash {
 
 Result<std::vector<ToldIntegration>> ToldStore::of(const std::string &groupId)
 {
-    return m_database.select(u"SELECT t.integration_uid, t.seq, t.told, t.told_at, o.nkey, o.state, o.fence, o.amb, o.config_version, o.decided_at, o.tells"
-                             " FROM alert_told t LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey WHERE t.group_id = ? ORDER BY t.integration_uid"_s,
-                             {SqlValue::text(groupId)}, [](const Row &row) {
-                                 ToldIntegration told{row.text(0), row.integer(1), ToldSet::fromBytes(row.bytes(2)), row.integer(3), std::nullopt};
-                                 if (!row.isNull(4))
-                                     told.last = LastMessage{row.utf8(4), messageStateOf(row.text(5)), static_cast<int>(row.integer(6)),
-                                                             static_cast<int>(row.integer(7)), row.integer(8), row.integer(9),
-                                                             ToldSet::fromBytes(row.bytes(10))};
-                                 return told;
-                             });
+    return m_database.select(
+        u"SELECT t.integration_uid, t.seq, t.told, t.told_at, o.nkey, o.state, o.fence, o.amb, o.config_version, o.decided_at, o.tells"
+        " FROM alert_told t LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey WHERE t.group_id = ? ORDER BY t.integration_uid"_s,
+        {SqlValue::text(groupId)}, [](const Row &row) {
+            ToldIntegration told{row.text(0), row.integer(1), ToldSet::fromBytes(row.bytes(2)), row.integer(3), std::nullopt};
+            if (!row.isNull(4))
+                told.last = LastMessage{row.utf8(4),
+                                        messageStateOf(row.text(5)),
+                                        static_cast<int>(row.integer(6)),
+                                        static_cast<int>(row.integer(7)),
+                                        row.integer(8),
+                                        row.integer(9),
+                                        ToldSet::fromBytes(row.bytes(10))};
+            return told;
+        });
 }
 
-Result<void> ToldStore::write(const std::string &groupId, const QString &integrationUid, qint64 seq, const ToldSet &told, qint64 toldAt, const std::string &nkey)
+Result<void> ToldStore::write(const std::string &groupId, const QString &integrationUid, qint64 seq, const ToldSet &told, qint64 toldAt,
+                              const std::string &nkey)
 {
     return m_database
-        .execute(m_database.dialect().upsert(u"alert_told"_s, {u"group_id"_s, u"integration_uid"_s}, {u"seq"_s, u"told"_s, u"told_at"_s, u"open_nkey"_s}),
-                 {SqlValue::text(groupId), integrationUid, seq, told.bytes(), toldAt, nkey.empty() ? SqlValue(std::nullopt) : SqlValue::text(nkey)})
+        .execute(m_database.dialect().upsert(u"alert_told"_s, {u"group_id"_s, u"integration_uid"_s},
+                                             {u"seq"_s, u"told"_s, u"told_at"_s, u"open_nkey"_s}),
+                 {SqlValue::text(groupId), integrationUid, seq, told.bytes(), toldAt,
+                  nkey.empty() ? SqlValue(std::nullopt) : SqlValue::text(nkey)})
         .map([](qint64) {});
 }
 

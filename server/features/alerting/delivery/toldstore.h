@@ -13,7 +13,8 @@ public:
 
     [[nodiscard]] Result<std::vector<ToldIntegration>> of(const std::string &groupId);
     /// @p nkey is that of the message that follows; empty if @p told is what the integration holds now.
-    Result<void> write(const std::string &groupId, const QString &integrationUid, qint64 seq, const ToldSet &told, qint64 toldAt, const std::string &nkey);
+    Result<void> write(const std::string &groupId, const QString &integrationUid, qint64 seq, const ToldSet &told, qint64 toldAt,
+                       const std::string &nkey);
 
     /// Instances that new policies put into another group take along what integrations know of them, so that nobody is told anew.
     Result<void> move(const std::string &from, const std::string &to, const std::vector<quint64> &instances);

@@ -79,7 +79,10 @@ DeliveryReport webhookReport(const Result<EgressResponse> &answer, bool hasBegun
         if (isTooLong && hasBegun)
             return {.result = Delivered};
         const bool isWrong = answer.error().code == ErrorCode::InvalidInput;
-        return {.result = hasBegun ? Unsure : isWrong ? Rejected : NotDelivered, .detail = answer.error().detail,
+        return {.result = hasBegun  ? Unsure
+                          : isWrong ? Rejected
+                                    : NotDelivered,
+                .detail = answer.error().detail,
                 .isTimeout = answer.error().code == ErrorCode::Timeout};
     }
     const int status = answer->status;

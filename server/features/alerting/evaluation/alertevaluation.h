@@ -20,7 +20,7 @@ struct EvaluationOptions
 struct EvaluationSurroundings
 {
     DatabaseOptions database; // for connections of its own
-    QString owner;            // "node id/incarnation"
+    QString owner; // "node id/incarnation"
     const BootClock &clock;
     std::function<bool()> isReady; // the node; any thread
     std::function<QueryBackends(const Executor &)> backendsOn;
@@ -29,8 +29,8 @@ struct EvaluationSurroundings
     prometheus::Registry &registry;
 };
 
-/// Evaluates alert rules while it lives, on threads and connections that serve no request: two or more evaluate and record, one knows what is
-/// due, one follows rules, policies and shards. Its end gives the node's shards to others.
+/// Evaluates alert rules while it lives, on threads and connections that serve no request: two or more evaluate and record, one knows what
+/// is due, one follows rules, policies and shards. Its end gives the node's shards to others.
 class AlertEvaluation
 {
 public:

@@ -82,8 +82,9 @@ Result<void> AlertGrouping::join()
             return moved;
     }
     for (const Member &member : m_leaving) {
-        const auto left = m_database.execute(u"DELETE FROM alert_group_member WHERE group_id = ? AND org_id = ? AND rule_uid = ? AND labels_hash = ?"_s,
-                                             {SqlValue::text(member.groupId), member.orgId, member.ruleUid, SqlValue::text(member.labelsHash)});
+        const auto left =
+            m_database.execute(u"DELETE FROM alert_group_member WHERE group_id = ? AND org_id = ? AND rule_uid = ? AND labels_hash = ?"_s,
+                               {SqlValue::text(member.groupId), member.orgId, member.ruleUid, SqlValue::text(member.labelsHash)});
         if (!left)
             return tl::unexpected(left.error());
     }

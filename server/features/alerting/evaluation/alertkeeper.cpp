@@ -7,8 +7,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr Millis deletedEvery{60'000};  // a node that had not heard of it may have written of a deleted rule
-constexpr std::size_t fewRules = 10;    // whose states are read one by one
+constexpr Millis deletedEvery{60'000}; // a node that had not heard of it may have written of a deleted rule
+constexpr std::size_t fewRules = 10; // whose states are read one by one
 
 /// Who ends a deleted rule, whose group nobody knows any more.
 int shardOfDeleted(const AlertRuleState &state)
@@ -23,8 +23,7 @@ int shardOfDeleted(const AlertRuleState &state)
 
 AlertKeeper::AlertKeeper(Knowledge knowledge, const BootClock &clock, SettleSoon settleSoon)
     : m_knowledge(knowledge), m_clock(clock), m_settleSoon(std::move(settleSoon))
-{
-}
+{}
 
 Result<void> AlertKeeper::run(EvaluationGraph &graph, bool mayHold)
 {
@@ -35,9 +34,10 @@ Result<void> AlertKeeper::run(EvaluationGraph &graph, bool mayHold)
     m_knowledge.time.set(look->now, asked);
     if (std::exchange(m_configChange, look->configChange) != look->configChange)
         m_knowledge.share.configs.forget();
-    const auto done = followRules(graph, *look)
-                          .and_then([&] { return m_knowledge.shards.renewDue(*graph.database, recordedTo(*look)); })
-                          .and_then([&] { return followShards(graph, *look); });
+    const auto done =
+        followRules(graph, *look).and_then([&] { return m_knowledge.shards.renewDue(*graph.database, recordedTo(*look)); }).and_then([&] {
+            return followShards(graph, *look);
+        });
     const int held = m_knowledge.shards.heldCount();
     m_knowledge.metrics.setShards(held, m_knowledge.shards.highestEpoch());
     if (done && held < AlertGrid::shards) {
@@ -75,7 +75,9 @@ Result<void> AlertKeeper::followRules(EvaluationGraph &graph, const AlertCluster
 Result<void> AlertKeeper::followShards(EvaluationGraph &graph, const AlertClusterLook &look)
 {
     std::vector<std::shared_ptr<TrackedRule>> gained;
-    const auto evaluatedTo = [&look](const TrackedRule &rule) { return look.shards[static_cast<std::size_t>(rule.rule()->grid.shard)].evaluatedTo; };
+    const auto evaluatedTo = [&look](const TrackedRule &rule) {
+        return look.shards[static_cast<std::size_t>(rule.rule()->grid.shard)].evaluatedTo;
+    };
     for (const auto &rule : *m_knowledge.book.rules()) {
         const bool isMine = m_knowledge.shards.epochOf(rule->rule()->grid.shard) > 0;
         if (isMine && !rule->isHeld()) {
@@ -114,7 +116,8 @@ Result<void> AlertKeeper::followShards(EvaluationGraph &graph, const AlertCluste
     return {};
 }
 
-Result<void> AlertKeeper::hold(EvaluationGraph &graph, const std::shared_ptr<TrackedRule> &rule, std::optional<AlertRuleState> state, qint64 evaluatedTo)
+Result<void> AlertKeeper::hold(EvaluationGraph &graph, const std::shared_ptr<TrackedRule> &rule, std::optional<AlertRuleState> state,
+                               qint64 evaluatedTo)
 {
     const PreparedRulePtr known = rule->rule();
     const int shard = known->grid.shard;
@@ -197,8 +200,17 @@ Result<void> AlertKeeper::endDeleted(EvaluationGraph &graph, AlertRuleState stat
             if (const auto done = m_knowledge.shards.raise(*graph.database, shard, state.epoch); !done)
                 return done;
         }
-        AlertRecord record{state.orgId, state.ruleUid, state.ruleVersion, std::max(now, state.lastTick + 1), state.version, "ok", {}, {}, {},
-                           std::move(progress.transitions), (*config)->version > state.configVersion};
+        AlertRecord record{state.orgId,
+                           state.ruleUid,
+                           state.ruleVersion,
+                           std::max(now, state.lastTick + 1),
+                           state.version,
+                           "ok",
+                           {},
+                           {},
+                           {},
+                           std::move(progress.transitions),
+                           (*config)->version > state.configVersion};
         for (const auto &[hash, one] : progress.instances)
             record.instances.push_back(&one);
         const auto written = graph.recorder.record({shard, m_knowledge.shards.epochOf(shard)}, record, **config);

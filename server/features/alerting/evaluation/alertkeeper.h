@@ -35,7 +35,8 @@ private:
     Result<void> followRules(EvaluationGraph &graph, const AlertClusterLook &look);
     /// Reads how things stand with the rules of new shards; forgets it of those that went.
     Result<void> followShards(EvaluationGraph &graph, const AlertClusterLook &look);
-    Result<void> hold(EvaluationGraph &graph, const std::shared_ptr<TrackedRule> &rule, std::optional<AlertRuleState> state, qint64 evaluatedTo);
+    Result<void> hold(EvaluationGraph &graph, const std::shared_ptr<TrackedRule> &rule, std::optional<AlertRuleState> state,
+                      qint64 evaluatedTo);
     /// Ends what was the case with rules that were deleted.
     Result<void> endDeleted(EvaluationGraph &graph, qint64 now);
     Result<void> endDeleted(EvaluationGraph &graph, AlertRuleState state, qint64 now);

@@ -149,7 +149,8 @@ AlertOutcome judge(const PreparedRule &rule, qint64 tick, const QueryResults &da
     }
     const ValueSet &set = *judged->second;
     if (set.values.size() > AlertOutcome::mostInstances) {
-        outcome.trouble = Trouble{true, condition, sourceOf(rule, condition), "condition " + condition + " gave " + tooMany(set.values.size())};
+        outcome.trouble =
+            Trouble{true, condition, sourceOf(rule, condition), "condition " + condition + " gave " + tooMany(set.values.size())};
         return outcome;
     }
     const ValuesByLabels byLabels(values);

@@ -16,12 +16,10 @@ AlertState next(const AlertInstance &instance, bool fires, const AlertRule &rule
         return fires ? AlertState::Alerting : rule.keepFiringFor > Millis(0) ? AlertState::Recovering : AlertState::Normal;
     case AlertState::Recovering:
         return fires ? AlertState::Alerting : lasted < rule.keepFiringFor ? AlertState::Recovering : AlertState::Normal;
-    case AlertState::Pending:
-        return !fires ? AlertState::Normal : lasted < rule.pendingFor ? AlertState::Pending : AlertState::Alerting;
+    case AlertState::Pending: return !fires ? AlertState::Normal : lasted < rule.pendingFor ? AlertState::Pending : AlertState::Alerting;
     case AlertState::Normal:
     case AlertState::NoData:
-    case AlertState::Error:
-        break;
+    case AlertState::Error: break;
     }
     return !fires ? AlertState::Normal : rule.pendingFor > Millis(0) ? AlertState::Pending : AlertState::Alerting;
 }
@@ -58,7 +56,10 @@ Wish wishOf(const AlertRule &rule, bool isError)
 class Step
 {
 public:
-    Step(const PreparedRule &rule, AlertInstances before, qint64 tick) : m_rule(rule), m_tick(tick) { m_progress.instances = std::move(before); }
+    Step(const PreparedRule &rule, AlertInstances before, qint64 tick) : m_rule(rule), m_tick(tick)
+    {
+        m_progress.instances = std::move(before);
+    }
 
     AlertProgress run(const AlertOutcome &outcome)
     {

@@ -25,9 +25,9 @@ struct AlertProgress
     AlertInstances instances;
     std::vector<AlertTransition> transitions; // of this instant
     std::set<std::string> changed; // hashes of instances whose row differs from before
-    bool hasOtherNormal = false;   // the set of Normal instances differs from before
+    bool hasOtherNormal = false; // the set of Normal instances differs from before
     std::string health = "ok"; // ok, nodata or error
-    std::string error;         // why not ok, or what of the rule cannot be read
+    std::string error; // why not ok, or what of the rule cannot be read
 };
 
 /// What follows for @p rule when @p outcome is found after @p before. Missed evaluations neither start nor end a timer.

@@ -22,20 +22,21 @@ Result<bool> AlertRecorder::claim(const ShardHold &hold, const AlertRecord &reco
 {
     if (record.version == 0) {
         const auto made = m_database.insertIfAbsent(u"alert_rule_state"_s,
-                                                    {u"org_id"_s, u"rule_uid"_s, u"version"_s, u"epoch"_s, u"last_tick"_s, u"rule_version"_s,
-                                                     u"config_version"_s, u"health"_s, u"last_error"_s, u"normal"_s},
+                                                    {u"org_id"_s, u"rule_uid"_s, u"version"_s, u"epoch"_s, u"last_tick"_s,
+                                                     u"rule_version"_s, u"config_version"_s, u"health"_s, u"last_error"_s, u"normal"_s},
                                                     {record.orgId, record.ruleUid, 0, 0, 0, 0, 0, QString(), QString(), QByteArray("")});
         if (!made || !*made)
             return made;
     }
     return m_database
-        .execute(u"UPDATE alert_rule_state SET version = version + 1, epoch = ?, last_tick = ?, rule_version = ?, config_version = ?, health = ?,"
-                 " last_error = ?, normal = ? WHERE org_id = ? AND rule_uid = ? AND version = ? AND epoch <= ? AND last_tick < ?"
-                 " AND rule_version <= ? AND config_version <= ?"
-                 " AND EXISTS (SELECT 1 FROM alert_shard WHERE shard = ? AND owner = ? AND epoch = ?)"_s,
-                 {hold.epoch, record.tick, record.ruleVersion, configVersion, SqlValue::text(record.health), SqlValue::text(record.error),
-                  packNormal(record.normal), record.orgId, record.ruleUid, record.version, hold.epoch, record.tick, record.ruleVersion, configVersion,
-                  hold.shard, m_owner, hold.epoch})
+        .execute(
+            u"UPDATE alert_rule_state SET version = version + 1, epoch = ?, last_tick = ?, rule_version = ?, config_version = ?, health = ?,"
+            " last_error = ?, normal = ? WHERE org_id = ? AND rule_uid = ? AND version = ? AND epoch <= ? AND last_tick < ?"
+            " AND rule_version <= ? AND config_version <= ?"
+            " AND EXISTS (SELECT 1 FROM alert_shard WHERE shard = ? AND owner = ? AND epoch = ?)"_s,
+            {hold.epoch, record.tick, record.ruleVersion, configVersion, SqlValue::text(record.health), SqlValue::text(record.error),
+             packNormal(record.normal), record.orgId, record.ruleUid, record.version, hold.epoch, record.tick, record.ruleVersion,
+             configVersion, hold.shard, m_owner, hold.epoch})
         .map(anyRow);
 }
 
@@ -44,13 +45,13 @@ Result<void> AlertRecorder::writeInstances(const AlertRecord &record)
     std::vector<SqlValues> rows;
     for (const AlertInstance *one : record.instances) {
         rows.push_back({record.orgId, record.ruleUid, SqlValue::text(one->labelsHash), SqlValue::text(writeLabels(one->labels)),
-                        SqlValue::text(writeLabels(one->annotations)), nameOf(one->state), SqlValue::text(one->reason), SqlValue::text(one->value),
-                        one->startsAt, one->since, SqlValue(one->resolvedAt), one->lastTick});
+                        SqlValue::text(writeLabels(one->annotations)), nameOf(one->state), SqlValue::text(one->reason),
+                        SqlValue::text(one->value), one->startsAt, one->since, SqlValue(one->resolvedAt), one->lastTick});
     }
     return writeRows(m_database, rows, [](const Dialect &dialect, qsizetype count) {
         return dialect.upsert(u"alert_instance"_s, {u"org_id"_s, u"rule_uid"_s, u"labels_hash"_s},
-                              {u"labels"_s, u"annotations"_s, u"state"_s, u"reason"_s, u"value"_s, u"starts_at"_s, u"since"_s, u"resolved_at"_s,
-                               u"last_tick"_s},
+                              {u"labels"_s, u"annotations"_s, u"state"_s, u"reason"_s, u"value"_s, u"starts_at"_s, u"since"_s,
+                               u"resolved_at"_s, u"last_tick"_s},
                               count);
     });
 }

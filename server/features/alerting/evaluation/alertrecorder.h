@@ -20,7 +20,7 @@ struct AlertRecord
     QString ruleUid;
     int ruleVersion = 0;
     qint64 tick = 0;
-    qint64 version = 0;    // of the row that this follows; 0: there is none
+    qint64 version = 0; // of the row that this follows; 0: there is none
     std::string health, error;
     NormalInstances normal;
     std::vector<const AlertInstance *> instances; // whose rows change

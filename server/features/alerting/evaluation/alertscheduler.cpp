@@ -8,10 +8,10 @@ constexpr std::size_t mostRulesOfRun = 100; // so that several threads share the
 
 } // namespace
 
-AlertScheduler::AlertScheduler(AlertKeeper::Knowledge knowledge, EvaluationMode mode, EvaluationRun::Limits limits, const BootClock &clock, Post post)
+AlertScheduler::AlertScheduler(AlertKeeper::Knowledge knowledge, EvaluationMode mode, EvaluationRun::Limits limits, const BootClock &clock,
+                               Post post)
     : m_knowledge(knowledge), m_mode(mode), m_limits(limits), m_clock(clock), m_post(std::move(post))
-{
-}
+{}
 
 void AlertScheduler::close()
 {
@@ -52,10 +52,9 @@ void AlertScheduler::begin(qint64 tick, qint64 dueAt, std::vector<EvaluationRun:
     for (std::size_t first = 0; first < rules.size(); first += mostRulesOfRun) {
         const auto from = rules.begin() + static_cast<std::ptrdiff_t>(first);
         const auto to = rules.begin() + static_cast<std::ptrdiff_t>(std::min(rules.size(), first + mostRulesOfRun));
-        const auto run = std::make_shared<EvaluationRun>(tick, std::vector(std::make_move_iterator(from), std::make_move_iterator(to)), m_limits, m_clock,
-                                                         [this](const EvaluationRun::Rule &rule, qint64 at, QueryResults results) {
-                                                             judgeSoon(rule, at, std::move(results));
-                                                         });
+        const auto run = std::make_shared<EvaluationRun>(
+            tick, std::vector(std::make_move_iterator(from), std::make_move_iterator(to)), m_limits, m_clock,
+            [this](const EvaluationRun::Rule &rule, qint64 at, QueryResults results) { judgeSoon(rule, at, std::move(results)); });
         m_runs.push_back(run);
         m_post([this, run, dueAt](EvaluationGraph &graph) {
             m_knowledge.metrics.setBehind(static_cast<double>(m_knowledge.time.now().value_or(dueAt) - dueAt) / 1'000);

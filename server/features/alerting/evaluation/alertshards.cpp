@@ -9,7 +9,7 @@ namespace mdash {
 namespace {
 
 constexpr qint64 othersAfter = 2'000; // ms that a free shard waits for the node that should have it
-constexpr int firstRelease = 2;       // of programs that evaluate
+constexpr int firstRelease = 2; // of programs that evaluate
 
 QStringView nodeOf(const QString &owner)
 {
@@ -55,7 +55,8 @@ Result<AlertClusterLook> lookAtAlertCluster(Database &database)
                  {static_cast<qint64>(NodeMembership::goneAfter.count()), firstRelease},
                  [&](const Row &row) {
                      if (row.integer(0) == 0) {
-                         look.shards.at(static_cast<std::size_t>(row.integer(1))) = {row.text(2), row.integer(3), row.integer(4), row.integer(5)};
+                         look.shards.at(static_cast<std::size_t>(row.integer(1))) = {row.text(2), row.integer(3), row.integer(4),
+                                                                                     row.integer(5)};
                          look.now = row.integer(6);
                      } else if (row.integer(0) == 1) {
                          look.evaluators.push_back(u"%1/%2"_s.arg(row.text(2)).arg(row.integer(1)));
@@ -71,8 +72,7 @@ Result<AlertClusterLook> lookAtAlertCluster(Database &database)
 
 AlertShards::AlertShards(QString owner, EvaluationMode mode, const BootClock &clock)
     : m_owner(std::move(owner)), m_mode(mode), m_clock(clock), m_changedAt(clock.now()), m_movedAt(clock.now()), m_renewedAt(clock.now())
-{
-}
+{}
 
 /// Who let a lease run out, or gave a shard away, is not the one who should have it now.
 ShardPlan AlertShards::plan(const AlertClusterLook &look, const QString &owner, EvaluationMode mode, bool isSettled, bool takesOver)
@@ -133,9 +133,10 @@ Result<AlertClusterLook> AlertShards::run(Database &database, bool mayHold)
     }
     if (planned.take.empty())
         return look;
-    const auto taken = database.execute(u"UPDATE alert_shard SET epoch = epoch + 1, owner = ?, lease_until = DBNOW + ?"
-                                        " WHERE (lease_until < DBNOW OR (owner <> ? AND owner LIKE ?)) AND shard IN (%1)"_s.arg(shardMarks(planned.take)),
-                                        withShards({m_owner, static_cast<qint64>(leaseTime.count()), m_owner, nodeOf(m_owner).toString() + u"/%"_s}, planned.take));
+    const auto taken = database.execute(
+        u"UPDATE alert_shard SET epoch = epoch + 1, owner = ?, lease_until = DBNOW + ?"
+        " WHERE (lease_until < DBNOW OR (owner <> ? AND owner LIKE ?)) AND shard IN (%1)"_s.arg(shardMarks(planned.take)),
+        withShards({m_owner, static_cast<qint64>(leaseTime.count()), m_owner, nodeOf(m_owner).toString() + u"/%"_s}, planned.take));
     if (!taken)
         return tl::unexpected(taken.error());
     look = lookAtAlertCluster(database); // tells the epochs
@@ -162,8 +163,10 @@ Result<void> AlertShards::give(Database &database, const std::vector<int> &shard
         m_epochs[static_cast<std::size_t>(shard)] = 0;
     return database.transact([&](Transaction &transaction) {
         transaction.publish(u"node"_s, nodeOf(m_owner).toString());
-        return database.execute(u"UPDATE alert_shard SET lease_until = DBNOW - 1 WHERE owner LIKE ? AND lease_until >= DBNOW AND shard IN (%1)"_s.arg(shardMarks(shards)),
-                                withShards({nodeOf(m_owner).toString() + u"/%"_s}, shards))
+        return database
+            .execute(u"UPDATE alert_shard SET lease_until = DBNOW - 1 WHERE owner LIKE ? AND lease_until >= DBNOW AND shard IN (%1)"_s.arg(
+                         shardMarks(shards)),
+                     withShards({nodeOf(m_owner).toString() + u"/%"_s}, shards))
             .map([](qint64) {});
     });
 }
@@ -181,7 +184,8 @@ Result<void> AlertShards::giveBack(Database &database)
 Result<void> AlertShards::raise(Database &database, int shard, qint64 epoch)
 {
     const qint64 present = epochOf(shard);
-    const auto raised = database.execute(u"UPDATE alert_shard SET epoch = ? WHERE shard = ? AND owner = ? AND epoch = ?"_s, {epoch, shard, m_owner, present});
+    const auto raised = database.execute(u"UPDATE alert_shard SET epoch = ? WHERE shard = ? AND owner = ? AND epoch = ?"_s,
+                                         {epoch, shard, m_owner, present});
     if (raised && *raised > 0)
         m_epochs[static_cast<std::size_t>(shard)] = epoch;
     return raised.map([](qint64) {});

@@ -10,8 +10,8 @@ namespace mdash {
 
 /// Who evaluates rules: `[unified_alerting] evaluation_mode`. In each of them the holder of a rule's shard writes its state.
 enum class EvaluationMode {
-    All,    // every node evaluates every rule
-    Shard,  // each node the rules of its shards
+    All, // every node evaluates every rule
+    Shard, // each node the rules of its shards
     Single, // one node holds all shards
 };
 
@@ -36,12 +36,13 @@ struct ShardPlan
     std::vector<int> take, give;
 };
 
-/// Holds shards for a node: takes what is free, renews, and gives away what another node should have. One thread, but for what says otherwise.
+/// Holds shards for a node: takes what is free, renews, and gives away what another node should have. One thread, but for what says
+/// otherwise.
 class AlertShards
 {
 public:
     static constexpr Millis leaseTime{15'000}, renewEvery{5'000}, lookEvery{2'000};
-    static constexpr Millis settled{30'000};    // membership unchanged, before shards move
+    static constexpr Millis settled{30'000}; // membership unchanged, before shards move
     static constexpr std::size_t mostMoves = 8; // in 5 s
     static constexpr Millis clockJump{2'000}, suspension{38'000};
 
@@ -61,7 +62,8 @@ public:
     [[nodiscard]] int heldCount() const; // any thread
     [[nodiscard]] qint64 highestEpoch() const; // any thread
 
-    [[nodiscard]] static ShardPlan plan(const AlertClusterLook &look, const QString &owner, EvaluationMode mode, bool isSettled, bool takesOver);
+    [[nodiscard]] static ShardPlan plan(const AlertClusterLook &look, const QString &owner, EvaluationMode mode, bool isSettled,
+                                        bool takesOver);
 
 private:
     void note(const AlertClusterLook &look);

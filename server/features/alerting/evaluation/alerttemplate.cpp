@@ -77,7 +77,8 @@ std::optional<NumberFormat> readFormat(std::string_view text)
     const auto match = pattern.match(fromUtf8(text));
     if (!match.hasMatch())
         return std::nullopt;
-    NumberFormat format{match.captured(1).toStdString(), {}, match.captured(5).front().toLatin1(), match.captured(3).toInt(), 6, false, false};
+    NumberFormat format{
+        match.captured(1).toStdString(), {}, match.captured(5).front().toLatin1(), match.captured(3).toInt(), 6, false, false};
     format.after = (match.captured(6) + (match.captured(7).isEmpty() ? QString() : QStringLiteral("%")) + match.captured(8)).toStdString();
     format.hasSign = match.captured(2) == u'+';
     format.isLeft = match.captured(2) == u'-';
@@ -213,7 +214,8 @@ std::optional<AlertTemplate::Part> AlertTemplate::readInsertion(std::string_view
         if (words.empty())
             return std::nullopt;
         std::size_t taken = 0;
-        if (words.front() == "printf" && words.size() > 1 && words[1].starts_with('"') && readFormat(std::string_view(words[1]).substr(1))) {
+        if (words.front() == "printf" && words.size() > 1 && words[1].starts_with('"') &&
+            readFormat(std::string_view(words[1]).substr(1))) {
             part.calls.push_back({"printf", words[1].substr(1)});
             taken = 2;
         } else if (isFunction(words.front())) {

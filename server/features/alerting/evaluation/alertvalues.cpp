@@ -20,7 +20,9 @@ std::string valueText(const std::optional<double> &value)
     const double size = std::abs(*value);
     const bool isPlain = size == 0 || (size >= 1e-6 && size < 1e21);
     std::array<char, 64> text{};
-    const auto end = std::to_chars(text.data(), text.data() + text.size(), *value, isPlain ? std::chars_format::fixed : std::chars_format::scientific).ptr;
+    const auto end =
+        std::to_chars(text.data(), text.data() + text.size(), *value, isPlain ? std::chars_format::fixed : std::chars_format::scientific)
+            .ptr;
     return {text.data(), end};
 }
 
@@ -48,7 +50,8 @@ std::map<std::string, double> readAlertValues(std::string_view text)
         const std::size_t name = one.find(valueNameEnd), value = one.rfind(valueNumberBegin);
         if (name == one.npos || value == one.npos)
             break;
-        const std::string_view digits = one.substr(value + valueNumberBegin.size() + (one.substr(value + valueNumberBegin.size()).starts_with('+') ? 1 : 0));
+        const std::string_view digits =
+            one.substr(value + valueNumberBegin.size() + (one.substr(value + valueNumberBegin.size()).starts_with('+') ? 1 : 0));
         double number = 0;
         if (std::from_chars(digits.data(), digits.data() + digits.size(), number).ec == std::errc())
             values.emplace(one.substr(valueBegin.size(), name - valueBegin.size()), number);

@@ -37,10 +37,10 @@ EvaluationOptions evaluationOptions(const Settings &settings)
 } // namespace
 
 EvaluationNode::EvaluationNode(NodeBase &node, Needs needs)
-    : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_sourceSettings(needs.get<DataSourcesNode>().settings), m_queries(needs.get<QueriesNode>()),
-      m_shards(needs.get<NodesNode>().shards), m_isEnabled(node.settings->boolean(alertingSection, u"enabled"_s)), m_options(evaluationOptions(*node.settings))
-{
-}
+    : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_sourceSettings(needs.get<DataSourcesNode>().settings),
+      m_queries(needs.get<QueriesNode>()), m_shards(needs.get<NodesNode>().shards),
+      m_isEnabled(node.settings->boolean(alertingSection, u"enabled"_s)), m_options(evaluationOptions(*node.settings))
+{}
 
 std::vector<PeriodicJob> EvaluationNode::jobs(NodeBase &)
 {
@@ -62,7 +62,8 @@ void EvaluationNode::withEvaluation(const std::function<void(AlertEvaluation &)>
 void EvaluationNode::follow(EventBus &bus)
 {
     bus.subscribe(u"node"_s, [this](const ReceivedEvent &) { withEvaluation([](AlertEvaluation &running) { running.wake(); }); });
-    bus.subscribe(u"folder"_s, [this](const ReceivedEvent &) { withEvaluation([](AlertEvaluation &running) { running.readRulesAnew(); }); });
+    bus.subscribe(u"folder"_s,
+                  [this](const ReceivedEvent &) { withEvaluation([](AlertEvaluation &running) { running.readRulesAnew(); }); });
     bus.subscribe(u"datasource"_s, [this](const ReceivedEvent &) { forget(); });
 }
 
@@ -76,9 +77,10 @@ void EvaluationNode::start()
     if (!m_isEnabled)
         return;
     auto running = std::make_unique<AlertEvaluation>(
-        m_options, EvaluationSurroundings{m_node.database, m_node.leases->owner(), m_node.boot, [this] { return m_node.health.state() == NodeState::Ready; },
-                                          [this](const Executor &executor) { return m_queries.backendsOn(executor); }, m_keys, m_sourceSettings,
-                                          *m_node.registry});
+        m_options, EvaluationSurroundings{m_node.database, m_node.leases->owner(), m_node.boot,
+                                          [this] { return m_node.health.state() == NodeState::Ready; },
+                                          [this](const Executor &executor) { return m_queries.backendsOn(executor); }, m_keys,
+                                          m_sourceSettings, *m_node.registry});
     const std::lock_guard lock(m_mutex);
     m_evaluation = std::move(running);
 }

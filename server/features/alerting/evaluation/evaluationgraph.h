@@ -42,8 +42,7 @@ struct EvaluationGraph
         : database(std::move(connection)), dataKeys(*database), secrets(share.keys, dataKeys), sourcesStore(*database),
           sources(*database, sourcesStore, secrets, share.sourceSettings), registry(sources, share.sources),
           queries(registry, share.backends, share.executor), configs(*database, secrets), recorder(*database, share.owner)
-    {
-    }
+    {}
 
     const std::unique_ptr<Database> database;
     DataKeysStore dataKeys;

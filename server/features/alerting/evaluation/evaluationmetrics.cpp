@@ -17,13 +17,17 @@ prometheus::Gauge &evaluationGauge(prometheus::Registry &registry, const char *n
 
 EvaluationMetrics::EvaluationMetrics(prometheus::Registry &registry)
     : m_evaluations(evaluationCounter(registry, "md_alert_evaluations_total", "Evaluations of alert rules by this node.")),
-      m_fieldEvaluations(evaluationCounter(registry, "grafana_alerting_rule_evaluations_total", "Evaluations of alert rules by this node.")),
+      m_fieldEvaluations(
+          evaluationCounter(registry, "grafana_alerting_rule_evaluations_total", "Evaluations of alert rules by this node.")),
       m_failures(evaluationCounter(registry, "md_alert_evaluation_failures_total", "Evaluations that ended with an error.")),
-      m_fieldFailures(evaluationCounter(registry, "grafana_alerting_rule_evaluation_failures_total", "Evaluations that ended with an error.")),
-      m_missed(evaluationCounter(registry, "md_alert_evaluations_missed_total", "Evaluations that did not begin, since the one before was not over.")),
+      m_fieldFailures(
+          evaluationCounter(registry, "grafana_alerting_rule_evaluation_failures_total", "Evaluations that ended with an error.")),
+      m_missed(evaluationCounter(registry, "md_alert_evaluations_missed_total",
+                                 "Evaluations that did not begin, since the one before was not over.")),
       m_fieldMissed(evaluationCounter(registry, "grafana_alerting_schedule_rule_evaluations_missed_total",
                                       "Evaluations that did not begin, since the one before was not over.")),
-      m_fenced(evaluationCounter(registry, "md_alert_record_fenced_total", "States of rules that were not written, since another node had gone on.")),
+      m_fenced(evaluationCounter(registry, "md_alert_record_fenced_total",
+                                 "States of rules that were not written, since another node had gone on.")),
       m_divergence(prometheus::BuildCounter()
                        .Name("md_alert_divergence_total")
                        .Help("Changes of alerts that this node's own evaluation at the same instant does not confirm.")
@@ -33,9 +37,9 @@ EvaluationMetrics::EvaluationMetrics(prometheus::Registry &registry)
       m_held(evaluationGauge(registry, "md_alert_shards_held", "Shards of rules, of 64, whose state this node writes.")),
       m_epoch(evaluationGauge(registry, "md_alert_shard_epoch", "The highest epoch of them; it grows when a shard changes hands.")),
       m_fieldRules(evaluationGauge(registry, "grafana_alerting_schedule_alert_rules", "Alert rules that this node knows.")),
-      m_fieldHash(evaluationGauge(registry, "grafana_alerting_schedule_alert_rules_hash", "Hash of them, equal on all nodes that know the same rules."))
-{
-}
+      m_fieldHash(evaluationGauge(registry, "grafana_alerting_schedule_alert_rules_hash",
+                                  "Hash of them, equal on all nodes that know the same rules."))
+{}
 
 void EvaluationMetrics::countEvaluation(bool hasFailed)
 {

@@ -60,10 +60,11 @@ void EvaluationRun::ask(QueryService &queries)
     for (Due &one : due) {
         const std::string refId = one.query.refId;
         queries.run(one.orgId, {std::move(one.query)})
-            .then(QtFuture::Launch::Sync, [self = shared_from_this(), number = one.number, attempt = one.attempt, refId](const QueryResults &results) {
-                const auto found = results.find(refId);
-                self->answer(number, attempt, found == results.end() ? QueryResult() : found->second);
-            });
+            .then(QtFuture::Launch::Sync,
+                  [self = shared_from_this(), number = one.number, attempt = one.attempt, refId](const QueryResults &results) {
+                      const auto found = results.find(refId);
+                      self->answer(number, attempt, found == results.end() ? QueryResult() : found->second);
+                  });
     }
     m_open -= isFirst ? 1 : 0;
 }
@@ -146,7 +147,8 @@ bool EvaluationRun::follow()
         *m_isUnwanted = true;
     for (const auto &[number, attempt] : late) {
         QueryResult result;
-        result.error = Error{ErrorCode::Timeout, u"the data source did not answer within %1 s"_s.arg(m_limits.timeout.count() / 1'000.0), {}, {}};
+        result.error =
+            Error{ErrorCode::Timeout, u"the data source did not answer within %1 s"_s.arg(m_limits.timeout.count() / 1'000.0), {}, {}};
         answer(number, attempt, std::move(result));
     }
     return asksAgain;

@@ -66,7 +66,7 @@ private:
         std::vector<std::size_t> asked;
         std::size_t missing = 0; // answers
     };
-    std::vector<Waiting> m_waiting;            // by rule
+    std::vector<Waiting> m_waiting; // by rule
     std::vector<std::size_t> m_withoutQueries; // rules that need no answer
     bool m_isBegun = false;
 };

@@ -25,7 +25,8 @@ DataQuery queryOf(const AlertQuery &from)
 std::string keyOf(const AlertRule &rule, const AlertQuery &query)
 {
     std::string key = std::to_string(rule.orgId.value);
-    for (const std::string &part : {query.datasourceUid, query.queryType, std::to_string(query.from.count()), std::to_string(query.to.count()), query.refId, query.model})
+    for (const std::string &part : {query.datasourceUid, query.queryType, std::to_string(query.from.count()),
+                                    std::to_string(query.to.count()), query.refId, query.model})
         key.append("\n").append(part);
     return key;
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/alerting/rules/alertgrid.h"
 #include "features/alerting/evaluation/alerttemplate.h"
+#include "features/alerting/rules/alertgrid.h"
 #include "features/queries/expressions/expressionengine.h"
 
 namespace mdash {

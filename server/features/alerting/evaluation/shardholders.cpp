@@ -31,19 +31,20 @@ Result<AlertShardsAnswer> ShardHolders::all()
                                          });
     if (!held)
         return tl::unexpected(held.error());
-    const auto groups = m_database.forEach(u"SELECT org_id, folder_uid, rule_group, COUNT(*) FROM alert_rule GROUP BY org_id, folder_uid, rule_group"
-                                           " ORDER BY org_id, folder_uid, rule_group"_s,
-                                           {}, [&](const Row &row) {
-                                               AlertRule rule;
-                                               rule.orgId = row.id<OrgId>(0);
-                                               rule.folderUid = row.text(1);
-                                               rule.group = row.text(2);
-                                               const int number = AlertGrid::of(rule).shard;
-                                               const Shard &shard = shards.at(static_cast<std::size_t>(number));
-                                               answer.groups.push_back({rule.orgId.value, rule.folderUid, rule.group, row.integer(3), number, shard.node, shard.evaluatedTo});
-                                               if (!shard.node.isEmpty())
-                                                   nodes[shard.node].rules += row.integer(3);
-                                           });
+    const auto groups = m_database.forEach(
+        u"SELECT org_id, folder_uid, rule_group, COUNT(*) FROM alert_rule GROUP BY org_id, folder_uid, rule_group"
+        " ORDER BY org_id, folder_uid, rule_group"_s,
+        {}, [&](const Row &row) {
+            AlertRule rule;
+            rule.orgId = row.id<OrgId>(0);
+            rule.folderUid = row.text(1);
+            rule.group = row.text(2);
+            const int number = AlertGrid::of(rule).shard;
+            const Shard &shard = shards.at(static_cast<std::size_t>(number));
+            answer.groups.push_back({rule.orgId.value, rule.folderUid, rule.group, row.integer(3), number, shard.node, shard.evaluatedTo});
+            if (!shard.node.isEmpty())
+                nodes[shard.node].rules += row.integer(3);
+        });
     if (!groups)
         return tl::unexpected(groups.error());
     for (auto &[name, node] : nodes)

@@ -102,7 +102,8 @@ void TrackedRule::forget(qint64 now, qint64 evaluatedTo)
 {
     constexpr qint64 comparedFor = 30'000; // with what the holder wrote
     const std::lock_guard lock(m_mutex);
-    while (!m_results.empty() && (m_results.front().tick < now - resultsKeptFor.count() || m_results.front().tick < evaluatedTo - comparedFor))
+    while (!m_results.empty() &&
+           (m_results.front().tick < now - resultsKeptFor.count() || m_results.front().tick < evaluatedTo - comparedFor))
         m_results.pop_front();
 }
 
@@ -132,7 +133,8 @@ std::optional<AlertOutcome> TrackedRule::takeResult()
 bool TrackedRule::isWorthRecording(const Writing &writing, const AlertProgress &progress, qint64 tick) const
 {
     const AlertRuleState &state = m_held->state;
-    if (state.version == 0 || !progress.transitions.empty() || progress.health != state.health || state.ruleVersion != writing.rule->rule.version)
+    if (state.version == 0 || !progress.transitions.empty() || progress.health != state.health ||
+        state.ruleVersion != writing.rule->rule.version)
         return true;
     const auto isActive = [](const auto &entry) { return entry.second.state != AlertState::Normal; };
     if (writing.config.version > state.configVersion && std::ranges::any_of(progress.instances, isActive))
@@ -150,8 +152,17 @@ Result<bool> TrackedRule::apply(const Writing &writing, AlertProgress progress, 
     held.unwritten.insert(progress.changed.begin(), progress.changed.end());
     held.hasNews = held.hasNews || progress.hasOtherNormal || !progress.changed.empty();
     if (isRecorded) {
-        AlertRecord record{rule.orgId, rule.uid, rule.version, tick, held.state.version, progress.health, progress.error, normalOf(progress.instances),
-                           {}, std::move(progress.transitions), held.state.version > 0 && writing.config.version > held.state.configVersion};
+        AlertRecord record{rule.orgId,
+                           rule.uid,
+                           rule.version,
+                           tick,
+                           held.state.version,
+                           progress.health,
+                           progress.error,
+                           normalOf(progress.instances),
+                           {},
+                           std::move(progress.transitions),
+                           held.state.version > 0 && writing.config.version > held.state.configVersion};
         for (const std::string &hash : held.unwritten) {
             if (const auto one = progress.instances.find(hash); one != progress.instances.end())
                 record.instances.push_back(&one->second);
@@ -161,8 +172,17 @@ Result<bool> TrackedRule::apply(const Writing &writing, AlertProgress progress, 
             return written;
         held.unwritten.clear();
         held.hasNews = false;
-        held.state = {record.orgId, record.ruleUid, record.version + 1, writing.hold.epoch, tick, record.ruleVersion, writing.config.version,
-                      std::move(record.health), std::move(record.error), {}, {}};
+        held.state = {record.orgId,
+                      record.ruleUid,
+                      record.version + 1,
+                      writing.hold.epoch,
+                      tick,
+                      record.ruleVersion,
+                      writing.config.version,
+                      std::move(record.health),
+                      std::move(record.error),
+                      {},
+                      {}};
     }
     held.instances = std::move(progress.instances);
     m_appliedTo = tick;

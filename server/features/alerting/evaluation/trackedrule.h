@@ -36,9 +36,9 @@ public:
     bool release();
 
     enum class Settled {
-        Done,   // nothing is left to record
+        Done, // nothing is left to record
         Fenced, // what this node knew is old; hold() it anew
-        Later,  // the database does not answer
+        Later, // the database does not answer
     };
     /// Applies the results that came, in their order, and records what they change.
     [[nodiscard]] Settled settle(const ShardHold &hold, AlertRecorder &recorder, const NotificationConfig &config, qint64 now);
@@ -55,7 +55,7 @@ private:
         AlertRuleState state; // as in the database, without its instances
         AlertInstances instances;
         std::set<std::string> unwritten; // hashes of instances
-        bool hasNews = false;            // that may wait: values, texts, Normal instances
+        bool hasNews = false; // that may wait: values, texts, Normal instances
     };
     /// What one settle() needs.
     struct Writing

@@ -23,7 +23,8 @@ Result<std::string> ruleJson(const YamlValue &rule)
     }
     std::string queries = "[";
     for (const YamlValue &query : fields.list("data")) {
-        const std::string json = fields.take(query.json(), std::string("{}")), model = fields.take(query["model"].verbatim().json(), std::string("{}"));
+        const std::string json = fields.take(query.json(), std::string("{}")),
+                          model = fields.take(query["model"].verbatim().json(), std::string("{}"));
         queries += (queries.size() > 1 ? "," : "") + withMembersOfObject(json, {{"model", model}});
     }
     members.emplace_back("data", queries + ']');
@@ -142,7 +143,8 @@ Result<void> AlertRuleFiles::applyGroup(const Group &group)
             return tl::unexpected(made.error());
         wanted.folderUid = made->folder.uid;
     }
-    return m_groups.replace(caller, std::move(wanted), ChangedBy::File, AlertGroupsService::UnknownUids::Create).map([](const AlertGroupChange &) {});
+    return m_groups.replace(caller, std::move(wanted), ChangedBy::File, AlertGroupsService::UnknownUids::Create)
+        .map([](const AlertGroupChange &) {});
 }
 
 Result<void> AlertRuleFiles::releaseOthers(const std::vector<Group> &groups)

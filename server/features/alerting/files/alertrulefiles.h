@@ -11,10 +11,10 @@ namespace mdash {
 class AlertRuleFiles final : public ProvisionedKind
 {
 public:
-    AlertRuleFiles(Database &database, AlertRulesStore &store, AlertRulesService &rules, AlertGroupsService &groups, FoldersService &folders)
+    AlertRuleFiles(Database &database, AlertRulesStore &store, AlertRulesService &rules, AlertGroupsService &groups,
+                   FoldersService &folders)
         : m_database(database), m_store(store), m_rules(rules), m_groups(groups), m_folders(folders)
-    {
-    }
+    {}
 
     [[nodiscard]] QString folder() const override { return QStringLiteral("alerting"); }
     [[nodiscard]] QStringList keys() const override { return {QStringLiteral("groups"), QStringLiteral("deleteRules")}; }

@@ -38,7 +38,8 @@ void writeFileRule(JsonWriter &json, const AlertRule &rule)
 template<class Write>
 Result<Response> exported(const Request &request, std::string_view member, Write write)
 {
-    const QString format = request.query("format").value_or(request.header("accept").starts_with("application/json") ? u"json"_s : u"yaml"_s);
+    const QString format =
+        request.query("format").value_or(request.header("accept").starts_with("application/json") ? u"json"_s : u"yaml"_s);
     if (format != "json"_L1 && format != "yaml"_L1)
         return fail(ErrorCode::InvalidInput, u"format: expected json or yaml, got \"%1\""_s.arg(format));
     const std::string json = jsonBody([&](JsonWriter &writer) {
@@ -84,7 +85,9 @@ Result<Response> ExportRoutes::rules(const Request &request, const Principal &ca
         return tl::unexpected(groups.error());
     for (AlertRuleGroup &group : *groups)
         std::erase_if(group.rules, [&](const AlertRule &rule) { return !uid.isEmpty() && rule.uid != uid; });
-    std::erase_if(*groups, [&](const AlertRuleGroup &each) { return each.rules.empty() || (!folders.isEmpty() && !folders.contains(each.folderUid)); });
+    std::erase_if(*groups, [&](const AlertRuleGroup &each) {
+        return each.rules.empty() || (!folders.isEmpty() && !folders.contains(each.folderUid));
+    });
     if (groups->empty() && (!uid.isEmpty() || !request.param("group").isEmpty()))
         return fail(ErrorCode::NotFound, u"there is no such alert rule"_s);
     return exported(request, "groups", [&](JsonWriter &json) {
@@ -108,7 +111,10 @@ Result<Response> ExportRoutes::contactPoints(const Request &request, const Princ
                     continue;
                 json.beginObject().member("orgId", caller.orgId.value).member("name", point.name).key("receivers").beginArray();
                 for (const StoredIntegration &each : point.integrations) {
-                    json.beginObject().member("uid", each.uid).member("type", each.type).rawMember("settings", escapedDollars(redactedSettings(each)));
+                    json.beginObject()
+                        .member("uid", each.uid)
+                        .member("type", each.type)
+                        .rawMember("settings", escapedDollars(redactedSettings(each)));
                     json.member("disableResolveMessage", !each.tellsResolved).endObject();
                 }
                 json.endArray().endObject();
@@ -132,7 +138,11 @@ Result<Response> ExportRoutes::muteTimings(const Request &request, const Princip
     return m_notifications.document(caller.orgId).and_then([&](const NotificationDocument &document) {
         return exported(request, "muteTimes", [&](JsonWriter &json) {
             for (const MuteTiming &timing : document.muteTimings)
-                json.beginObject().member("orgId", caller.orgId.value).member("name", timing.name).rawMember("time_intervals", timing.intervals).endObject();
+                json.beginObject()
+                    .member("orgId", caller.orgId.value)
+                    .member("name", timing.name)
+                    .rawMember("time_intervals", timing.intervals)
+                    .endObject();
         });
     });
 }

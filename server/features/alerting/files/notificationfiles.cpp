@@ -33,18 +33,26 @@ public:
     Result<bool> read()
     {
         each("contactPoints", [&](FileNotifications &into, const YamlValue &, const JsonValue &point) { readContactPoint(into, point); });
-        each("policies", [&](FileNotifications &into, const YamlValue &, const JsonValue &policy) { take(readPolicy(policy), [&](auto read) { into.policies = read; }); });
+        each("policies", [&](FileNotifications &into, const YamlValue &, const JsonValue &policy) {
+            take(readPolicy(policy), [&](auto read) { into.policies = read; });
+        });
         each("muteTimes", [&](FileNotifications &into, const YamlValue &, const JsonValue &timing) {
             take(readMuteTiming(timing), [&](auto read) { into.muteTimings.push_back(read); });
         });
         each("templates", [&](FileNotifications &into, const YamlValue &yaml, const JsonValue &) {
             YamlFields fields(yaml);
-            into.templates.push_back({fields.required("name"), fields.take(yaml["template"].verbatim().text(), QString()).toStdString(), {}});
+            into.templates.push_back(
+                {fields.required("name"), fields.take(yaml["template"].verbatim().text(), QString()).toStdString(), {}});
             take(fields.finish(true), [](bool) {});
         });
-        each("deleteContactPoints", [&](FileNotifications &into, const YamlValue &, const JsonValue &gone) { into.deletedIntegrations.append(gone["uid"].text()); });
-        each("deleteMuteTimes", [&](FileNotifications &into, const YamlValue &, const JsonValue &gone) { into.deletedMuteTimings.append(gone["name"].text()); });
-        each("deleteTemplates", [&](FileNotifications &into, const YamlValue &, const JsonValue &gone) { into.deletedTemplates.append(gone["name"].text()); });
+        each("deleteContactPoints", [&](FileNotifications &into, const YamlValue &, const JsonValue &gone) {
+            into.deletedIntegrations.append(gone["uid"].text());
+        });
+        each("deleteMuteTimes", [&](FileNotifications &into, const YamlValue &, const JsonValue &gone) {
+            into.deletedMuteTimings.append(gone["name"].text());
+        });
+        each("deleteTemplates",
+             [&](FileNotifications &into, const YamlValue &, const JsonValue &gone) { into.deletedTemplates.append(gone["name"].text()); });
         for (const YamlValue &orgId : m_root.list("resetPolicies"))
             m_all[OrgId{m_root.take(orgId.integer(1), qint64{1})}].resetsPolicies = true;
         if (!m_problem.isEmpty())
@@ -102,8 +110,8 @@ private:
 
 QStringList NotificationFiles::keys() const
 {
-    return {u"contactPoints"_s, u"deleteContactPoints"_s, u"policies"_s, u"resetPolicies"_s, u"muteTimes"_s, u"deleteMuteTimes"_s, u"templates"_s,
-            u"deleteTemplates"_s};
+    return {u"contactPoints"_s, u"deleteContactPoints"_s, u"policies"_s,  u"resetPolicies"_s,
+            u"muteTimes"_s,     u"deleteMuteTimes"_s,     u"templates"_s, u"deleteTemplates"_s};
 }
 
 Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files, const ProvisioningRules &rules)
@@ -130,7 +138,8 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
         NotificationMarks marks{{}, {}, {}, wanted.policies.has_value()};
         for (const MuteTiming &timing : wanted.muteTimings) {
             marks.muteTimings.append(timing.name);
-            note(u"mute timing "_s + timing.name, m_notifications.setMuteTiming(caller, timing, NotificationsService::Presence::Either, file));
+            note(u"mute timing "_s + timing.name,
+                 m_notifications.setMuteTiming(caller, timing, NotificationsService::Presence::Either, file));
         }
         for (const MessageTemplate &text : wanted.templates) {
             marks.templates.append(text.name);

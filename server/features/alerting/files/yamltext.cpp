@@ -11,8 +11,8 @@ namespace {
 std::string keyText(std::string_view key)
 {
     constexpr std::string_view words[] = {"y", "n", "yes", "no", "on", "off", "true", "false", "null"};
-    const bool isPlain = !key.empty() && !(key.front() >= '0' && key.front() <= '9') && std::ranges::all_of(key, isWord)
-                         && std::ranges::find(words, lowered(key)) == std::end(words);
+    const bool isPlain = !key.empty() && !(key.front() >= '0' && key.front() <= '9') && std::ranges::all_of(key, isWord) &&
+                         std::ranges::find(words, lowered(key)) == std::end(words);
     std::string text;
     if (isPlain)
         text = key;

@@ -95,7 +95,8 @@ Result<AlertmanagerConfig> readAlertmanagerConfig(const JsonValue &object)
     BodyReader outer(object), body(outer.requiredObject("alertmanager_config"), u"alertmanager_config"_s);
     AlertmanagerConfig config;
     for (const JsonMember &each : outer.object("template_files").members())
-        config.document.templates.push_back({QString::fromUtf8(each.key.data(), static_cast<qsizetype>(each.key.size())), std::string(each.value.string()), {}});
+        config.document.templates.push_back(
+            {QString::fromUtf8(each.key.data(), static_cast<qsizetype>(each.key.size())), std::string(each.value.string()), {}});
     const JsonValue route = body.requiredObject("route");
     const auto receivers = body.elements("receivers");
     const QString problem = outer.problem().isEmpty() ? body.problem() : outer.problem();

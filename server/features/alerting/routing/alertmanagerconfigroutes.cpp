@@ -24,15 +24,15 @@ Result<Response> AlertmanagerConfigRoutes::replace(const Request &request, const
 {
     return request.json()
         .and_then([](const JsonDocument &body) { return readAlertmanagerConfig(body.root()); })
-        .and_then([&](AlertmanagerConfig config) { return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints)); })
+        .and_then(
+            [&](AlertmanagerConfig config) { return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints)); })
         .map([] { return Response::json(R"({"message":"configuration created"})", 202); });
 }
 
 Result<Response> AlertmanagerConfigRoutes::reset(const Request &, const Principal &caller)
 {
-    return m_notifications.resetAll(caller).map([] {
-        return Response::json(R"({"message":"configuration deleted; the default is applied"})", 202);
-    });
+    return m_notifications.resetAll(caller).map(
+        [] { return Response::json(R"({"message":"configuration deleted; the default is applied"})", 202); });
 }
 
 } // namespace mdash

@@ -5,7 +5,8 @@
 
 namespace mdash {
 
-/// `/api/alertmanager/grafana/config/api/v1/alerts`: contact points, policies and timings as one document, for people's editors. One per worker.
+/// `/api/alertmanager/grafana/config/api/v1/alerts`: contact points, policies and timings as one document, for people's editors. One per
+/// worker.
 class AlertmanagerConfigRoutes
 {
 public:

@@ -61,7 +61,8 @@ Result<void> checkSettings(const StoredIntegration &integration, const Integrati
     const QUrl url(settings["url"].text(), QUrl::StrictMode);
     const bool isAddress = url.isValid() && !url.host().isEmpty() && (url.scheme() == "http"_L1 || url.scheme() == "https"_L1);
     if (integration.type == "webhook" && !isAddress)
-        return badIntegration(integration, u"url: expected an address such as https://example.org/hook, got \"%1\""_s.arg(settings["url"].text()));
+        return badIntegration(integration,
+                              u"url: expected an address such as https://example.org/hook, got \"%1\""_s.arg(settings["url"].text()));
     return {};
 }
 

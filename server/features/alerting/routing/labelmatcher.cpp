@@ -57,7 +57,8 @@ Result<std::vector<LabelMatcher>> readMatchers(JsonValue array)
     for (const JsonValue &each : array.elements()) {
         const bool isEqual = each["isEqual"].boolean(true);
         const bool isRegex = each["isRegex"].boolean();
-        LabelMatcher matcher{.label = std::string(each["name"].string()), .op = isEqual ? (isRegex ? Matches : Equal) : (isRegex ? MatchesNot : NotEqual),
+        LabelMatcher matcher{.label = std::string(each["name"].string()),
+                             .op = isEqual ? (isRegex ? Matches : Equal) : (isRegex ? MatchesNot : NotEqual),
                              .value = std::string(each["value"].string())};
         if (matcher.label.empty())
             return fail(ErrorCode::InvalidInput, u"matchers: expected a label's name in each"_s);

@@ -100,8 +100,9 @@ std::optional<Operator> matcherOperatorOf(std::string_view text)
 Result<std::vector<LabelMatcher>> parseMatchers(std::string_view text)
 {
     const auto bad = [&] {
-        return fail(ErrorCode::InvalidInput,
-                    u"bad matcher \"%1\": expected a label, one of = != =~ !~ and a value, such as severity=\"high\""_s.arg(fromUtf8(text)));
+        return fail(
+            ErrorCode::InvalidInput,
+            u"bad matcher \"%1\": expected a label, one of = != =~ !~ and a value, such as severity=\"high\""_s.arg(fromUtf8(text)));
     };
     MatcherReader reader(text);
     const bool isBraced = reader.take('{');
@@ -131,9 +132,8 @@ Result<void> checkMatcher(const LabelMatcher &matcher)
         return {};
     const auto compiled = Regex::compile("^(?:" + matcher.value + ")$");
     if (!compiled)
-        return fail(ErrorCode::InvalidInput, u"matcher of %1: \"%2\" is no regular expression: %3"_s.arg(fromUtf8(matcher.label),
-                                                                                                        fromUtf8(matcher.value),
-                                                                                                        compiled.error().detail));
+        return fail(ErrorCode::InvalidInput, u"matcher of %1: \"%2\" is no regular expression: %3"_s.arg(
+                                                 fromUtf8(matcher.label), fromUtf8(matcher.value), compiled.error().detail));
     return {};
 }
 

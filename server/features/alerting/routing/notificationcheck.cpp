@@ -17,7 +17,8 @@ tl::unexpected<Error> badNotifications(const QString &problem)
 
 Result<void> checkPolicy(const NotificationDocument &document, const NotificationPolicy &policy, const QString &place)
 {
-    const bool isKnown = std::ranges::any_of(document.contactPoints, [&](const StoredContactPoint &each) { return each.name == policy.receiver; });
+    const bool isKnown =
+        std::ranges::any_of(document.contactPoints, [&](const StoredContactPoint &each) { return each.name == policy.receiver; });
     if (!policy.receiver.isEmpty() && !isKnown)
         return badNotifications(u"%1receiver: there is no contact point \"%2\""_s.arg(place, policy.receiver));
     std::set<std::string> labels;
@@ -80,15 +81,16 @@ Result<void> checkNotifications(const NotificationDocument &document)
 
 bool usesContactPoint(const NotificationPolicy &policy, const QString &name)
 {
-    return policy.receiver == name || std::ranges::any_of(policy.routes, [&](const NotificationPolicy &each) { return usesContactPoint(each, name); });
+    return policy.receiver == name ||
+           std::ranges::any_of(policy.routes, [&](const NotificationPolicy &each) { return usesContactPoint(each, name); });
 }
 
 bool usesTiming(const NotificationPolicy &policy, const QString &name)
 {
     const std::string timing = name.toStdString();
-    return std::ranges::find(policy.muteTimings, timing) != policy.muteTimings.end()
-           || std::ranges::find(policy.activeTimings, timing) != policy.activeTimings.end()
-           || std::ranges::any_of(policy.routes, [&](const NotificationPolicy &each) { return usesTiming(each, name); });
+    return std::ranges::find(policy.muteTimings, timing) != policy.muteTimings.end() ||
+           std::ranges::find(policy.activeTimings, timing) != policy.activeTimings.end() ||
+           std::ranges::any_of(policy.routes, [&](const NotificationPolicy &each) { return usesTiming(each, name); });
 }
 
 } // namespace mdash

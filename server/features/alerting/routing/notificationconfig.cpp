@@ -20,7 +20,9 @@ public:
     }
     [[nodiscard]] std::string hex(std::size_t digits) const
     {
-        return sha256Hex(QByteArrayView(m_text.data(), static_cast<qsizetype>(m_text.size()))).first(static_cast<qsizetype>(digits)).toStdString();
+        return sha256Hex(QByteArrayView(m_text.data(), static_cast<qsizetype>(m_text.size())))
+            .first(static_cast<qsizetype>(digits))
+            .toStdString();
     }
     [[nodiscard]] const std::string &text() const { return m_text; }
 

@@ -38,7 +38,7 @@ struct LabelMatcher
 /// One entry of a contact point: a webhook, a list of mail addresses.
 struct Integration
 {
-    QString uid;      // stored, never its place in the list; ≤ 40 characters
+    QString uid; // stored, never its place in the list; ≤ 40 characters
     std::string type; // "webhook", "email", …
     std::string settings = "{}"; // JSON, without secrets
     std::map<std::string, Secret> secrets; // opened, by name of the setting
@@ -53,7 +53,8 @@ struct ContactPoint
     std::vector<Integration> integrations;
 };
 
-/// A node of the policy tree. What it does not say, it has from its parent: whoever makes the tree fills that in. `routes` are tried in order.
+/// A node of the policy tree. What it does not say, it has from its parent: whoever makes the tree fills that in. `routes` are tried in
+/// order.
 struct NotificationRoute
 {
     std::string uid; // 16 hex digits: hash of the parent's uid, the matchers and the number among equal siblings
@@ -103,7 +104,7 @@ using NotificationConfigPtr = std::shared_ptr<const NotificationConfig>;
 /// The group that an instance is told in.
 struct AlertGroupKey
 {
-    std::string groupId;  // 32 hex digits: hash of organisation, route and labels, equal on each node
+    std::string groupId; // 32 hex digits: hash of organisation, route and labels, equal on each node
     const NotificationRoute *route = nullptr; // of the configuration it was made with
     Labels labels;
 };

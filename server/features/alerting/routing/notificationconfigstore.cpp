@@ -12,8 +12,9 @@ namespace {
 constexpr qint64 versionsKeptMs = qint64{30} * 24 * 3'600'000; // as long as the ledger that names them
 
 /// A version counts until the next one begins. The inner SELECT is for MySQL.
-const QString outdated = u"DELETE FROM alert_config WHERE org_id = ? AND version <"
-                         " (SELECT first FROM (SELECT MAX(version) AS first FROM alert_config WHERE org_id = ? AND updated_at < DBNOW - ?) AS kept)"_s;
+const QString outdated =
+    u"DELETE FROM alert_config WHERE org_id = ? AND version <"
+    " (SELECT first FROM (SELECT MAX(version) AS first FROM alert_config WHERE org_id = ? AND updated_at < DBNOW - ?) AS kept)"_s;
 
 SecretPlace placeOf(OrgId orgId, const QString &integrationUid, std::string_view setting)
 {
@@ -100,14 +101,15 @@ Result<NotificationConfigPtr> NotificationConfigStore::find(OrgId orgId)
 
 Result<NotificationDocument> NotificationConfigStore::document(OrgId orgId)
 {
-    const auto newest = m_database.selectOne(u"SELECT version, config FROM alert_config WHERE org_id = ? ORDER BY version DESC LIMIT 1"_s, {orgId},
-                                             [](const Row &row) { return std::pair(row.integer(0), row.utf8(1)); });
+    const auto newest = m_database.selectOne(u"SELECT version, config FROM alert_config WHERE org_id = ? ORDER BY version DESC LIMIT 1"_s,
+                                             {orgId}, [](const Row &row) { return std::pair(row.integer(0), row.utf8(1)); });
     if (!newest)
         return tl::unexpected(newest.error());
     return *newest ? readNotifications((*newest)->second, (*newest)->first) : defaultNotifications();
 }
 
-Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by, const std::function<Result<void>(NotificationDocument &)> &edit)
+Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
+                                             const std::function<Result<void>(NotificationDocument &)> &edit)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
         const auto number = nextAlertChange(m_database, transaction, AlertChange::Config, orgId);
@@ -144,7 +146,8 @@ Result<Secret> NotificationConfigStore::open(OrgId orgId, const QString &integra
 
 Result<std::vector<OrgId>> NotificationConfigStore::organisations()
 {
-    return m_database.select(u"SELECT DISTINCT org_id FROM alert_config ORDER BY org_id"_s, {}, [](const Row &row) { return row.id<OrgId>(0); });
+    return m_database.select(u"SELECT DISTINCT org_id FROM alert_config ORDER BY org_id"_s, {},
+                             [](const Row &row) { return row.id<OrgId>(0); });
 }
 
 } // namespace mdash

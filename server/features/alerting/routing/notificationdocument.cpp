@@ -77,7 +77,11 @@ std::string notificationsText(const NotificationDocument &document)
     writePolicy(json, document.policies);
     json.member("policiesProvenance", document.policiesProvenance).key("muteTimings").beginArray();
     for (const MuteTiming &timing : document.muteTimings)
-        json.beginObject().member("name", timing.name).rawMember("intervals", timing.intervals).member("provenance", timing.provenance).endObject();
+        json.beginObject()
+            .member("name", timing.name)
+            .rawMember("intervals", timing.intervals)
+            .member("provenance", timing.provenance)
+            .endObject();
     json.endArray().key("templates").beginArray();
     for (const MessageTemplate &each : document.templates)
         json.beginObject().member("name", each.name).member("text", each.text).member("provenance", each.provenance).endObject();

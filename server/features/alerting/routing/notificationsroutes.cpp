@@ -121,7 +121,10 @@ void writeType(JsonWriter &json, const IntegrationType &type)
     json.beginObject().member("type", type.type).member("name", type.name).member("heading", std::string(type.name) + " settings");
     json.member("description", type.description).member("info", "").key("options").beginArray();
     for (const IntegrationOption &option : type.options) {
-        json.beginObject().member("element", "input").member("inputType", option.isSecret ? "password" : "text").member("label", labelOf(option.name));
+        json.beginObject()
+            .member("element", "input")
+            .member("inputType", option.isSecret ? "password" : "text")
+            .member("label", labelOf(option.name));
         json.member("description", "").member("placeholder", "").member("propertyName", option.name).key("selectOptions").null();
         json.key("showWhen").beginObject().member("field", "").member("is", "").endObject().member("required", option.isRequired);
         json.member("validationRule", "").member("secure", option.isSecret).member("dependsOn", "").endObject();
@@ -135,7 +138,8 @@ void NotificationsRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.provisioning:read"), write = Access::to("alert.provisioning:write");
     const std::string points(pointsPath), policies(policiesPath), timings(timingsPath), templates(templatesPath);
-    router.add({Method::Get, "/api/alert-notifiers", Access::to("alert.notifications:read"), 1_KiB, handler(this, &NotificationsRoutes::types)});
+    router.add(
+        {Method::Get, "/api/alert-notifiers", Access::to("alert.notifications:read"), 1_KiB, handler(this, &NotificationsRoutes::types)});
     router.add({Method::Get, points, read, 1_KiB, handler(this, &NotificationsRoutes::listContactPoints)});
     router.add({Method::Post, points, write, 256_KiB, handler(this, &NotificationsRoutes::addContactPoint)});
     router.add({Method::Put, points + "/:uid", write, 256_KiB, handler(this, &NotificationsRoutes::replaceContactPoint)});
@@ -177,13 +181,13 @@ Result<Response> NotificationsRoutes::addContactPoint(const Request &request, co
     const auto sent = readContactPoint(request);
     if (!sent)
         return tl::unexpected(sent.error());
-    return m_notifications.addIntegration(caller, sent->name, sent->draft, provisioningWay(request))
-        .and_then([&](const QString &uid) {
-            return m_notifications.document(caller.orgId).map([&](NotificationDocument document) {
-                const StoredIntegration *made = document.integration(uid).second;
-                return Response::json(jsonBody([&](JsonWriter &json) { writeContactPoint(json, sent->name, made ? *made : sent->draft.integration); }), 202);
-            });
+    return m_notifications.addIntegration(caller, sent->name, sent->draft, provisioningWay(request)).and_then([&](const QString &uid) {
+        return m_notifications.document(caller.orgId).map([&](NotificationDocument document) {
+            const StoredIntegration *made = document.integration(uid).second;
+            return Response::json(
+                jsonBody([&](JsonWriter &json) { writeContactPoint(json, sent->name, made ? *made : sent->draft.integration); }), 202);
         });
+    });
 }
 
 Result<Response> NotificationsRoutes::replaceContactPoint(const Request &request, const Principal &caller)
@@ -213,7 +217,8 @@ Result<Response> NotificationsRoutes::setPolicies(const Request &request, const 
 {
     return request.json()
         .and_then([](const JsonDocument &body) { return readPolicy(body.root()); })
-        .and_then([&](const NotificationPolicy &policies) { return m_notifications.setPolicies(caller, policies, provisioningWay(request)); })
+        .and_then(
+            [&](const NotificationPolicy &policies) { return m_notifications.setPolicies(caller, policies, provisioningWay(request)); })
         .map([] { return Response::json(R"({"message":"policies updated"})", 202); });
 }
 
@@ -226,7 +231,9 @@ Result<Response> NotificationsRoutes::resetPolicies(const Request &request, cons
 
 Result<Response> NotificationsRoutes::listMuteTimings(const Request &, const Principal &caller)
 {
-    return m_notifications.document(caller.orgId).map([](const NotificationDocument &document) { return listAnswer(document.muteTimings, writeMuteTiming); });
+    return m_notifications.document(caller.orgId).map([](const NotificationDocument &document) {
+        return listAnswer(document.muteTimings, writeMuteTiming);
+    });
 }
 
 Result<Response> NotificationsRoutes::getMuteTiming(const Request &request, const Principal &caller)
@@ -243,7 +250,8 @@ Result<Response> NotificationsRoutes::addMuteTiming(const Request &request, cons
         return tl::unexpected(timing.error());
     return m_notifications.setMuteTiming(caller, *timing, Presence::New, provisioningWay(request))
         .and_then([&] { return m_notifications.document(caller.orgId); })
-        .and_then([&](const NotificationDocument &document) { return namedAnswer(document.muteTimings, timing->name, writeMuteTiming, 201); });
+        .and_then(
+            [&](const NotificationDocument &document) { return namedAnswer(document.muteTimings, timing->name, writeMuteTiming, 201); });
 }
 
 Result<Response> NotificationsRoutes::replaceMuteTiming(const Request &request, const Principal &caller)
@@ -254,7 +262,8 @@ Result<Response> NotificationsRoutes::replaceMuteTiming(const Request &request, 
     timing->name = request.param("name");
     return m_notifications.setMuteTiming(caller, *timing, Presence::Known, provisioningWay(request))
         .and_then([&] { return m_notifications.document(caller.orgId); })
-        .and_then([&](const NotificationDocument &document) { return namedAnswer(document.muteTimings, timing->name, writeMuteTiming, 202); });
+        .and_then(
+            [&](const NotificationDocument &document) { return namedAnswer(document.muteTimings, timing->name, writeMuteTiming, 202); });
 }
 
 Result<Response> NotificationsRoutes::removeMuteTiming(const Request &request, const Principal &caller)
@@ -264,7 +273,9 @@ Result<Response> NotificationsRoutes::removeMuteTiming(const Request &request, c
 
 Result<Response> NotificationsRoutes::listTemplates(const Request &, const Principal &caller)
 {
-    return m_notifications.document(caller.orgId).map([](const NotificationDocument &document) { return listAnswer(document.templates, writeTemplate); });
+    return m_notifications.document(caller.orgId).map([](const NotificationDocument &document) {
+        return listAnswer(document.templates, writeTemplate);
+    });
 }
 
 Result<Response> NotificationsRoutes::getTemplate(const Request &request, const Principal &caller)

@@ -77,13 +77,16 @@ Result<void> checkMarked(const NotificationDocument &before, NotificationDocumen
         for (const StoredIntegration &each : point.integrations) {
             const auto [now, same] = after.integration(each.uid);
             const bool isSame = same && now->name == point.name && *same == each;
-            if (auto allowed = isSame ? Result<void>() : checkProvenance(each.provenance, ChangedBy::People, nameOfPoint(point.name)); !allowed)
+            if (auto allowed = isSame ? Result<void>() : checkProvenance(each.provenance, ChangedBy::People, nameOfPoint(point.name));
+                !allowed)
                 return allowed;
         }
     }
     for (const MuteTiming &each : before.muteTimings) {
         const bool isSame = std::ranges::find(after.muteTimings, each) != after.muteTimings.end();
-        if (auto allowed = isSame ? Result<void>() : checkProvenance(each.provenance, ChangedBy::People, u"mute timing \"%1\""_s.arg(each.name)); !allowed)
+        if (auto allowed =
+                isSame ? Result<void>() : checkProvenance(each.provenance, ChangedBy::People, u"mute timing \"%1\""_s.arg(each.name));
+            !allowed)
             return allowed;
     }
     return {};
@@ -104,7 +107,8 @@ Result<void> NotificationsService::change(const Principal &caller, const Edit &e
     });
 }
 
-Result<QString> NotificationsService::addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft, ChangedBy way)
+Result<QString> NotificationsService::addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft,
+                                                     ChangedBy way)
 {
     if (draft.integration.uid.isEmpty())
         draft.integration.uid = randomUid();
@@ -112,14 +116,16 @@ Result<QString> NotificationsService::addIntegration(const Principal &caller, co
     const auto integration = sealSecrets(m_store, caller.orgId, draft).and_then([&] { return completed(draft, nullptr, true); });
     if (!integration)
         return tl::unexpected(integration.error());
-    return change(caller, [&](NotificationDocument &document) -> Result<void> {
-               contactPointNamed(document, pointName).integrations.push_back(*integration);
-               return {};
-           })
+    return change(caller,
+                  [&](NotificationDocument &document) -> Result<void> {
+                      contactPointNamed(document, pointName).integrations.push_back(*integration);
+                      return {};
+                  })
         .map([&] { return draft.integration.uid; });
 }
 
-Result<void> NotificationsService::replaceIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft, ChangedBy way)
+Result<void> NotificationsService::replaceIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft,
+                                                      ChangedBy way)
 {
     const QString uid = draft.integration.uid;
     draft.integration.provenance = provenanceOf(way);
@@ -152,7 +158,8 @@ Result<void> NotificationsService::replaceIntegration(const Principal &caller, c
     });
 }
 
-Result<void> NotificationsService::putIntegration(const Principal &caller, const QString &pointName, const IntegrationDraft &draft, ChangedBy way)
+Result<void> NotificationsService::putIntegration(const Principal &caller, const QString &pointName, const IntegrationDraft &draft,
+                                                  ChangedBy way)
 {
     const auto done = replaceIntegration(caller, pointName, draft, way);
     const bool isNew = !done && done.error().code == ErrorCode::NotFound;
@@ -169,7 +176,8 @@ Result<void> NotificationsService::removeIntegration(const Principal &caller, co
         if (auto allowed = checkProvenance(stored->provenance, way, nameOfPoint(name)); !allowed)
             return allowed;
         if (point->integrations.size() == 1 && usesContactPoint(document.policies, name))
-            return fail(ErrorCode::Conflict, u"%1 is used by a notification policy: change that first"_s.arg(nameOfPoint(name)), u"alerting.contactPointInUse"_s);
+            return fail(ErrorCode::Conflict, u"%1 is used by a notification policy: change that first"_s.arg(nameOfPoint(name)),
+                        u"alerting.contactPointInUse"_s);
         takeOut(document, uid);
         return {};
     });
@@ -205,7 +213,8 @@ Result<void> NotificationsService::setMuteTiming(const Principal &caller, const 
         if (!isKnown && presence == Presence::Known)
             return fail(ErrorCode::NotFound, u"there is no mute timing \"%1\""_s.arg(timing.name));
         if (isKnown && presence == Presence::New)
-            return fail(ErrorCode::InvalidInput, u"invalid object specification: a mute timing with this name already exists: \"%1\""_s.arg(timing.name));
+            return fail(ErrorCode::InvalidInput,
+                        u"invalid object specification: a mute timing with this name already exists: \"%1\""_s.arg(timing.name));
         return setNamed(document.muteTimings, timing, way, u"mute timing"_s);
     });
 }
@@ -214,7 +223,8 @@ Result<void> NotificationsService::removeMuteTiming(const Principal &caller, con
 {
     return change(caller, [&](NotificationDocument &document) -> Result<void> {
         if (usesTiming(document.policies, name))
-            return fail(ErrorCode::Conflict, u"mute timing \"%1\" is used by a notification policy: change that first"_s.arg(name), u"alerting.muteTimingInUse"_s);
+            return fail(ErrorCode::Conflict, u"mute timing \"%1\" is used by a notification policy: change that first"_s.arg(name),
+                        u"alerting.muteTimingInUse"_s);
         return removeNamed(document.muteTimings, name, way, u"mute timing"_s);
     });
 }

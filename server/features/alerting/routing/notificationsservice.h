@@ -48,7 +48,8 @@ public:
 
     /// Everything at once, as an Alertmanager's configuration has it: what @p wanted lacks goes. @p drafts are its integrations, by
     /// contact point.
-    Result<void> replaceAll(const Principal &caller, const NotificationDocument &wanted, std::vector<std::pair<QString, std::vector<IntegrationDraft>>> drafts);
+    Result<void> replaceAll(const Principal &caller, const NotificationDocument &wanted,
+                            std::vector<std::pair<QString, std::vector<IntegrationDraft>>> drafts);
     Result<void> resetAll(const Principal &caller);
     /// What files provided once and is not in @p provided is people's from now on.
     Result<void> release(const Principal &caller, const NotificationMarks &provided);

@@ -21,7 +21,8 @@ std::optional<int> numberIn(std::string_view text, int least, int most)
 {
     int number = 0;
     const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
-    return read.ec == std::errc() && read.ptr == text.data() + text.size() && number >= least && number <= most ? std::optional(number) : std::nullopt;
+    return read.ec == std::errc() && read.ptr == text.data() + text.size() && number >= least && number <= most ? std::optional(number)
+                                                                                                                : std::nullopt;
 }
 
 template<std::size_t size>
@@ -80,10 +81,10 @@ Result<TimeInterval> TimeInterval::read(JsonValue json)
         return {};
     };
     const auto done = take(readTimes(json["times"]), interval.m_minutes)
-        .and_then([&] { return take(readRanges(json["weekdays"], "weekdays", &weekdayOf), interval.m_weekdays); })
-        .and_then([&] { return take(readRanges(json["days_of_month"], "days_of_month", &dayOfMonth), interval.m_days); })
-        .and_then([&] { return take(readRanges(json["months"], "months", &monthOf), interval.m_months); })
-        .and_then([&] { return take(readRanges(json["years"], "years", &yearOf), interval.m_years); });
+                          .and_then([&] { return take(readRanges(json["weekdays"], "weekdays", &weekdayOf), interval.m_weekdays); })
+                          .and_then([&] { return take(readRanges(json["days_of_month"], "days_of_month", &dayOfMonth), interval.m_days); })
+                          .and_then([&] { return take(readRanges(json["months"], "months", &monthOf), interval.m_months); })
+                          .and_then([&] { return take(readRanges(json["years"], "years", &yearOf), interval.m_years); });
     if (!done)
         return tl::unexpected(done.error());
     if (const std::string_view location = json["location"].string(); !location.empty() && location != "UTC") {
@@ -126,7 +127,8 @@ Result<TimeInterval::Ranges> TimeInterval::readRanges(JsonValue json, const char
 
 bool TimeInterval::holds(const Ranges &ranges, int value)
 {
-    return ranges.empty() || std::ranges::any_of(ranges, [value](const Range &range) { return value >= range.first && value <= range.last; });
+    return ranges.empty() ||
+           std::ranges::any_of(ranges, [value](const Range &range) { return value >= range.first && value <= range.last; });
 }
 
 bool TimeInterval::contains(TimePoint instant) const
@@ -138,8 +140,8 @@ bool TimeInterval::contains(TimePoint instant) const
         range.first += range.first < 0 ? date.daysInMonth() + 1 : 0;
         range.last += range.last < 0 ? date.daysInMonth() + 1 : 0;
     }
-    return holds(m_minutes, local.time().hour() * 60 + local.time().minute()) && holds(m_weekdays, date.dayOfWeek() % 7)
-        && holds(days, date.day()) && holds(m_months, date.month()) && holds(m_years, date.year());
+    return holds(m_minutes, local.time().hour() * 60 + local.time().minute()) && holds(m_weekdays, date.dayOfWeek() % 7) &&
+           holds(days, date.day()) && holds(m_months, date.month()) && holds(m_years, date.year());
 }
 
 } // namespace mdash

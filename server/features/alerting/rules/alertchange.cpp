@@ -14,7 +14,8 @@ QString rowOf(AlertChange kind)
 
 Result<qint64> lastAlertChange(Database &database, AlertChange kind)
 {
-    return database.selectOne(u"SELECT last_no FROM alert_change WHERE kind = ?"_s, {rowOf(kind)}, [](const Row &row) { return row.integer(0); })
+    return database
+        .selectOne(u"SELECT last_no FROM alert_change WHERE kind = ?"_s, {rowOf(kind)}, [](const Row &row) { return row.integer(0); })
         .map([](const std::optional<qint64> &number) { return number.value_or(0); });
 }
 

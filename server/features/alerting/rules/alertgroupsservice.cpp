@@ -51,7 +51,8 @@ Result<AlertRuleGroup> AlertGroupsService::find(const Principal &caller, const Q
 }
 
 /// The rule of that uid as it is now: out of @p left, or from another group, which it leaves.
-Result<std::optional<AlertRule>> AlertGroupsService::takeFormer(const Principal &caller, std::map<QString, AlertRule> &left, const QString &uid)
+Result<std::optional<AlertRule>> AlertGroupsService::takeFormer(const Principal &caller, std::map<QString, AlertRule> &left,
+                                                                const QString &uid)
 {
     if (auto known = left.extract(uid))
         return std::optional(std::move(known.mapped()));
@@ -62,7 +63,8 @@ Result<std::optional<AlertRule>> AlertGroupsService::takeFormer(const Principal 
 }
 
 /// Call with the next change number taken.
-Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &caller, const AlertRuleGroup &wanted, ChangedBy way, UnknownUids unknown)
+Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &caller, const AlertRuleGroup &wanted, ChangedBy way,
+                                                            UnknownUids unknown)
 {
     const auto present = m_store.list(caller.orgId, {.folderUid = wanted.folderUid, .group = wanted.name});
     if (!present)
@@ -167,7 +169,8 @@ Result<qint64> AlertGroupsService::remove(const Principal &caller, const QString
         if (!rules)
             return tl::unexpected(rules.error());
         for (const AlertRule &rule : *rules) {
-            const auto done = checkProvenance(rule.provenance, way, nameOfRule(rule)).and_then([&] { return m_store.remove(caller.orgId, rule.uid); });
+            const auto done =
+                checkProvenance(rule.provenance, way, nameOfRule(rule)).and_then([&] { return m_store.remove(caller.orgId, rule.uid); });
             if (!done)
                 return tl::unexpected(done.error());
         }

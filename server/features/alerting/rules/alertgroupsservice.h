@@ -19,8 +19,7 @@ class AlertGroupsService
 public:
     AlertGroupsService(Database &database, AlertRulesStore &store, AlertRulesService &rules, RuleFolders &folders, QuotasService &quotas)
         : m_database(database), m_store(store), m_rules(rules), m_folders(folders), m_quotas(quotas)
-    {
-    }
+    {}
 
     [[nodiscard]] Result<RuleFolders::Folder> folder(const Principal &caller, const QString &uidOrTitle, Right least)
     {
@@ -32,8 +31,8 @@ public:
 
     /// An unknown uid is given to a new rule, or fails with NotFound.
     enum class UnknownUids { Create, Refuse };
-    /// The group becomes exactly @p wanted: rules are known by their uid, those left out are deleted unless a file says it, and one that is as
-    /// wanted stays untouched. All or nothing.
+    /// The group becomes exactly @p wanted: rules are known by their uid, those left out are deleted unless a file says it, and one that is
+    /// as wanted stays untouched. All or nothing.
     Result<AlertGroupChange> replace(const Principal &caller, AlertRuleGroup wanted, ChangedBy way, UnknownUids unknown);
     /// All groups of the folder if @p name is empty. Answers how many rules went.
     Result<qint64> remove(const Principal &caller, const QString &folderUid, const QString &name, ChangedBy way);

@@ -30,7 +30,7 @@ struct AlertRule
 {
     qint64 id = 0;
     OrgId orgId;
-    QString uid;       // ≤ 40 characters
+    QString uid; // ≤ 40 characters
     QString folderUid;
     QString folderTitle; // read with the rule, for the label grafana_folder; not stored with it
     QString group;

@@ -11,7 +11,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qsizetype longestAlertName = 190;     // of titles and groups
+constexpr qsizetype longestAlertName = 190; // of titles and groups
 constexpr std::size_t mostQueries = 50, mostRulesInGroup = 1'000, mostRuleBytes = 1 << 20;
 constexpr std::chrono::seconds schedulerStep{10}; // rules are evaluated at multiples of it
 
@@ -70,9 +70,12 @@ Result<void> checkAlertGroup(const AlertRuleGroup &group)
     if (const auto problem = problemWithName(u"name of the rule group"_s, group.name))
         return fail(ErrorCode::InvalidInput, *problem);
     if (group.interval.count() <= 0 || group.interval % schedulerStep != std::chrono::seconds(0))
-        return fail(ErrorCode::InvalidInput, u"interval: expected a multiple of %1 seconds above 0, got %2"_s.arg(schedulerStep.count()).arg(group.interval.count()));
+        return fail(
+            ErrorCode::InvalidInput,
+            u"interval: expected a multiple of %1 seconds above 0, got %2"_s.arg(schedulerStep.count()).arg(group.interval.count()));
     if (group.rules.size() > mostRulesInGroup)
-        return fail(ErrorCode::InvalidInput, u"the group has %1 rules: at most %2 are accepted"_s.arg(group.rules.size()).arg(mostRulesInGroup));
+        return fail(ErrorCode::InvalidInput,
+                    u"the group has %1 rules: at most %2 are accepted"_s.arg(group.rules.size()).arg(mostRulesInGroup));
     std::set<QString> uids, titles;
     for (const AlertRule &rule : group.rules) {
         if (auto good = checkAlertRule(rule); !good)
@@ -80,7 +83,8 @@ Result<void> checkAlertGroup(const AlertRuleGroup &group)
         if (!rule.uid.isEmpty() && !uids.insert(rule.uid).second)
             return invalidRule(rule, u"uid %1 is in the group twice"_s.arg(rule.uid));
         if (!titles.insert(rule.title).second)
-            return fail(ErrorCode::Conflict, u"two rules of the group are called \"%1\": a title is taken once in a folder"_s.arg(rule.title));
+            return fail(ErrorCode::Conflict,
+                        u"two rules of the group are called \"%1\": a title is taken once in a folder"_s.arg(rule.title));
     }
     return {};
 }

@@ -15,7 +15,9 @@ Result<void> AlertRuleFolders::rename(Transaction &transaction, OrgId orgId, con
     const auto rules = m_store.countIn(orgId, formerUid);
     if (!rules || *rules == 0)
         return rules.map([](qint64) {});
-    return m_store.nextChange(transaction, orgId).and_then([&](qint64 change) { return m_store.moveFolder(orgId, formerUid, uid, change); });
+    return m_store.nextChange(transaction, orgId).and_then([&](qint64 change) {
+        return m_store.moveFolder(orgId, formerUid, uid, change);
+    });
 }
 
 } // namespace mdash

@@ -26,7 +26,8 @@ AlertQuery readAlertQuery(const JsonValue &object, BodyReader &body, std::string
     query.from = std::chrono::seconds(range.member("from").integer());
     query.to = std::chrono::seconds(range.member("to").integer());
     if (query.to.count() < 0 || query.from < query.to)
-        reader.note("relativeTimeRange", u"expected seconds before the evaluation with from ≥ to ≥ 0, got %1"_s.arg(fromUtf8(range.json())));
+        reader.note("relativeTimeRange",
+                    u"expected seconds before the evaluation with from ≥ to ≥ 0, got %1"_s.arg(fromUtf8(range.json())));
     if (!reader.problem().isEmpty()) {
         body.note(name, reader.problem());
         return query;

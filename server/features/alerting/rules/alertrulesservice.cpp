@@ -19,7 +19,9 @@ tl::unexpected<Error> alertRuleNotFound(const QString &uid)
 
 Result<std::vector<AlertRule>> AlertRulesService::list(const Principal &caller, const AlertRulesStore::Filter &filter)
 {
-    return m_store.list(caller.orgId, filter).and_then([&](std::vector<AlertRule> rules) { return m_folders.visible(caller, std::move(rules)); });
+    return m_store.list(caller.orgId, filter).and_then([&](std::vector<AlertRule> rules) {
+        return m_folders.visible(caller, std::move(rules));
+    });
 }
 
 Result<AlertRule> AlertRulesService::find(const Principal &caller, const QString &uid)
@@ -114,7 +116,9 @@ Result<void> AlertRulesService::remove(const Principal &caller, const QString &u
     if (!allowed)
         return allowed;
     return m_database.transact([&](Transaction &transaction) {
-        return m_store.nextChange(transaction, caller.orgId).and_then([&](qint64) { return m_store.remove(caller.orgId, uid); }).map([](bool) {});
+        return m_store.nextChange(transaction, caller.orgId)
+            .and_then([&](qint64) { return m_store.remove(caller.orgId, uid); })
+            .map([](bool) {});
     });
 }
 

@@ -10,7 +10,9 @@ namespace mdash {
 class AlertRulesService
 {
 public:
-    AlertRulesService(Database &database, AlertRulesStore &store, RuleFolders &folders) : m_database(database), m_store(store), m_folders(folders) {}
+    AlertRulesService(Database &database, AlertRulesStore &store, RuleFolders &folders)
+        : m_database(database), m_store(store), m_folders(folders)
+    {}
 
     /// Those in folders that the caller may see, in the order of folder, group and place.
     [[nodiscard]] Result<std::vector<AlertRule>> list(const Principal &caller, const AlertRulesStore::Filter &filter);
@@ -42,7 +44,8 @@ template<class T>
         return {};
     if (done.error().code != ErrorCode::Conflict || !done.error().messageId.isEmpty())
         return tl::unexpected(done.error());
-    return fail(ErrorCode::Conflict, QStringLiteral("a rule \"%1\" exists in this folder already: a title is taken once in a folder").arg(rule.title),
+    return fail(ErrorCode::Conflict,
+                QStringLiteral("a rule \"%1\" exists in this folder already: a title is taken once in a folder").arg(rule.title),
                 QStringLiteral("alerting.titleTaken"));
 }
 

@@ -39,8 +39,20 @@ AlertRule readRule(const Row &row)
 /// Of the columns that insert() and update() write alike.
 SqlValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
 {
-    return {rule.folderUid, rule.group, rule.groupIndex, static_cast<qint64>(rule.interval.count()), rule.title, rule.isPaused, change,
-            rule.provenance, rule.dashboardUid, rule.panelId, SqlValue::text(definitionOf(rule)), by, rule.orgId, rule.uid};
+    return {rule.folderUid,
+            rule.group,
+            rule.groupIndex,
+            static_cast<qint64>(rule.interval.count()),
+            rule.title,
+            rule.isPaused,
+            change,
+            rule.provenance,
+            rule.dashboardUid,
+            rule.panelId,
+            SqlValue::text(definitionOf(rule)),
+            by,
+            rule.orgId,
+            rule.uid};
 }
 
 } // namespace
@@ -101,10 +113,11 @@ Result<qint64> AlertRulesStore::nextChange(Transaction &transaction, OrgId orgId
 
 Result<qint64> AlertRulesStore::insert(const AlertRule &rule, qint64 change, const QString &by)
 {
-    return m_database.insert(u"INSERT INTO alert_rule (folder_uid, rule_group, group_index, interval_s, title, is_paused, change_no, provenance,"
-                             " dashboard_uid, panel_id, definition, updated_by, org_id, uid, version, updated_at)"
-                             " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, DBNOW)"_s,
-                             valuesOf(rule, change, by));
+    return m_database.insert(
+        u"INSERT INTO alert_rule (folder_uid, rule_group, group_index, interval_s, title, is_paused, change_no, provenance,"
+        " dashboard_uid, panel_id, definition, updated_by, org_id, uid, version, updated_at)"
+        " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, DBNOW)"_s,
+        valuesOf(rule, change, by));
 }
 
 Result<bool> AlertRulesStore::update(const AlertRule &rule, qint64 change, const QString &by)
@@ -132,7 +145,8 @@ Result<bool> AlertRulesStore::remove(OrgId orgId, const QString &uid)
 Result<qint64> AlertRulesStore::countIn(OrgId orgId, const QString &folderUid)
 {
     return m_database
-        .selectOne(u"SELECT COUNT(*) FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s, {orgId, folderUid}, [](const Row &row) { return row.integer(0); })
+        .selectOne(u"SELECT COUNT(*) FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s, {orgId, folderUid},
+                   [](const Row &row) { return row.integer(0); })
         .map([](const std::optional<qint64> &count) { return count.value_or(0); });
 }
 
@@ -144,7 +158,8 @@ Result<void> AlertRulesStore::removeIn(OrgId orgId, const QString &folderUid)
 Result<void> AlertRulesStore::moveFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 change)
 {
     return m_database
-        .execute(u"UPDATE alert_rule SET folder_uid = ?, change_no = ? WHERE org_id = ? AND folder_uid = ?"_s, {uid, change, orgId, formerUid})
+        .execute(u"UPDATE alert_rule SET folder_uid = ?, change_no = ? WHERE org_id = ? AND folder_uid = ?"_s,
+                 {uid, change, orgId, formerUid})
         .map([](qint64) {});
 }
 

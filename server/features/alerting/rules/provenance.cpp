@@ -14,7 +14,8 @@ Result<void> checkProvenance(const QString &stored, ChangedBy way, const QString
     const bool isAllowed = stored.isEmpty() || way == ChangedBy::File || (stored == "api"_L1 && way != ChangedBy::People);
     if (isAllowed)
         return {};
-    return fail(ErrorCode::Conflict, u"%1 was provisioned by %2 and can only be changed there"_s.arg(what, stored == "api"_L1 ? u"the API"_s : u"a file"_s),
+    return fail(ErrorCode::Conflict,
+                u"%1 was provisioned by %2 and can only be changed there"_s.arg(what, stored == "api"_L1 ? u"the API"_s : u"a file"_s),
                 u"alerting.provenanceMismatch"_s);
 }
 

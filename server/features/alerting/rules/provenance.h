@@ -8,9 +8,9 @@ namespace mdash {
 /// API made is not for people's editors, so that the next run of the tool that made it does not undo their work.
 enum class ChangedBy {
     People,
-    Api,         // leaves the mark "api"
+    Api, // leaves the mark "api"
     ApiUnmarked, // with the header X-Disable-Provenance: takes the mark "api" away
-    File,        // takes over everything
+    File, // takes over everything
 };
 
 /// "", "api" or "file".

@@ -12,8 +12,7 @@ class RuleFolders
 public:
     RuleFolders(ContentStore &content, ContentCatalogue &catalogue, PermissionsService &permissions)
         : m_content(content), m_catalogue(catalogue), m_permissions(permissions)
-    {
-    }
+    {}
 
     struct Folder
     {

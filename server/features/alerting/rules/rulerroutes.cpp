@@ -38,7 +38,8 @@ void writeUids(JsonWriter &json, std::string_view name, const QStringList &uids)
 Response changeAnswer(const AlertGroupChange &change)
 {
     return Response::json(jsonBody([&](JsonWriter &json) {
-                              json.beginObject().member("message", change.isEmpty() ? "no changes detected in the rule group" : "rule group updated successfully");
+                              json.beginObject().member("message", change.isEmpty() ? "no changes detected in the rule group"
+                                                                                    : "rule group updated successfully");
                               writeUids(json, "created", change.created);
                               writeUids(json, "updated", change.updated);
                               writeUids(json, "deleted", change.deleted);
@@ -64,10 +65,13 @@ void RulerRoutes::declare(Router &router)
 
 Result<Response> RulerRoutes::list(const Request &request, const Principal &caller)
 {
-    const AlertRulesStore::Filter filter{.dashboardUid = request.query("dashboard_uid").value_or(QString()), .panelId = request.queryInteger("panel_id", 0)};
+    const AlertRulesStore::Filter filter{.dashboardUid = request.query("dashboard_uid").value_or(QString()),
+                                         .panelId = request.queryInteger("panel_id", 0)};
     if (filter.panelId != 0 && filter.dashboardUid.isEmpty())
         return fail(ErrorCode::InvalidInput, u"panel_id: expected dashboard_uid with it"_s);
-    return m_groups.list(caller, filter).map([](const std::vector<AlertRuleGroup> &groups) { return Response::json(groupsByFolder(groups)); });
+    return m_groups.list(caller, filter).map([](const std::vector<AlertRuleGroup> &groups) {
+        return Response::json(groupsByFolder(groups));
+    });
 }
 
 Result<Response> RulerRoutes::listFolder(const Request &request, const Principal &caller)
@@ -81,7 +85,9 @@ Result<Response> RulerRoutes::getGroup(const Request &request, const Principal &
 {
     return m_groups.folder(caller, request.param("folder"), Right::View)
         .and_then([&](const RuleFolders::Folder &folder) { return m_groups.find(caller, folder.uid, request.param("group")); })
-        .map([](const AlertRuleGroup &group) { return Response::json(jsonBody([&](JsonWriter &json) { writeRulerGroup(json, group); }), accepted); });
+        .map([](const AlertRuleGroup &group) {
+            return Response::json(jsonBody([&](JsonWriter &json) { writeRulerGroup(json, group); }), accepted);
+        });
 }
 
 Result<Response> RulerRoutes::putGroup(const Request &request, const Principal &caller)

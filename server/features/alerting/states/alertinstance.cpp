@@ -10,7 +10,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::array alertStates{AlertState::Normal, AlertState::Pending, AlertState::Alerting, AlertState::NoData, AlertState::Error, AlertState::Recovering};
+constexpr std::array alertStates{AlertState::Normal, AlertState::Pending, AlertState::Alerting,
+                                 AlertState::NoData, AlertState::Error,   AlertState::Recovering};
 
 } // namespace
 

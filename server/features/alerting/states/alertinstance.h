@@ -22,9 +22,9 @@ struct AlertInstance
     Labels labels, annotations; // with their values put in
     AlertState state = AlertState::Normal;
     std::string reason; // "", "NoData", "Error", "MissingSeries", "Paused", "Updated", "RuleDeleted"
-    std::string value;  // as the API shows it: `[ var='B' labels={} value=1 ]`
+    std::string value; // as the API shows it: `[ var='B' labels={} value=1 ]`
     qint64 startsAt = 0; // of what is told: when it began to fire
-    qint64 since = 0;    // in this state
+    qint64 since = 0; // in this state
     std::optional<qint64> resolvedAt;
     qint64 lastTick = 0;
 

@@ -31,8 +31,8 @@ AlertRuleState readRuleState(const Row &row)
 
 QString instanceColumns(const QString &table)
 {
-    QStringList columns{u"org_id"_s, u"rule_uid"_s, u"labels_hash"_s, u"labels"_s, u"annotations"_s, u"state"_s, u"reason"_s, u"value"_s,
-                        u"starts_at"_s, u"since"_s, u"resolved_at"_s, u"last_tick"_s};
+    QStringList columns{u"org_id"_s, u"rule_uid"_s, u"labels_hash"_s, u"labels"_s, u"annotations"_s, u"state"_s,
+                        u"reason"_s, u"value"_s,    u"starts_at"_s,   u"since"_s,  u"resolved_at"_s, u"last_tick"_s};
     for (QString &column : columns)
         column.prepend(table + u'.');
     return columns.join(u", "_s);
@@ -65,14 +65,16 @@ QByteArray packNormal(const NormalInstances &normal)
         if (text.size() > mostNormalBytes)
             break;
     }
-    text = text.size() > mostNormalBytes || normal.count != static_cast<qint64>(normal.labels.size()) ? std::to_string(normal.count) : text + ']';
+    text = text.size() > mostNormalBytes || normal.count != static_cast<qint64>(normal.labels.size()) ? std::to_string(normal.count)
+                                                                                                      : text + ']';
     return qCompress(QByteArray::fromStdString(text));
 }
 
 NormalInstances unpackNormal(const QByteArray &packed)
 {
     NormalInstances normal;
-    const auto document = packed.isEmpty() ? Result<JsonDocument>(fail(ErrorCode::InvalidInput, {})) : JsonDocument::parse(qUncompress(packed).toStdString());
+    const auto document =
+        packed.isEmpty() ? Result<JsonDocument>(fail(ErrorCode::InvalidInput, {})) : JsonDocument::parse(qUncompress(packed).toStdString());
     if (!document)
         return normal;
     const JsonValue root = document->root();
@@ -87,17 +89,18 @@ NormalInstances unpackNormal(const QByteArray &packed)
 
 Result<std::vector<AlertRuleState>> AlertStatesStore::read(const QString &where, const SqlValues &values)
 {
-    auto states = m_database.select(u"SELECT org_id, rule_uid, version, epoch, last_tick, rule_version, config_version, health, last_error, normal"
-                                    " FROM alert_rule_state%1 ORDER BY org_id, rule_uid"_s.arg(where),
-                                    values, readRuleState);
+    auto states =
+        m_database.select(u"SELECT org_id, rule_uid, version, epoch, last_tick, rule_version, config_version, health, last_error, normal"
+                          " FROM alert_rule_state%1 ORDER BY org_id, rule_uid"_s.arg(where),
+                          values, readRuleState);
     if (!states)
         return states;
     std::map<std::pair<OrgId, QString>, AlertRuleState *> byRule;
     for (AlertRuleState &state : *states)
         byRule.emplace(std::pair(state.orgId, state.ruleUid), &state);
     const auto done = m_database.forEach(
-        u"SELECT %1 FROM alert_instance%2 ORDER BY org_id, rule_uid, labels_hash"_s.arg(instanceColumns(u"alert_instance"_s), where), values,
-        [&](const Row &row) {
+        u"SELECT %1 FROM alert_instance%2 ORDER BY org_id, rule_uid, labels_hash"_s.arg(instanceColumns(u"alert_instance"_s), where),
+        values, [&](const Row &row) {
             AlertInstance instance = readInstance(row);
             if (const auto state = byRule.find({instance.orgId, instance.ruleUid}); state != byRule.end())
                 state->second->instances.push_back(std::move(instance));
@@ -124,16 +127,19 @@ Result<std::optional<AlertRuleState>> AlertStatesStore::find(OrgId orgId, const 
 
 Result<std::vector<AlertStatesStore::Change>> AlertStatesStore::changes(qint64 after, qint64 to, qint64 most)
 {
-    return m_database.select(u"SELECT org_id, rule_uid, labels_hash, tick, to_state FROM alert_transition WHERE tick > ? AND tick <= ? LIMIT ?"_s,
-                             {after, to, most},
-                             [](const Row &row) { return Change{row.id<OrgId>(0), row.text(1), row.utf8(2), row.integer(3), alertStateOf(row.text(4))}; });
+    return m_database.select(
+        u"SELECT org_id, rule_uid, labels_hash, tick, to_state FROM alert_transition WHERE tick > ? AND tick <= ? LIMIT ?"_s,
+        {after, to, most}, [](const Row &row) {
+            return Change{row.id<OrgId>(0), row.text(1), row.utf8(2), row.integer(3), alertStateOf(row.text(4))};
+        });
 }
 
 Result<std::vector<AlertRuleState>> AlertStatesStore::withoutRule()
 {
-    const auto deleted = m_database.select(u"SELECT org_id, rule_uid FROM alert_rule_state WHERE NOT EXISTS"
-                                           " (SELECT 1 FROM alert_rule WHERE alert_rule.org_id = alert_rule_state.org_id AND alert_rule.uid = rule_uid)"_s,
-                                           {}, [](const Row &row) { return std::pair(row.id<OrgId>(0), row.text(1)); });
+    const auto deleted =
+        m_database.select(u"SELECT org_id, rule_uid FROM alert_rule_state WHERE NOT EXISTS"
+                          " (SELECT 1 FROM alert_rule WHERE alert_rule.org_id = alert_rule_state.org_id AND alert_rule.uid = rule_uid)"_s,
+                          {}, [](const Row &row) { return std::pair(row.id<OrgId>(0), row.text(1)); });
     if (!deleted)
         return tl::unexpected(deleted.error());
     std::vector<AlertRuleState> states;
@@ -149,17 +155,19 @@ Result<std::vector<AlertRuleState>> AlertStatesStore::withoutRule()
 
 Result<void> AlertStatesStore::remove(OrgId orgId, const QString &ruleUid, qint64 version)
 {
-    return m_database.execute(u"DELETE FROM alert_rule_state WHERE org_id = ? AND rule_uid = ? AND version = ?"_s, {orgId, ruleUid, version})
+    return m_database
+        .execute(u"DELETE FROM alert_rule_state WHERE org_id = ? AND rule_uid = ? AND version = ?"_s, {orgId, ruleUid, version})
         .map([](qint64) {});
 }
 
 Result<qint64> AlertStatesStore::removeOld(qint64 most)
 {
     constexpr qint64 historyKeptFor = 30 * 86'400'000LL, endedKeptFor = 900'000;
-    const auto history = m_database.execute(u"DELETE FROM alert_transition WHERE (org_id, rule_uid, labels_hash, tick) IN (SELECT org_id, rule_uid, labels_hash,"
-                                            " tick FROM (SELECT org_id, rule_uid, labels_hash, tick FROM alert_transition WHERE tick < SCANNOW - ?"
-                                            " LIMIT ?) AS old)"_s,
-                                            {historyKeptFor, most});
+    const auto history = m_database.execute(
+        u"DELETE FROM alert_transition WHERE (org_id, rule_uid, labels_hash, tick) IN (SELECT org_id, rule_uid, labels_hash,"
+        " tick FROM (SELECT org_id, rule_uid, labels_hash, tick FROM alert_transition WHERE tick < SCANNOW - ?"
+        " LIMIT ?) AS old)"_s,
+        {historyKeptFor, most});
     if (!history)
         return history;
     return m_database

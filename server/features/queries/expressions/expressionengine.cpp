@@ -121,7 +121,9 @@ Result<Command> readClassic(const JsonValue &model)
     Command command;
     for (const auto &condition : conditions->conditions)
         command.needs.insert(condition.refId);
-    command.run = [conditions = *conditions](const Inputs &inputs, Millis) -> Result<ValueSet> { return evaluateClassic(conditions, inputs); };
+    command.run = [conditions = *conditions](const Inputs &inputs, Millis) -> Result<ValueSet> {
+        return evaluateClassic(conditions, inputs);
+    };
     return command;
 }
 
@@ -186,7 +188,8 @@ private:
         if (m_values.contains(refId))
             return; // done, or failed
         if (!m_running.insert(refId).second) {
-            set(refId, fail(ErrorCode::InvalidInput, u"expression '%1' cannot reference itself. Must be query or another expression"_s.arg(fromUtf8(refId))));
+            set(refId, fail(ErrorCode::InvalidInput,
+                            u"expression '%1' cannot reference itself. Must be query or another expression"_s.arg(fromUtf8(refId))));
             return;
         }
         const Result<Command> &command = m_commands.at(refId);
@@ -221,7 +224,10 @@ private:
                 {}};
     }
 
-    const Result<ValueSet> &set(const std::string &refId, Result<ValueSet> value) { return m_values.insert_or_assign(refId, std::move(value)).first->second; }
+    const Result<ValueSet> &set(const std::string &refId, Result<ValueSet> value)
+    {
+        return m_values.insert_or_assign(refId, std::move(value)).first->second;
+    }
 
     const std::map<std::string, Result<Command>> &m_commands;
     const QueryResults &m_data;

@@ -119,7 +119,8 @@ QFuture<Result<std::vector<std::string>>> LokiBackend::variableValues(const Data
     if (!variable->selector.empty() && variable->kind == PromVariable::Kind::LabelValues)
         form.add("query", variable->selector);
     const bool isNames = variable->kind == PromVariable::Kind::LabelNames;
-    auto request = requestTo(source, isNames ? "loki/api/v1/labels" : "loki/api/v1/label/" + percentEncode(variable->label) + "/values", form.text());
+    auto request =
+        requestTo(source, isNames ? "loki/api/v1/labels" : "loki/api/v1/label/" + percentEncode(variable->label) + "/values", form.text());
     return ask<std::vector<std::string>>(std::move(request), [variable = *variable](EgressResponse response) {
         return readPromValues(variable, std::move(response.body), response.status);
     });

@@ -135,8 +135,9 @@ SetUpResult setUpMysql(QSqlDatabase &connection, const DatabaseOptions &options)
 
 Driver mysqlDriver()
 {
-    return {"QMYSQL"_L1, "MySQL/MariaDB"_L1, 3306, describeMysql, setUpMysql,
-            [](const QSqlDatabase &connection) { return judgeByCode(DatabaseKind::Mysql, connection.lastError()); }};
+    return {"QMYSQL"_L1, "MySQL/MariaDB"_L1,
+            3306,        describeMysql,
+            setUpMysql,  [](const QSqlDatabase &connection) { return judgeByCode(DatabaseKind::Mysql, connection.lastError()); }};
 }
 
 } // namespace mdash

@@ -1,7 +1,7 @@
 #include "platform/storage/drivers/driver.h"
 
-#include <QSqlError>
 #include "platform/storage/drivers/sqlitehandle.h"
+#include <QSqlError>
 
 #include <QFileInfo>
 
@@ -57,7 +57,11 @@ SetUpResult setUpSqlite(QSqlDatabase &connection, const DatabaseOptions &)
 
 Driver sqliteDriver()
 {
-    return {"QSQLITE"_L1, "SQLite"_L1, 0, describeSqlite, setUpSqlite,
+    return {"QSQLITE"_L1,
+            "SQLite"_L1,
+            0,
+            describeSqlite,
+            setUpSqlite,
             [](const QSqlDatabase &connection) { return judgeByCode(DatabaseKind::Sqlite, connection.lastError()); }};
 }
 

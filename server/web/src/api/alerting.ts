@@ -1,16 +1,59 @@
 // Alert rules and how they stand, silences, and the messages that were sent. Times are epoch ms of the database unless said otherwise.
 import { request, withQuery } from './client'
-import { array, boolean, ignored, number, object, oneOf, optional, record, string, unknown, withDefault, type Decoded, type Reads } from './decode'
-import type { FlushedIntegration, NotificationAttempt, NotificationDetails, NotificationEntry, NotificationGroup, NotificationList } from '../../generated/api'
+import {
+  array,
+  boolean,
+  ignored,
+  number,
+  object,
+  oneOf,
+  optional,
+  record,
+  string,
+  unknown,
+  withDefault,
+  type Decoded,
+  type Reads,
+} from './decode'
+import type {
+  FlushedIntegration,
+  NotificationAttempt,
+  NotificationDetails,
+  NotificationEntry,
+  NotificationGroup,
+  NotificationList,
+} from '../../generated/api'
 import type { Result } from './result'
 
 const labels = withDefault(record(string), {})
-const alertDecoder = object({ labels, annotations: labels, state: string, activeAt: withDefault(string, ''), value: withDefault(string, '') })
-const ruleDecoder = object({
-  uid: string, name: string, state: oneOf('firing', 'pending', 'inactive'), health: withDefault(string, 'unknown'), lastError: withDefault(string, ''), lastEvaluation: withDefault(string, ''), isPaused: withDefault(boolean, false),
-  duration: withDefault(number, 0), labels, annotations: labels, alerts: withDefault(array(alertDecoder), []), totals: withDefault(record(number), {}),
+const alertDecoder = object({
+  labels,
+  annotations: labels,
+  state: string,
+  activeAt: withDefault(string, ''),
+  value: withDefault(string, ''),
 })
-const groupDecoder = object({ name: string, file: withDefault(string, ''), folderUid: withDefault(string, ''), interval: withDefault(number, 0), rules: array(ruleDecoder) })
+const ruleDecoder = object({
+  uid: string,
+  name: string,
+  state: oneOf('firing', 'pending', 'inactive'),
+  health: withDefault(string, 'unknown'),
+  lastError: withDefault(string, ''),
+  lastEvaluation: withDefault(string, ''),
+  isPaused: withDefault(boolean, false),
+  duration: withDefault(number, 0),
+  labels,
+  annotations: labels,
+  alerts: withDefault(array(alertDecoder), []),
+  totals: withDefault(record(number), {}),
+})
+const groupDecoder = object({
+  name: string,
+  file: withDefault(string, ''),
+  folderUid: withDefault(string, ''),
+  interval: withDefault(number, 0),
+  rules: array(ruleDecoder),
+})
 const rulesDecoder = object({ data: object({ groups: array(groupDecoder) }) })
 
 export type Alert = Decoded<typeof alertDecoder>
@@ -21,14 +64,28 @@ export type AlertRule = Decoded<typeof ruleDecoder> & { folder: string; folderUi
 export const MOST_ALERTS = 200
 
 export async function listRules(signal: AbortSignal): Promise<Result<AlertRule[]>> {
-  const answer = await request(withQuery('api/prometheus/grafana/api/v1/rules', { limit_alerts: MOST_ALERTS }), rulesDecoder, { signal, patient: false })
+  const answer = await request(withQuery('api/prometheus/grafana/api/v1/rules', { limit_alerts: MOST_ALERTS }), rulesDecoder, {
+    signal,
+    patient: false,
+  })
   if (!answer.ok) return answer
-  return { ok: true, value: answer.value.data.groups.flatMap((group) => group.rules.map((rule) => ({ ...rule, folder: group.file, folderUid: group.folderUid, group: group.name, interval: group.interval }))) }
+  return {
+    ok: true,
+    value: answer.value.data.groups.flatMap((group) =>
+      group.rules.map((rule) => ({ ...rule, folder: group.file, folderUid: group.folderUid, group: group.name, interval: group.interval })),
+    ),
+  }
 }
 
 const matcherDecoder = object({ name: string, value: string, isRegex: withDefault(boolean, false), isEqual: withDefault(boolean, true) })
 const silenceDecoder = object({
-  id: string, status: object({ state: oneOf('active', 'pending', 'expired') }), matchers: array(matcherDecoder), startsAt: string, endsAt: string, createdBy: withDefault(string, ''), comment: withDefault(string, ''),
+  id: string,
+  status: object({ state: oneOf('active', 'pending', 'expired') }),
+  matchers: array(matcherDecoder),
+  startsAt: string,
+  endsAt: string,
+  createdBy: withDefault(string, ''),
+  comment: withDefault(string, ''),
 })
 export type Matcher = Decoded<typeof matcherDecoder>
 export type Silence = Decoded<typeof silenceDecoder>
@@ -36,19 +93,61 @@ export type Silence = Decoded<typeof silenceDecoder>
 export type SilenceDraft = { id?: string; matchers: Matcher[]; startsAt: string; endsAt: string; createdBy: string; comment: string }
 
 const SILENCES = 'api/alertmanager/grafana/api/v2'
-export const listSilences = (signal: AbortSignal): Promise<Result<Silence[]>> => request(`${SILENCES}/silences`, array(silenceDecoder), { signal, patient: false })
-export const saveSilence = (draft: SilenceDraft): Promise<Result<{ silenceID: string }>> => request(`${SILENCES}/silences`, object({ silenceID: string }), { method: 'POST', body: draft })
-export const endSilence = (id: string): Promise<Result<null>> => request(`${SILENCES}/silence/${encodeURIComponent(id)}`, ignored, { method: 'DELETE' })
+export const listSilences = (signal: AbortSignal): Promise<Result<Silence[]>> =>
+  request(`${SILENCES}/silences`, array(silenceDecoder), { signal, patient: false })
+export const saveSilence = (draft: SilenceDraft): Promise<Result<{ silenceID: string }>> =>
+  request(`${SILENCES}/silences`, object({ silenceID: string }), { method: 'POST', body: draft })
+export const endSilence = (id: string): Promise<Result<null>> =>
+  request(`${SILENCES}/silence/${encodeURIComponent(id)}`, ignored, { method: 'DELETE' })
 
 const messageDecoder = object({
-  nkey: string, groupId: withDefault(string, ''), integration: withDefault(string, ''), receiver: withDefault(string, ''), title: withDefault(string, ''), kind: string, state: string, firing: withDefault(number, 0), resolved: withDefault(number, 0),
-  decidedAt: number, finishedAt: optional(number), attempts: withDefault(number, 0), repeatPossible: withDefault(boolean, false), node: withDefault(string, ''), error: withDefault(string, ''),
+  nkey: string,
+  groupId: withDefault(string, ''),
+  integration: withDefault(string, ''),
+  receiver: withDefault(string, ''),
+  title: withDefault(string, ''),
+  kind: string,
+  state: string,
+  firing: withDefault(number, 0),
+  resolved: withDefault(number, 0),
+  decidedAt: number,
+  finishedAt: optional(number),
+  attempts: withDefault(number, 0),
+  repeatPossible: withDefault(boolean, false),
+  node: withDefault(string, ''),
+  error: withDefault(string, ''),
 } satisfies Reads<NotificationEntry>)
-const attemptDecoder = object({ node: withDefault(string, ''), fence: withDefault(number, 0), attempt: withDefault(number, 0), armedAt: optional(number), endedAt: optional(number), outcome: withDefault(string, ''), detail: withDefault(string, '') } satisfies Reads<NotificationAttempt>)
+const attemptDecoder = object({
+  node: withDefault(string, ''),
+  fence: withDefault(number, 0),
+  attempt: withDefault(number, 0),
+  armedAt: optional(number),
+  endedAt: optional(number),
+  outcome: withDefault(string, ''),
+  detail: withDefault(string, ''),
+} satisfies Reads<NotificationAttempt>)
 const messagesDecoder = object({ notifications: array(messageDecoder), next: optional(string) } satisfies Reads<NotificationList>)
-const detailsDecoder = object({ notification: messageDecoder, rules: withDefault(array(string), []), attempts: withDefault(array(attemptDecoder), []), explanation: withDefault(array(string), []), payload: optional(unknown) } satisfies Reads<NotificationDetails>)
-const decisionDecoder = object({ integration: withDefault(string, ''), reason: withDefault(string, ''), sentence: withDefault(string, ''), nkey: optional(string) } satisfies Reads<FlushedIntegration>)
-const alertGroupDecoder = object({ groupId: string, labels, alerts: withDefault(number, 0), lookedAt: optional(number), nextLookAt: optional(number), integrations: withDefault(array(decisionDecoder), []) } satisfies Reads<NotificationGroup>)
+const detailsDecoder = object({
+  notification: messageDecoder,
+  rules: withDefault(array(string), []),
+  attempts: withDefault(array(attemptDecoder), []),
+  explanation: withDefault(array(string), []),
+  payload: optional(unknown),
+} satisfies Reads<NotificationDetails>)
+const decisionDecoder = object({
+  integration: withDefault(string, ''),
+  reason: withDefault(string, ''),
+  sentence: withDefault(string, ''),
+  nkey: optional(string),
+} satisfies Reads<FlushedIntegration>)
+const alertGroupDecoder = object({
+  groupId: string,
+  labels,
+  alerts: withDefault(number, 0),
+  lookedAt: optional(number),
+  nextLookAt: optional(number),
+  integrations: withDefault(array(decisionDecoder), []),
+} satisfies Reads<NotificationGroup>)
 
 export type Message = Decoded<typeof messageDecoder>
 export type Messages = Decoded<typeof messagesDecoder>
@@ -58,10 +157,13 @@ export type AlertGroup = Decoded<typeof alertGroupDecoder>
 
 const MESSAGES = 'api/alerting/notifications'
 /** Newest first; `cursor` is `next` of the page before. */
-export const listMessages = (cursor: string | undefined, signal?: AbortSignal): Promise<Result<Messages>> => request(withQuery(MESSAGES, { cursor }), messagesDecoder, { ...(signal ? { signal } : {}), patient: false })
-export const getMessage = (nkey: string, signal: AbortSignal): Promise<Result<MessageDetails>> => request(`${MESSAGES}/${encodeURIComponent(nkey)}`, detailsDecoder, { signal, patient: false })
+export const listMessages = (cursor: string | undefined, signal?: AbortSignal): Promise<Result<Messages>> =>
+  request(withQuery(MESSAGES, { cursor }), messagesDecoder, { ...(signal ? { signal } : {}), patient: false })
+export const getMessage = (nkey: string, signal: AbortSignal): Promise<Result<MessageDetails>> =>
+  request(`${MESSAGES}/${encodeURIComponent(nkey)}`, detailsDecoder, { signal, patient: false })
 /** What somebody found out about a message whose fate is unknown. */
-export const settleMessage = (nkey: string, as: 'sent' | 'resend'): Promise<Result<null>> => request(`${MESSAGES}/${encodeURIComponent(nkey)}/settle`, ignored, { method: 'POST', body: { as } })
+export const settleMessage = (nkey: string, as: 'sent' | 'resend'): Promise<Result<null>> =>
+  request(`${MESSAGES}/${encodeURIComponent(nkey)}/settle`, ignored, { method: 'POST', body: { as } })
 
 export async function listAlertGroups(signal: AbortSignal): Promise<Result<AlertGroup[]>> {
   const answer = await request('api/alerting/groups', object({ groups: array(alertGroupDecoder) }), { signal, patient: false })

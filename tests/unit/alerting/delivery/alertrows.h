@@ -39,17 +39,20 @@ public:
             run(QStringLiteral("UPDATE alert_group SET grid_from = CASE WHEN next_flush_at = ? THEN DBNOW ELSE grid_from END,"
                                " next_flush_at = CASE WHEN next_flush_at = ? THEN 0 ELSE next_flush_at END WHERE group_id = ?"),
                 {neverFlushed, neverFlushed, group});
-            run(QStringLiteral("INSERT INTO alert_group (group_id, org_id, route_uid, group_labels, grid_from, next_flush_at, flushes, last_why)"
-                               " VALUES (?, 1, ?, '{\"alertname\":\"Down\"}', DBNOW, 0, 0, '') {ifabsent group_id}"),
+            run(QStringLiteral(
+                    "INSERT INTO alert_group (group_id, org_id, route_uid, group_labels, grid_from, next_flush_at, flushes, last_why)"
+                    " VALUES (?, 1, ?, '{\"alertname\":\"Down\"}', DBNOW, 0, 0, '') {ifabsent group_id}"),
                 {group, SqlValue::text(config->root.uid)});
-            run(m_database.dialect().upsert(QStringLiteral("alert_instance"), {QStringLiteral("org_id"), QStringLiteral("rule_uid"), QStringLiteral("labels_hash")},
-                                            {QStringLiteral("labels"), QStringLiteral("annotations"), QStringLiteral("state"), QStringLiteral("reason"),
-                                             QStringLiteral("value"), QStringLiteral("starts_at"), QStringLiteral("since"), QStringLiteral("resolved_at"),
-                                             QStringLiteral("last_tick")}),
-                {1, rule, hash, SqlValue::text(writeLabels(labelsOf(host))), QStringLiteral("{}"), nameOf(state), QString(), QString(), 1, 1,
-                 isFiring ? SqlValue(std::nullopt) : SqlValue(2), 1});
+            run(m_database.dialect().upsert(QStringLiteral("alert_instance"),
+                                            {QStringLiteral("org_id"), QStringLiteral("rule_uid"), QStringLiteral("labels_hash")},
+                                            {QStringLiteral("labels"), QStringLiteral("annotations"), QStringLiteral("state"),
+                                             QStringLiteral("reason"), QStringLiteral("value"), QStringLiteral("starts_at"),
+                                             QStringLiteral("since"), QStringLiteral("resolved_at"), QStringLiteral("last_tick")}),
+                {1, rule, hash, SqlValue::text(writeLabels(labelsOf(host))), QStringLiteral("{}"), nameOf(state), QString(), QString(), 1,
+                 1, isFiring ? SqlValue(std::nullopt) : SqlValue(2), 1});
             if (isFiring)
-                run(QStringLiteral("INSERT INTO alert_group_member (group_id, org_id, rule_uid, labels_hash) VALUES (?, 1, ?, ?) {ifabsent group_id}"),
+                run(QStringLiteral(
+                        "INSERT INTO alert_group_member (group_id, org_id, rule_uid, labels_hash) VALUES (?, 1, ?, ?) {ifabsent group_id}"),
                     {group, rule, hash});
             return {};
         });
@@ -78,14 +81,18 @@ public:
 
     [[nodiscard]] FlushNode node(const QString &owner)
     {
-        return {.owner = owner, .clusterId = QStringLiteral("cluster"), .rootUrl = "http://localhost:3000/",
+        return {.owner = owner,
+                .clusterId = QStringLiteral("cluster"),
+                .rootUrl = "http://localhost:3000/",
                 .configOf = [this](OrgId, qint64) -> Result<NotificationConfigPtr> { return config; },
-                .whyUnsendable = [](const Integration &) { return QString(); }, .hasRoom = [](const Integration &) { return true; }};
+                .whyUnsendable = [](const Integration &) { return QString(); },
+                .hasRoom = [](const Integration &) { return true; }};
     }
     [[nodiscard]] QStringList states()
     {
-        return *m_database.select(QStringLiteral("SELECT state FROM alert_outbox ORDER BY seq"), {}, [](const Row &row) { return row.text(0); })
-            .map([](const std::vector<QString> &all) { return QStringList(all.begin(), all.end()); });
+        return *m_database
+                    .select(QStringLiteral("SELECT state FROM alert_outbox ORDER BY seq"), {}, [](const Row &row) { return row.text(0); })
+                    .map([](const std::vector<QString> &all) { return QStringList(all.begin(), all.end()); });
     }
     [[nodiscard]] qint64 number(const QString &select)
     {

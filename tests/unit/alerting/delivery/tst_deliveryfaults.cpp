@@ -6,8 +6,8 @@ using namespace Qt::Literals::StringLiterals;
 using namespace mdash;
 using mdash::test::AlertRows;
 
-/// Three nodes decide and send while they die at any step, stand still, and receivers fail. Then all is quiet, and what the receiver holds has
-/// to be true, with no copy that the ledger cannot explain.
+/// Three nodes decide and send while they die at any step, stand still, and receivers fail. Then all is quiet, and what the receiver holds
+/// has to be true, with no copy that the ledger cannot explain.
 class tst_DeliveryFaults : public QObject
 {
     Q_OBJECT
@@ -31,7 +31,9 @@ class tst_DeliveryFaults : public QObject
     };
     struct Node
     {
-        Node(Database &database, AlertRows &rows, QString name) : owner(std::move(name)), flusher(database, rows.node(owner)), outbox(database, owner) {}
+        Node(Database &database, AlertRows &rows, QString name)
+            : owner(std::move(name)), flusher(database, rows.node(owner)), outbox(database, owner)
+        {}
         QString owner;
         GroupFlusher flusher;
         OutboxStore outbox;
@@ -113,7 +115,8 @@ private:
             if (!isLost)
                 receiver.take(message);
             if (!isUnsure || isLost)
-                QVERIFY(node.outbox.finish(message, {.result = isLost ? DeliveryResult::Unsure : DeliveryResult::Delivered, .armedAt = 1, .endedAt = 1}));
+                QVERIFY(node.outbox.finish(
+                    message, {.result = isLost ? DeliveryResult::Unsure : DeliveryResult::Delivered, .armedAt = 1, .endedAt = 1}));
         }
     }
 };

@@ -37,8 +37,14 @@ struct Scene
 
     [[nodiscard]] FlushAnswer flush() const
     {
-        return decide({.config = config, .route = config.root, .instances = instances, .told = {told}, .silences = silences,
-                       .firingLabels = firingLabels, .gridFrom = begin, .instant = now});
+        return decide({.config = config,
+                       .route = config.root,
+                       .instances = instances,
+                       .told = {told},
+                       .silences = silences,
+                       .firingLabels = firingLabels,
+                       .gridFrom = begin,
+                       .instant = now});
     }
     [[nodiscard]] IntegrationFlush decided() const { return flush().integrations.at(0); }
 
@@ -55,7 +61,8 @@ struct Scene
         if (!flush.message)
             return;
         ++told.seq;
-        told.last = LastMessage{.state = state, .fence = 1, .doubts = doubts, .configVersion = config.version, .decidedAt = now, .tells = flush.message->tells};
+        told.last = LastMessage{
+            .state = state, .fence = 1, .doubts = doubts, .configVersion = config.version, .decidedAt = now, .tells = flush.message->tells};
     }
     void tell(MessageState state = MessageState::Sent, int doubts = 0) { store(decided(), state, doubts); }
     /// What the newest message says fires, and what it says resolved.

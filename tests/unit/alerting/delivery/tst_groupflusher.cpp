@@ -164,7 +164,8 @@ private Q_SLOTS:
             return messageKey(u"cluster"_s, integration, "group", seq, {instance}, content);
         };
         QCOMPARE(key(u"hook"_s, 1, firing), key(u"hook"_s, 1, firing));
-        const std::set<std::string> different{key(u"hook"_s, 1, firing), key(u"mail"_s, 1, firing), key(u"hook"_s, 2, firing), key(u"hook"_s, 1, resolved)};
+        const std::set<std::string> different{key(u"hook"_s, 1, firing), key(u"mail"_s, 1, firing), key(u"hook"_s, 2, firing),
+                                              key(u"hook"_s, 1, resolved)};
         QCOMPARE(different.size(), std::size_t(4));
     }
 };

@@ -18,9 +18,10 @@ class tst_MessageLedger : public QObject
     /// A message that node "node-a" has taken.
     static ClaimedMessage claimed(Database &database, AlertRows &rows)
     {
-        (void)database.execute(u"INSERT INTO cluster_node (node_id, incarnation, host_id, name, address, release_no, version, state, started_at, heartbeat_at,"
-                               " clock_offset, last_event, fingerprints, detail) VALUES (?, 1, '', 'node-a', '', 2, '', 'ready', 0, 0, 0, 0, '', '')"_s,
-                               {owner.section(u'/', 0, 0)});
+        (void)database.execute(
+            u"INSERT INTO cluster_node (node_id, incarnation, host_id, name, address, release_no, version, state, started_at, heartbeat_at,"
+            " clock_offset, last_event, fingerprints, detail) VALUES (?, 1, '', 'node-a', '', 2, '', 'ready', 0, 0, 0, 0, '', '')"_s,
+            {owner.section(u'/', 0, 0)});
         rows.fire("x");
         return (*GroupFlusher(database, rows.node(owner)).flush(rows.groupId))->messages.at(0);
     }
@@ -40,7 +41,15 @@ private Q_SLOTS:
         QCOMPARE(all->front().nkey, QString::fromStdString(message.nkey));
         QCOMPARE(all->front().node, u"node-a"_s);
         QCOMPARE(all->front().title, u"[FIRING:1] Down (x)"_s);
-        QCOMPARE(ledger.list(OrgId{1}, {.rule = u"rule"_s, .group = QString::fromStdString(rows.groupId), .integration = u"hook"_s, .state = u"claimed"_s, .from = 1}, 10)->size(),
+        QCOMPARE(ledger
+                     .list(OrgId{1},
+                           {.rule = u"rule"_s,
+                            .group = QString::fromStdString(rows.groupId),
+                            .integration = u"hook"_s,
+                            .state = u"claimed"_s,
+                            .from = 1},
+                           10)
+                     ->size(),
                  std::size_t(1));
         for (const MessageLedger::Filter &other : {MessageLedger::Filter{.rule = u"other"_s}, MessageLedger::Filter{.state = u"sent"_s},
                                                    MessageLedger::Filter{.beforeTime = message.decidedAt, .beforeKey = all->front().nkey}})

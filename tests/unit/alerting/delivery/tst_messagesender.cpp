@@ -40,8 +40,14 @@ struct SendingNode
     prometheus::Registry registry;
     DeliveryMetrics metrics{registry};
     Mailer mailer{{}, clock};
-    MessageSender sender{{.database = database.options(), .owner = u"a/1"_s, .dataFolder = folder.path(), .egress = {}, .mailer = mailer, .clock = clock,
-                          .boot = boot, .metrics = metrics}};
+    MessageSender sender{{.database = database.options(),
+                          .owner = u"a/1"_s,
+                          .dataFolder = folder.path(),
+                          .egress = {},
+                          .mailer = mailer,
+                          .clock = clock,
+                          .boot = boot,
+                          .metrics = metrics}};
     Notifier notifier{database, sender, {.node = rows.node(u"a/1"_s), .boot = boot, .metrics = metrics}};
 };
 
@@ -64,10 +70,12 @@ private Q_SLOTS:
         const FakeUpstream::Seen seen = node.receiver.last();
         const auto key = database->selectOne(u"SELECT nkey FROM alert_outbox"_s, {}, [](const Row &row) { return row.utf8(0); });
         QCOMPARE(seen.method, std::string("POST"));
-        for (const std::string &header : {"Idempotency-Key: " + **key, std::string("X-MD-Attempt: 1"), std::string("X-MD-Repeat-Possible: false"),
-                                          std::string("Authorization: Basic YWRhOmxvdmVsYWNl")})
+        for (const std::string &header : {"Idempotency-Key: " + **key, std::string("X-MD-Attempt: 1"),
+                                          std::string("X-MD-Repeat-Possible: false"), std::string("Authorization: Basic YWRhOmxvdmVsYWNl")})
             QVERIFY2(seen.head.find(header + "\r\n") != std::string::npos, seen.head.c_str());
-        QCOMPARE(node.rows.number(u"SELECT COUNT(*) FROM alert_attempt WHERE outcome = 'delivered' AND armed_at > 0 AND ended_at >= armed_at"_s), 1);
+        QCOMPARE(
+            node.rows.number(u"SELECT COUNT(*) FROM alert_attempt WHERE outcome = 'delivered' AND armed_at > 0 AND ended_at >= armed_at"_s),
+            1);
     }
 
     void answers_decideWhatComesNext_data()
@@ -139,8 +147,14 @@ private Q_SLOTS:
         prometheus::Registry registry;
         DeliveryMetrics metrics(registry);
         Mailer mailer({}, clock);
-        MessageSender sender({.database = database.options(), .owner = u"a/2"_s, .dataFolder = folder.path(), .egress = {}, .mailer = mailer, .clock = clock,
-                              .boot = boot, .metrics = metrics});
+        MessageSender sender({.database = database.options(),
+                              .owner = u"a/2"_s,
+                              .dataFolder = folder.path(),
+                              .egress = {},
+                              .mailer = mailer,
+                              .clock = clock,
+                              .boot = boot,
+                              .metrics = metrics});
         Notifier notifier(database, sender, {.node = rows.node(u"a/2"_s), .boot = boot, .metrics = metrics});
         QVERIFY(notifier.run());
         QCOMPARE(rows.states(), QStringList{u"sent"_s});

@@ -17,14 +17,16 @@ inline AlertRule loadRule()
     rule.interval = std::chrono::seconds(10);
     rule.title = QStringLiteral("High load");
     rule.condition = "C";
-    rule.data = {{.refId = "A", .datasourceUid = "prom", .queryType = {}, .model = R"({"expr":"load"})"},
-                 {.refId = "B", .datasourceUid = "__expr__", .queryType = {}, .model = R"({"type":"reduce","expression":"A","reducer":"last"})"},
-                 {.refId = "C", .datasourceUid = "__expr__", .queryType = {}, .model = R"({"type":"math","expression":"$B > 2"})"}};
+    rule.data = {
+        {.refId = "A", .datasourceUid = "prom", .queryType = {}, .model = R"({"expr":"load"})"},
+        {.refId = "B", .datasourceUid = "__expr__", .queryType = {}, .model = R"({"type":"reduce","expression":"A","reducer":"last"})"},
+        {.refId = "C", .datasourceUid = "__expr__", .queryType = {}, .model = R"({"type":"math","expression":"$B > 2"})"}};
     return rule;
 }
 
 /// What an evaluation found at @p tick: the hosts that fire and those that do not.
-inline AlertOutcome found(const PreparedRule &rule, qint64 tick, const std::vector<std::string> &firing, const std::vector<std::string> &quiet = {})
+inline AlertOutcome found(const PreparedRule &rule, qint64 tick, const std::vector<std::string> &firing,
+                          const std::vector<std::string> &quiet = {})
 {
     AlertOutcome outcome{tick, {}, {}};
     const auto add = [&](const std::string &host, double value, AlertOutcome::Verdict verdict) {

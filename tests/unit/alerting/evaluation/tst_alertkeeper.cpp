@@ -52,7 +52,8 @@ struct EvaluatingNode
     prometheus::Registry registry;
     EvaluationMetrics metrics{registry};
     AlertScheduler scheduler{{share, book, shards, time, metrics}, EvaluationMode::All, {}, clock, [this](const auto &job) { job(graph); }};
-    AlertKeeper keeper{{share, book, shards, time, metrics}, clock, [this](std::shared_ptr<TrackedRule> rule) { scheduler.settleSoon(std::move(rule)); }};
+    AlertKeeper keeper{
+        {share, book, shards, time, metrics}, clock, [this](std::shared_ptr<TrackedRule> rule) { scheduler.settleSoon(std::move(rule)); }};
 };
 
 } // namespace
@@ -89,7 +90,8 @@ class tst_alertkeeper : public QObject
     static std::vector<QString> history(Database &database)
     {
         return database
-            .select(u"SELECT to_state, reason FROM alert_transition ORDER BY tick"_s, {}, [](const Row &row) { return u"%1 %2"_s.arg(row.text(0), row.text(1)).trimmed(); })
+            .select(u"SELECT to_state, reason FROM alert_transition ORDER BY tick"_s, {},
+                    [](const Row &row) { return u"%1 %2"_s.arg(row.text(0), row.text(1)).trimmed(); })
             .value();
     }
 
@@ -188,7 +190,8 @@ private Q_SLOTS:
         b.keep();
         QCOMPARE(b.shards.heldCount(), 64);
         QCOMPARE(history(database), std::vector{u"Alerting"_s});
-        QCOMPARE(database->selectOne(u"SELECT epoch FROM alert_rule_state"_s, {}, [](const Row &row) { return row.integer(0); })->value(), 2);
+        QCOMPARE(database->selectOne(u"SELECT epoch FROM alert_rule_state"_s, {}, [](const Row &row) { return row.integer(0); })->value(),
+                 2);
     }
 
     void missingSource_isAnErrorOfTheRule()

@@ -101,7 +101,8 @@ private Q_SLOTS:
         AlertRule rule = loadRule();
         rule.labels = {{"host", "fixed"}, {"level", "{{ $values.B }}"}, {"alertname", "other"}};
         const AlertOutcome outcome = judge(PreparedRule(rule), 10'000, answer({series("a", {3})}));
-        QCOMPARE(outcome.series.at(0).labels, (Labels{{"alertname", "High load"}, {"grafana_folder", "Ops"}, {"host", "fixed"}, {"level", "3"}}));
+        QCOMPARE(outcome.series.at(0).labels,
+                 (Labels{{"alertname", "High load"}, {"grafana_folder", "Ops"}, {"host", "fixed"}, {"level", "3"}}));
     }
 
     void templates_insertLabelsAndValues()
@@ -109,7 +110,8 @@ private Q_SLOTS:
         QCOMPARE(expanded("{{ $labels.host }} of {{$labels.job}} is at {{ $values.B.Value }}"), "a of node is at 1234.5");
         QCOMPARE(expanded("{{ .Labels.host }}: {{ .Values.B }}"), "a: 1234.5");
         QCOMPARE(expanded("{{ $values.B.Labels.host }}"), "a");
-        QCOMPARE(expanded("{{ $value }}"), "[ var='B' labels={host=a} value=1234.5 ], [ var='C' labels={host=a} value=1 ], [ var='D' labels={} value=null ]");
+        QCOMPARE(expanded("{{ $value }}"),
+                 "[ var='B' labels={host=a} value=1234.5 ], [ var='C' labels={host=a} value=1 ], [ var='D' labels={} value=null ]");
         QCOMPARE(expanded("{{ $labels.none }} {{ $values.Z }}"), "[no value] [no value]");
     }
 
@@ -125,7 +127,8 @@ private Q_SLOTS:
 
     void templates_leaveWhatTheyCannotReadAndSaySo()
     {
-        for (const char *text : {"{{ if $labels.host }}x", "{{ $labels }}", "{{ }}", "{{ $values.B | nope }}", "{{ printf \"%s%s\" $values.B }}", "{{ $values.B.Size }}", "a {{ b"}) {
+        for (const char *text : {"{{ if $labels.host }}x", "{{ $labels }}", "{{ }}", "{{ $values.B | nope }}",
+                                 "{{ printf \"%s%s\" $values.B }}", "{{ $values.B.Size }}", "a {{ b"}) {
             QCOMPARE(expanded(text), text);
             QVERIFY2(!AlertTemplate(text).unreadable().empty(), text);
         }

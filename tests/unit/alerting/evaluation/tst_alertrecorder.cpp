@@ -33,7 +33,8 @@ class tst_alertrecorder : public QObject
         tracked->hold(*AlertStatesStore(database).find(m_rule.orgId, m_rule.uid), evaluatedTo);
         return tracked;
     }
-    TrackedRule::Settled settle(TrackedRule &tracked, Database &database, const QString &owner, qint64 epoch, std::vector<AlertOutcome> outcomes)
+    TrackedRule::Settled settle(TrackedRule &tracked, Database &database, const QString &owner, qint64 epoch,
+                                std::vector<AlertOutcome> outcomes)
     {
         for (AlertOutcome &outcome : outcomes)
             tracked.add(tracked.rule(), std::move(outcome));
@@ -102,7 +103,8 @@ private Q_SLOTS:
             QCOMPARE(settle(*tracked, database, u"a/1"_s, 1, {outcome}), TrackedRule::Settled::Done);
         }
         QCOMPARE(number(database, u"SELECT version FROM alert_rule_state"_s), 3);
-        QCOMPARE((*AlertStatesStore(database).find(m_rule.orgId, m_rule.uid))->instances[0].value, "[ var='B' labels={host=a} value=130000 ]");
+        QCOMPARE((*AlertStatesStore(database).find(m_rule.orgId, m_rule.uid))->instances[0].value,
+                 "[ var='B' labels={host=a} value=130000 ]");
     }
 
     void oldHolder_writesNothing()

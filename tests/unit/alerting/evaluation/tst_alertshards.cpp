@@ -23,14 +23,12 @@ class tst_alertshards : public QObject
     }
     static void addNode(Database &database, const QString &id, const QString &state = u"ready"_s, const QString &detail = u"{}"_s)
     {
-        QVERIFY(database.execute(u"INSERT INTO cluster_node (node_id, incarnation, host_id, name, address, release_no, version, state, started_at,"
-                                 " heartbeat_at, clock_offset, last_event, fingerprints, detail) VALUES (?, 1, '', ?, '', 2, '', ?, 0, DBNOW, 0, 0, '{}', ?)"_s,
-                                 {id, id, state, detail}));
+        QVERIFY(database.execute(
+            u"INSERT INTO cluster_node (node_id, incarnation, host_id, name, address, release_no, version, state, started_at,"
+            " heartbeat_at, clock_offset, last_event, fingerprints, detail) VALUES (?, 1, '', ?, '', 2, '', ?, 0, DBNOW, 0, 0, '{}', ?)"_s,
+            {id, id, state, detail}));
     }
-    static void expire(Database &database)
-    {
-        QVERIFY(database.execute(u"UPDATE alert_shard SET lease_until = DBNOW - 10"_s));
-    }
+    static void expire(Database &database) { QVERIFY(database.execute(u"UPDATE alert_shard SET lease_until = DBNOW - 10"_s)); }
 
 private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }

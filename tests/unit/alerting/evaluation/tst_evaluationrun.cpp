@@ -163,8 +163,9 @@ private Q_SLOTS:
         rule.data[0].model = R"({"type":"math","expression":"1"})";
         const auto prepared = std::make_shared<const PreparedRule>(rule);
         int told = 0;
-        const auto run = std::make_shared<EvaluationRun>(1'000, std::vector{EvaluationRun::Rule{std::make_shared<TrackedRule>(prepared), prepared}},
-                                                         EvaluationRun::Limits{}, m_clock, [&](const auto &, qint64, QueryResults) { ++told; });
+        const auto run =
+            std::make_shared<EvaluationRun>(1'000, std::vector{EvaluationRun::Rule{std::make_shared<TrackedRule>(prepared), prepared}},
+                                            EvaluationRun::Limits{}, m_clock, [&](const auto &, qint64, QueryResults) { ++told; });
         QueryService service(m_registry, m_backends, runAtOnce);
         run->ask(service);
         QCOMPARE(told, 1);

@@ -95,10 +95,12 @@ private Q_SLOTS:
 
     void groupsOf_asksTheDeepestRouteThatMatches()
     {
-        const NotificationConfig config = configOf(route(u"default"_s, {}, {
-            route(u"database"_s, {{"team", Equal, "db"}}, {route(u"pager"_s, {{"severity", Equal, "critical"}})}),
-            route(u"never reached"_s, {{"team", Equal, "db"}}),
-        }));
+        const NotificationConfig config =
+            configOf(route(u"default"_s, {},
+                           {
+                               route(u"database"_s, {{"team", Equal, "db"}}, {route(u"pager"_s, {{"severity", Equal, "critical"}})}),
+                               route(u"never reached"_s, {{"team", Equal, "db"}}),
+                           }));
         QCOMPARE(receiversOf(config, {}), QStringList{u"default"_s});
         QCOMPARE(receiversOf(config, {{"team", "db"}}), QStringList{u"database"_s});
         QCOMPARE(receiversOf(config, {{"team", "db"}, {"severity", "critical"}}), QStringList{u"pager"_s});

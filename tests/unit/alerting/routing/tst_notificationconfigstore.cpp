@@ -70,7 +70,8 @@ private Q_SLOTS:
         QVERIFY(one.store.change(org, u"ada"_s, [&](NotificationDocument &document) -> Result<void> {
             StoredIntegration hook{u"hook-1"_s, "webhook", R"({"delivery":"at_most_once"})", {{"password", *sealed}}, false, {}};
             document.contactPoints.push_back({u"hook"_s, {hook}});
-            document.policies = policyOf(R"({"receiver":"hook","group_wait":"1s","routes":[{"object_matchers":[["team","=","db"]],"repeat_interval":"1h"}]})");
+            document.policies = policyOf(
+                R"({"receiver":"hook","group_wait":"1s","routes":[{"object_matchers":[["team","=","db"]],"repeat_interval":"1h"}]})");
             return {};
         }));
         const NotificationConfigPtr config = *other.store.find(org);
@@ -83,7 +84,9 @@ private Q_SLOTS:
         QCOMPARE(std::tuple(route.receiver, route.groupWait, route.groupInterval, route.repeatInterval),
                  std::tuple(u"hook"_s, Millis(1s), Millis(5min), Millis(1h)));
         QVERIFY(!route.uid.empty() && route.uid != config->root.uid);
-        const QString stored = database->selectOne(u"SELECT config FROM alert_config WHERE org_id = 7"_s, {}, [](const Row &row) { return row.text(0); })->value();
+        const QString stored =
+            database->selectOne(u"SELECT config FROM alert_config WHERE org_id = 7"_s, {}, [](const Row &row) { return row.text(0); })
+                ->value();
         QVERIFY(!stored.contains("s3cret"_L1));
         QVERIFY(!(*other.store.find(OrgId{8}))->find(u"hook"_s));
     }
@@ -131,15 +134,24 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QByteArray>("read"); // empty: refused
-        QTest::newRow("quoted") << "severity=\"high, or \\\"low\\\"\""_ba << "severity = high, or \"low\""_ba;
-        QTest::newRow("bare") << "team=~a|b"_ba << "team =~ a|b"_ba;
-        QTest::newRow("spaces") << " team != db "_ba << "team != db"_ba;
-        QTest::newRow("several") << "{a=\"b\",c!~\"d.*\"}"_ba << "a = b;c !~ d.*"_ba;
-        QTest::newRow("no operator") << "=="_ba << ""_ba;
-        QTest::newRow("no label") << "=b"_ba << ""_ba;
-        QTest::newRow("no end") << "a=\"b"_ba << ""_ba;
-        QTest::newRow("no regular expression") << "a=~("_ba << ""_ba;
-        QTest::newRow("nothing") << ""_ba << ""_ba;
+        QTest::newRow("quoted") << "severity=\"high, or \\\"low\\\"\""_ba
+                                << "severity = high, or \"low\""_ba;
+        QTest::newRow("bare") << "team=~a|b"_ba
+                              << "team =~ a|b"_ba;
+        QTest::newRow("spaces") << " team != db "_ba
+                                << "team != db"_ba;
+        QTest::newRow("several") << "{a=\"b\",c!~\"d.*\"}"_ba
+                                 << "a = b;c !~ d.*"_ba;
+        QTest::newRow("no operator") << "=="_ba
+                                     << ""_ba;
+        QTest::newRow("no label") << "=b"_ba
+                                  << ""_ba;
+        QTest::newRow("no end") << "a=\"b"_ba
+                                << ""_ba;
+        QTest::newRow("no regular expression") << "a=~("_ba
+                                               << ""_ba;
+        QTest::newRow("nothing") << ""_ba
+                                 << ""_ba;
     }
     void matcherTexts()
     {

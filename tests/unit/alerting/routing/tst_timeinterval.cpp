@@ -49,9 +49,10 @@ private Q_SLOTS:
     void read_namesWhatItDoesNotUnderstand_data()
     {
         QTest::addColumn<QByteArray>("json");
-        for (const char *json : {R"({"times":[{"start_time":"9:00","end_time":"10:00"}]})", R"({"times":[{"start_time":"22:00","end_time":"06:00"}]})",
-                                 R"({"weekdays":["mon"]})", R"({"days_of_month":["0"]})", R"({"days_of_month":["5:1"]})", R"({"months":["13"]})",
-                                 R"({"years":["x"]})", R"({"location":"Berlin"})"})
+        for (const char *json :
+             {R"({"times":[{"start_time":"9:00","end_time":"10:00"}]})", R"({"times":[{"start_time":"22:00","end_time":"06:00"}]})",
+              R"({"weekdays":["mon"]})", R"({"days_of_month":["0"]})", R"({"days_of_month":["5:1"]})", R"({"months":["13"]})",
+              R"({"years":["x"]})", R"({"location":"Berlin"})"})
             QTest::newRow(json) << QByteArray(json);
     }
     void read_namesWhatItDoesNotUnderstand()

@@ -55,8 +55,9 @@ private Q_SLOTS:
     void rules_readBackWhole()
     {
         TEST_DATABASE(database);
-        QVERIFY(database->execute(u"INSERT INTO folder (org_id, uid, parent_uid, title, description, version, changed_seq, created_at, created_by,"
-                                  " updated_at, updated_by) VALUES (7, 'f1', '', 'Übersicht', '', 1, 1, 0, 0, 0, 0)"_s));
+        QVERIFY(database->execute(
+            u"INSERT INTO folder (org_id, uid, parent_uid, title, description, version, changed_seq, created_at, created_by,"
+            " updated_at, updated_by) VALUES (7, 'f1', '', 'Übersicht', '', 1, 1, 0, 0, 0, 0)"_s));
         AlertRulesStore store(database);
         AlertRule rule = ruleNamed(u"disk is full"_s);
         rule.interval = std::chrono::seconds(30);
@@ -113,7 +114,8 @@ private Q_SLOTS:
         QVERIFY(*changing(database, store, [&](qint64) { return store.remove(org, rule.uid); }));
         QCOMPARE(*store.lastChange(), 3);
         QVERIFY(!*store.find(org, rule.uid));
-        QCOMPARE(*database->select(u"SELECT payload FROM cluster_event WHERE topic = 'alert_rule'"_s, {}, [](const Row &row) { return row.text(0); }),
+        QCOMPARE(*database->select(u"SELECT payload FROM cluster_event WHERE topic = 'alert_rule'"_s, {},
+                                   [](const Row &row) { return row.text(0); }),
                  std::vector<QString>({u"7"_s, u"7"_s, u"7"_s}));
     }
 
@@ -129,9 +131,9 @@ private Q_SLOTS:
         QCOMPARE(refused.error().code, ErrorCode::Conflict);
         std::swap(one.title, two.title);
         QVERIFY(changing(database, store, [&](qint64 change) {
-            return store.releaseTitle(org, one.uid)
-                .and_then([&] { return store.update(two, change, {}); })
-                .and_then([&](bool) { return store.update(one, change, {}); });
+            return store.releaseTitle(org, one.uid).and_then([&] { return store.update(two, change, {}); }).and_then([&](bool) {
+                return store.update(one, change, {});
+            });
         }));
         QCOMPARE(store.find(org, one.uid)->value().title, u"two"_s);
         QCOMPARE(store.findByTitle(org, u"f1"_s, u"one"_s)->value().uid, two.uid);

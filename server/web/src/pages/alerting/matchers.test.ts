@@ -4,7 +4,14 @@ import { fits, isTooWide, matcherText, operatorOf, parseMatcher, withOperator } 
 const matcher = (text: string) => parseMatcher(text) ?? expect.fail(text)
 
 describe('parseMatcher', () => {
-  it.each([['team=core', 'team="core"'], ['team = core', 'team=" core"'], ['a=~x|y', 'a=~"x|y"'], ['a!=b=c', 'a!="b=c"'], ['a!~', 'a!~""'], ['a="b"', 'a="\\"b\\""']])('reads %s', (text, written) => {
+  it.each([
+    ['team=core', 'team="core"'],
+    ['team = core', 'team=" core"'],
+    ['a=~x|y', 'a=~"x|y"'],
+    ['a!=b=c', 'a!="b=c"'],
+    ['a!~', 'a!~""'],
+    ['a="b"', 'a="\\"b\\""'],
+  ])('reads %s', (text, written) => {
     expect(matcherText(matcher(text))).toBe(written)
   })
   it.each(['', 'team', '=core', '!=x'])('refuses %j', (text) => expect(parseMatcher(text)).toBeUndefined())
@@ -15,11 +22,24 @@ describe('parseMatcher', () => {
 
 describe('fits', () => {
   it.each([
-    [['team=core'], true], [['team=cor'], false], [['team=~c.*'], true], [['team=~or'], false], [['team!=core'], false], [['team!~x.*'], true], [['team=core', 'zone=eu'], false], [['zone='], true],
+    [['team=core'], true],
+    [['team=cor'], false],
+    [['team=~c.*'], true],
+    [['team=~or'], false],
+    [['team!=core'], false],
+    [['team!~x.*'], true],
+    [['team=core', 'zone=eu'], false],
+    [['zone='], true],
   ])('%j', (texts, expected) => expect(fits(texts.map(matcher), { team: 'core' })).toBe(expected))
   it('says that it cannot read an expression', () => expect(fits([matcher('team=~(')], { team: 'core' })).toBeUndefined())
 })
 
 describe('isTooWide', () => {
-  it.each([[['team=core'], false], [['team=~.*'], true], [['team!=core'], true], [[], true], [['team=~.*', 'zone=eu'], false]])('%j', (texts, expected) => expect(isTooWide(texts.map(matcher))).toBe(expected))
+  it.each([
+    [['team=core'], false],
+    [['team=~.*'], true],
+    [['team!=core'], true],
+    [[], true],
+    [['team=~.*', 'zone=eu'], false],
+  ])('%j', (texts, expected) => expect(isTooWide(texts.map(matcher))).toBe(expected))
 })

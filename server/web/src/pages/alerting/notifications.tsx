@@ -24,7 +24,8 @@ type Choice = 'all' | 'sent' | 'open' | 'problems'
 /** Decisions that leave a receiver without something new. Others say that he knows it, or that it is on its way. */
 const WITHHELD = new Set(['muted', 'inactive', 'suppressed', 'notWanted'])
 
-const fitsChoice = (message: Message, choice: Choice): boolean => choice === 'all' || (choice === 'open' ? isOpen(message) : choice === 'problems' ? isProblem(message) : message.state === 'sent')
+const fitsChoice = (message: Message, choice: Choice): boolean =>
+  choice === 'all' || (choice === 'open' ? isOpen(message) : choice === 'problems' ? isProblem(message) : message.state === 'sent')
 
 /** The newest page, which is asked for again and again, and the older ones that somebody wanted to see. */
 function joined(newest: Message[], older: Message[]): Message[] {
@@ -40,32 +41,91 @@ export function Notifications({ onReady }: PartProps): JSX.Element {
   const [text, setText] = useState('')
   const [choice, setChoice] = useState<Choice>('all')
   const known = newest.value !== undefined || newest.error !== undefined
-  useEffect(() => { if (known) onReady() }, [known])
-  if (!newest.value) return <section class="card">{newest.error ? <Failed error={newest.error} acts={<Button label={t('states.retry')} onClick={newest.again} />} /> : <Loading />}</section>
+  useEffect(() => {
+    if (known) onReady()
+  }, [known])
+  if (!newest.value)
+    return (
+      <section class="card">
+        {newest.error ? <Failed error={newest.error} acts={<Button label={t('states.retry')} onClick={newest.again} />} /> : <Loading />}
+      </section>
+    )
 
   const next = older ? older.next : newest.value.next
   const more = async (): Promise<void> => {
     setLoading(true)
     const answer = await listMessages(next)
     setLoading(false)
-    if (answer.ok) setOlder({ messages: [...(older?.messages ?? newest.value?.notifications ?? []), ...answer.value.notifications], next: answer.value.next })
+    if (answer.ok)
+      setOlder({
+        messages: [...(older?.messages ?? newest.value?.notifications ?? []), ...answer.value.notifications],
+        next: answer.value.next,
+      })
     else toast(errorSentence(answer.error), { state: 'warning' })
   }
   const all = joined(newest.value.notifications, older?.messages ?? [])
-  const found = all.filter((message) => fitsChoice(message, choice) && finds(text, [message.title, message.receiver, message.node, message.error, messageResult(message).word]))
+  const found = all.filter(
+    (message) =>
+      fitsChoice(message, choice) &&
+      finds(text, [message.title, message.receiver, message.node, message.error, messageResult(message).word]),
+  )
   const nkey = place.value.query.get('message') ?? undefined
   return (
     <Split detail={nkey !== undefined && <MessageDetail key={nkey} nkey={nkey} onChanged={newest.again} />}>
-      {newest.error && <Banner state="degraded" word={t('cluster.oldWord')} act={<Button small label={t('states.retry')} onClick={newest.again} />}>{t('cluster.old', errorText(newest.error).title)}</Banner>}
-      {all.length > 0 && <Filter label={t('alerting.searchMessages')} text={text} onText={setText} choice={choice} onChoice={setChoice} choices={[
-        { id: 'all', label: t('alerting.all') }, { id: 'sent', label: t('alerting.sent') }, { id: 'open', label: t('alerting.open') }, { id: 'problems', label: `${t('alerting.problems')} ${countText(all.filter(isProblem).length)}` },
-      ]} />}
+      {newest.error && (
+        <Banner state="degraded" word={t('cluster.oldWord')} act={<Button small label={t('states.retry')} onClick={newest.again} />}>
+          {t('cluster.old', errorText(newest.error).title)}
+        </Banner>
+      )}
+      {all.length > 0 && (
+        <Filter
+          label={t('alerting.searchMessages')}
+          text={text}
+          onText={setText}
+          choice={choice}
+          onChoice={setChoice}
+          choices={[
+            { id: 'all', label: t('alerting.all') },
+            { id: 'sent', label: t('alerting.sent') },
+            { id: 'open', label: t('alerting.open') },
+            { id: 'problems', label: `${t('alerting.problems')} ${countText(all.filter(isProblem).length)}` },
+          ]}
+        />
+      )}
       <section class="card">
-        {all.length === 0 ? <Blank state="unknown" title={t('alerting.noMessages')}>{t('alerting.noMessagesDo')}</Blank>
-          : found.length === 0 ? <Blank state="unknown" title={t('alerting.noMessageFits')} acts={<Button label={t('alerting.showAll')} onClick={() => { setText(''); setChoice('all') }} />} />
-            : <Table label={t('alerting.notifications')} columns={columns(nkey)} rows={found} keyOf={(message) => message.nkey} current={nkey} />}
+        {all.length === 0 ? (
+          <Blank state="unknown" title={t('alerting.noMessages')}>
+            {t('alerting.noMessagesDo')}
+          </Blank>
+        ) : found.length === 0 ? (
+          <Blank
+            state="unknown"
+            title={t('alerting.noMessageFits')}
+            acts={
+              <Button
+                label={t('alerting.showAll')}
+                onClick={() => {
+                  setText('')
+                  setChoice('all')
+                }}
+              />
+            }
+          />
+        ) : (
+          <Table
+            label={t('alerting.notifications')}
+            columns={columns(nkey)}
+            rows={found}
+            keyOf={(message) => message.nkey}
+            current={nkey}
+          />
+        )}
       </section>
-      {next && <p><Button label={t('alerting.older')} busy={loading} onClick={() => void more()} /></p>}
+      {next && (
+        <p>
+          <Button label={t('alerting.older')} busy={loading} onClick={() => void more()} />
+        </p>
+      )}
       <Untold />
     </Split>
   )
@@ -73,29 +133,67 @@ export function Notifications({ onReady }: PartProps): JSX.Element {
 
 const columns = (nkey: string | undefined): Column<Message>[] => [
   { id: 'decided', title: t('alerting.decided'), cell: (message) => <Moment at={message.decidedAt} /> },
-  { id: 'title', title: t('alerting.about'), cell: (message) => <a class="strong" href={chosen('alerting/notifications', 'message', message.nkey)} aria-current={message.nkey === nkey ? 'true' : undefined}>{message.title || t('alerting.message')}</a> },
+  {
+    id: 'title',
+    title: t('alerting.about'),
+    cell: (message) => (
+      <a
+        class="strong"
+        href={chosen('alerting/notifications', 'message', message.nkey)}
+        aria-current={message.nkey === nkey ? 'true' : undefined}
+      >
+        {message.title || t('alerting.message')}
+      </a>
+    ),
+  },
   { id: 'kind', title: t('alerting.kind'), hide: 'phone', cell: (message) => <StateWord {...messageKind(message)} /> },
   { id: 'receiver', title: t('alerting.receiver'), hide: 'phone', cell: (message) => message.receiver },
   { id: 'node', title: t('alerting.sentBy'), hide: 'phone', cell: (message) => message.node || <span class="muted">–</span> },
   { id: 'tries', title: t('alerting.tries'), number: true, hide: 'phone', cell: (message) => countText(message.attempts) },
   { id: 'result', title: t('alerting.result'), cell: (message) => <StateWord {...messageResult(message)} /> },
-  { id: 'note', title: t('alerting.note'), hide: 'narrow', cell: (message) => <span class="soft alert-note clip">{message.error || (message.finishedAt ? lengthText(message.finishedAt - message.decidedAt) : '')}</span> },
+  {
+    id: 'note',
+    title: t('alerting.note'),
+    hide: 'narrow',
+    cell: (message) => (
+      <span class="soft alert-note clip">
+        {message.error || (message.finishedAt ? lengthText(message.finishedAt - message.decidedAt) : '')}
+      </span>
+    ),
+  },
 ]
 
 /** Groups of alerts of which somebody was not told, and why not. */
 function Untold(): JSX.Element | null {
   const groups = useLive(listAlertGroups, EVERY_MS)
-  const rows = (groups.value ?? []).flatMap((group) => group.integrations.filter((one) => WITHHELD.has(one.reason)).map((one) => ({ group, ...one })))
+  const rows = (groups.value ?? []).flatMap((group) =>
+    group.integrations.filter((one) => WITHHELD.has(one.reason)).map((one) => ({ group, ...one })),
+  )
   if (rows.length === 0) return null
   const named = ({ labels }: AlertGroup): string => labels['alertname'] ?? ''
   return (
     <Card title={t('alerting.untold')} aside={<span class="soft caption hide-phone">{t('alerting.untoldAbout')}</span>}>
-      <Table label={t('alerting.untold')} rows={rows} keyOf={(row) => `${row.group.groupId} ${row.integration}`} columns={[
-        { id: 'group', title: t('alerting.about'), cell: ({ group }) => <><b class="strong">{named(group)}</b> <Labels of={group.labels} without={['alertname']} /></> },
-        { id: 'why', title: t('alerting.whyNot'), cell: (row) => <span class="alert-why">{row.sentence || row.reason}</span> },
-        { id: 'next', title: t('alerting.nextLook'), number: true, hide: 'phone', cell: ({ group }) => <Moment at={group.nextLookAt} /> },
-      ]} />
-      <p class="card-body caption muted">{t('alerting.untoldSilences')} <a href={url('alerting/silences')}>{t('alerting.silences')}</a></p>
+      <Table
+        label={t('alerting.untold')}
+        rows={rows}
+        keyOf={(row) => `${row.group.groupId} ${row.integration}`}
+        columns={[
+          {
+            id: 'group',
+            title: t('alerting.about'),
+            cell: ({ group }) => (
+              <>
+                <b class="strong">{named(group)}</b> <Labels of={group.labels} without={['alertname']} />
+              </>
+            ),
+          },
+          { id: 'why', title: t('alerting.whyNot'), cell: (row) => <span class="alert-why">{row.sentence || row.reason}</span> },
+          { id: 'next', title: t('alerting.nextLook'), number: true, hide: 'phone', cell: ({ group }) => <Moment at={group.nextLookAt} /> },
+        ]}
+      />
+      <p class="card-body caption muted">
+        {t('alerting.untoldSilences')} <a href={url('alerting/silences')}>{t('alerting.silences')}</a>
+      </p>
     </Card>
   )
 }

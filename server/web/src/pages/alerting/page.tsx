@@ -31,18 +31,32 @@ export default function AlertingPage(): JSX.Element {
   const onReady = (): void => setReady(tab)
   const body = (): ComponentChildren => {
     if (tab === 'notifications') return <Notifications onReady={onReady} />
-    return tab === 'silences' ? <Silences onReady={onReady} /> : <Rules onReady={onReady} shared={/^alerting\/grafana\/([^/]+)\/view$/.exec(path)?.[1]} />
+    return tab === 'silences' ? (
+      <Silences onReady={onReady} />
+    ) : (
+      <Rules onReady={onReady} shared={/^alerting\/grafana\/([^/]+)\/view$/.exec(path)?.[1]} />
+    )
   }
   const isKnown = sessionKnown.value
   return (
-    <Page name="alerting" state={isKnown && (isVisitor.value || ready === tab) ? 'ready' : 'loading'} title={tab === 'list' ? t('nav.alerting') : names[tab]}>
+    <Page
+      name="alerting"
+      state={isKnown && (isVisitor.value || ready === tab) ? 'ready' : 'loading'}
+      title={tab === 'list' ? t('nav.alerting') : names[tab]}
+    >
       <div class="page">
-        <div class="page-head"><h1>{t('nav.alerting')}</h1></div>
-        <LinkTabs label={t('nav.alerting')} current={tab} tabs={[
-          { id: 'list', label: names.list, href: url('alerting/list') },
-          { id: 'notifications', label: names.notifications, href: url('alerting/notifications') },
-          { id: 'silences', label: names.silences, href: url('alerting/silences') },
-        ]} />
+        <div class="page-head">
+          <h1>{t('nav.alerting')}</h1>
+        </div>
+        <LinkTabs
+          label={t('nav.alerting')}
+          current={tab}
+          tabs={[
+            { id: 'list', label: names.list, href: url('alerting/list') },
+            { id: 'notifications', label: names.notifications, href: url('alerting/notifications') },
+            { id: 'silences', label: names.silences, href: url('alerting/silences') },
+          ]}
+        />
         {isVisitor.value ? <NotPermitted>{t('alerting.notPermitted')}</NotPermitted> : body()}
       </div>
     </Page>

@@ -12,10 +12,16 @@ import search from 'icon:search'
 import x from 'icon:x'
 
 /** A list, and beside it what is known of the chosen entry. Below 1100 px the entry stands above. */
-export const Split = ({ children, detail }: { children: ComponentChildren; detail: ComponentChildren }): JSX.Element => <div class={detail ? 'alert-split open' : 'alert-split'}><div class="stack">{children}</div>{detail}</div>
+export const Split = ({ children, detail }: { children: ComponentChildren; detail: ComponentChildren }): JSX.Element => (
+  <div class={detail ? 'alert-split open' : 'alert-split'}>
+    <div class="stack">{children}</div>
+    {detail}
+  </div>
+)
 
 /** Before the entry closes, the focus goes back to its row. */
-const focusRow = (): void => (document.querySelector<HTMLElement>('.alert-split a[aria-current="true"]') ?? document.getElementById('main'))?.focus()
+const focusRow = (): void =>
+  (document.querySelector<HTMLElement>('.alert-split a[aria-current="true"]') ?? document.getElementById('main'))?.focus()
 
 /** The entry that was chosen. It takes the focus; Esc or its cross goes back to the list. */
 export function Detail({ title, back, children }: { title: string; back: string; children: ComponentChildren }): JSX.Element {
@@ -23,30 +29,71 @@ export function Detail({ title, back, children }: { title: string; back: string;
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus(), [title])
   return (
-    <aside class="card alert-detail" aria-labelledby={id} onKeyDown={(event) => { if (event.key === 'Escape' && event.target instanceof HTMLElement) event.currentTarget.querySelector<HTMLElement>('.alert-close')?.click() }}>
-      <div class="card-head"><h2 id={id} ref={heading} tabIndex={-1}>{title}</h2><a class="btn ghost small icon alert-close" href={url(back)} aria-label={t('dialog.close')} data-tip={t('dialog.close')} onClick={focusRow}><Icon of={x} /></a></div>
+    <aside
+      class="card alert-detail"
+      aria-labelledby={id}
+      onKeyDown={(event) => {
+        if (event.key === 'Escape' && event.target instanceof HTMLElement)
+          event.currentTarget.querySelector<HTMLElement>('.alert-close')?.click()
+      }}
+    >
+      <div class="card-head">
+        <h2 id={id} ref={heading} tabIndex={-1}>
+          {title}
+        </h2>
+        <a
+          class="btn ghost small icon alert-close"
+          href={url(back)}
+          aria-label={t('dialog.close')}
+          data-tip={t('dialog.close')}
+          onClick={focusRow}
+        >
+          <Icon of={x} />
+        </a>
+      </div>
       {children}
     </aside>
   )
 }
 
 /** Address of this list with an entry chosen, or none. */
-export const chosen = (path: string, name: string, value: string | undefined): string => url(withQuery(path, { ...Object.fromEntries(place.value.query), [name]: value }))
+export const chosen = (path: string, name: string, value: string | undefined): string =>
+  url(withQuery(path, { ...Object.fromEntries(place.value.query), [name]: value }))
 
 /** A moment of the cluster: the time today, with the date on other days; the whole of it as title. */
 export function Moment({ at }: { at: number | undefined }): JSX.Element {
   if (!at || Number.isNaN(at)) return <span class="muted">–</span>
   const zone = timeZone.value
-  return <time dateTime={new Date(at).toISOString()} title={exactText(at, zone)}>{clockText(at, Date.now(), zone)}</time>
+  return (
+    <time dateTime={new Date(at).toISOString()} title={exactText(at, zone)}>
+      {clockText(at, Date.now(), zone)}
+    </time>
+  )
 }
 
 /** Labels as small marks; `without` are shown elsewhere. */
 export function Labels({ of, without = [] }: { of: Record<string, string>; without?: string[] }): JSX.Element | null {
   const shown = Object.entries(of).filter(([name]) => !without.includes(name) && !name.startsWith('__'))
-  return shown.length === 0 ? null : <span class="alert-labels">{shown.map(([name, value]) => <span key={name} class="chip"><span class="k">{name}</span>{value}</span>)}</span>
+  return shown.length === 0 ? null : (
+    <span class="alert-labels">
+      {shown.map(([name, value]) => (
+        <span key={name} class="chip">
+          <span class="k">{name}</span>
+          {value}
+        </span>
+      ))}
+    </span>
+  )
 }
 
-type FilterProps<Choice extends string> = { label: string; text: string; onText: (text: string) => void; choices: { id: Choice; label: string }[]; choice: Choice; onChoice: (choice: Choice) => void }
+type FilterProps<Choice extends string> = {
+  label: string
+  text: string
+  onText: (text: string) => void
+  choices: { id: Choice; label: string }[]
+  choice: Choice
+  onChoice: (choice: Choice) => void
+}
 
 /** Words to look for, and a few states to choose from. */
 export function Filter<Choice extends string>({ label, text, onText, choices, choice, onChoice }: FilterProps<Choice>): JSX.Element {
@@ -54,9 +101,31 @@ export function Filter<Choice extends string>({ label, text, onText, choices, ch
   useShortcuts(t('nav.alerting'), [{ keys: '/', label, run: () => field.current?.focus() }])
   return (
     <div class="row wrap">
-      <label class="input browse-search alert-search"><Icon of={search} class="i-s" /><input ref={field} type="search" value={text} placeholder={label} aria-label={label} autocomplete="off" spellcheck={false} onInput={(event) => onText(event.currentTarget.value)} /></label>
+      <label class="input browse-search alert-search">
+        <Icon of={search} class="i-s" />
+        <input
+          ref={field}
+          type="search"
+          value={text}
+          placeholder={label}
+          aria-label={label}
+          autocomplete="off"
+          spellcheck={false}
+          onInput={(event) => onText(event.currentTarget.value)}
+        />
+      </label>
       <span class="group" role="group" aria-label={t('alerting.show')}>
-        {choices.map((one) => <button key={one.id} type="button" class="btn" aria-pressed={one.id === choice ? 'true' : 'false'} onClick={() => onChoice(one.id)}>{one.label}</button>)}
+        {choices.map((one) => (
+          <button
+            key={one.id}
+            type="button"
+            class="btn"
+            aria-pressed={one.id === choice ? 'true' : 'false'}
+            onClick={() => onChoice(one.id)}
+          >
+            {one.label}
+          </button>
+        ))}
       </span>
     </div>
   )
@@ -65,5 +134,8 @@ export function Filter<Choice extends string>({ label, text, onText, choices, ch
 /** Whether all words of a search are in one of the texts. */
 export function finds(wanted: string, texts: string[]): boolean {
   const all = texts.join('\n').toLocaleLowerCase()
-  return wanted.toLocaleLowerCase().split(/\s+/).every((word) => all.includes(word))
+  return wanted
+    .toLocaleLowerCase()
+    .split(/\s+/)
+    .every((word) => all.includes(word))
 }

@@ -37,11 +37,17 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
 
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault()
-    if (named.length === 0 || isTooWide(named)) return setError(named.length === 0 ? t('alerting.matcherMissing') : t('alerting.matcherTooWide'))
+    if (named.length === 0 || isTooWide(named))
+      return setError(named.length === 0 ? t('alerting.matcherMissing') : t('alerting.matcherTooWide'))
     if (comment.trim() === '') return setError(t('alerting.commentMissing'))
     setBusy(true)
     const answer = await saveSilence({
-      ...(silence ? { id: silence.id } : {}), matchers: named, startsAt: silence ? silence.startsAt : new Date(begin).toISOString(), endsAt: new Date(end).toISOString(), createdBy: silence?.createdBy || user.value?.login || '', comment: comment.trim(),
+      ...(silence ? { id: silence.id } : {}),
+      matchers: named,
+      startsAt: silence ? silence.startsAt : new Date(begin).toISOString(),
+      endsAt: new Date(end).toISOString(),
+      createdBy: silence?.createdBy || user.value?.login || '',
+      comment: comment.trim(),
     })
     setBusy(false)
     if (!answer.ok) return setError(errorSentence(answer.error))
@@ -51,25 +57,69 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
   const change = (index: number, next: Matcher): void => setMatchers(matchers.map((one, at) => (at === index ? next : one)))
   const lengths = LENGTHS.map((one) => ({ value: String(one), text: lengthText(one) }))
   return (
-    <Dialog wide title={silence ? t('alerting.changeSilence') : t('alerting.newSilence')} onClose={onClose}
-      buttons={<><Button label={t('dialog.cancel')} onClick={onClose} /><Button kind="primary" type="submit" form={id} busy={busy} label={silence ? t('alerting.save') : t('alerting.silence')} /></>}>
+    <Dialog
+      wide
+      title={silence ? t('alerting.changeSilence') : t('alerting.newSilence')}
+      onClose={onClose}
+      buttons={
+        <>
+          <Button label={t('dialog.cancel')} onClick={onClose} />
+          <Button kind="primary" type="submit" form={id} busy={busy} label={silence ? t('alerting.save') : t('alerting.silence')} />
+        </>
+      }
+    >
       <form id={id} class="stack" onSubmit={(event) => void submit(event)}>
         <fieldset class="alert-matchers">
           <legend>{t('alerting.silenceWhich')}</legend>
           {matchers.map((matcher, index) => (
             <div key={index} class="alert-matcher">
-              <TextField label={t('alerting.label')} value={matcher.name} onValue={(name) => change(index, { ...matcher, name })} autocomplete="off" spellcheck={false} placeholder="alertname" />
-              <SelectField label={t('alerting.operator')} value={operatorOf(matcher)} onValue={(operator) => change(index, withOperator(matcher, operator))} options={OPERATORS.map((one) => ({ value: one, text: one }))} />
-              <TextField label={t('alerting.value')} value={matcher.value} onValue={(value) => change(index, { ...matcher, value })} autocomplete="off" spellcheck={false} />
-              <Button kind="ghost" icon={x} name={t('alerting.removeMatcher')} disabledReason={matchers.length === 1 ? t('alerting.matcherMissing') : undefined} onClick={() => setMatchers(matchers.filter((_, at) => at !== index))} />
+              <TextField
+                label={t('alerting.label')}
+                value={matcher.name}
+                onValue={(name) => change(index, { ...matcher, name })}
+                autocomplete="off"
+                spellcheck={false}
+                placeholder="alertname"
+              />
+              <SelectField
+                label={t('alerting.operator')}
+                value={operatorOf(matcher)}
+                onValue={(operator) => change(index, withOperator(matcher, operator))}
+                options={OPERATORS.map((one) => ({ value: one, text: one }))}
+              />
+              <TextField
+                label={t('alerting.value')}
+                value={matcher.value}
+                onValue={(value) => change(index, { ...matcher, value })}
+                autocomplete="off"
+                spellcheck={false}
+              />
+              <Button
+                kind="ghost"
+                icon={x}
+                name={t('alerting.removeMatcher')}
+                disabledReason={matchers.length === 1 ? t('alerting.matcherMissing') : undefined}
+                onClick={() => setMatchers(matchers.filter((_, at) => at !== index))}
+              />
             </div>
           ))}
           <Button small icon={plus} label={t('alerting.addMatcher')} onClick={() => setMatchers([...matchers, EMPTY])} />
         </fieldset>
         <Affected matchers={named} />
-        <SelectField label={t('alerting.howLong')} value={length} onValue={setLength} help={t('alerting.endsAt', exactText(end, timeZone.value))} options={silence ? [{ value: UNCHANGED, text: t('alerting.asItIs') }, ...lengths] : lengths} />
+        <SelectField
+          label={t('alerting.howLong')}
+          value={length}
+          onValue={setLength}
+          help={t('alerting.endsAt', exactText(end, timeZone.value))}
+          options={silence ? [{ value: UNCHANGED, text: t('alerting.asItIs') }, ...lengths] : lengths}
+        />
         <TextField label={t('alerting.comment')} value={comment} onValue={setComment} help={t('alerting.commentHelp')} maxLength={1000} />
-        {error && <p class="field-error" role="alert"><Glyph state="down" />{error}</p>}
+        {error && (
+          <p class="field-error" role="alert">
+            <Glyph state="down" />
+            {error}
+          </p>
+        )}
       </form>
     </Dialog>
   )
@@ -84,5 +134,9 @@ function Affected({ matchers }: { matchers: Matcher[] }): JSX.Element {
     return verdicts.includes(undefined) ? undefined : verdicts.filter(Boolean).length
   }
   const now = matchers.length > 0 && rules.value ? count(rules.value) : undefined
-  return <p class="soft" aria-live="polite">{now === undefined ? t('alerting.affectsLater') : t('alerting.affects', now)}</p>
+  return (
+    <p class="soft" aria-live="polite">
+      {now === undefined ? t('alerting.affectsLater') : t('alerting.affects', now)}
+    </p>
+  )
 }

@@ -29,40 +29,119 @@ export function Silences({ onReady }: PartProps): JSX.Element {
   const silences = useLive(listSilences, EVERY_MS)
   const [changed, setChanged] = useState<Silence | undefined>(undefined)
   const known = silences.value !== undefined || silences.error !== undefined
-  useEffect(() => { if (known) onReady() }, [known])
+  useEffect(() => {
+    if (known) onReady()
+  }, [known])
   const isNew = place.value.path === 'alerting/silence/new'
   const close = (): void => {
     setChanged(undefined)
     if (isNew) navigate('alerting/silences')
   }
   const end = async (silence: Silence): Promise<void> => {
-    if (!await ask({ title: t('alerting.endTitle'), effect: t('alerting.endEffect', silence.matchers.map(matcherText).join(', ')), act: t('alerting.end'), danger: true })) return
+    if (
+      !(await ask({
+        title: t('alerting.endTitle'),
+        effect: t('alerting.endEffect', silence.matchers.map(matcherText).join(', ')),
+        act: t('alerting.end'),
+        danger: true,
+      }))
+    )
+      return
     const answer = await endSilence(silence.id)
     toast(answer.ok ? t('alerting.endDone') : errorSentence(answer.error), answer.ok ? {} : { state: 'warning' })
     silences.again()
   }
   const columns: Column<Silence>[] = [
     { id: 'state', title: t('alerting.state'), cell: (silence) => <StateWord {...silenceState(silence)} /> },
-    { id: 'matchers', title: t('alerting.alerts'), cell: (silence) => <span class="alert-labels">{silence.matchers.map((one) => <span key={matcherText(one)} class="chip mono">{matcherText(one)}</span>)}</span> },
-    { id: 'comment', title: t('alerting.comment'), hide: 'phone', cell: (silence) => <span class="alert-why">{silence.comment} <span class="muted">{silence.createdBy}</span></span> },
-    { id: 'begin', title: t('alerting.from'), number: true, hide: 'narrow', cell: (silence) => <Moment at={Date.parse(silence.startsAt)} /> },
+    {
+      id: 'matchers',
+      title: t('alerting.alerts'),
+      cell: (silence) => (
+        <span class="alert-labels">
+          {silence.matchers.map((one) => (
+            <span key={matcherText(one)} class="chip mono">
+              {matcherText(one)}
+            </span>
+          ))}
+        </span>
+      ),
+    },
+    {
+      id: 'comment',
+      title: t('alerting.comment'),
+      hide: 'phone',
+      cell: (silence) => (
+        <span class="alert-why">
+          {silence.comment} <span class="muted">{silence.createdBy}</span>
+        </span>
+      ),
+    },
+    {
+      id: 'begin',
+      title: t('alerting.from'),
+      number: true,
+      hide: 'narrow',
+      cell: (silence) => <Moment at={Date.parse(silence.startsAt)} />,
+    },
     { id: 'end', title: t('alerting.until'), number: true, cell: (silence) => <Moment at={Date.parse(silence.endsAt)} /> },
-    { id: 'acts', title: t('node.acts'), quiet: true, number: true, cell: (silence) => isEditor.value && silence.status.state !== 'expired' && <span class="row tight alert-acts"><Button small label={t('alerting.change')} onClick={() => setChanged(silence)} /><Button small label={t('alerting.end')} onClick={() => void end(silence)} /></span> },
+    {
+      id: 'acts',
+      title: t('node.acts'),
+      quiet: true,
+      number: true,
+      cell: (silence) =>
+        isEditor.value &&
+        silence.status.state !== 'expired' && (
+          <span class="row tight alert-acts">
+            <Button small label={t('alerting.change')} onClick={() => setChanged(silence)} />
+            <Button small label={t('alerting.end')} onClick={() => void end(silence)} />
+          </span>
+        ),
+    },
   ]
-  const sorted = silences.value?.toSorted((a, b) => ORDER.indexOf(a.status.state) - ORDER.indexOf(b.status.state) || Date.parse(a.endsAt) - Date.parse(b.endsAt))
-  const add = isEditor.value && <a class="btn primary" href={url('alerting/silence/new')}><Icon of={plus} />{t('alerting.newSilence')}</a>
+  const sorted = silences.value?.toSorted(
+    (a, b) => ORDER.indexOf(a.status.state) - ORDER.indexOf(b.status.state) || Date.parse(a.endsAt) - Date.parse(b.endsAt),
+  )
+  const add = isEditor.value && (
+    <a class="btn primary" href={url('alerting/silence/new')}>
+      <Icon of={plus} />
+      {t('alerting.newSilence')}
+    </a>
+  )
   return (
     <div class="stack">
-      {silences.value && silences.error && <Banner state="degraded" word={t('cluster.oldWord')} act={<Button small label={t('states.retry')} onClick={silences.again} />}>{t('cluster.old', errorText(silences.error).title)}</Banner>}
+      {silences.value && silences.error && (
+        <Banner state="degraded" word={t('cluster.oldWord')} act={<Button small label={t('states.retry')} onClick={silences.again} />}>
+          {t('cluster.old', errorText(silences.error).title)}
+        </Banner>
+      )}
       {sorted && sorted.length > 0 && add && <div class="row">{add}</div>}
       <section class="card">
-        {!sorted ? (silences.error ? <Failed error={silences.error} acts={<Button label={t('states.retry')} onClick={silences.again} />} /> : <Loading />)
-          : sorted.length === 0 ? <Blank state="unknown" title={t('alerting.noSilences')} acts={add}>{t('alerting.noSilencesDo')}</Blank>
-            : <Table label={t('alerting.silences')} columns={columns} rows={sorted} keyOf={(silence) => silence.id} />}
+        {!sorted ? (
+          silences.error ? (
+            <Failed error={silences.error} acts={<Button label={t('states.retry')} onClick={silences.again} />} />
+          ) : (
+            <Loading />
+          )
+        ) : sorted.length === 0 ? (
+          <Blank state="unknown" title={t('alerting.noSilences')} acts={add}>
+            {t('alerting.noSilencesDo')}
+          </Blank>
+        ) : (
+          <Table label={t('alerting.silences')} columns={columns} rows={sorted} keyOf={(silence) => silence.id} />
+        )}
       </section>
       {(isNew || changed) && isEditor.value && (
-        <SilenceForm key={changed?.id ?? 'new'} silence={changed} matchers={changed?.matchers ?? place.value.query.getAll('matcher').flatMap((text) => parseMatcher(text) ?? [])}
-          onClose={close} onSaved={() => { close(); silences.again() }} />
+        <SilenceForm
+          key={changed?.id ?? 'new'}
+          silence={changed}
+          matchers={changed?.matchers ?? place.value.query.getAll('matcher').flatMap((text) => parseMatcher(text) ?? [])}
+          onClose={close}
+          onSaved={() => {
+            close()
+            silences.again()
+          }}
+        />
       )}
     </div>
   )

@@ -12,26 +12,57 @@ const shown = (words: Words, name: string): Shown => {
   return known ? { state: known.state, word: t(known.word) } : { state: 'unknown', word: name }
 }
 
-const RULES: Words = { firing: { state: 'down', word: msg('alerting.firing') }, pending: { state: 'degraded', word: msg('alerting.pending') }, inactive: { state: 'ok', word: msg('alerting.normal') } }
+const RULES: Words = {
+  firing: { state: 'down', word: msg('alerting.firing') },
+  pending: { state: 'degraded', word: msg('alerting.pending') },
+  inactive: { state: 'ok', word: msg('alerting.normal') },
+}
 const HEALTH: Words = {
-  ok: { state: 'ok', word: msg('alerting.healthy') }, error: { state: 'warning', word: msg('alerting.failing') }, err: { state: 'warning', word: msg('alerting.failing') }, nodata: { state: 'unknown', word: msg('alerting.noData') }, unknown: { state: 'unknown', word: msg('alerting.notYet') },
+  ok: { state: 'ok', word: msg('alerting.healthy') },
+  error: { state: 'warning', word: msg('alerting.failing') },
+  err: { state: 'warning', word: msg('alerting.failing') },
+  nodata: { state: 'unknown', word: msg('alerting.noData') },
+  unknown: { state: 'unknown', word: msg('alerting.notYet') },
 }
 const INSTANCES: Words = {
-  Alerting: { state: 'down', word: msg('alerting.firing') }, Recovering: { state: 'down', word: msg('alerting.recovering') }, Pending: { state: 'degraded', word: msg('alerting.pending') }, NoData: { state: 'unknown', word: msg('alerting.noData') },
-  Error: { state: 'warning', word: msg('alerting.error') }, Normal: { state: 'ok', word: msg('alerting.normal') },
+  Alerting: { state: 'down', word: msg('alerting.firing') },
+  Recovering: { state: 'down', word: msg('alerting.recovering') },
+  Pending: { state: 'degraded', word: msg('alerting.pending') },
+  NoData: { state: 'unknown', word: msg('alerting.noData') },
+  Error: { state: 'warning', word: msg('alerting.error') },
+  Normal: { state: 'ok', word: msg('alerting.normal') },
 }
-const KINDS: Words = { firing: { state: 'down', word: msg('alerting.firing') }, resolved: { state: 'ok', word: msg('alerting.resolved') }, repeat: { state: 'down', word: msg('alerting.repeat') }, test: { state: 'info', word: msg('alerting.test') } }
+const KINDS: Words = {
+  firing: { state: 'down', word: msg('alerting.firing') },
+  resolved: { state: 'ok', word: msg('alerting.resolved') },
+  repeat: { state: 'down', word: msg('alerting.repeat') },
+  test: { state: 'info', word: msg('alerting.test') },
+}
 const RESULTS: Words = {
-  queued: { state: 'degraded', word: msg('alerting.waiting') }, claimed: { state: 'degraded', word: msg('alerting.waiting') }, sending: { state: 'degraded', word: msg('alerting.sending') }, sent: { state: 'ok', word: msg('alerting.sent') },
-  unknown: { state: 'warning', word: msg('alerting.unsure') }, dead: { state: 'down', word: msg('alerting.notDelivered') }, superseded: { state: 'unknown', word: msg('alerting.replaced') },
+  queued: { state: 'degraded', word: msg('alerting.waiting') },
+  claimed: { state: 'degraded', word: msg('alerting.waiting') },
+  sending: { state: 'degraded', word: msg('alerting.sending') },
+  sent: { state: 'ok', word: msg('alerting.sent') },
+  unknown: { state: 'warning', word: msg('alerting.unsure') },
+  dead: { state: 'down', word: msg('alerting.notDelivered') },
+  superseded: { state: 'unknown', word: msg('alerting.replaced') },
 }
 const OUTCOMES: Words = {
-  delivered: { state: 'ok', word: msg('alerting.delivered') }, failed: { state: 'warning', word: msg('alerting.tryFailed') }, rejected: { state: 'down', word: msg('alerting.rejected') }, unsure: { state: 'warning', word: msg('alerting.noAnswer') },
-  lost: { state: 'down', word: msg('alerting.nodeLost') }, settled: { state: 'info', word: msg('alerting.settled') },
+  delivered: { state: 'ok', word: msg('alerting.delivered') },
+  failed: { state: 'warning', word: msg('alerting.tryFailed') },
+  rejected: { state: 'down', word: msg('alerting.rejected') },
+  unsure: { state: 'warning', word: msg('alerting.noAnswer') },
+  lost: { state: 'down', word: msg('alerting.nodeLost') },
+  settled: { state: 'info', word: msg('alerting.settled') },
 }
-const SILENCES: Words = { active: { state: 'info', word: msg('alerting.active') }, pending: { state: 'degraded', word: msg('alerting.begins') }, expired: { state: 'unknown', word: msg('alerting.ended') } }
+const SILENCES: Words = {
+  active: { state: 'info', word: msg('alerting.active') },
+  pending: { state: 'degraded', word: msg('alerting.begins') },
+  expired: { state: 'unknown', word: msg('alerting.ended') },
+}
 
-export const ruleState = (rule: Pick<AlertRule, 'state' | 'isPaused'>): Shown => (rule.isPaused ? { state: 'unknown', word: t('alerting.paused') } : shown(RULES, rule.state))
+export const ruleState = (rule: Pick<AlertRule, 'state' | 'isPaused'>): Shown =>
+  rule.isPaused ? { state: 'unknown', word: t('alerting.paused') } : shown(RULES, rule.state)
 export const ruleHealth = (rule: Pick<AlertRule, 'health'>): Shown => shown(HEALTH, rule.health)
 /** `Normal (MissingSeries)` is the state and its reason. */
 export function instanceState(state: string): Shown & { reason: string } {
@@ -40,10 +71,12 @@ export function instanceState(state: string): Shown & { reason: string } {
 }
 export const messageKind = (message: Pick<Message, 'kind'>): Shown => shown(KINDS, message.kind)
 export const messageResult = (message: Pick<Message, 'state' | 'repeatPossible'>): Shown =>
-  (message.state === 'sent' && message.repeatPossible ? { state: 'warning', word: t('alerting.maybeTwice') } : shown(RESULTS, message.state))
-export const attemptOutcome = (attempt: Pick<Attempt, 'outcome'>): Shown => (attempt.outcome ? shown(OUTCOMES, attempt.outcome) : { state: 'degraded', word: t('alerting.sending') })
+  message.state === 'sent' && message.repeatPossible ? { state: 'warning', word: t('alerting.maybeTwice') } : shown(RESULTS, message.state)
+export const attemptOutcome = (attempt: Pick<Attempt, 'outcome'>): Shown =>
+  attempt.outcome ? shown(OUTCOMES, attempt.outcome) : { state: 'degraded', word: t('alerting.sending') }
 export const silenceState = (silence: Pick<Silence, 'status'>): Shown => shown(SILENCES, silence.status.state)
 
 export const isOpen = (message: Pick<Message, 'state'>): boolean => ['queued', 'claimed', 'sending'].includes(message.state)
 /** Somebody should look at it. */
-export const isProblem = (message: Pick<Message, 'state' | 'repeatPossible'>): boolean => message.state === 'dead' || message.state === 'unknown' || message.repeatPossible
+export const isProblem = (message: Pick<Message, 'state' | 'repeatPossible'>): boolean =>
+  message.state === 'dead' || message.state === 'unknown' || message.repeatPossible
