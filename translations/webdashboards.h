@@ -429,8 +429,14 @@ qtTrId("share.copy");
 qtTrId("share.cancel");
 //% "The link is in the clipboard."
 qtTrId("share.copied");
-//% "The browser does not let this page write to the clipboard."
+//% "The browser does not let this page write to the clipboard. Copy this:"
 qtTrId("share.notCopied");
+//% "The browser does not let this page read the clipboard. Paste here:"
+qtTrId("share.pasteHere");
+//% "Export as JSON"
+qtTrId("dash.export");
+//% "This panel gave no query that Explore can ask."
+qtTrId("menu.nothingToExplore");
 //: %1: title of a panel
 //% "Data of %1"
 qtTrId("inspect.title");
@@ -471,3 +477,24 @@ qtTrId("keys.sharingOff");
 qtTrId("keys.sharingCross");
 //% "Tooltips shared"
 qtTrId("keys.sharingTips");
+
+// data sources that a dashboard names and that are not here
+//% "Other data sources."
+qtTrId("sources.word");
+//% "“%1” is not here; its data is shown from “%2”."
+qtTrId("sources.shownFrom");
+//% "“%1” is not here. Which data source is meant? Somebody who may edit the dashboard can choose."
+qtTrId("sources.severalFit");
+//% "“%1” is not here, nor any other data source of the kind %2."
+qtTrId("sources.noneFits");
+//: in the place of a name, where a dashboard means the default data source
+//% "default"
+qtTrId("sources.unnamed");
+//% "Choose data sources"
+qtTrId("sources.choose");
+//% "Instead of “%1”"
+qtTrId("sources.insteadOf");
+//% "This holds for all panels and for everybody, also for later versions of the dashboard. Its JSON stays as it is."
+qtTrId("sources.effect");
+//% "Use these"
+qtTrId("sources.keep");

@@ -26,6 +26,12 @@ qtTrId("start.bringDo");
 qtTrId("home.attention");
 //% "Nothing needs attention."
 qtTrId("home.quiet");
+//% "Data source “%1” does not work"
+qtTrId("home.sourceDown");
+//% "%n alert rule(s) firing"
+//~ one %n alert rule is firing
+//~ other %n alert rules are firing
+qtTrId("home.firing", n);
 //% "The other nodes do the work. Look at why one is gone."
 qtTrId("home.nodesGone");
 //% "Recent dashboards"
@@ -221,6 +227,38 @@ qtTrId("datasources.bucket");
 qtTrId("datasources.token");
 //% "A token is stored. Leave this empty to keep it."
 qtTrId("datasources.tokenKept");
+//% "Stored. Leave this empty to keep it."
+qtTrId("datasources.valueKept");
+//% "The address leads to another server: enter this again."
+qtTrId("datasources.again");
+//% "Header"
+qtTrId("datasources.header");
+//% "Value"
+qtTrId("datasources.headerValue");
+//% "Expected the name of a header, such as X-Scope-OrgID."
+qtTrId("datasources.headerExpected");
+//% "Add a header"
+qtTrId("datasources.addHeader");
+//% "Remove the header %1"
+qtTrId("datasources.removeHeader");
+//% "Bearer token"
+qtTrId("datasources.bearer");
+//% "Add a bearer token"
+qtTrId("datasources.addBearer");
+//% "Trust a certificate authority of your own"
+qtTrId("datasources.withCa");
+//% "CA certificate"
+qtTrId("datasources.caCertificate");
+//% "Show a client certificate"
+qtTrId("datasources.withClient");
+//% "Client certificate"
+qtTrId("datasources.clientCertificate");
+//% "Client key"
+qtTrId("datasources.clientKey");
+//% "Host in the server's certificate, if it is another"
+qtTrId("datasources.serverName");
+//% "Expected PEM text, which has a line that starts with -----BEGIN."
+qtTrId("datasources.pemExpected");
 //% "Scrape interval"
 qtTrId("datasources.interval");
 //% "How often the values are collected. The smallest step of a query."
@@ -393,6 +431,12 @@ qtTrId("import.title");
 qtTrId("import.choose");
 //% "No data source of the kind %1"
 qtTrId("import.noSource");
+//% "The data source “%1” is not here: %n panel(s) will show no data until another is chosen."
+//~ one The data source “%1” is not here: %n panel will show no data until another is chosen.
+//~ other The data source “%1” is not here: %n panels will show no data until another is chosen.
+qtTrId("import.sourceLacks", n);
+//% "The encoding of the file is a code page such as Windows-1252, and it does not tell which. Save it as UTF-8."
+qtTrId("import.encoding");
 //% "Choose a value for %1 first."
 qtTrId("import.inputMissing");
 //% "Replace the dashboard that is there"

@@ -56,7 +56,7 @@ function mailed(path, body, response) {
 }
 
 /** As a node does that is served at the root. */
-const pageText = (file) => readFileSync(file, 'utf8').replaceAll('__BASE__', '/').replaceAll('__MAIL__', 'on')
+const pageText = (file) => readFileSync(file, 'utf8').replaceAll('__BASE__', '/').replaceAll('__MAIL__', 'on').replace('__THEME__', 'system').replace('__VERSION__', '0.1.0')
 
 function sendFile(request, response, file) {
   const zipped = /gzip/.test(request.headers['accept-encoding'] ?? '') && statSync(file).size > 500

@@ -83,7 +83,7 @@ Result<void> UsersService::checkPassword(const Secret &password, const QString &
     if (bytes.size() > longestPassword)
         return fail(ErrorCode::InvalidInput, u"the password has %1 bytes: at most %2 are accepted"_s.arg(bytes.size()).arg(longestPassword));
     if (QString::fromUtf8(bytes).size() < shortestPassword)
-        return fail(ErrorCode::InvalidInput, refusal);
+        return refuse(refusal, u"expected at least %1 characters"_s.arg(shortestPassword));
     return {};
 }
 

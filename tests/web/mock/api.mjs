@@ -36,6 +36,15 @@ function search({ state, me, query }) {
 const mayEdit = (me) => me.role !== 'Viewer'
 const denied = problem(403, "You'll need additional permissions to perform this action.", 'access.denied')
 
+function session({ state, me }) {
+  const actions = [
+    'alert.rules:read', 'datasources:read', 'datasources:query',
+    ...(mayEdit(me) ? ['dashboards:create', 'dashboards:write', 'datasources:explore', 'alert.instances:create', 'alert.notifications:write'] : []),
+    ...(me.role === 'Admin' ? ['datasources:create', 'datasources:write'] : []), ...(me.isGrafanaAdmin ? ['cluster:read'] : []),
+  ]
+  return { body: { user: { id: me.id, login: me.login, name: me.name, email: me.email }, orgId: 1, actions, preferences: state.preferences } }
+}
+
 function folderBody(state, me, folder) {
   const parents = []
   for (let one = state.folders.find((other) => other.uid === folder.parentUid); one; one = state.folders.find((other) => other.uid === one.parentUid)) parents.unshift({ uid: one.uid, title: one.title })
@@ -144,9 +153,9 @@ function query({ state, body }) {
 export const ROUTES = [
   ...ALERTING_ROUTES,
   ...CLUSTER_ROUTES,
-  ['GET', 'api/user', ({ me }) => ({ body: { id: me.id, login: me.login, name: me.name, email: me.email, theme: '', orgId: 1, isGrafanaAdmin: me.isGrafanaAdmin } })],
   ['PUT', 'api/user/password', ({ me, body }) => (body.oldPassword === me.password ? (body.newPassword.length < 4 ? problem(400, 'New password is too short', 'password.short') : said('User password changed')) : problem(401, 'Invalid old password', 'password.wrong'))],
-  ['GET', 'api/user/orgs', ({ me }) => ({ body: [{ orgId: 1, name: 'Main', role: me.role }] })],
+  ['GET', 'api/frontend/session', session],
+  ['POST', 'api/dashboards/missing-datasources', () => ({ body: { missing: [] } })],
   ['GET', 'api/user/preferences', ({ state }) => ({ body: state.preferences })],
   ['PATCH', 'api/user/preferences', ({ state, body }) => { Object.assign(state.preferences, body); return said('Preferences updated') }],
   ['GET', 'api/user/auth-tokens', ({ state }) => ({ body: state.logins })],

@@ -59,6 +59,8 @@ async function problemOf(response: Response): Promise<ApiError> {
   try { body = JSON.parse(text) } catch { body = undefined }
   const field = (name: string): string | undefined => (isRecord(body) && typeof body[name] === 'string' ? body[name] : undefined)
   const error: ApiError = { kind: kindOf(response.status), status: response.status, message: field('message') ?? queryError(body) ?? `HTTP ${response.status}` }
+  // Messages that clients compare are short, and have their reason beside them.
+  if (field('message') && field('error')) error.message += `: ${field('error')}`
   const [messageId, traceId, retryAfter] = [field('messageId'), field('traceID'), Number(response.headers.get('Retry-After'))]
   if (messageId) error.messageId = messageId
   if (traceId) error.traceId = traceId

@@ -1,7 +1,7 @@
 // Stored dashboards. What is drawn of them comes by the view stream.
 import { request } from './client'
-import { boolean, ignored, number, object, optional, record, string, unknown, withDefault, type Decoded, type Reads } from './decode'
-import type { DashboardMeta } from '../../generated/api'
+import { array, boolean, ignored, number, object, record, string, unknown, withDefault, type Decoded, type Reads } from './decode'
+import type { DashboardMeta, MissingSource, MissingSourceList } from '../../generated/api'
 import type { Result } from './result'
 
 const metaDecoder = object({ folderUid: withDefault(string, ''), folderTitle: withDefault(string, ''), canSave: withDefault(boolean, false), canDelete: withDefault(boolean, false), provisioned: withDefault(boolean, false) } satisfies Reads<DashboardMeta>)
@@ -31,6 +31,10 @@ export type ImportInput = { name: string; type: string; pluginId: string; value:
 export const importDashboard = (dashboard: Record<string, unknown>, inputs: ImportInput[], folderUid: string, overwrite: boolean): Promise<Result<Decoded<typeof importedDecoder>>> =>
   request('api/dashboards/import', importedDecoder, { method: 'POST', body: { dashboard, inputs, folderUid, overwrite } })
 
-const homeDecoder = object({ redirectUri: optional(string) })
-/** Path of the home dashboard where a preference names one. */
-export const homeDashboard = (signal?: AbortSignal): Promise<Result<{ redirectUri: string | undefined }>> => request('api/dashboards/home', homeDecoder, signal ? { signal } : {})
+const missingDecoder = object({
+  missing: array(object({ name: string, type: string, panels: number, candidates: array(object({ uid: string, name: string })), uid: string, isChosen: boolean })),
+} satisfies Reads<MissingSourceList>)
+export const findMissingSources = (dashboard: Record<string, unknown>, signal: AbortSignal): Promise<Result<MissingSourceList>> =>
+  request('api/dashboards/missing-datasources', missingDecoder, { method: 'POST', body: { dashboard }, signal })
+export const chooseSources = (dashboardUid: string, missing: MissingSource[]): Promise<Result<null>> =>
+  request(`${path(dashboardUid)}/datasources`, ignored, { method: 'PUT', body: { choices: missing.flatMap(({ name, type, uid }) => (uid ? [{ name, type, uid }] : [])) } })

@@ -30,4 +30,4 @@ export async function saveSource(uid: string | undefined, draft: SourceDraft): P
 }
 
 /** Asks the source itself. An unhealthy one is a 400 whose message says why, so it comes back as an error. */
-export const checkSource = (uid: string): Promise<Result<Health>> => request(`${path(uid)}/health`, healthDecoder, { patient: false })
+export const checkSource = (uid: string, signal?: AbortSignal): Promise<Result<Health>> => request(`${path(uid)}/health`, healthDecoder, { patient: false, ...signalled(signal) })

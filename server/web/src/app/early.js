@@ -20,7 +20,7 @@
   if (location.search.includes('md-redirected')) history.replaceState(null, '', location.href.replace(/[?&]md-redirected/, ''))
   const root = document.documentElement
   const stored = (key) => { try { return localStorage.getItem(key) } catch { return null } }
-  const theme = new URLSearchParams(location.search).get('theme') || stored('mdash.theme')
+  const theme = new URLSearchParams(location.search).get('theme') || stored('mdash.theme') || document.querySelector('meta[name=default-theme]').content
   if (theme === 'light' || theme === 'dark' || theme === 'contrast') root.dataset.theme = theme
   if (stored('mdash.density') === 'compact') root.dataset.density = 'compact'
   const base = document.querySelector('meta[name=base]').content

@@ -1,6 +1,7 @@
 import { t } from '../ui/i18n'
 import { openActs, openHelp, openPalette } from './overlays'
 import { navigate } from './router'
+import { isVisitor, mayOpen } from './session'
 import { useShortcuts } from './shortcuts'
 import { chooseTheme, shownTheme } from './theme'
 
@@ -12,9 +13,9 @@ export function useFrameShortcuts(): void {
     { keys: '?', label: t('help.open'), run: openHelp },
     { keys: 'g h', label: t('help.goHome'), run: () => navigate('') },
     { keys: 'g d', label: t('help.goDashboards'), run: () => navigate('dashboards') },
-    { keys: 'g e', label: t('help.goExplore'), run: () => navigate('explore') },
-    { keys: 'g a', label: t('help.goAlerting'), run: () => navigate('alerting/list') },
-    { keys: 'g p', label: t('help.goProfile'), run: () => navigate('profile') },
+    ...(mayOpen('explore') ? [{ keys: 'g e', label: t('help.goExplore'), run: () => navigate('explore') }] : []),
+    ...(mayOpen('alerting') ? [{ keys: 'g a', label: t('help.goAlerting'), run: () => navigate('alerting/list') }] : []),
+    ...(isVisitor.value ? [] : [{ keys: 'g p', label: t('help.goProfile'), run: () => navigate('profile') }]),
     { keys: 'c t', label: t('help.theme'), run: () => chooseTheme(shownTheme.value === 'light' ? 'dark' : 'light') },
   ])
 }

@@ -1,46 +1,49 @@
 // Who is signed in, and what the node said about itself. Loaded beside the page, never before it.
 import { computed, signal } from '@preact/signals'
 import { request, whenSignedOut, withQuery, basePath } from '../api/client'
-import { array, boolean, number, object, optional, record, string, withDefault, type Decoded } from '../api/decode'
+import { array, boolean, number, object, optional, record, string, withDefault, type Decoded, type Reads } from '../api/decode'
+import type { FrontendSession } from '../../generated/api'
 import { keep, kept } from './kept'
 import { adoptLanguage } from './language'
 import { adoptTheme } from './theme'
 
-const userDecoder = object({
-  id: number, login: string, name: withDefault(string, ''), email: withDefault(string, ''), orgId: number, isGrafanaAdmin: withDefault(boolean, false),
-  theme: withDefault(string, ''),
-})
-const orgsDecoder = array(object({ orgId: number, name: string, role: string }))
 const settingsDecoder = object({
   buildInfo: object({ version: string, productVersion: optional(string) }),
   appSubUrl: withDefault(string, ''),
   clusterName: optional(string),
   liveEnabled: withDefault(boolean, false),
   nodes: optional(object({ up: number, total: number })),
-  datasources: withDefault(record(object({ uid: optional(string), type: string, name: string, isDefault: withDefault(boolean, false) })), {}),
+  datasources: withDefault(record(object({ uid: optional(string), type: string, name: string, isDefault: withDefault(boolean, false), id: optional(number) })), {}),
   dashboardCapabilities: optional(object({
     panels: array(string), datasources: array(string), variables: array(string), transformations: array(string), mappings: withDefault(array(string), []),
   })),
 })
-const preferencesDecoder = object({
+export const preferencesDecoder = object({
   theme: withDefault(string, ''), timezone: withDefault(string, ''), homeDashboardUID: withDefault(string, ''), language: withDefault(string, ''), weekStart: withDefault(string, ''),
 })
 
-export type User = Decoded<typeof userDecoder>
+const sessionDecoder = object({
+  user: optional(object({ id: number, login: string, name: string, email: string })), orgId: number, actions: array(string), preferences: preferencesDecoder,
+} satisfies Reads<FrontendSession>)
+
 export type Settings = Decoded<typeof settingsDecoder>
 export type Preferences = Decoded<typeof preferencesDecoder>
-export type Role = 'Viewer' | 'Editor' | 'Admin'
 
-export const user = signal<User | undefined>(undefined)
-export const role = signal<Role | undefined>(undefined)
+const session = signal<Decoded<typeof sessionDecoder> | undefined>(undefined)
+export const user = computed(() => session.value?.user)
+export const organisationId = computed(() => session.value?.orgId)
 export const settings = signal<Settings | undefined>(undefined)
-export const preferences = signal<Preferences | undefined>(undefined)
+/** Those that hold: of the user, else of teams, organisation and settings. */
+export const preferences = computed(() => session.value?.preferences)
 
-/** May save dashboards and make folders somewhere. A single folder can still say otherwise. */
-export const isEditor = computed(() => role.value === 'Editor' || role.value === 'Admin' || user.value?.isGrafanaAdmin === true)
-export const isAdmin = computed(() => role.value === 'Admin' || user.value?.isGrafanaAdmin === true)
-/** Looks after the nodes, not only an organisation. */
-export const isServerAdmin = computed(() => user.value?.isGrafanaAdmin === true)
+/** Whether the node lets this person do an action somewhere. A single folder can still say otherwise. */
+export const may = (action: string): boolean => session.value?.actions.includes(action) ?? false
+
+/** What a page needs. Menus, keys, buttons and the pages themselves all ask here. */
+const PAGE_ACTIONS: Record<string, string> = {
+  explore: 'datasources:explore', alerting: 'alert.rules:read', cluster: 'cluster:read', datasources: 'datasources:read', import: 'dashboards:create', newdashboard: 'dashboards:create',
+}
+export const mayOpen = (page: string): boolean => !PAGE_ACTIONS[page] || may(PAGE_ACTIONS[page])
 /** What the preferences say of times. This browser keeps it: the first view of a page is asked for before they are here (early.js). */
 const CALENDAR = 'mdash.calendar'
 type Calendar = { browserZone?: string; weekStart?: string }
@@ -65,18 +68,22 @@ export const timeZone = computed(() => calendar.value.browserZone ?? Intl.DateTi
 /** What a dashboard's times need to know of who reads them. */
 export const reader = computed(() => ({ ...calendar.value, browserZone: timeZone.value }))
 
+/** The data sources that somebody added, without those that are built in. */
+export const addedSources = computed(() => Object.values(settings.value?.datasources ?? {}).filter((source) => source.id !== -1))
+
 /** Goes to the sign-in page, which comes back here. */
 export function toSignIn(): void {
   location.replace(basePath() + withQuery('login', { redirect: location.pathname + location.search + location.hash }))
 }
 
-export async function loadPreferences(): Promise<void> {
-  const answer = await request('api/user/preferences', preferencesDecoder, { anonymous: true })
+export async function loadSession(): Promise<void> {
+  const answer = await request('api/frontend/session', sessionDecoder)
   if (!answer.ok) return
-  preferences.value = answer.value
-  adoptCalendar(answer.value)
-  adoptTheme(answer.value.theme)
-  adoptLanguage(answer.value.language)
+  session.value = answer.value
+  const chosen = answer.value.preferences
+  adoptCalendar(chosen)
+  adoptTheme(chosen.theme)
+  adoptLanguage(chosen.language)
 }
 
 export async function loadSettings(): Promise<void> {
@@ -97,9 +104,6 @@ export const isVisitor = computed(() => sessionKnown.value && !user.value)
 /** Asks for all of it at once; each part shows as it comes. Visitors have settings, but no account. */
 export async function startSession(): Promise<void> {
   whenSignedOut(toSignIn)
-  const [who, orgs] = await Promise.all([request('api/user', userDecoder, { anonymous: true }), request('api/user/orgs', orgsDecoder, { anonymous: true }), loadSettings(), loadPreferences()])
-  if (who.ok) user.value = who.value
-  const found = who.ok && orgs.ok ? orgs.value.find((org) => org.orgId === who.value.orgId)?.role : undefined
-  role.value = found === 'Admin' || found === 'Editor' ? found : 'Viewer'
+  await Promise.all([loadSession(), loadSettings()])
   sessionKnown.value = true
 }

@@ -1,4 +1,4 @@
-// Theme and density. early.js has put the stored choice on <html> before the first paint.
+// Theme and density. early.js has put the stored choice, or the configured default, on <html> before the first paint.
 import { computed, effect, signal } from '@preact/signals'
 import { announce } from '../ui/announce'
 import { t } from '../ui/i18n'
@@ -16,7 +16,7 @@ const fromAddress = (): Theme | undefined => {
   return isTheme(wanted) ? wanted : undefined
 }
 const fromStore = (): ThemeChoice => {
-  const theme = kept('mdash.theme')
+  const theme = kept('mdash.theme') ?? document.documentElement.dataset['theme']
   return isTheme(theme) ? theme : 'system'
 }
 
@@ -41,13 +41,13 @@ export const themeName = (choice: ThemeChoice): string => THEME_NAMES[choice]()
 
 export function chooseTheme(choice: ThemeChoice): void {
   themeChoice.value = choice
-  keep('mdash.theme', choice === 'system' ? undefined : choice)
+  keep('mdash.theme', choice)
   announce(t('theme.now', themeName(choice)))
 }
 
 /** A preference kept at the server, applied where this browser has no choice of its own. */
 export function adoptTheme(preference: string): void {
-  if (fromAddress() === undefined && kept('mdash.theme') === null && isTheme(preference)) themeChoice.value = preference
+  if (fromAddress() === undefined && kept('mdash.theme') === null && (isTheme(preference) || preference === 'system')) themeChoice.value = preference
 }
 
 export function chooseDensity(choice: Density): void {

@@ -6,7 +6,7 @@ import { Menu, type MenuItem } from '../ui/menu'
 import { t } from '../ui/i18n'
 import { openHelp, openPalette } from './overlays'
 import { url, view } from './router'
-import { isAdmin, isServerAdmin, isVisitor, settings, signOut, toSignIn, user } from './session'
+import { isVisitor, mayOpen, settings, signOut, toSignIn, user } from './session'
 import { chooseTheme, themeChoice, themeName, THEME_CHOICES } from './theme'
 import menuIcon from 'icon:menu'
 import searchIcon from 'icon:search'
@@ -16,17 +16,14 @@ export type Section = { page: string; label: string; path: string }
 
 /** The places of the menu; those that a person may not use are not shown. */
 export function sections(): Section[] {
-  const all = [
+  return [
     { page: 'home', label: t('nav.home'), path: '' },
     { page: 'dashboards', label: t('nav.dashboards'), path: 'dashboards' },
     { page: 'explore', label: t('nav.explore'), path: 'explore' },
     { page: 'alerting', label: t('nav.alerting'), path: 'alerting/list' },
-  ]
-  return [
-    ...all,
-    ...(isServerAdmin.value ? [{ page: 'cluster', label: t('cluster.title'), path: 'admin/cluster' }] : []),
-    ...(isAdmin.value ? [{ page: 'datasources', label: t('nav.datasources'), path: 'datasources' }] : []),
-  ]
+    { page: 'cluster', label: t('cluster.title'), path: 'admin/cluster' },
+    { page: 'datasources', label: t('nav.datasources'), path: 'datasources' },
+  ].filter((section) => mayOpen(section.page))
 }
 
 /** Pages that stand under another section. */
@@ -64,7 +61,7 @@ function NodesPill(): JSX.Element | null {
   if (!nodes || nodes.total < 2) return null
   const state: State = nodes.up === nodes.total ? 'ok' : nodes.up === 0 ? 'down' : 'degraded'
   const shown = <><Glyph state={state} />{t('cluster.upOf', nodes.up, nodes.total)}</>
-  return isServerAdmin.value ? <a class="pill hide-phone" href={url('admin/cluster')}>{shown}</a> : <span class="pill hide-phone">{shown}</span>
+  return mayOpen('cluster') ? <a class="pill hide-phone" href={url('admin/cluster')}>{shown}</a> : <span class="pill hide-phone">{shown}</span>
 }
 
 const themeItems = (): MenuItem[] => THEME_CHOICES.map((choice) => ({ label: themeName(choice), checked: themeChoice.value === choice, run: () => chooseTheme(choice) }))

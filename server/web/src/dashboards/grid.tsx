@@ -44,11 +44,14 @@ function useFit(root: { current: HTMLElement | null }, rows: number, fit: boolea
   }, [rows, fit])
 }
 
-/** Leaving a panel that was shown alone leads back to its place. */
+/** The focus follows a panel that is shown alone, and leaving leads back to its place. */
 function useReturn(root: { current: HTMLElement | null }, alone: string | null) {
   const before = useRef(alone)
   useLayoutEffect(() => {
-    if (alone === null) root.current?.querySelector(`[data-key="${before.current}"]`)?.scrollIntoView({ block: 'center' })
+    if (alone === before.current) return
+    const panel = root.current?.querySelector(`[data-key="${CSS.escape(alone ?? before.current ?? '')}"]`)
+    if (alone === null) panel?.scrollIntoView({ block: 'center' })
+    if (!panel?.contains(document.activeElement)) panel?.querySelector<HTMLElement>('.p-head [aria-haspopup]')?.focus({ preventScroll: true })
     before.current = alone
   }, [alone])
 }

@@ -1,19 +1,16 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { send } from '../api/client'
-import type { Line, PanelView } from '../api/panelview'
-import { reader } from '../app/session'
+import type { PanelView } from '../api/panelview'
 import { asTable } from '../panels/astable'
 import { TablePanel } from '../panels/table'
 import { Button } from '../ui/button'
 import { Dialog } from '../ui/dialog'
 import { t } from '../ui/i18n'
 import { Loading } from '../ui/states'
-import { readView, viewPath } from '../live/viewstream'
 import type { PanelCell } from './cell'
 import { downloadCsv } from './csv'
 import type { DashboardModel } from './model'
-import { panelSize } from './model'
+import { askFullView } from './fullview'
 import downloadIcon from 'icon:download'
 
 /** Asks for all points of one panel, with what was sent to its sources. */
@@ -22,16 +19,7 @@ function useFullView(model: DashboardModel, cell: PanelCell | undefined): { view
   useEffect(() => {
     if (!cell) return undefined
     const abort = new AbortController()
-    const { range, variables, timezone } = model.url.peek()
-    const { id, repeatIndex } = cell.placed.peek()
-    const body = {
-      from: range?.from ?? '', to: range?.to ?? '', ...(timezone ? { timezone } : {}), ...reader.peek(), variables, rows: model.session.rows.peek(), inspect: true, panelsOnly: true,
-      panels: [{ id, ...(repeatIndex === undefined ? {} : { repeatIndex }), ...panelSize(cell.placed.peek()) }],
-    }
-    let view: PanelView | null = null
-    const onLine = (line: Line) => { if (line.kind === 'panel' && line.view) view = line.view }
-    void readView(send(viewPath(model.uid), { method: 'POST', body, signal: abort.signal, patient: false }), onLine, abort.signal)
-      .then((end) => { if (end.kind !== 'cancelled') setState({ view, failed: view === null }) })
+    void askFullView(model, cell, abort.signal).then((view) => { if (!abort.signal.aborted) setState({ view, failed: view === null }) })
     return () => abort.abort()
   }, [cell])
   return state

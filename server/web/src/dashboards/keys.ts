@@ -1,5 +1,6 @@
 // Keys of the dashboard page, compatible with what people have in their fingers.
 import { announce } from '../ui/announce'
+import { copyText, pastedText } from '../ui/clipboard'
 import { t } from '../ui/i18n'
 import { useShortcuts, type Shortcut } from '../app/shortcuts'
 import { openDialog } from './dialogs'
@@ -20,7 +21,7 @@ function onPanel(model: DashboardModel, act: (key: string) => void) {
 }
 
 async function pasteRange(model: DashboardModel) {
-  const found = parseClipboard(await navigator.clipboard?.readText().catch(() => '') ?? '')
+  const found = parseClipboard(await pastedText())
   if (found && rangeProblem(found, { now: Date.now(), zone: model.zone.peek() }) === null) model.setRange(found)
   else announce(t('time.nothingToPaste'))
 }
@@ -49,7 +50,7 @@ function timeKeys(model: DashboardModel): Shortcut[] {
     { keys: 't ←', label: t('keys.earlier'), run: () => model.shiftRange(-1) },
     { keys: 't →', label: t('keys.later'), run: () => model.shiftRange(1) },
     { keys: 't a', label: t('keys.absolute'), run: () => model.setRange(absoluteText(model.instants.peek())) },
-    { keys: 't c', label: t('time.copy'), run: () => { void navigator.clipboard?.writeText(JSON.stringify(model.range.peek())) } },
+    { keys: 't c', label: t('time.copy'), run: () => { void copyText(JSON.stringify(model.range.peek())) } },
     { keys: 't v', label: t('time.paste'), run: () => { void pasteRange(model) } },
   ]
 }

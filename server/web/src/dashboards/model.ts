@@ -20,6 +20,9 @@ import { isRelative } from './time/timetext'
 import { isZone, zoneName } from './time/zone'
 import { readUrl, refreshMs, writeUrl, type DashboardUrl, type UrlChange } from './urlstate'
 
+/** Under which the node shows the home dashboard of its settings, which is not stored. */
+export const HOME_UID = '~home'
+
 const headPx = 36
 const sidePx = 18
 

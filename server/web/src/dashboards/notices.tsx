@@ -6,7 +6,9 @@ import { Button } from '../ui/button'
 import { errorSentence } from '../ui/errors'
 import type { State } from '../ui/glyph'
 import { t } from '../ui/i18n'
+import { later } from '../ui/later'
 import { useDashboard } from './context'
+import { openDialog } from './dialogs'
 import { dateTimeText } from './time/zone'
 
 type Fact = { state: State; word: string; text: string; act?: JSX.Element }
@@ -19,6 +21,17 @@ function newsFact({ action, by }: News): Fact {
   const who = by || t('notice.somebody')
   if (action === 'deleted') return { state: 'info', word: t('notice.deletedBy', who), text: t('notice.deleted') }
   return { state: 'info', word: t('notice.changedBy', who), text: '', act: <Button small label={t('notice.reload')} onClick={() => location.reload()} /> }
+}
+
+const useSourcesNotice = later(() => import('./sourcesnotice'))
+
+/** Until somebody has chosen. */
+export function MissingSources(): JSX.Element | null {
+  const model = useDashboard()
+  const dashboard = model.session.dashboard.value
+  const missing = dashboard?.missingSources?.filter((source) => !source.isChosen) ?? []
+  const Notice = useSourcesNotice(missing.length)
+  return Notice && missing.length ? <Notice missing={missing} onChoose={dashboard?.canEdit ? () => openDialog(model, 'sources') : undefined} /> : null
 }
 
 /** What must be known about the whole dashboard, the worst first: one is shown, the others are counted. */

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import { useComputed, useSignalEffect } from '@preact/signals'
 import { kiosk } from '../app/kiosk'
-import { settings, user } from '../app/session'
+import { organisationId, settings, user } from '../app/session'
 import { Page } from '../app/page'
 import { url, type PageProps } from '../app/router'
 import { statusLate, statusLeft, statusRight } from '../app/statusline'
@@ -20,8 +20,8 @@ import { closeDialog, opened } from './dialogs'
 import { Grid } from './grid'
 import { useDashboardKeys } from './keys'
 import { markReady } from './marks'
-import { Notices } from './notices'
-import { openDashboard, type DashboardModel } from './model'
+import { MissingSources, Notices } from './notices'
+import { HOME_UID, openDashboard, type DashboardModel } from './model'
 import { now, startAge } from './staleness'
 import './dashboard.css'
 import '../panels/panels.css'
@@ -49,7 +49,7 @@ function useStatus(model: DashboardModel) {
 
 /** Learns that others saved the dashboard, where the node has sockets. */
 function useNews(model: DashboardModel) {
-  const [orgId, isLive, ready] = [user.value?.orgId, settings.value?.liveEnabled, model.session.ready.value]
+  const [orgId, isLive, ready] = [user.value && model.uid !== HOME_UID && organisationId.value, settings.value?.liveEnabled, model.session.ready.value]
   useEffect(() => {
     const version = model.session.dashboard.peek()?.version
     if (!orgId || !isLive || !ready || version === undefined) return undefined
@@ -66,7 +66,7 @@ function useDialogs(model: DashboardModel): JSX.Element | null {
   useEffect(() => {
     setComponent(null)
     if (!wanted) return
-    const load = wanted.which === 'inspect' ? import('./inspect') : import('./share')
+    const load = { inspect: () => import('./inspect'), share: () => import('./share'), sources: () => import('./sourcesdialog') }[wanted.which]()
     void load.then((module) => setComponent(() => module.default))
   }, [wanted])
   useEffect(() => closeDialog, [])
@@ -88,6 +88,7 @@ function Body({ model }: { model: DashboardModel }): JSX.Element {
     <>
       <Head />
       {mode !== 'full' && <Notices />}
+      {mode !== 'full' && <MissingSources />}
       {bars && <Links />}
       {mode === 'off' && <Variables />}
       {bars && !model.session.dashboard.value?.hideTimePicker && <TimeRail />}

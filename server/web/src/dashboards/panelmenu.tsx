@@ -1,7 +1,9 @@
 import type { JSX } from 'preact'
+import { mayOpen } from '../app/session'
 import { hasTable } from '../panels/body'
 import { isSafe, targetOf } from '../panels/linked'
 import { Button } from '../ui/button'
+import { copyText } from '../ui/clipboard'
 import { Menu, type MenuItem } from '../ui/menu'
 import { t } from '../ui/i18n'
 import { toast } from '../ui/toast'
@@ -17,6 +19,7 @@ import externalIcon from 'icon:external-link'
 import eyeIcon from 'icon:eye'
 import infoIcon from 'icon:info'
 import moreIcon from 'icon:ellipsis-vertical'
+import searchIcon from 'icon:search'
 import tableIcon from 'icon:table-2'
 
 export function togglePanelView(model: DashboardModel, key: string) {
@@ -25,7 +28,7 @@ export function togglePanelView(model: DashboardModel, key: string) {
 
 export function copyPanelLink(model: DashboardModel, key: string) {
   const link = lockedLink(model, { locked: true, viewPanel: key })
-  void navigator.clipboard?.writeText(link).then(() => toast(t('share.copied')), () => toast(t('share.notCopied'), { state: 'warning' }))
+  void copyText(link).then((isCopied) => isCopied && toast(t('share.copied')))
 }
 
 async function savePicture(cell: PanelCell, title: string) {
@@ -46,6 +49,7 @@ function items(model: DashboardModel, cell: PanelCell, tabular: boolean, onTabul
   return [
     { label: viewed ? t('menu.back') : t('menu.view'), icon: eyeIcon, keys: 'v', run: () => togglePanelView(model, cell.key) },
     { label: t('menu.inspect'), icon: infoIcon, keys: 'i', run: () => openDialog(model, 'inspect', cell.key) },
+    ...(mayOpen('explore') && !view?.text ? [{ label: t('nav.explore'), icon: searchIcon, run: () => void import('./fullview').then(({ explorePanel }) => explorePanel(model, cell)) }] : []),
     ...(tabulated && !view.table ? [{ label: tabular ? t('menu.asDrawing') : t('menu.asTable'), icon: tableIcon, keys: 'Alt+t', run: onTabular }] : []),
     { kind: 'line' },
     { label: t('menu.copyLink'), icon: copyIcon, keys: 'p s', run: () => copyPanelLink(model, cell.key) },

@@ -49,7 +49,7 @@ export class DashboardSession {
   readonly ready = signal(false)
   readonly refusal = signal<Refusal | null>(null)
   readonly connection = signal<'up' | 'lost'>('up')
-  /** When the last answer ended well, epoch ms of the browser */
+  /** When data came last, epoch ms of the browser */
   readonly lastGood = signal(0)
   readonly busy = signal(false)
   /** Rows opened or closed against what is saved, by panel id of the row */
@@ -57,6 +57,8 @@ export class DashboardSession {
 
   #choice: Choice = { range: null, timezone: null, variables: {} }
   #round = 0
+  /** The newest round of which data has come */
+  #freshRound = 0
   #questions = 0
   #running = new Set<Question>()
   #near = new Map<PanelKey, boolean>()
@@ -76,9 +78,14 @@ export class DashboardSession {
     this.#whole()
   }
 
-  /** Asks for the panels near the window again. Does nothing while a whole answer is still on its way. */
+  /** Asks for the panels near the window again, and for variables that found nothing. Does nothing while a whole answer is still on its way. */
   refresh() {
     if ([...this.#running].some((one) => one.whole) || this.connection.value === 'lost') return
+    const isWanting = (one: VariableLine) => one.type === 'query' && (one.state === 'error' || one.options.length === 0)
+    if (!this.#running.size && this.variables.value.some(isWanting)) {
+      this.#whole()
+      return
+    }
     this.#round += 1
     this.#askNear()
   }
@@ -91,7 +98,8 @@ export class DashboardSession {
     cell.asked = -1
     cell.etag = undefined
     this.#near.set(key, true)
-    this.#askNear()
+    if (this.variables.value.some((one) => one.type === 'query' && one.state === 'error')) this.#whole()
+    else this.#askNear()
   }
 
   toggleRow(id: number, open: boolean) {
@@ -154,9 +162,9 @@ export class DashboardSession {
     void this.#run(known ? { ...this.#base(), panels: this.#take(cells) } : { ...this.#base(), window: this.#around.window() }, cells, true)
   }
 
-  /** Panels near the window whose data is not of this round: those in the window first, then in the order of the page. */
+  /** Panels near the window whose data is not of this round, unless an answer is still owed: a slow one holds up no others. Those in the window first, then in the order of the page. */
   #wanted(): PanelCell[] {
-    const cells = this.cells.value.filter((cell) => this.#near.has(cell.key) && cell.round !== this.#round && cell.asked !== this.#round && cell.placed.value.type !== 'row')
+    const cells = this.cells.value.filter((cell) => this.#near.has(cell.key) && cell.round !== this.#round && cell.asked <= cell.round && cell.placed.value.type !== 'row')
     return [...cells.filter((cell) => this.#near.get(cell.key)), ...cells.filter((cell) => !this.#near.get(cell.key))]
   }
 
@@ -227,6 +235,7 @@ export class DashboardSession {
     const draw = () => { if (cell.round === round) this.#around.queue.add(key, this.#near.get(key) === false ? 1 : 0, () => this.#receive(cell, line, round)) }
     const code = line.view && this.#around.drawable(line.view)
     cell.round = round
+    if (this.ready.peek() && round > this.#freshRound) [this.#freshRound, this.lastGood.value] = [round, this.#around.now()]
     if (code) void code.finally(draw)
     else draw()
   }
@@ -247,6 +256,7 @@ export class DashboardSession {
     if (end.kind === 'cancelled') return
     if (end.kind === 'refused') {
       this.refusal.value = end
+      for (const cell of question.owes) cell.asked = -1
       this.#around.queue.add('settle', 2, () => { for (const cell of this.cells.value) cell.asking.value = false })
       return
     }

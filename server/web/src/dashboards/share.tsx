@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Button } from '../ui/button'
+import { copyText } from '../ui/clipboard'
 import { Dialog } from '../ui/dialog'
 import { Check, SelectField } from '../ui/field'
 import { t } from '../ui/i18n'
@@ -14,7 +15,7 @@ export default function ShareDialog({ model, onClose }: { model: DashboardModel;
   const [locked, setLocked] = useState(true)
   const [theme, setTheme] = useState('')
   const link = lockedLink(model, { locked, theme: theme || null, viewPanel: model.url.value.viewPanel })
-  const copy = () => navigator.clipboard?.writeText(link).then(() => { toast(t('share.copied')); onClose() }, () => toast(t('share.notCopied'), { state: 'warning' }))
+  const copy = () => copyText(link).then((isCopied) => { if (isCopied) { toast(t('share.copied')); onClose() } })
   return (
     <Dialog title={t('share.title')} onClose={onClose} wide buttons={<><span class="grow" /><Button label={t('share.cancel')} onClick={onClose} /><Button kind="primary" icon={copyIcon} label={t('share.copy')} onClick={() => void copy()} /></>}>
       <div class="stack">

@@ -7,7 +7,7 @@ import { Glyph } from '../ui/glyph'
 import { t } from '../ui/i18n'
 
 const healthDecoder = object({
-  database: withDefault(string, ''), version: withDefault(string, ''), productVersion: optional(string), clusterName: optional(string), nodes: optional(object({ up: number, total: number })),
+  database: withDefault(string, ''), clusterName: optional(string), nodes: optional(object({ up: number, total: number })),
 })
 export type NodeHealth = Decoded<typeof healthDecoder>
 
@@ -34,7 +34,7 @@ export function NodeState({ health }: { health: NodeHealth | undefined }): JSX.E
     <>
       <span class="row tight"><Glyph state={gone ? (gone.busy ? 'degraded' : 'down') : health === undefined ? 'unknown' : some ? 'degraded' : 'ok'} />{sentence}</span>
       <span class="grow" />
-      <span>{health?.productVersion ?? health?.version ?? ''}</span>
+      <span>{document.querySelector<HTMLMetaElement>('meta[name=version]')?.content}</span>
     </>
   )
 }

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
-import { useMemo, useRef, useState } from 'preact/hooks'
+import { useMemo, useRef } from 'preact/hooks'
 import type { BarsBody } from '../api/panelview'
 import { t } from '../ui/i18n'
 import { absent } from './absent'
 import { barBoxes, extremes, valueScale, type BarBox, type ValueScale } from './barlayout'
 import { setTip, usePanels } from './environment'
 import { axisFont, textWidth } from './font'
-import { Legend } from './legend'
+import { Legend, useShownSeries } from './legend'
 import type { Palette } from './palette'
 import { useSize, type Size } from './size'
 import { axisTexts } from './units'
@@ -15,7 +15,7 @@ const letter = 6.2
 const line = 16
 const unitless = { id: 'none', kernel: 'fixed' }
 
-type PlotProps = { body: BarsBody; size: Size; off: ReadonlySet<string>; solo: string | null; title: string; panelKey: string }
+type PlotProps = { body: BarsBody; size: Size; off: ReadonlySet<string>; title: string; panelKey: string }
 
 const percentUnit = { id: 'percentunit', kernel: 'fixed', suffix: '%', scale: 100 }
 
@@ -30,7 +30,7 @@ function gutters(body: BarsBody, texts: string[], size: Size, font: string) {
   return body.orientation === 'horizontal' ? { left: names, bottom: line + 4 } : { left: Math.min(widest(texts), size.width * 0.3), bottom: line + 4 }
 }
 
-function Plot({ body, size, off, solo, title, panelKey }: PlotProps): JSX.Element {
+function Plot({ body, size, off, title, panelKey }: PlotProps): JSX.Element {
   const environment = usePanels()
   const palette = environment.palette.value
   const across = body.orientation === 'horizontal'
@@ -57,7 +57,7 @@ function Plot({ body, size, off, solo, title, panelKey }: PlotProps): JSX.Elemen
       {scale.ticks.map((tick, i) => (across
         ? <g key={tick}><line class="gl" x1={left + place(tick) * width} x2={left + place(tick) * width} y1={8} y2={8 + height} /><text class="axis" x={left + place(tick) * width} y={height + 8 + line} text-anchor="middle">{texts[i]}</text></g>
         : <g key={tick}><line class="gl" x1={left} x2={left + width} y1={8 + (1 - place(tick)) * height} y2={8 + (1 - place(tick)) * height} /><text class="axis" x={left - 6} y={8 + (1 - place(tick)) * height} text-anchor="end" dominant-baseline="middle">{texts[i]}</text></g>))}
-      {boxes.map((box) => <rect key={`${box.series} ${box.category}`} {...rect(box)} fill={palette.fill(body.series[box.series]!.colour)} opacity={solo !== null && body.series[box.series]!.name !== solo ? 0.4 : 1} onPointerMove={(event) => point(event, box.category)} />)}
+      {boxes.map((box) => <rect key={`${box.series} ${box.category}`} {...rect(box)} fill={palette.fill(body.series[box.series]!.colour)} onPointerMove={(event) => point(event, box.category)} />)}
       {body.showValue !== 'never' && boxes.map((box) => <BarValue key={`${box.series} ${box.category}`} body={body} box={box} place={rect(box)} right={size.width} palette={palette} />)}
       <Categories body={body} left={left} width={width} height={height} />
     </svg>
@@ -104,15 +104,13 @@ export function BarsPanel({ body, title, panelKey }: { body: BarsBody; title: st
   const outer = useRef<HTMLDivElement>(null)
   const inner = useRef<HTMLDivElement>(null)
   const [space, size] = [useSize(outer), useSize(inner)]
-  const [solo, setSolo] = useState<string | null>(null)
-  const [off, setOff] = useState<ReadonlySet<string>>(new Set())
+  const { off, ...choice } = useShownSeries(body.series)
   const beside = body.legend.placement === 'right' && (space?.width ?? 0) >= 560
-  const toggle = (name: string) => setOff(new Set(off.has(name) ? [...off].filter((one) => one !== name) : [...off, name]))
   return (
     <div class={`ts${beside ? ' ts-beside' : ''}`} ref={outer}>
-      <div class="ts-plot" ref={inner}>{size && size.width > 40 && size.height > 30 && <Plot body={body} size={size} off={off} solo={solo} title={t('bars.of', title, body.categories.length, body.series.length)} panelKey={panelKey} />}</div>
+      <div class="ts-plot" ref={inner}>{size && size.width > 40 && size.height > 30 && <Plot body={body} size={size} off={off} title={t('bars.of', title, body.categories.length, body.series.length)} panelKey={panelKey} />}</div>
       {body.legend.shown && (space?.height ?? 100) >= 100 && (
-        <Legend legend={body.legend} title={title} beside={beside} solo={solo} onSolo={setSolo} onToggle={toggle}
+        <Legend legend={body.legend} title={title} beside={beside} {...choice}
           items={body.series.map((series) => ({ name: series.name, colour: palette.fill(series.colour), dash: null, texts: series.legend ?? [], numbers: [], off: off.has(series.name), axisRight: false }))} />
       )}
     </div>

@@ -14,6 +14,21 @@ type LegendProps = {
   title: string
 }
 
+type Shown = Pick<LegendProps, 'solo' | 'onSolo' | 'onToggle'> & { off: ReadonlySet<string> }
+
+/** Which of `series` the reader has switched off in a legend, or left out by showing one alone. */
+export function useShownSeries(series: { name: string }[]): Shown {
+  const [chosen, setChosen] = useState<string | null>(null)
+  const [switched, setSwitched] = useState<string[]>([])
+  const solo = series.some((one) => one.name === chosen) ? chosen : null
+  const off = useMemo(() => new Set(solo === null ? switched : series.map((one) => one.name).filter((name) => name !== solo)), [series, solo, switched])
+  return {
+    solo, off,
+    onSolo: (name) => { setChosen(name); setSwitched([]) },
+    onToggle: (name) => { setChosen(null); setSwitched(off.has(name) ? [...off].filter((one) => one !== name) : [...off, name]) },
+  }
+}
+
 const most = 300
 const searchFrom = 20
 

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
-import { useRef, useState } from 'preact/hooks'
+import { useRef } from 'preact/hooks'
 import type { SlicesBody } from '../api/panelview'
 import { setTip, usePanels } from './environment'
-import { Legend } from './legend'
+import { Legend, useShownSeries } from './legend'
 import { useSize } from './size'
 
 const centre = 100
@@ -35,8 +35,7 @@ export function PiePanel({ body, title, panelKey }: { body: SlicesBody; title: s
   const palette = environment.palette.value
   const ref = useRef<HTMLDivElement>(null)
   const size = useSize(ref)
-  const [solo, setSolo] = useState<string | null>(null)
-  const [off, setOff] = useState<ReadonlySet<string>>(new Set())
+  const { off, ...choice } = useShownSeries(body.items)
   const inner = body.kind === 'donut' ? 54 : 0
   const shown = body.items.filter((item) => !off.has(item.name))
   const sum = shown.reduce((all, item) => all + item.ratio, 0) || 1
@@ -47,12 +46,11 @@ export function PiePanel({ body, title, panelKey }: { body: SlicesBody; title: s
     key: panelKey, title: percentText(item.ratio / sum), total: 0, x: event.clientX, y: event.clientY, pinned: false, links: [], notes: [],
     rows: [{ name: item.name, text: item.text, colour: palette.line(item.colour), dash: null, strong: false }],
   })
-  const toggle = (name: string) => setOff(new Set(off.has(name) ? [...off].filter((one) => one !== name) : [...off, name]))
   return (
     <div class={`ts${beside ? ' ts-beside' : ''}`} ref={ref}>
       <svg class="pie" viewBox="0 0 200 200" role="img" aria-label={title} onPointerLeave={() => setTip(environment, panelKey, null)}>
         {slices.map(({ item, from, to }) => (
-          <path key={item.name} d={slicePath(from, to, inner)} fill={palette.fill(item.colour)} stroke={palette.token('surface')} stroke-width="1.5" opacity={solo !== null && solo !== item.name ? 0.4 : 1} onPointerMove={(event) => point(event, item)} />
+          <path key={item.name} d={slicePath(from, to, inner)} fill={palette.fill(item.colour)} stroke={palette.token('surface')} stroke-width="1.5" onPointerMove={(event) => point(event, item)} />
         ))}
         {body.labels.length > 0 && slices.filter(({ from, to }) => to - from > 0.04).map(({ item, from, to }) => {
           const [x, y] = at((from + to) / 2, inner ? (outer + inner) / 2 : outer * 0.64)
@@ -60,7 +58,7 @@ export function PiePanel({ body, title, panelKey }: { body: SlicesBody; title: s
         })}
       </svg>
       {body.legend.shown && (size?.height ?? 200) >= 90 && (
-        <Legend legend={body.legend} title={title} beside={beside} solo={solo} onSolo={setSolo} onToggle={toggle}
+        <Legend legend={body.legend} title={title} beside={beside} {...choice}
           items={body.items.map((item) => ({ name: item.name, colour: palette.line(item.colour), dash: null, texts: item.legend ?? [], numbers: (item.legend ?? []).map(() => item.number), off: off.has(item.name), axisRight: false }))} />
       )}
     </div>

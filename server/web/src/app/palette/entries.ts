@@ -1,10 +1,11 @@
 // What the palette can lead to: places, acts, folders, dashboards; recent ones first.
 import type { Hit } from '../../api/search'
+import { inThisFolder } from '../../pages/browse/thisfolder'
 import { t } from '../../ui/i18n'
 import type { Shapes } from '../../ui/icon'
 import { openHelp } from '../overlays'
 import { navigate, url } from '../router'
-import { isAdmin, isEditor, signOut } from '../session'
+import { may, mayOpen, signOut } from '../session'
 import { chooseDensity, chooseTheme, density, THEME_CHOICES, themeName } from '../theme'
 import { sections } from '../topbar'
 import type { Visit } from '../recent'
@@ -28,8 +29,8 @@ function acts(): Entry[] {
   const group = t('palette.acts')
   const act = (id: string, title: string, run: () => void, keys?: string): Entry => ({ id: `act:${id}`, group, title, icon: play, run, ...(keys ? { keys } : {}) })
   return [
-    ...(isEditor.value ? [act('new', t('newDashboard.title'), () => navigate('dashboards/new')), act('import', t('browse.import'), () => navigate('dashboards/import'))] : []),
-    ...(isAdmin.value ? [act('source', t('datasources.add'), () => navigate('datasources/new'))] : []),
+    ...(mayOpen('import') ? [act('new', t('newDashboard.title'), () => navigate(inThisFolder('dashboards/new'))), act('import', t('browse.import'), () => navigate(inThisFolder('dashboards/import')))] : []),
+    ...(may('datasources:create') ? [act('source', t('datasources.add'), () => navigate('datasources/new'))] : []),
     ...THEME_CHOICES.map((choice) => act(`theme-${choice}`, t('palette.theme', themeName(choice)), () => chooseTheme(choice))),
     act('density', density.value === 'compact' ? t('palette.comfortable') : t('palette.compact'), () => chooseDensity(density.value === 'compact' ? 'comfortable' : 'compact')),
     act('help', t('help.open'), openHelp, '?'),

@@ -11,6 +11,7 @@ import { openHelp } from '../../app/overlays'
 import { Star } from '../../pages/star'
 import { useDashboard } from '../context'
 import { openDialog } from '../dialogs'
+import { HOME_UID } from '../model'
 import { RefreshControl } from './refresh'
 import { TimePicker } from './timepicker'
 import chevronIcon from 'icon:chevron-down'
@@ -20,7 +21,10 @@ import shareIcon from 'icon:share-2'
 import zoomOutIcon from 'icon:zoom-out'
 
 function moreItems(model: ReturnType<typeof useDashboard>): MenuItem[] {
+  const dashboard = model.session.dashboard.value
   return [
+    ...(model.uid === HOME_UID ? [] : [{ label: t('dash.export'), run: () => void import('../export').then(({ exportJson }) => exportJson(model.uid)) }]),
+    ...(dashboard?.canEdit && dashboard.missingSources ? [{ label: t('sources.choose'), run: () => openDialog(model, 'sources') }] : []),
     { label: t('dash.kiosk'), keys: 'd k', run: () => model.change({ kiosk: '' }) },
     { label: t('dash.kioskFull'), run: () => model.change({ kiosk: 'full' }) },
     { label: t('dash.keys'), keys: '?', run: openHelp },
@@ -64,7 +68,7 @@ export function Head(): JSX.Element | null {
     <div class="dash-head">
       {dashboard?.folder && mode === 'off' && <span class="crumb hide-phone"><a href={url(`dashboards/f/${dashboard.folder.uid}`)}>{dashboard.folder.title}</a> /</span>}
       <h1 class="clip" title={dashboard?.description ?? title}>{title}</h1>
-      {dashboard && mode === 'off' && <Star hit={{ uid: dashboard.uid, title, isStarred: dashboard.starred ?? false }} />}
+      {dashboard && mode === 'off' && model.uid !== HOME_UID && <Star hit={{ uid: dashboard.uid, title, isStarred: dashboard.starred ?? false }} />}
       <span class="grow" />
       {!dashboard?.hideTimePicker && <span class="row hide-phone"><TimeControls /></span>}
       {mode === 'off' && <Button class="hide-phone" icon={shareIcon} label={t('share.open')} keys="d s" onClick={() => openDialog(model, 'share')} />}

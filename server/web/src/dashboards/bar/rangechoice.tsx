@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { announce } from '../../ui/announce'
 import { Button } from '../../ui/button'
+import { copyText, pastedText } from '../../ui/clipboard'
 import { Field, TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { useDashboard } from '../context'
@@ -48,7 +49,7 @@ function Typed({ onDone }: { onDone: () => void }): JSX.Element {
     return onDone()
   }
   const paste = async () => {
-    const found = parseClipboard(await navigator.clipboard?.readText().catch(() => '') ?? '')
+    const found = parseClipboard(await pastedText())
     if (!found) return announce(t('time.nothingToPaste'))
     setFrom(found.from)
     return setTo(found.to)
@@ -59,7 +60,7 @@ function Typed({ onDone }: { onDone: () => void }): JSX.Element {
       <TextField label={t('time.to')} value={to} onValue={setTo} error={tried && (problem === 'to' || problem === 'order') ? problemText[problem]() : undefined} autocomplete="off" spellcheck={false} />
       <div class="row">
         <Button kind="primary" type="submit" label={t('time.apply')} />
-        <Button kind="ghost" icon={copyIcon} name={t('time.copy')} keys="t c" onClick={() => void navigator.clipboard?.writeText(JSON.stringify(typed))} />
+        <Button kind="ghost" icon={copyIcon} name={t('time.copy')} keys="t c" onClick={() => void copyText(JSON.stringify(typed))} />
         <Button kind="ghost" label={t('time.paste')} keys="t v" onClick={() => void paste()} />
       </div>
     </form>

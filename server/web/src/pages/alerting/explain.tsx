@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { getMessage, settleMessage, type MessageDetails } from '../../api/alerting'
 import { url } from '../../app/router'
-import { isEditor } from '../../app/session'
+import { may } from '../../app/session'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { errorSentence } from '../../ui/errors'
@@ -76,7 +76,7 @@ function Known({
           </Banner>
         </div>
       )}
-      {notification.state === 'unknown' && isEditor.value && (
+      {notification.state === 'unknown' && may('alert.notifications:write') && (
         <p class="card-body row wrap">
           <Button label={t('alerting.itArrived')} busy={busy} onClick={() => void settle('sent')} />
           <Button label={t('alerting.sendAgain')} busy={busy} onClick={() => void settle('resend')} />

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { endSilence, listSilences, type Silence } from '../../api/alerting'
 import { navigate, place, url } from '../../app/router'
-import { isEditor } from '../../app/session'
+import { may } from '../../app/session'
 import { ask } from '../../ui/ask'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -90,7 +90,7 @@ export function Silences({ onReady }: PartProps): JSX.Element {
       quiet: true,
       number: true,
       cell: (silence) =>
-        isEditor.value &&
+        may('alert.instances:create') &&
         silence.status.state !== 'expired' && (
           <span class="row tight alert-acts">
             <Button small label={t('alerting.change')} onClick={() => setChanged(silence)} />
@@ -102,7 +102,7 @@ export function Silences({ onReady }: PartProps): JSX.Element {
   const sorted = silences.value?.toSorted(
     (a, b) => ORDER.indexOf(a.status.state) - ORDER.indexOf(b.status.state) || Date.parse(a.endsAt) - Date.parse(b.endsAt),
   )
-  const add = isEditor.value && (
+  const add = may('alert.instances:create') && (
     <a class="btn primary" href={url('alerting/silence/new')}>
       <Icon of={plus} />
       {t('alerting.newSilence')}
@@ -131,7 +131,7 @@ export function Silences({ onReady }: PartProps): JSX.Element {
           <Table label={t('alerting.silences')} columns={columns} rows={sorted} keyOf={(silence) => silence.id} />
         )}
       </section>
-      {(isNew || changed) && isEditor.value && (
+      {(isNew || changed) && may('alert.instances:create') && (
         <SilenceForm
           key={changed?.id ?? 'new'}
           silence={changed}

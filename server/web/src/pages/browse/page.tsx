@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks'
 import { search, tags as loadTags } from '../../api/search'
 import { Page } from '../../app/page'
 import { place, url, type PageProps } from '../../app/router'
-import { isEditor } from '../../app/session'
+import { mayOpen } from '../../app/session'
 import { Button } from '../../ui/button'
 import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
@@ -22,6 +22,7 @@ import fileText from 'icon:file-text'
 import folderIcon from 'icon:folder'
 import dots from 'icon:ellipsis-vertical'
 import plus from 'icon:plus'
+import { inThisFolder } from './thisfolder'
 import './browse.css'
 
 /** Folders and dashboards: a tree, a list, a search over all. */
@@ -67,8 +68,7 @@ function Head({ folderUid, listing, title, onAct }: { folderUid: string | undefi
   const folder = folderUid ? listing?.folder : undefined
   const crumbs = folder ? [{ uid: '', title: t('nav.dashboards') }, ...folder.parents] : []
   const acts: MenuItem[] = folder ? folderActs(folder, onAct) : []
-  const inFolder = folder ? `?folder=${encodeURIComponent(folder.uid)}` : ''
-  const mayCreate = isEditor.value && (!folder || folder.canSave)
+  const mayCreate = mayOpen('import') && (!folder || folder.canSave)
   return (
     <div class="page-head">
       {crumbs.length > 0 && (
@@ -79,8 +79,8 @@ function Head({ folderUid, listing, title, onAct }: { folderUid: string | undefi
       <h1 class="clip">{title}</h1>
       <span class="grow" />
       {mayCreate && <Button icon={folderIcon} label={t('browse.newFolder')} onClick={() => onAct({ kind: 'create', parent: folder?.uid })} />}
-      {mayCreate && <a class="btn" href={url(`dashboards/import${inFolder}`)}><Icon of={fileText} />{t('browse.import')}</a>}
-      {mayCreate && <a class="btn primary" href={url(`dashboards/new${inFolder}`)}><Icon of={plus} />{t('newDashboard.title')}</a>}
+      {mayCreate && <a class="btn" href={url(inThisFolder('dashboards/import'))}><Icon of={fileText} />{t('browse.import')}</a>}
+      {mayCreate && <a class="btn primary" href={url(inThisFolder('dashboards/new'))}><Icon of={plus} />{t('newDashboard.title')}</a>}
       {acts.length > 0 && <Menu label={t('browse.folderMenu')} items={acts} trigger={(button) => <Button {...button} kind="ghost" icon={dots} name={t('browse.folderMenu')} />} />}
     </div>
   )

@@ -1,10 +1,11 @@
 import type { JSX } from 'preact'
 import { navigate, place, url } from '../../app/router'
-import { isEditor } from '../../app/session'
+import { may, mayOpen } from '../../app/session'
 import { withQuery } from '../../api/client'
 import { Button } from '../../ui/button'
 import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
+import { inThisFolder } from './thisfolder'
 import { Blank, Loading } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
 import { Star } from '../star'
@@ -28,7 +29,7 @@ const columnsOf = (searching: boolean): Column<Row>[] => [
 export function Results({ listing, loading, filter, selected, onSelected }: ResultsProps): JSX.Element {
   if (!listing) return <section class="card"><Loading /></section>
   if (listing.rows.length === 0) return <section class="card"><Nothing searching={listing.searched} folder={listing.folder !== undefined} /></section>
-  const pickable = isEditor.value ? { selected, onSelected } : {}
+  const pickable = may('dashboards:write') ? { selected, onSelected } : {}
   return (
     <>
       <section class="card" aria-busy={loading ? 'true' : undefined}>
@@ -45,8 +46,8 @@ function Nothing({ searching, folder }: { searching: boolean; folder: boolean })
     return <Blank state="unknown" title={t('browse.noneFound')} acts={<Button label={t('browse.clearFilter')} onClick={() => navigate(place.peek().path)} />}>{t('browse.noneFoundDo')}</Blank>
   }
   return (
-    <Blank state="unknown" title={folder ? t('browse.emptyFolder') : t('home.none')} acts={isEditor.value ? <a class="btn" href={url('dashboards/import')}>{t('browse.import')}</a> : undefined}>
-      {isEditor.value ? t('home.noneEditor') : t('home.noneViewer')}
+    <Blank state="unknown" title={folder ? t('browse.emptyFolder') : t('home.none')} acts={mayOpen('import') ? <a class="btn" href={url(inThisFolder('dashboards/import'))}>{t('browse.import')}</a> : undefined}>
+      {mayOpen('import') ? t('home.noneEditor') : t('home.noneViewer')}
     </Blank>
   )
 }

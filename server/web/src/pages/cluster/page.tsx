@@ -2,7 +2,7 @@ import type { ComponentType, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { getCluster, type Cluster } from '../../api/cluster'
 import { Page } from '../../app/page'
-import { isServerAdmin, sessionKnown, settings } from '../../app/session'
+import { mayOpen, sessionKnown, settings } from '../../app/session'
 import { now, startAge } from '../../dashboards/staleness'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -29,7 +29,7 @@ const USUAL_S = 5
 
 /** How the nodes are, and what can be done with them. */
 export default function ClusterPage(): JSX.Element {
-  if (isServerAdmin.value) return <LiveCluster />
+  if (mayOpen('cluster')) return <LiveCluster />
   return (
     <Page name="cluster" state={sessionKnown.value ? 'ready' : 'loading'} title={t('cluster.title')}>
       <div class="page"><div class="page-head"><h1>{t('cluster.title')}</h1></div>{sessionKnown.value && <NotPermitted>{t('cluster.notPermitted')}</NotPermitted>}</div>

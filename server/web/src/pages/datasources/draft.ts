@@ -1,7 +1,8 @@
 // The form of a data source as one value: from what is stored, to what is sent.
 import type { DataSource, SourceDraft } from '../../api/datasources'
+import { accessOf, accessSecrets, HEADER_NAME, isHeaderName, type Access } from './access'
 
-export type Draft = {
+export type Draft = Access & {
   type: string
   name: string
   url: string
@@ -21,11 +22,13 @@ export type Draft = {
   /** Empty: the stored token stays. */
   token: string
 }
-export type DraftErrors = Partial<Record<keyof Draft, 'missing' | 'url' | 'interval'>>
+export type DraftError = 'missing' | 'url' | 'interval' | 'header' | 'pem' | 'again'
+/** By field; those of headers by the names that they are stored under. */
+export type DraftErrors = Partial<Record<keyof Draft, DraftError>> & Record<string, DraftError | undefined>
 
 export const emptyDraft = (type: string): Draft => ({
   type, name: '', url: '', isDefault: false, basicAuth: false, basicAuthUser: '', basicAuthPassword: '', timeInterval: '', httpMethod: 'POST', tlsSkipVerify: false,
-  flux: false, database: '', organization: '', bucket: '', token: '',
+  flux: false, database: '', organization: '', bucket: '', token: '', ...accessOf({}),
 })
 
 const text = (value: unknown, fallback = ''): string => (typeof value === 'string' ? value : fallback)
@@ -34,16 +37,47 @@ export const draftOf = (source: DataSource): Draft => ({
   type: source.type, name: source.name, url: source.url, isDefault: source.isDefault, basicAuth: source.basicAuth, basicAuthUser: source.basicAuthUser, basicAuthPassword: '',
   timeInterval: text(source.jsonData['timeInterval']), httpMethod: text(source.jsonData['httpMethod'], 'POST'), tlsSkipVerify: source.jsonData['tlsSkipVerify'] === true,
   flux: source.jsonData['version'] === 'Flux', database: text(source.jsonData['dbName'], source.database), organization: text(source.jsonData['organization']), bucket: text(source.jsonData['defaultBucket']), token: '',
+  ...accessOf(source.jsonData),
 })
 
+/** By name, those that are in use; empty where nothing was typed. */
+const secretsOf = (draft: Draft): Record<string, string> =>
+  ({ ...(draft.basicAuth ? { basicAuthPassword: draft.basicAuthPassword } : {}), ...(draft.flux ? { token: draft.token } : {}), ...accessSecrets(draft) })
+
+function originOf(address: string): string {
+  try { return new URL(address.includes('://') ? address : `http://${address}`).origin } catch { return address }
+}
+
+/** The address leads to another server, which must not get what was stored for the one before. */
+export const isMoved = (draft: Draft, stored: DataSource | undefined): boolean => stored !== undefined && originOf(draft.url.trim()) !== originOf(stored.url)
+
+function secretError(name: string, typed: string, isStored: boolean, moved: boolean): DraftError | undefined {
+  if (typed) return name.startsWith('tls') && !typed.includes('-----BEGIN') ? 'pem' : undefined
+  if (isStored) return moved ? 'again' : undefined
+  return /^(tls|httpHeader)/.test(name) ? 'missing' : undefined
+}
+
+/** What was typed; and empty, which deletes it, what is stored for a field that is gone or for another server. */
+function secretsToSend(draft: Draft, stored: DataSource | undefined): Record<string, string> {
+  const used = secretsOf(draft)
+  const before = stored ? secretsOf(draftOf(stored)) : {}
+  const dropped = Object.keys(stored?.secureJsonFields ?? {}).filter((name) => isMoved(draft, stored) || (name in before && !(name in used)))
+  return Object.fromEntries([...dropped.map((name) => [name, '']), ...Object.entries(used).filter(([, typed]) => typed)])
+}
+
 /** Which fields cannot be sent as they are. */
-export function errorsOf(draft: Draft, needsUrl: boolean): DraftErrors {
+export function errorsOf(draft: Draft, needsUrl: boolean, stored?: DataSource): DraftErrors {
   const errors: DraftErrors = {}
   if (!draft.name.trim()) errors.name = 'missing'
   if (needsUrl && !draft.url.trim()) errors.url = 'missing'
   else if (needsUrl && !isHttpUrl(draft.url.trim())) errors.url = 'url'
   if (draft.timeInterval && !/^\d+(ms|s|m|h|d)$/.test(draft.timeInterval.trim())) errors.timeInterval = 'interval'
   if (draft.basicAuth && !draft.basicAuthUser.trim()) errors.basicAuthUser = 'missing'
+  for (const header of draft.headers) if (!isHeaderName(header.name)) errors[`httpHeaderName${header.slot}`] = 'header'
+  for (const [name, typed] of Object.entries(secretsOf(draft))) {
+    const error = secretError(name, typed, stored?.secureJsonFields[name] === true, isMoved(draft, stored))
+    if (error) errors[name] = error
+  }
   return errors
 }
 
@@ -53,7 +87,7 @@ function isHttpUrl(wanted: string): boolean {
 
 /** What is sent; settings that the form does not show stay as they were. */
 export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraft {
-  const jsonData: Record<string, unknown> = { ...stored?.jsonData }
+  const jsonData: Record<string, unknown> = Object.fromEntries(Object.entries(stored?.jsonData ?? {}).filter(([key]) => !HEADER_NAME.test(key)))
   const put = (key: string, value: unknown, keep: boolean): void => {
     if (keep) jsonData[key] = value
     else delete jsonData[key]
@@ -67,9 +101,13 @@ export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraf
     for (const [key, value] of [['dbName', draft.database], ['organization', draft.organization], ['defaultBucket', draft.bucket]] as const) put(key, value.trim(), value.trim() !== '')
   }
   put('tlsSkipVerify', true, draft.tlsSkipVerify)
+  put('tlsAuthWithCACert', true, draft.withCa)
+  put('tlsAuth', true, draft.withClient)
+  put('serverName', draft.serverName.trim(), draft.serverName.trim() !== '')
+  for (const header of draft.headers) put(`httpHeaderName${header.slot}`, header.name.trim(), true)
   return {
     name: draft.name.trim(), type: draft.type, access: 'proxy', url: draft.url.trim(), user: stored?.user ?? '', database: stored?.database ?? '', basicAuth: draft.basicAuth,
     basicAuthUser: draft.basicAuth ? draft.basicAuthUser.trim() : '', withCredentials: stored?.withCredentials ?? false, isDefault: draft.isDefault, jsonData,
-    secureJsonData: { ...(draft.basicAuth && draft.basicAuthPassword ? { basicAuthPassword: draft.basicAuthPassword } : {}), ...(draft.flux && draft.token ? { token: draft.token } : {}) }, ...(stored ? { version: stored.version } : {}),
+    secureJsonData: secretsToSend(draft, stored), ...(stored ? { version: stored.version } : {}),
   }
 }

@@ -4,7 +4,7 @@ import { checkSource, deleteSource, getSource, saveSource, type DataSource } fro
 import { ok, type Result } from '../../api/result'
 import { Page } from '../../app/page'
 import { navigate, url, type PageProps } from '../../app/router'
-import { isAdmin, loadSettings, sessionKnown } from '../../app/session'
+import { loadSettings, may, sessionKnown } from '../../app/session'
 import { announce } from '../../ui/announce'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -32,7 +32,7 @@ export default function DataSourceEditPage({ params }: PageProps): JSX.Element {
     <Page name="datasource" state={loading ? 'loading' : 'ready'} title={title}>
       <div class="page">
         <div class="page-head"><nav class="crumb" aria-label={t('browse.crumbs')}><a href={url('datasources')}>{t('nav.datasources')}</a> / </nav><h1 class="clip">{title}</h1></div>
-        {stored.error ? <Failed error={stored.error} acts={<Button label={t('states.retry')} onClick={stored.again} />} /> : loading ? <Loading /> : !uid && !isAdmin.value ? <NotPermitted>{t('datasources.notPermitted')}</NotPermitted> : <Editor key={stored.value?.uid ?? ''} stored={stored.value} onSaved={stored.again} />}
+        {stored.error ? <Failed error={stored.error} acts={<Button label={t('states.retry')} onClick={stored.again} />} /> : loading ? <Loading /> : !uid && !may('datasources:create') ? <NotPermitted>{t('datasources.notPermitted')}</NotPermitted> : <Editor key={stored.value?.uid ?? ''} stored={stored.value} onSaved={stored.again} />}
       </div>
     </Page>
   )
@@ -77,15 +77,17 @@ function useActs(stored: DataSource | undefined): Acts {
   return { verdict, busy, test, save, remove }
 }
 
+const reveal = (element: HTMLElement | null): void => { element?.scrollIntoView({ block: 'center' }) }
+
 function Editor({ stored, onSaved }: { stored: DataSource | undefined; onSaved: () => void }): JSX.Element {
   const [draft, setDraft] = useState<Draft>(() => (stored ? draftOf(stored) : emptyDraft('prometheus')))
   const [errors, setErrors] = useState<DraftErrors>({})
   const { verdict, busy, test, save, remove } = useActs(stored)
   const kind = kindOf(draft.type)
-  const fixed = stored?.readOnly === true || !isAdmin.value
+  const fixed = stored?.readOnly === true || !may('datasources:write')
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault()
-    const found = errorsOf(draft, kind?.url ?? true)
+    const found = errorsOf(draft, kind?.url ?? true, stored)
     setErrors(found)
     if (Object.keys(found).length > 0) announce(t('datasources.mend'))
     else await save(draft).then(onSaved)
@@ -95,10 +97,10 @@ function Editor({ stored, onSaved }: { stored: DataSource | undefined; onSaved: 
   return (
     <form class="source-form" onSubmit={(event) => void submit(event)} noValidate>
       {stored?.readOnly && <Banner state="info" word={t('datasources.readOnlyWord')}>{t('datasources.readOnly')}</Banner>}
-      {verdict && <Banner state={verdict.good ? 'ok' : 'down'} word={verdict.good ? t('datasources.worksWord') : t('datasources.failsWord')}>{verdict.sentence}</Banner>}
       {!stored && <KindChoice type={draft.type} onType={(type) => setDraft({ ...emptyDraft(type), name: draft.name })} />}
       {stored && !kind && <Banner state="unknown" word={kindName(draft.type)}>{t('datasources.unknownKind')}</Banner>}
       <SourceForm draft={draft} errors={errors} kind={kind} stored={stored} disabled={fixed} onDraft={(change) => setDraft({ ...draft, ...change })} />
+      {verdict && <div ref={reveal}><Banner state={verdict.good ? 'ok' : 'down'} word={verdict.good ? t('datasources.worksWord') : t('datasources.failsWord')}>{verdict.sentence}</Banner></div>}
       <div class="row wrap">
         {!fixed && <Button type="submit" kind="primary" label={stored ? t('datasources.saveTest') : t('datasources.addTest')} busy={busy === 'save'} />}
         {stored && <Button label={t('datasources.test')} busy={busy === 'test'} onClick={() => void test(stored.uid)} />}

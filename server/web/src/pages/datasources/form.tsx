@@ -3,7 +3,8 @@ import type { DataSource } from '../../api/datasources'
 import { Card } from '../../ui/card'
 import { Check, SelectField, TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
-import type { Draft, DraftErrors } from './draft'
+import { CertificateFields, HeaderFields } from './accessform'
+import { isMoved, type Draft, type DraftError, type DraftErrors } from './draft'
 import { KINDS, type Kind } from './kinds'
 
 /** What kind is added. */
@@ -21,14 +22,19 @@ export function KindChoice({ type, onType }: { type: string; onType: (type: stri
   )
 }
 
-const sentenceOf = (error: DraftErrors[keyof Draft]): string | undefined =>
-  error === 'missing' ? t('field.missing') : error === 'url' ? t('datasources.urlExpected') : error === 'interval' ? t('datasources.intervalExpected') : undefined
+const sentenceOf = (error: DraftError | undefined): string | undefined => error && {
+  missing: t('field.missing'), url: t('datasources.urlExpected'), interval: t('datasources.intervalExpected'),
+  header: t('datasources.headerExpected'), pem: t('datasources.pemExpected'), again: t('datasources.again'),
+}[error]
 
 type FormProps = { draft: Draft; errors: DraftErrors; kind: Kind | undefined; stored: DataSource | undefined; disabled: boolean; onDraft: (change: Partial<Draft>) => void }
 
 export function SourceForm({ draft, errors, kind, stored, disabled, onDraft }: FormProps): JSX.Element {
   const common = { disabled, autocomplete: 'off', spellcheck: false }
-  const hasPassword = stored?.secureJsonFields['basicAuthPassword'] === true
+  const noteOf = (name: string, kept = t('datasources.valueKept')) => ({
+    help: stored?.secureJsonFields[name] ? (isMoved(draft, stored) ? t('datasources.again') : kept) : undefined, error: sentenceOf(errors[name]),
+  })
+  const access = { access: draft, stored, disabled, noteOf, onAccess: onDraft }
   return (
     <>
       <Card title={t('datasources.connection')}>
@@ -43,7 +49,9 @@ export function SourceForm({ draft, errors, kind, stored, disabled, onDraft }: F
           <div class="card-body form">
             <Check label={t('datasources.basicAuth')} checked={draft.basicAuth} disabled={disabled} onChecked={(basicAuth) => onDraft({ basicAuth })} />
             {draft.basicAuth && <TextField {...common} label={t('login.user')} value={draft.basicAuthUser} onValue={(basicAuthUser) => onDraft({ basicAuthUser })} error={sentenceOf(errors.basicAuthUser)} />}
-            {draft.basicAuth && <TextField {...common} autocomplete="new-password" type="password" label={t('login.password')} value={draft.basicAuthPassword} onValue={(basicAuthPassword) => onDraft({ basicAuthPassword })} help={hasPassword ? t('datasources.passwordKept') : undefined} />}
+            {draft.basicAuth && <TextField {...common} autocomplete="new-password" type="password" label={t('login.password')} value={draft.basicAuthPassword} onValue={(basicAuthPassword) => onDraft({ basicAuthPassword })} {...noteOf('basicAuthPassword', t('datasources.passwordKept'))} />}
+            <HeaderFields {...access} />
+            <CertificateFields {...access} />
             <Check label={t('datasources.skipTls')} checked={draft.tlsSkipVerify} disabled={disabled} onChecked={(tlsSkipVerify) => onDraft({ tlsSkipVerify })} />
           </div>
         </Card>
@@ -55,7 +63,7 @@ export function SourceForm({ draft, errors, kind, stored, disabled, onDraft }: F
             {!draft.flux && <TextField {...common} label={t('datasources.database')} value={draft.database} onValue={(database) => onDraft({ database })} />}
             {draft.flux && <TextField {...common} label={t('datasources.organization')} value={draft.organization} onValue={(organization) => onDraft({ organization })} />}
             {draft.flux && <TextField {...common} label={t('datasources.bucket')} value={draft.bucket} onValue={(bucket) => onDraft({ bucket })} />}
-            {draft.flux && <TextField {...common} autocomplete="new-password" type="password" label={t('datasources.token')} value={draft.token} onValue={(token) => onDraft({ token })} help={stored?.secureJsonFields['token'] ? t('datasources.tokenKept') : undefined} />}
+            {draft.flux && <TextField {...common} autocomplete="new-password" type="password" label={t('datasources.token')} value={draft.token} onValue={(token) => onDraft({ token })} {...noteOf('token', t('datasources.tokenKept'))} />}
           </div>
         </Card>
       )}

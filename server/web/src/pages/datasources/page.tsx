@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { listSources, type ListedSource } from '../../api/datasources'
 import { Page } from '../../app/page'
 import { url } from '../../app/router'
-import { isAdmin } from '../../app/session'
+import { may } from '../../app/session'
 import { Button } from '../../ui/button'
 import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
@@ -26,12 +26,12 @@ export default function DataSourcesPage(): JSX.Element {
     <Page name="datasources" state={list.loading && !list.value ? 'loading' : 'ready'} title={t('nav.datasources')}>
       <div class="page">
         <div class="page-head"><h1>{t('nav.datasources')}</h1><span class="grow" />
-          {isAdmin.value && <a class="btn primary" href={url('datasources/new')}><Icon of={plus} />{t('datasources.add')}</a>}
+          {may('datasources:create') && <a class="btn primary" href={url('datasources/new')}><Icon of={plus} />{t('datasources.add')}</a>}
         </div>
         <section class="card">
           {list.error ? <Failed error={list.error} acts={<Button label={t('states.retry')} onClick={list.again} />} />
             : list.value === undefined ? <Loading />
-              : list.value.length === 0 ? <Blank state="unknown" title={t('datasources.none')} acts={isAdmin.value ? <a class="btn" href={url('datasources/new')}>{t('datasources.add')}</a> : undefined}>{t('datasources.noneDo')}</Blank>
+              : list.value.length === 0 ? <Blank state="unknown" title={t('datasources.none')} acts={may('datasources:create') ? <a class="btn" href={url('datasources/new')}>{t('datasources.add')}</a> : undefined}>{t('datasources.noneDo')}</Blank>
                 : <Table label={t('nav.datasources')} columns={columns()} rows={list.value} keyOf={(source) => source.uid} />}
         </section>
       </div>

@@ -4,10 +4,11 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { runQuery, type Frame } from '../../api/queries'
 import { Page } from '../../app/page'
 import { navigate, place } from '../../app/router'
-import { isEditor, sessionKnown, settings, timeZone } from '../../app/session'
+import { mayOpen, sessionKnown, settings, timeZone } from '../../app/session'
 import { useShortcuts } from '../../app/shortcuts'
 import { createEnvironment } from '../../dashboards/environment'
 import { absoluteText, resolveRange, zoomOut, type Instants } from '../../dashboards/time/range'
+import { dateTimeText } from '../../dashboards/time/zone'
 import { PanelContext } from '../../panels/environment'
 import { Tips } from '../../panels/tips'
 import { announce } from '../../ui/announce'
@@ -34,7 +35,7 @@ const sources = (): { value: string; text: string; type: string; isDefault: bool
 
 /** Ask a data source freely: one query, as lines or as a table. */
 export default function ExplorePage(): JSX.Element {
-  const denied = sessionKnown.value && !isEditor.value
+  const denied = sessionKnown.value && !mayOpen('explore')
   return (
     <Page name="explore" state={sessionKnown.value ? 'ready' : 'loading'} title={t('nav.explore')} class="explore">
       <div class="page">
@@ -53,7 +54,7 @@ function useAnswer(state: Exploring, type: string | undefined, range: Instants |
     const control = new AbortController()
     setShown((before) => ({ ...before, busy: true }))
     const graph = state.view === 'graph'
-    const query = { refId: 'A', datasource: { uid: state.source, type }, ...(type === 'influxdb' ? { query: state.query, rawQuery: true } : { expr: state.query }), range: graph, instant: !graph, format: graph ? 'time_series' : 'table', maxDataPoints: POINTS, intervalMs: Math.max(1000, Math.round((range.to - range.from) / POINTS)) }
+    const query = { refId: 'A', datasource: { uid: state.source, type }, ...(type === 'influxdb' ? { query: state.query, rawQuery: true } : { expr: state.query }), range: graph, instant: !graph, format: graph ? 'time_series' : 'table', maxDataPoints: POINTS }
     void runQuery({ from: String(range.from), to: String(range.to), queries: [query] }, control.signal).then((answer) => {
       if (control.signal.aborted) return
       setShown(answer.ok ? { frames: answer.value, error: undefined, busy: false, range } : { frames: undefined, error: answer.error, busy: false, range })
@@ -69,7 +70,7 @@ const said = (frames: Frame[]): string => t('explore.answered', frames.length)
 function Explorer(): JSX.Element {
   const state = exploringOf(place.value.query)
   const all = sources()
-  const source = all.find((one) => one.value === state.source) ?? all.find((one) => one.text === state.source) ?? all.find((one) => one.isDefault) ?? all[0]
+  const source = all.find((one) => one.value === state.source) ?? all.find((one) => one.text === state.source) ?? all.find((one) => one.isDefault) ?? all.find((one) => one.type === 'prometheus') ?? all.find((one) => one.value !== 'self') ?? all[0]
   const asked = { ...state, source: source?.value ?? '' }
   const [round, setRound] = useState(0)
   const range = useMemo(() => resolveRange({ from: asked.from, to: asked.to }, { now: Date.now(), zone: timeZone.value }), [asked.from, asked.to, timeZone.value, round])
@@ -91,6 +92,14 @@ function Explorer(): JSX.Element {
   )
 }
 
+/** One end of the range, a moment as a date. What is typed counts when the field is left. */
+function TimeField({ label, time, onTime, error }: { label: string; time: string; onTime: (time: string) => void; error: string | undefined }): JSX.Element {
+  const shown = /^\d{11,14}$/.test(time) ? dateTimeText(Number(time), timeZone.value) : time
+  const [typed, setTyped] = useState(shown)
+  useEffect(() => setTyped(shown), [shown])
+  return <TextField label={label} value={typed} onValue={setTyped} onChange={(event) => onTime(event.currentTarget.value)} error={error} />
+}
+
 type FormProps = { state: Exploring; sources: { value: string; text: string }[]; busy: boolean; problem: boolean; onRun: (change: Partial<Exploring>) => void; onZoomOut: () => void }
 
 function QueryForm({ state, sources: choices, busy, problem, onRun, onZoomOut }: FormProps): JSX.Element {
@@ -106,8 +115,8 @@ function QueryForm({ state, sources: choices, busy, problem, onRun, onZoomOut }:
       <div class="explore-row">
         <SelectField label={t('explore.source')} value={state.source} onValue={(source) => onRun({ source, query: text })} options={choices.length > 0 ? choices : [{ value: '', text: t('datasources.none') }]} />
         <SelectField label={t('explore.range')} value={custom ? 'custom' : span} onValue={(chosen) => { if (chosen !== 'custom') onRun({ from: `now-${chosen}`, to: 'now', query: text }) }} options={ranges} />
-        {custom && <TextField label={t('time.from')} value={state.from} onValue={(from) => onRun({ from })} error={problem ? t('explore.rangeExpected') : undefined} />}
-        {custom && <TextField label={t('time.to')} value={state.to} onValue={(to) => onRun({ to })} />}
+        {custom && <TimeField label={t('time.from')} time={state.from} onTime={(from) => onRun({ from, query: text })} error={problem ? t('explore.rangeExpected') : undefined} />}
+        {custom && <TimeField label={t('time.to')} time={state.to} onTime={(to) => onRun({ to, query: text })} error={undefined} />}
         <Button icon={zoomOutIcon} name={t('explore.zoomOut')} onClick={onZoomOut} />
       </div>
       <Field label={t('explore.query')} help={t('explore.queryHelp')}>

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { search } from '../../api/search'
 import { url } from '../../app/router'
-import { isAdmin, isEditor } from '../../app/session'
+import { may, mayOpen } from '../../app/session'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { Icon } from '../../ui/icon'
@@ -35,13 +35,13 @@ function Step({ icon, title, text, act, path }: StepProps): JSX.Element {
 export function FirstSteps(): JSX.Element | null {
   const [gone, setGone] = useState(hidden)
   const { value } = useData('first', (signal) => search({ type: 'dash-db', limit: 20 }, signal))
-  if (gone || !isEditor.value || !value || value.some((hit) => hit.folderUid !== READY_FOLDER)) return null
+  if (gone || !mayOpen('import') || !value || value.some((hit) => hit.folderUid !== READY_FOLDER)) return null
   const measured = value.find((hit) => hit.uid === OWN_FIGURES)
   return (
     <Card title={t('start.title')} aside={<Button kind="ghost" small label={t('start.hide')} onClick={() => { hide(); setGone(true) }} />}>
       <ol class="steps">
         {measured && <Step icon={activity} title={t('start.look')} text={t('start.lookText')} act={t('start.lookDo')} path={measured.url} />}
-        {isAdmin.value && <Step icon={database} title={t('start.connect')} text={t('start.connectText')} act={t('datasources.add')} path="datasources/new" />}
+        {may('datasources:create') && <Step icon={database} title={t('start.connect')} text={t('start.connectText')} act={t('datasources.add')} path="datasources/new" />}
         <Step icon={fileText} title={t('start.bring')} text={t('start.bringText')} act={t('start.bringDo')} path="dashboards/import" />
       </ol>
     </Card>

@@ -4,7 +4,7 @@ import { search, type Hit } from '../../api/search'
 import { Page } from '../../app/page'
 import { recent } from '../../app/recent'
 import { navigate, place, url } from '../../app/router'
-import { isAdmin, isEditor, preferences, sessionKnown } from '../../app/session'
+import { may, mayOpen, preferences, sessionKnown } from '../../app/session'
 import { Card } from '../../ui/card'
 import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
@@ -26,7 +26,7 @@ const NEWEST = 12
 export default function HomePage(): JSX.Element | null {
   const home = preferences.value?.homeDashboardUID
   const wanted = home && !place.value.query.has('overview')
-  useEffect(() => { if (wanted) navigate(`d/${encodeURIComponent(home)}`, { replace: true }) }, [wanted])
+  useEffect(() => { if (wanted) navigate(`d/${encodeURIComponent(home)}${location.search}`, { replace: true }) }, [wanted])
   const visited = recent.value.slice(0, NEWEST).map((visit) => visit.uid)
   const opened = useData(`recent:${visited.join()}`, (signal) => search({ type: 'dash-db', limit: NEWEST, ...(visited.length > 0 ? { dashboardUIDs: visited } : {}) }, signal))
   const starred = useData('starred', (signal) => search({ type: 'dash-db', starred: true, limit: 50 }, signal))
@@ -36,14 +36,14 @@ export default function HomePage(): JSX.Element | null {
       <div class="page">
         <div class="page-head">
           <h1>{t('nav.home')}</h1><span class="grow" />
-          {isAdmin.value && <a class="btn hide-phone" href={url('datasources/new')}>{t('datasources.add')}</a>}
-          {isEditor.value && <a class="btn" href={url('dashboards/import')}><Icon of={fileText} />{t('browse.import')}</a>}
-          {isEditor.value && <a class="btn primary" href={url('dashboards/new')}><Icon of={plus} />{t('newDashboard.title')}</a>}
+          {may('datasources:create') && <a class="btn hide-phone" href={url('datasources/new')}>{t('datasources.add')}</a>}
+          {mayOpen('import') && <a class="btn" href={url('dashboards/import')}><Icon of={fileText} />{t('browse.import')}</a>}
+          {mayOpen('import') && <a class="btn primary" href={url('dashboards/new')}><Icon of={plus} />{t('newDashboard.title')}</a>}
         </div>
         <div class="home-columns">
           <div class="stack">
             <FirstSteps />
-            <Attention />
+            {sessionKnown.value && !wanted && <Attention />}
             <Card title={visited.length > 0 ? t('home.recent') : t('home.dashboards')} aside={<a href={url('dashboards')}>{t('home.all')}</a>}>
               {opened.error ? <Failed error={opened.error} acts={<Button label={t('states.retry')} onClick={opened.again} />} />
                 : opened.value === undefined ? <Loading /> : opened.value.length === 0 ? <NoDashboards /> : <RecentTable hits={ordered(opened.value, visited)} visits={recent.value} />}
@@ -67,8 +67,8 @@ function ordered(hits: Hit[], visited: string[]): Hit[] {
 
 function NoDashboards(): JSX.Element {
   return (
-    <Blank state="unknown" title={t('home.none')} acts={isEditor.value ? <a class="btn" href={url('dashboards/import')}>{t('browse.import')}</a> : undefined}>
-      {isEditor.value ? t('home.noneEditor') : t('home.noneViewer')}
+    <Blank state="unknown" title={t('home.none')} acts={mayOpen('import') ? <a class="btn" href={url('dashboards/import')}>{t('browse.import')}</a> : undefined}>
+      {mayOpen('import') ? t('home.noneEditor') : t('home.noneViewer')}
     </Blank>
   )
 }

@@ -50,7 +50,7 @@ function unwrapped(parsed: unknown): unknown {
 /** Reads pasted or uploaded text: a dashboard, or an API answer or export that wraps one. */
 export function readDashboard(source: string, claims: Capabilities | undefined): Report | ReadError {
   let parsed: unknown
-  try { parsed = JSON.parse(source) } catch (problem) { return { problem: 'notJson', detail: problem instanceof Error ? problem.message : String(problem) } }
+  try { parsed = JSON.parse(source.trim()) } catch (problem) { return { problem: 'notJson', detail: problem instanceof Error ? problem.message : String(problem) } }
   if (isRecord(parsed) && isRecord(parsed['spec']) && text(parsed['apiVersion']).includes('v2')) return { problem: 'schemaV2', detail: text(parsed['apiVersion']) }
   const dashboard = unwrapped(parsed)
   if (isRecord(dashboard) && isRecord(dashboard['elements']) && dashboard['panels'] === undefined) return { problem: 'schemaV2', detail: '' }

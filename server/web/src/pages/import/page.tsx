@@ -1,11 +1,13 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import { importDashboard, type ImportInput } from '../../api/dashboards'
+import type { MissingSource } from '../../api/panelview'
+import { chooseSources, findMissingSources, importDashboard, type ImportInput } from '../../api/dashboards'
 import { search } from '../../api/search'
 import type { ApiError } from '../../api/result'
 import { Page } from '../../app/page'
 import { navigate, place, url } from '../../app/router'
-import { isEditor, sessionKnown, settings } from '../../app/session'
+import { mayOpen, sessionKnown, settings } from '../../app/session'
+import { SourceChoice } from '../../dashboards/sourcechoice'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -17,6 +19,7 @@ import { useData } from '../../ui/usedata'
 import { NotPermitted } from '../notpermitted'
 import { folderOptions, folderTree } from '../browse/foldertree'
 import { isReadError, readDashboard, type Input, type ReadError, type Report } from './capability'
+import { fileText } from './filetext'
 import { CapabilityReport } from './report'
 import '../datasources/datasources.css'
 import './import.css'
@@ -36,14 +39,15 @@ export default function ImportPage(): JSX.Element {
   const error = fileError ?? (report && isReadError(report) ? problemText(report) : undefined)
   const read = async (file: File | undefined): Promise<void> => {
     if (!file) return
-    setFileError(file.size > MAX_BYTES ? t('import.tooLarge') : undefined)
-    if (file.size <= MAX_BYTES) setSource(await file.text())
+    const text = file.size > MAX_BYTES ? undefined : fileText(new Uint8Array(await file.arrayBuffer()))
+    setFileError(file.size > MAX_BYTES ? t('import.tooLarge') : text === undefined ? t('import.encoding') : undefined)
+    setSource(text ?? '')
   }
   return (
     <Page name="import" state={sessionKnown.value ? 'ready' : 'loading'} title={t('browse.import')}>
       <div class="page">
         <div class="page-head"><nav class="crumb" aria-label={t('browse.crumbs')}><a href={url('dashboards')}>{t('nav.dashboards')}</a> / </nav><h1>{t('browse.import')}</h1></div>
-        {sessionKnown.value && !isEditor.value ? <NotPermitted>{t('import.notPermitted')}</NotPermitted> : <div class="source-form" onDragOver={(event) => event.preventDefault()} onDrop={(event) => { event.preventDefault(); void read(event.dataTransfer?.files[0]) }}>
+        {sessionKnown.value && !mayOpen('import') ? <NotPermitted>{t('import.notPermitted')}</NotPermitted> : <div class="source-form" onDragOver={(event) => event.preventDefault()} onDrop={(event) => { event.preventDefault(); void read(event.dataTransfer?.files[0]) }}>
           <Card title={t('import.source')}>
             <div class="card-body form">
               <Field label={t('import.file')} help={t('import.fileHelp')}>{(ids) => <input {...ids} type="file" accept=".json,application/json" onChange={(event) => void read(event.currentTarget.files?.[0])} />}</Field>
@@ -59,7 +63,7 @@ export default function ImportPage(): JSX.Element {
 
 /** Names of data sources that fit an input of a type. */
 const fitting = (input: Input): { value: string; text: string }[] =>
-  Object.values(settings.value?.datasources ?? {}).filter((source) => source.type === input.pluginId && source.uid).map((source) => ({ value: source.uid ?? '', text: source.name }))
+  Object.values(settings.value?.datasources ?? {}).filter((source) => source.type === input.pluginId && source.uid).toSorted((a, b) => Number(b.isDefault) - Number(a.isDefault)).map((source) => ({ value: source.uid ?? '', text: source.name }))
 
 function Target({ report }: { report: Report }): JSX.Element {
   const [title, setTitle] = useState(report.title)
@@ -71,6 +75,9 @@ function Target({ report }: { report: Report }): JSX.Element {
   const folders = useData('folders', (signal) => search({ type: 'dash-folder', limit: 1000 }, signal))
   const places = [{ value: '', text: t('browse.root') }, ...folderOptions(folderTree(folders.value ?? []))]
   const missing = report.inputs.find((input) => !values[input.name])
+  const found = useData('missing-sources', (signal) => findMissingSources(report.dashboard, signal))
+  const [chosen, setChosen] = useState<MissingSource[] | undefined>(undefined)
+  const lacking = chosen ?? found.value?.missing ?? []
   const run = async (event: Event): Promise<void> => {
     event.preventDefault()
     if (!title.trim() || missing) return
@@ -83,18 +90,21 @@ function Target({ report }: { report: Report }): JSX.Element {
       setError(answer.error)
       return
     }
+    const kept = lacking.some((one) => one.uid) ? await chooseSources(answer.value.uid, lacking) : undefined
+    if (kept && !kept.ok) toast(errorSentence(kept.error), { state: 'warning' })
     toast(t('import.done', answer.value.title))
     navigate(answer.value.importedUrl || `d/${encodeURIComponent(answer.value.uid)}`)
   }
   return (
     <>
-      <CapabilityReport report={report} />
+      {!found.loading && <CapabilityReport report={report} unanswered={lacking.filter((one) => !one.uid)} />}
       <Card title={t('import.target')}>
         <form class="card-body form" onSubmit={(event) => void run(event)} noValidate>
           {error && <Banner state={error.kind === 'conflict' ? 'warning' : 'down'} word={t('import.failed')}>{errorSentence(error)}</Banner>}
           <TextField label={t('import.title')} value={title} onValue={setTitle} error={title.trim() ? undefined : t('field.missing')} />
           <SelectField label={t('table.folder')} value={folder} onValue={setFolder} options={places} />
           {report.inputs.map((input) => <InputField key={input.name} input={input} value={values[input.name] ?? ''} onValue={(value) => setValues({ ...values, [input.name]: value })} />)}
+          <SourceChoice missing={lacking} onChange={setChosen} />
           {(error?.kind === 'conflict' || overwrite) && <Check label={t('import.overwrite')} checked={overwrite} onChecked={setOverwrite} />}
           <div class="row"><Button type="submit" kind="primary" label={t('import.run')} busy={busy} disabledReason={missing ? t('import.inputMissing', missing.label) : undefined} /></div>
         </form>

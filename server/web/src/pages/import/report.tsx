@@ -1,4 +1,6 @@
 import type { JSX } from 'preact'
+import type { MissingSource } from '../../api/panelview'
+import { nameOf } from '../../dashboards/sourcechoice'
 import { Card } from '../../ui/card'
 import { Glyph } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
@@ -9,14 +11,15 @@ const titleOf = (kind: Need['kind']): string => ({
 }[kind]())
 
 /** What will work and what will not, before anything is changed. */
-export function CapabilityReport({ report }: { report: Report }): JSX.Element {
+export function CapabilityReport({ report, unanswered }: { report: Report; unanswered: MissingSource[] }): JSX.Element {
   const missing = report.needs.filter((need) => !need.supported)
   const lost = missing.filter((need) => need.kind === 'panel').reduce((sum, need) => sum + need.count, 0)
   const kinds = [...new Set(report.needs.map((need) => need.kind))]
   return (
     <Card title={t('import.report')}>
       <div class="card-body stack">
-        <p class="row"><Glyph state={missing.length === 0 ? 'ok' : 'warning'} large /><span>{missing.length === 0 ? t('import.allFine', report.panels) : lost > 0 ? t('import.panelsLost', lost, report.panels) : t('import.partsLost')}</span></p>
+        {unanswered.map((source) => <p key={`${source.type} ${source.name}`} class="row"><Glyph state="warning" large /><span>{t('import.sourceLacks', source.panels, nameOf(source))}</span></p>)}
+        {(missing.length > 0 || unanswered.length === 0) && <p class="row"><Glyph state={missing.length === 0 ? 'ok' : 'warning'} large /><span>{missing.length === 0 ? t('import.allFine', report.panels) : lost > 0 ? t('import.panelsLost', lost, report.panels) : t('import.partsLost')}</span></p>}
         <dl class="needs">
           {kinds.map((kind) => (
             <div key={kind}>

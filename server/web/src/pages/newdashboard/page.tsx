@@ -5,7 +5,7 @@ import type { ApiError } from '../../api/result'
 import { search } from '../../api/search'
 import { Page } from '../../app/page'
 import { navigate, place, url } from '../../app/router'
-import { isEditor, sessionKnown } from '../../app/session'
+import { mayOpen, sessionKnown } from '../../app/session'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -29,7 +29,7 @@ export default function NewDashboardPage(): JSX.Element {
     <Page name="newdashboard" state={sessionKnown.value ? 'ready' : 'loading'} title={t('newDashboard.title')}>
       <div class="page">
         <div class="page-head"><nav class="crumb" aria-label={t('browse.crumbs')}><a href={url('dashboards')}>{t('nav.dashboards')}</a> / </nav><h1>{t('newDashboard.title')}</h1></div>
-        {sessionKnown.value && (isEditor.value ? <div class="source-form"><Form /></div> : <NotPermitted>{t('newDashboard.notPermitted')}</NotPermitted>)}
+        {sessionKnown.value && (mayOpen('newdashboard') ? <div class="source-form"><Form /></div> : <NotPermitted>{t('newDashboard.notPermitted')}</NotPermitted>)}
       </div>
     </Page>
   )

@@ -4,7 +4,8 @@ import { changePreferences } from '../../api/account'
 import { search } from '../../api/search'
 import { chooseSingleKeys, singleKeys } from '../../app/shortcuts'
 import { languageName, languages } from '../../app/language'
-import { loadPreferences, preferences } from '../../app/session'
+import { request } from '../../api/client'
+import { loadSession, preferencesDecoder, type Preferences } from '../../app/session'
 import { chooseDensity, chooseTheme, density, themeChoice, themeName, THEME_CHOICES, type ThemeChoice } from '../../app/theme'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -13,6 +14,7 @@ import { errorSentence } from '../../ui/errors'
 import { Check, Field, SelectField } from '../../ui/field'
 import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
+import { Failed, Loading } from '../../ui/states'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
 import chevron from 'icon:chevron-down'
@@ -30,7 +32,8 @@ function zones(): string[] {
 
 /** What holds in this browser, and what holds wherever one signs in. */
 export function PreferencesForm(): JSX.Element {
-  return <div class="source-form"><HereCard /><EverywhereCard /></div>
+  const own = useData('own-preferences', (signal) => request('api/user/preferences', preferencesDecoder, { signal }))
+  return <div class="source-form"><HereCard />{own.error ? <Failed error={own.error} /> : own.value ? <EverywhereCard kept={own.value} /> : <Loading />}</div>
 }
 
 function HereCard(): JSX.Element {
@@ -46,13 +49,12 @@ function HereCard(): JSX.Element {
   )
 }
 
-function EverywhereCard(): JSX.Element {
-  const kept = preferences.value
-  const [zone, setZone] = useState(kept?.timezone ?? '')
-  const [home, setHome] = useState(kept?.homeDashboardUID ?? '')
-  const [theme, setTheme] = useState(kept?.theme ?? '')
-  const [weekStart, setWeekStart] = useState(kept?.weekStart ?? '')
-  const [language, setLanguage] = useState(kept?.language ?? '')
+function EverywhereCard({ kept }: { kept: Preferences }): JSX.Element {
+  const [zone, setZone] = useState(kept.timezone)
+  const [home, setHome] = useState(kept.homeDashboardUID)
+  const [theme, setTheme] = useState(kept.theme)
+  const [weekStart, setWeekStart] = useState(kept.weekStart)
+  const [language, setLanguage] = useState(kept.language)
   const [busy, setBusy] = useState(false)
   const dashboards = useData('home-choices', (signal) => search({ type: 'dash-db', limit: 1000 }, signal))
   const zoneOptions = useMemo(() => [{ value: '', text: t('preferences.zoneBrowser') }, { value: 'utc', text: 'UTC' }, ...zones().map((name) => ({ value: name, text: name }))], [])
@@ -67,7 +69,7 @@ function EverywhereCard(): JSX.Element {
       return
     }
     toast(t('preferences.saved'))
-    void loadPreferences()
+    void loadSession()
   }
   const themes = [{ value: '', text: t('preferences.themeNone') }, { value: 'light', text: themeName('light') }, { value: 'dark', text: themeName('dark') }]
   return (

@@ -20,7 +20,6 @@ export class TimeSeriesChart {
   #hot = -1
   #nearest = -1
   #pinned = false
-  #solo: string | null = null
   readonly #host: ChartHost
 
   constructor(host: ChartHost) { this.#host = host }
@@ -46,12 +45,11 @@ export class TimeSeriesChart {
     this.#data = dataOf(state)
     this.#hot = -1
     this.#plot = new uPlot(chartOptions(state, size, {
-      select: (from, to) => this.#host.environment.select(from, to),
+      select: (from, to) => this.#select(from, to),
       zoomOut: () => this.#host.environment.zoomOut(),
       cursor: (u) => this.#moved(u),
     }), this.#data, this.#host.element)
-    listenToTouch(this.#plot, (from, to) => this.#host.environment.select(from, to))
-    if (this.#solo !== null) this.solo(this.#solo)
+    listenToTouch(this.#plot, (from, to) => this.#select(from, to))
   }
 
   destroy() {
@@ -60,13 +58,14 @@ export class TimeSeriesChart {
     setTip(this.#host.environment, this.#host.key, null)
   }
 
-  /** Dims all series but one; null shows all alike. */
-  solo(name: string | null) {
-    this.#solo = name
-    const plot = this.#plot
-    if (!plot) return
-    this.#state?.body.series.forEach((series, i) => { const drawn = plot.series[i + 1]; if (drawn) drawn.alpha = name === null || series.name === name ? 1 : 0.4 })
-    plot.redraw(false)
+  /** What was pointed at is somewhere else after a zoom. */
+  #select(from: number, to: number) {
+    const { environment } = this.#host
+    this.#pinned = false
+    this.#plot?.setCursor({ left: -10, top: -10 }, false)
+    environment.hover.value = null
+    environment.tips.value = []
+    environment.select(from, to)
   }
 
   /** The pointer is over this chart and has moved. */
@@ -144,8 +143,8 @@ export class TimeSeriesChart {
   pin(pinned: boolean) {
     const { environment, key } = this.#host
     if (pinned === this.#pinned) return
-    this.#pinned = pinned
     const tip = environment.tips.peek().find((one) => one.key === key)
+    this.#pinned = pinned && tip !== undefined
     if (!pinned) {
       setTip(environment, key, null)
       if (environment.hover.peek()?.key === key) environment.hover.value = null

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
-import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useEffect, useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks'
 import { useSignalEffect } from '@preact/signals'
 import type { TimeSeriesBody } from '../../api/panelview'
 import { dateTimeText } from '../../dashboards/time/zone'
 import { announce } from '../../ui/announce'
 import { t } from '../../ui/i18n'
 import { setTip, usePanels, type PanelEnvironment } from '../environment'
-import { Legend, type LegendItem } from '../legend'
+import { Legend, useShownSeries, type LegendItem } from '../legend'
 import { useSize } from '../size'
 import { TimeSeriesChart } from './chart'
 import { chartKey, type Place } from './keys'
@@ -14,7 +14,6 @@ import { chartSummary } from './summary'
 
 type Props = { body: TimeSeriesBody; title: string; panelKey: string }
 
-const none: ReadonlySet<string> = new Set()
 const besideFrom = 560
 const legendFrom = 100
 const shortBelow = 180
@@ -81,8 +80,7 @@ function useKeyboard(chart: { current: TimeSeriesChart | null }, body: TimeSerie
 /** Lines, bars and points over time, with their legend. */
 export function TimeSeriesPanel({ body, title, panelKey }: Props): JSX.Element {
   const environment = usePanels()
-  const [off, setOff] = useState(none)
-  const [solo, setSolo] = useState<string | null>(null)
+  const { off, ...choice } = useShownSeries(body.series)
   const outer = useRef<HTMLDivElement>(null)
   const space = useSize(outer)
   const summaryId = useId()
@@ -91,8 +89,6 @@ export function TimeSeriesPanel({ body, title, panelKey }: Props): JSX.Element {
   const [palette, dashes, zone] = [environment.palette.value, environment.dashes.value, environment.zone.value]
   const items = useMemo(() => legendItems(body, off, environment), [body, off, palette, dashes])
   const summary = useMemo(() => chartSummary(body, zone), [body, zone])
-  useLayoutEffect(() => chart.current?.solo(solo), [solo])
-  const toggle = (name: string) => setOff((before) => new Set(before.has(name) ? [...before].filter((one) => one !== name) : [...before, name]))
   const beside = body.legend.placement === 'right' && (space?.width ?? 0) >= besideFrom
   const short = (space?.height ?? shortBelow) < shortBelow
   const withLegend = body.legend.shown && (space?.height ?? legendFrom) >= legendFrom
@@ -103,7 +99,7 @@ export function TimeSeriesPanel({ body, title, panelKey }: Props): JSX.Element {
         onKeyDown={onKeyDown} onClick={() => chart.current?.pin(!chart.current.pinned)} onBlur={() => { if (!chart.current?.pinned) setTip(environment, panelKey, null) }}
       />
       <p id={summaryId} class="visually-hidden">{summary}</p>
-      {withLegend && <Legend legend={body.legend} items={items} solo={solo} onSolo={setSolo} onToggle={toggle} beside={beside} title={title} />}
+      {withLegend && <Legend legend={body.legend} items={items} {...choice} beside={beside} title={title} />}
     </div>
   )
 }

@@ -1,0 +1,33 @@
+import { send } from '../api/client'
+import type { Line, PanelView } from '../api/panelview'
+import { navigate } from '../app/router'
+import { reader } from '../app/session'
+import { readView, viewPath } from '../live/viewstream'
+import { addressOf } from '../pages/explore/place'
+import { t } from '../ui/i18n'
+import { toast } from '../ui/toast'
+import type { PanelCell } from './cell'
+import { panelSize, type DashboardModel } from './model'
+
+/** All points of one panel, with what was sent to its sources; null if that did not come. */
+export async function askFullView(model: DashboardModel, cell: PanelCell, signal: AbortSignal): Promise<PanelView | null> {
+  const { range, variables, timezone } = model.url.peek()
+  const { id, repeatIndex } = cell.placed.peek()
+  const body = {
+    from: range?.from ?? '', to: range?.to ?? '', ...(timezone ? { timezone } : {}), ...reader.peek(), variables, rows: model.session.rows.peek(), inspect: true, panelsOnly: true,
+    panels: [{ id, ...(repeatIndex === undefined ? {} : { repeatIndex }), ...panelSize(cell.placed.peek()) }],
+  }
+  let view: PanelView | null = null
+  const onLine = (line: Line): void => { if (line.kind === 'panel' && line.view) view = line.view }
+  await readView(send(viewPath(model.uid), { method: 'POST', body, signal, patient: false }), onLine, signal)
+  return view
+}
+
+/** Opens Explore on the panel's first query, with its variables replaced. */
+export async function explorePanel(model: DashboardModel, cell: PanelCell): Promise<void> {
+  const { href } = location
+  const asked = (await askFullView(model, cell, new AbortController().signal))?.queries?.find((query) => query.expression)
+  if (location.href !== href) return
+  if (asked) navigate(addressOf({ source: asked.sourceUid ?? '', query: asked.expression ?? '', ...model.range.peek(), view: 'graph' }))
+  else toast(t('menu.nothingToExplore'), { state: 'info' })
+}
