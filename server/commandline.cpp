@@ -54,7 +54,7 @@ QString helpText(const QString &words)
     }
     text += u"\nOptions:\n"
             "  --config FILE          settings; default: conf/metrics-dashboard.ini or metrics-dashboard.ini under the home\n"
-            "                         folder, else /etc/metrics-dashboard/metrics-dashboard.ini\n"
+            "                         folder, else etc/metrics-dashboard/metrics-dashboard.ini under the program's prefix or /\n"
             "  --homepath FOLDER      what relative paths count from; default: the working folder\n"_s;
     if (!isOne || asked->kind == Command::Kind::Migrate)
         text += u"  --dry-run              migrate: list the steps, change nothing\n"_s;
