@@ -8,29 +8,20 @@
 
 namespace mdash {
 
-/// Folder of published dashboards: all of them where they lie beside the repository or MDASH_CORPUS says where, else the
-/// few that are kept with the tests.
-inline QString corpusFolder()
+inline QString ownCorpus()
 {
-    const QString source = QString::fromUtf8(MDASH_SOURCE_DIR);
-    QStringList candidates = {qEnvironmentVariable("MDASH_CORPUS")};
-    for (const char *up : {"/../shared", "/../../shared"})
-        candidates << source + QString::fromLatin1(up) + QStringLiteral("/corpus/dashboards");
-    for (const QString &candidate : candidates) {
-        if (!candidate.isEmpty() && QDir(candidate).exists())
-            return QDir(candidate).canonicalPath();
-    }
-    return source + QStringLiteral("/tests/corpus/dashboards");
+    return QString::fromUtf8(MDASH_SOURCE_DIR "/tests/corpus");
 }
 
-/// Paths of the dashboards, relative to the folder, sorted.
+/// Paths of our own dashboards and of the published ones that are at hand (tests/corpus/README.md), sorted.
 inline QStringList corpusFiles()
 {
-    const QDir folder(corpusFolder());
+    const QString published = qEnvironmentVariable("MDASH_CORPUS", QString::fromUtf8(MDASH_SOURCE_DIR "/../shared/corpus/dashboards"));
     QStringList files;
-    QDirIterator found(folder.path(), {QStringLiteral("*.json")}, QDir::Files, QDirIterator::Subdirectories);
-    while (found.hasNext())
-        files << folder.relativeFilePath(found.next());
+    for (const QString &folder : {ownCorpus(), published}) {
+        for (QDirIterator found(folder, {QStringLiteral("*.json")}, QDir::Files, QDirIterator::Subdirectories); found.hasNext();)
+            files << found.next();
+    }
     files.sort();
     return files;
 }

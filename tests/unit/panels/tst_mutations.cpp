@@ -24,7 +24,7 @@ std::vector<std::string> dashboards()
     constexpr qsizetype largest = 60'000;
     std::vector<std::string> texts;
     for (const QString &file : corpusFiles()) {
-        const QByteArray text = fileContent(corpusFolder() + QLatin1Char('/') + file);
+        const QByteArray text = fileContent(file);
         if (text.size() <= largest && JsonDocument::parse(text.toStdString()))
             texts.push_back(text.toStdString());
     }

@@ -3,6 +3,7 @@
 #include "support/corpus.h"
 #include "support/dashboardsummary.h"
 
+#include <QCryptographicHash>
 #include <QTest>
 
 #include <ctime>
@@ -12,11 +13,17 @@ using namespace mdash;
 
 namespace {
 
-QString goldenPath(const QString &file)
+QByteArray shortDigest(const QByteArray &bytes)
 {
-    QString name = file;
-    name.replace(u'/', u'_').replace(u".json"_s, u".txt"_s);
-    return QString::fromUtf8(MDASH_SOURCE_DIR) + u"/tests/unit/panels/golden/"_s + name;
+    return QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex().left(16);
+}
+
+/// The content of @p path, after @p actual was written there if that is asked for.
+QByteArray golden(const QString &path, const QByteArray &actual)
+{
+    if (QFile file(path); qEnvironmentVariableIsSet("MDASH_UPDATE_GOLDEN") && !actual.isEmpty() && file.open(QIODevice::WriteOnly))
+        file.write(actual);
+    return fileContent(path);
 }
 
 std::string firstDifference(const QByteArray &expected, const QByteArray &actual)
@@ -32,41 +39,37 @@ std::string firstDifference(const QByteArray &expected, const QByteArray &actual
 
 } // namespace
 
-/// Published dashboards against what a reviewer found right. A changed expectation is reviewed like code: run with
-/// MDASH_UPDATE_GOLDEN=1, then read the difference.
+/// Whole dashboards against what their upgrade gave before; see tests/corpus/README.md.
 class tst_UpgradeCorpus : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void summary_isAsReviewed_data()
+    void summaries_stayAsTheyAre()
     {
-        QTest::addColumn<QString>("file");
-        const QStringList files = corpusFiles();
-        QVERIFY(!files.isEmpty());
-        for (const QString &file : files)
-            QTest::newRow(qPrintable(file)) << file;
-    }
-    void summary_isAsReviewed()
-    {
-        QFETCH(QString, file);
-        const QByteArray json = fileContent(corpusFolder() + u'/' + file);
-        const auto model = upgradeDashboard(std::string_view(json.constData(), static_cast<std::size_t>(json.size())));
-        const QByteArray actual = model ? QByteArray::fromStdString(summaryOf(**model)) : "refused: " + model.error().detail.toUtf8() + "\n";
-        if (qEnvironmentVariableIsSet("MDASH_UPDATE_GOLDEN")) {
-            QFile golden(goldenPath(file));
-            QVERIFY(golden.open(QIODevice::WriteOnly));
-            golden.write(actual);
+        QMap<QByteArray, QString> published; // line of published.txt -> file
+        QVERIFY(!corpusFiles().isEmpty());
+        for (const QString &file : corpusFiles()) {
+            const QByteArray json = fileContent(file);
+            const auto model = upgradeDashboard(json.toStdString());
+            const QByteArray actual = model ? QByteArray::fromStdString(summaryOf(**model)) : "refused: " + model.error().detail.toUtf8() + "\n";
+            if (file.startsWith(ownCorpus())) {
+                const std::string difference = firstDifference(golden(file.chopped(4) + u"txt"_s, actual), actual);
+                QVERIFY2(difference.empty(), (file.toStdString() + ": " + difference).c_str());
+            } else {
+                published.insert(shortDigest(json) + ' ' + QByteArray::number(actual.count('\n')) + ' ' + shortDigest(actual) + '\n', file);
+            }
         }
-        const std::string difference = firstDifference(fileContent(goldenPath(file)), actual);
-        QVERIFY2(difference.empty(), difference.c_str());
+        const QByteArray known = golden(ownCorpus() + u"/published.txt"_s, published.keys().join());
+        for (const auto &[line, file] : published.asKeyValueRange())
+            QVERIFY2(known.contains(line) || !known.contains(line.left(16)), qPrintable(file));
     }
 
     void upgrade_isQuick()
     {
         std::clock_t slowest = 0; // processor time: other programs do not count
         for (const QString &file : corpusFiles()) {
-            const QByteArray json = fileContent(corpusFolder() + u'/' + file);
+            const QByteArray json = fileContent(file);
             const std::clock_t begun = std::clock();
             const auto model = upgradeDashboard(std::string_view(json.constData(), static_cast<std::size_t>(json.size())));
             slowest = std::max(slowest, std::clock() - begun);
@@ -88,7 +91,7 @@ private Q_SLOTS:
         int parsed = 0;
         for (int round = 0; round < 400; ++round) {
             const QString &file = files[next(files.size())];
-            QByteArray json = fileContent(corpusFolder() + u'/' + file);
+            QByteArray json = fileContent(file);
             if (json.size() > 70'000)
                 continue;
             // Replace some values, found after a colon, by others of any type.

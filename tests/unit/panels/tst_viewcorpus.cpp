@@ -59,7 +59,7 @@ std::vector<const PanelModel *> panelsOf(const DashboardModel &dashboard)
 
 Result<DashboardModelPtr> dashboardIn(const QString &file)
 {
-    return upgradeDashboard(fileContent(corpusFolder() + QLatin1Char('/') + file).toStdString());
+    return upgradeDashboard(fileContent(file).toStdString());
 }
 
 bool hasLeak(const std::string &json)
