@@ -16,7 +16,7 @@ from node import Node  # noqa: E402
 
 SERVER = os.environ.get("MD_HTTP_TEST_DATABASE", "")
 # SQLite means one node; the guide, the packages and the scripts are the same for all databases.
-collect_ignore_glob = ["test_guide.py", "test_packages.py", "test_quickstart.py"] if SERVER else ["test_cluster_*.py"]
+collect_ignore_glob = ["test_files.py", "test_guide.py", "test_packages.py", "test_quickstart.py"] if SERVER else ["test_cluster_*.py"]
 
 
 def pytest_configure(config):

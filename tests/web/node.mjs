@@ -8,7 +8,7 @@ import { join } from 'node:path'
 const SERVER = process.env.MDASH_SERVER ?? join(import.meta.dirname, '../../build/release/server/metrics-dashboard-server')
 const START_MS = 30_000
 
-function freePort() {
+export function freePort() {
   return new Promise((resolve) => {
     const server = createServer().listen(0, '127.0.0.1', () => { const { port } = server.address(); server.close(() => resolve(port)) })
   })

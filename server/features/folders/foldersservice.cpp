@@ -221,7 +221,7 @@ Result<FolderView> FoldersService::update(const Principal &caller, const QString
         stored.version > 1 && change.version == stored.version - 1 && stored.updatedBy == caller.userId &&
         std::tie(folder.uid, folder.title, folder.description) == std::tie(stored.uid, stored.title, stored.description);
     if (!change.overwrite && isRepeated) // as a balancer does when the first answer was lost
-        return found;
+        return get(caller, uid);
     if (!change.overwrite && change.version != folder.version)
         return folderChangedByOthers();
     const auto done = m_database.transact([&](Transaction &transaction) -> Result<void> {

@@ -98,9 +98,9 @@ private:
         if (!m_sources.configFile.isEmpty())
             return m_sources.configFile;
         const QString prefix = QFileInfo(u"/proc/self/exe"_s).canonicalFilePath().section(u'/', 0, -3); // that it is installed under
-        for (const QString &place : {m_result.m_homePath + u"/conf/metrics-dashboard.ini"_s,
-                                     m_result.m_homePath + u"/metrics-dashboard.ini"_s,
-                                     prefix + u"/etc/metrics-dashboard/metrics-dashboard.ini"_s, u"/etc/metrics-dashboard/metrics-dashboard.ini"_s}) {
+        for (const QString &place :
+             {m_result.m_homePath + u"/conf/metrics-dashboard.ini"_s, m_result.m_homePath + u"/metrics-dashboard.ini"_s,
+              prefix + u"/etc/metrics-dashboard/metrics-dashboard.ini"_s, u"/etc/metrics-dashboard/metrics-dashboard.ini"_s}) {
             if (QFile::exists(place))
                 return place;
         }

@@ -21,6 +21,15 @@ class tst_TimeRange : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void fiscalYears_beginWithTheMonthOfTheCalendar()
+    {
+        const Calendar fromJune(QTimeZone::utc(), Qt::Monday, 5);
+        const TimePoint now = at("2024-05-31T10:00:00Z");
+        QVERIFY(parseTimeRange("now/fy", "now/fy", now, fromJune) ==
+                (TimeRange{at("2023-06-01T00:00:00Z"), at("2024-05-31T23:59:59.999Z")}));
+        QVERIFY(mdash::parseTime("now-1Q/fQ", now, fromJune, RoundTo::Start) == at("2023-12-01T00:00:00Z"));
+    }
+
     void parseTime_data()
     {
         QTest::addColumn<QByteArray>("text");
@@ -28,6 +37,12 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("expected");
         QTest::newRow("now") << "now"_ba << false << "2024-05-15T10:20:30.500Z"_ba;
         QTest::newRow("minus") << "now-6h"_ba << false << "2024-05-15T04:20:30.500Z"_ba;
+        QTest::newRow("blanks") << " now - 1d / d"_ba << false << "2024-05-14T00:00:00Z"_ba;
+        QTest::newRow("milliseconds") << "now-500ms"_ba << false << "2024-05-15T10:20:30Z"_ba;
+        QTest::newRow("from a date") << "2024-01-31||+1M/d"_ba << true << "2024-02-29T23:59:59.999Z"_ba;
+        QTest::newRow("compact") << "20240501T101500"_ba << false << "2024-05-01T10:15:00Z"_ba;
+        QTest::newRow("compact date") << "20240501"_ba << false << "2024-05-01T00:00:00Z"_ba;
+        QTest::newRow("a month") << "2024-04"_ba << true << "2024-04-30T23:59:59.999Z"_ba;
         QTest::newRow("day") << "now/d"_ba << false << "2024-05-15T00:00:00Z"_ba;
         QTest::newRow("day end") << "now/d"_ba << true << "2024-05-15T23:59:59.999Z"_ba;
         QTest::newRow("yesterday") << "now-1d/d"_ba << false << "2024-05-14T00:00:00Z"_ba;

@@ -39,6 +39,22 @@ class tst_QueryPlanner : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void relativeTime_takesDateMath()
+    {
+        const auto timeFor = [](const std::string &text) { return Planned("{'type':'stat','timeFrom':'" + text + "'}").plan.time; };
+        QVERIFY(timeFor("now/d").range == (TimeRange{TimePoint(Millis(1'699'920'000'000)), now}));
+        QVERIFY(timeFor("now-2y/y").range == (TimeRange{TimePoint(Millis(1'609'459'200'000)), now}));
+        QVERIFY(timeFor("+1h").range == (TimeRange{now, now + Millis(3'600'000)}));
+        QCOMPARE(timeFor("now-90m").info, std::string("last 90 minutes"));
+    }
+
+    void timeThatCannotBeRead_isSaidOnThePanel()
+    {
+        const Planned planned("{'type':'stat','timeFrom':'today','timeShift':'a week','hideTimeOverride':true}");
+        QCOMPARE(planned.plan.notices.size(), 2u);
+        QVERIFY(planned.plan.notices[0].find("\"today\"") != std::string::npos);
+    }
+
     void queries_areInterpolatedAndAligned()
     {
         const Planned made("{'type':'timeseries','datasource':{'uid':'p1'},'targets':[{'refId':'B','expr':'up{job=~\\'$job\\'}','legendFormat':'$job','exemplar':true},{'refId':'A','hide':true,'expr':'x'}]}");

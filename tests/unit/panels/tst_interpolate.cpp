@@ -43,6 +43,19 @@ class tst_Interpolate : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void interpolateUrl_encodesByWhereAValueStands()
+    {
+        Scope values;
+        values.set("v", ScopeValue::single("a+b #1&c/d?"));
+        values.set("site", ScopeValue::single("https://h:8/a%20b?x=1"));
+        values.set("host", ScopeValue::single("[::1]:9100"));
+        const std::string one = "a%2Bb%20%231%26c%2Fd%3F";
+        QCOMPARE(interpolateUrl("/d/x?q=$v&t=${v:text}#$v", values), "/d/x?q=" + one + "&t=" + one + "#" + one);
+        QCOMPARE(interpolateUrl("http://$host/$v", values), std::string("http://[::1]:9100/a%2Bb%20%231%26c/d%3F"));
+        QCOMPARE(interpolateUrl("$site&y=$v", values), "https://h:8/a%20b?x=1&y=" + one);
+        QCOMPARE(interpolateUrl("?${v:queryparam}&${v:percentencode}&${host:raw}", values), "?var-v=" + one + "&" + one + "&[::1]:9100");
+    }
+
     void interpolate_data()
     {
         QTest::addColumn<QByteArray>("text");

@@ -52,7 +52,8 @@ private Q_SLOTS:
         for (const QString &file : corpusFiles()) {
             const QByteArray json = fileContent(file);
             const auto model = upgradeDashboard(json.toStdString());
-            const QByteArray actual = model ? QByteArray::fromStdString(summaryOf(**model)) : "refused: " + model.error().detail.toUtf8() + "\n";
+            const QByteArray actual =
+                model ? QByteArray::fromStdString(summaryOf(**model)) : "refused: " + model.error().detail.toUtf8() + "\n";
             if (file.startsWith(ownCorpus())) {
                 const std::string difference = firstDifference(golden(file.chopped(4) + u"txt"_s, actual), actual);
                 QVERIFY2(difference.empty(), (file.toStdString() + ": " + difference).c_str());

@@ -8,5 +8,9 @@ export async function exportJson(uid: string): Promise<void> {
   const stored = await getDashboard(uid)
   if (!stored.ok) return toast(errorSentence(stored.error), { state: 'warning' })
   const { dashboard } = stored.value
-  return download(new Blob([JSON.stringify({ ...dashboard, id: null }, null, 2), '\n'], { type: 'application/json' }), String(dashboard['title']), 'json')
+  return download(
+    new Blob([JSON.stringify({ ...dashboard, id: null }, null, 2), '\n'], { type: 'application/json' }),
+    String(dashboard['title']),
+    'json',
+  )
 }

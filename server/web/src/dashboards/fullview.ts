@@ -14,11 +14,20 @@ export async function askFullView(model: DashboardModel, cell: PanelCell, signal
   const { range, variables, timezone } = model.url.peek()
   const { id, repeatIndex } = cell.placed.peek()
   const body = {
-    from: range?.from ?? '', to: range?.to ?? '', ...(timezone ? { timezone } : {}), ...reader.peek(), variables, rows: model.session.rows.peek(), inspect: true, panelsOnly: true,
+    from: range?.from ?? '',
+    to: range?.to ?? '',
+    ...(timezone ? { timezone } : {}),
+    ...reader.peek(),
+    variables,
+    rows: model.session.rows.peek(),
+    inspect: true,
+    panelsOnly: true,
     panels: [{ id, ...(repeatIndex === undefined ? {} : { repeatIndex }), ...panelSize(cell.placed.peek()) }],
   }
   let view: PanelView | null = null
-  const onLine = (line: Line): void => { if (line.kind === 'panel' && line.view) view = line.view }
+  const onLine = (line: Line): void => {
+    if (line.kind === 'panel' && line.view) view = line.view
+  }
   await readView(send(viewPath(model.uid), { method: 'POST', body, signal, patient: false }), onLine, signal)
   return view
 }

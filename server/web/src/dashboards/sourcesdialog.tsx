@@ -22,11 +22,21 @@ export default function SourcesDialog({ model, onClose }: { model: DashboardMode
     model.session.open(model.url.peek())
     return onClose()
   }
-  const buttons = <><span class="grow" /><Button label={t('share.cancel')} onClick={onClose} /><Button kind="primary" label={t('sources.keep')} busy={busy} onClick={() => void keep()} /></>
+  const buttons = (
+    <>
+      <span class="grow" />
+      <Button label={t('share.cancel')} onClick={onClose} />
+      <Button kind="primary" label={t('sources.keep')} busy={busy} onClick={() => void keep()} />
+    </>
+  )
   return (
     <Dialog title={t('sources.choose')} onClose={onClose} buttons={buttons}>
       <div class="stack">
-        {error && <Banner state="down" word={t('notice.error')}>{error}</Banner>}
+        {error && (
+          <Banner state="down" word={t('notice.error')}>
+            {error}
+          </Banner>
+        )}
         <p class="soft">{t('sources.effect')}</p>
         <SourceChoice missing={missing} onChange={setMissing} />
       </div>

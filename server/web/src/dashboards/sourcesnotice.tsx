@@ -12,11 +12,21 @@ function sentenceOf(source: MissingSource): string {
 }
 
 /** Says once for all panels which data sources are not here, and what is shown instead. */
-export default function SourcesNotice({ missing, onChoose }: { missing: MissingSource[]; onChoose: (() => void) | undefined }): JSX.Element {
-  const act = onChoose && missing.some((source) => source.candidates.length > 0) && <Button small label={t('sources.choose')} onClick={onChoose} />
+export default function SourcesNotice({
+  missing,
+  onChoose,
+}: {
+  missing: MissingSource[]
+  onChoose: (() => void) | undefined
+}): JSX.Element {
+  const act = onChoose && missing.some((source) => source.candidates.length > 0) && (
+    <Button small label={t('sources.choose')} onClick={onChoose} />
+  )
   return (
     <div class="dash-notice">
-      <Banner state={missing.every((source) => source.uid) ? 'info' : 'warning'} word={t('sources.word')} act={act}>{missing.map(sentenceOf).join(' ')}</Banner>
+      <Banner state={missing.every((source) => source.uid) ? 'info' : 'warning'} word={t('sources.word')} act={act}>
+        {missing.map(sentenceOf).join(' ')}
+      </Banner>
     </div>
   )
 }

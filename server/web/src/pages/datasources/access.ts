@@ -3,7 +3,15 @@ import type { DataSource } from '../../api/datasources'
 
 /** Stored as httpHeaderName<slot> and the secret httpHeaderValue<slot>. An empty value leaves the stored one. */
 export type Header = { slot: number; name: string; value: string; isBearer?: boolean }
-export type Access = { headers: Header[]; withCa: boolean; withClient: boolean; serverName: string; tlsCACert: string; tlsClientCert: string; tlsClientKey: string }
+export type Access = {
+  headers: Header[]
+  withCa: boolean
+  withClient: boolean
+  serverName: string
+  tlsCACert: string
+  tlsClientCert: string
+  tlsClientKey: string
+}
 
 export const HEADER_NAME = /^httpHeaderName(\d+)$/
 export const secretNameOf = (header: Header): string => `httpHeaderValue${header.slot}`
@@ -14,7 +22,15 @@ export function accessOf(jsonData: Record<string, unknown>): Access {
     const slot = HEADER_NAME.exec(key)?.[1]
     return slot && typeof name === 'string' && name ? [{ slot: Number(slot), name, value: '' }] : []
   })
-  return { headers, withCa: jsonData['tlsAuthWithCACert'] === true, withClient: jsonData['tlsAuth'] === true, serverName: String(jsonData['serverName'] ?? ''), tlsCACert: '', tlsClientCert: '', tlsClientKey: '' }
+  return {
+    headers,
+    withCa: jsonData['tlsAuthWithCACert'] === true,
+    withClient: jsonData['tlsAuth'] === true,
+    serverName: String(jsonData['serverName'] ?? ''),
+    tlsCACert: '',
+    tlsClientCert: '',
+    tlsClientKey: '',
+  }
 }
 
 /** One that no stored value belongs to. */
@@ -26,6 +42,11 @@ export function freeSlot(access: Access, stored: DataSource | undefined): number
 
 /** By name, those that are in use; empty where nothing was typed. */
 export function accessSecrets({ headers, withCa, withClient, tlsCACert, tlsClientCert, tlsClientKey }: Access): Record<string, string> {
-  const valueOf = ({ value, isBearer }: Header): string => (isBearer && value.trim() ? `Bearer ${value.trim().replace(/^Bearer\s+/i, '')}` : value.trim())
-  return { ...Object.fromEntries(headers.map((header) => [secretNameOf(header), valueOf(header)])), ...(withCa ? { tlsCACert } : {}), ...(withClient ? { tlsClientCert, tlsClientKey } : {}) }
+  const valueOf = ({ value, isBearer }: Header): string =>
+    isBearer && value.trim() ? `Bearer ${value.trim().replace(/^Bearer\s+/i, '')}` : value.trim()
+  return {
+    ...Object.fromEntries(headers.map((header) => [secretNameOf(header), valueOf(header)])),
+    ...(withCa ? { tlsCACert } : {}),
+    ...(withClient ? { tlsClientCert, tlsClientKey } : {}),
+  }
 }

@@ -1,0 +1,26 @@
+#!/bin/sh
+# Runs each parser of ours under libFuzzer. Not part of tests/run.sh; what it finds becomes a unit test.
+set -eu
+cd "$(dirname "$0")/.."
+. resources/install.sh
+
+case ${1:-} in
+-*) echo "Usage: [FUZZ_SECONDS=60] sh tests/fuzz.sh [target …]   Inputs that fail are left in build/fuzz/found."; exit 0 ;;
+esac
+LOGS=build/logs
+mkdir -p "$LOGS" build/fuzz/found
+step "packages and build"
+# shellcheck disable=SC2046
+install_packages $(packages_of resources/packages.build) clang-16 libclang-rt-16-dev python3
+build_preset fuzz mdash-fuzz
+program=build/fuzz/tests/fuzz/mdash-fuzz
+$program | python3 tests/fuzz/seeds.py build/fuzz/seeds
+
+failed=0
+for target in ${*:-$($program | cut -d ' ' -f 1)}; do
+    step "$target"
+    MD_FUZZ_TARGET=$target $program -max_total_time="${FUZZ_SECONDS:-60}" -timeout=10 -max_len=4096 \
+        -artifact_prefix="build/fuzz/found/$target-" "build/fuzz/seeds/$target" >"$LOGS/fuzz-$target.log" 2>&1 || failed=1
+    grep -E '^Done|SUMMARY|Test unit written|no target' "$LOGS/fuzz-$target.log" || true
+done
+exit $failed

@@ -1,0 +1,15 @@
+# Parsers of the large libraries are compiled by themselves, so that the whole server need not be.
+set(parsers
+    features/alerting/evaluation/alerttemplate.cpp features/alerting/evaluation/alertvalues.cpp
+    features/alerting/routing/labelmatcher.cpp features/alerting/routing/matchertext.cpp
+    features/live/linemetrics.cpp features/provisioning/references.cpp features/provisioning/yamlvalue.cpp
+    features/queries/csvrow.cpp features/queries/expressions/mathparser.cpp features/queries/testdata/csvframe.cpp
+    features/selfmetrics/selfquery.cpp features/selfmetrics/selfqueryfunctions.cpp
+    platform/http/clientaddress.cpp platform/http/uri.cpp platform/net/mailmessage.cpp
+    platform/storage/databaseurl.cpp platform/storage/hostaddress.cpp)
+list(TRANSFORM parsers PREPEND ${PROJECT_SOURCE_DIR}/server/)
+add_executable(mdash-fuzz targets.cpp ${parsers})
+set_target_properties(mdash-fuzz PROPERTIES UNITY_BUILD OFF)
+target_precompile_headers(mdash-fuzz REUSE_FROM mdash_base)
+target_link_libraries(mdash-fuzz PRIVATE mdash_config mdash_panels yaml-cpp)
+target_link_options(mdash-fuzz PRIVATE -fsanitize=fuzzer)

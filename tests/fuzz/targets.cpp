@@ -1,0 +1,176 @@
+// The libFuzzer target that MD_FUZZ_TARGET names; without it, the list of targets and the unit tests that seed them.
+#include "base/duration.h"
+#include "base/textfile.h"
+#include "base/timerange.h"
+#include "base/utf8.h"
+#include "features/alerting/evaluation/alerttemplate.h"
+#include "features/alerting/routing/matchertext.h"
+#include "features/live/linemetrics.h"
+#include "features/provisioning/yamlvalue.h"
+#include "features/queries/expressions/mathparser.h"
+#include "features/queries/testdata/csvframe.h"
+#include "features/selfmetrics/selfquery.h"
+#include "panels/queries/labelfilters.h"
+#include "panels/queries/missingsources.h"
+#include "panels/upgrade/upgrade.h"
+#include "panels/views/viewhtml.h"
+#include "platform/config/expander.h"
+#include "platform/config/inifile.h"
+#include "platform/http/clientaddress.h"
+#include "platform/http/uri.h"
+#include "platform/net/mailmessage.h"
+#include "platform/storage/databaseurl.h"
+#include "platform/storage/hostaddress.h"
+
+#include <QTemporaryFile>
+
+using namespace mdash;
+using std::ignore;
+
+namespace {
+
+constexpr TimePoint now{Millis(1'700'000'000'000)};
+
+void require(bool property)
+{
+    if (!property)
+        std::abort();
+}
+
+/// Such input would read files of this machine.
+bool namesFile(std::string_view text)
+{
+    return text.find("__f") != std::string_view::npos;
+}
+
+void queries(std::string_view text)
+{
+    Scope scope;
+    scope.set("x", ScopeValue{.values = {"a\"b'`/\\", "c"}, .multi = true});
+    scope.set("job", ScopeValue{.values = {"\"} or {"}, .trusted = false});
+    using enum QueryLanguage;
+    for (const QueryLanguage language : {PromQl, LogQl, InfluxQl, Flux, Sql, Expression})
+        ignore = interpolateQuery(text, scope, language);
+    for (const QueryLanguage language : {PromQl, LogQl})
+        ignore = withLabelFilters(text, {{"env", "=~", {"a|b"}}}, language);
+    ignore = readLabelFilter(text);
+    ignore = interpolateUrl(text, scope);
+}
+
+void expressions(std::string_view text)
+{
+    ignore = parseMath(text);
+    ignore = parseSelfQuery(text);
+    ignore = parseMatchers(text);
+}
+
+void templates(std::string_view text)
+{
+    ignore = AlertTemplate(text).expand({{"instance", "a"}}, {});
+}
+
+void lines(std::string_view text)
+{
+    for (const LineForm form : {LineForm::Wide, LineForm::LabelsColumn})
+        ignore = readLineMetrics(text, form, now);
+    ignore = frameFromCsv(text);
+}
+
+void ini(std::string_view bytes)
+{
+    const std::string text = decodeText(bytes, ";#").value_or("");
+    require(simdjson::validate_utf8(text));
+    ignore = parseIni(fromUtf8(text));
+    if (!namesFile(text))
+        ignore = expandReferences(fromUtf8(text), {});
+}
+
+void yaml(std::string_view bytes)
+{
+    QTemporaryFile file;
+    require(file.open() && file.write(bytes.data(), static_cast<qint64>(bytes.size())) >= 0 && file.flush());
+    if (const auto document = YamlValue::parseFile(file.fileName(), {})) {
+        const YamlValue value = namesFile(bytes) ? document->verbatim() : *document;
+        ignore = value.json();
+        ignore = value["datasources"].list();
+    }
+}
+
+void json(std::string_view text)
+{
+    const auto spliced = withTopLevelMembers(text, {{"id", "7"}});
+    if (!spliced)
+        return;
+    const auto document = JsonDocument::parse(*spliced);
+    require(document && document->root()["id"].integer() == 7 && rawMember(*spliced, "id") == "7");
+    if (const auto model = upgradeDashboard(text))
+        ignore = namedSources(**model);
+}
+
+void addresses(std::string_view text)
+{
+    require(percentDecode(percentEncode(text)) == text);
+    require(!isPlainPath(text) || canonicalPath(text) == std::string(text));
+    ignore = splitTarget(text);
+    ignore = isWellFormedQuery(text);
+    ignore = TrustedProxies({std::string(text), "127.0.0.0/8"}).clientOf("127.0.0.1", text);
+    ignore = HostAddress::parse(fromUtf8(text), 1);
+    ignore = parseDatabaseUrl(fromUtf8(text));
+    ignore = mailAddressOf(fromUtf8(text));
+}
+
+void dates(std::string_view text)
+{
+    static const Calendar calendar(QTimeZone("Europe/Berlin"), Qt::Sunday, 3);
+    ignore = parseTimeRange(text, text, now, calendar);
+    ignore = parseDuration(text);
+}
+
+void html(std::string_view text)
+{
+    ignore = plainWords(sanitisedHtml(text));
+}
+
+struct FuzzTarget
+{
+    const char *name, *seeds;
+    void (*run)(std::string_view);
+};
+
+constexpr FuzzTarget targets[] = {
+    {"queries", "interpolate labelfilters", queries},
+    {"expressions", "querymath selfquery notificationconfig", expressions},
+    {"templates", "alertoutcome", templates},
+    {"lines", "linemetrics testdata", lines},
+    {"ini", "settings", ini},
+    {"yaml", "provisioningfiles", yaml},
+    {"json", "json upgrade", json},
+    {"addresses", "uri clientaddress databaseurl mailmessage", addresses},
+    {"dates", "timerange", dates},
+    {"html", "viewtext", html},
+};
+const FuzzTarget *chosen = nullptr;
+
+} // namespace
+
+extern "C" int LLVMFuzzerInitialize(int *, char ***)
+{
+    const QByteArray name = qgetenv("MD_FUZZ_TARGET");
+    for (const FuzzTarget &target : targets) {
+        if (name.isEmpty())
+            std::printf("%s %s\n", target.name, target.seeds);
+        else if (name == target.name)
+            chosen = &target;
+    }
+    if (name.isEmpty())
+        std::exit(0);
+    if (!chosen)
+        qFatal("there is no target %s", name.constData());
+    return 0;
+}
+
+extern "C" int LLVMFuzzerTestOneInput(const char *data, std::size_t size)
+{
+    chosen->run({data, size});
+    return 0;
+}

@@ -1,0 +1,69 @@
+"""A database that answers, but does not store, or not what it stored before."""
+import concurrent.futures
+import contextlib
+
+import requests
+
+from cluster import Cluster, own_database_server
+from ports import wait_until
+
+
+@contextlib.contextmanager
+def dead_standby(server):
+    """Commits wait for a synchronous standby that is not there."""
+    def name_standby(name):
+        if server.kind == "postgres":
+            server.sql(f"ALTER SYSTEM SET synchronous_standby_names = '{name}'")
+            server.sql("SELECT pg_reload_conf()")
+        else:
+            server.sql(f"SET GLOBAL rpl_semi_sync_master_timeout = 600000, GLOBAL rpl_semi_sync_master_enabled = {int(bool(name))}")
+
+    name_standby("gone")
+    try:
+        yield
+    finally:
+        name_standby("")
+
+
+def save(person, title):
+    return person.request("POST", "/api/dashboards/db", json={"dashboard": {"title": title}})
+
+
+def waits_for(node):
+    answer = requests.get(node.url + "/readyz", timeout=5)
+    return answer.json()["waitingFor"] if answer.status_code == 503 else ""
+
+
+def test_while_commits_hang_writes_end_with_503_and_reads_go_on(database_server):
+    options = ["--log-bin=log"] if database_server.kind == "mysql" else []
+    with own_database_server(database_server.kind, options) as server, Cluster(server, 2, None) as cluster:
+        writer, reader = cluster.person(), cluster.person()
+        reader.request("GET", "/api/user")
+        cluster.make_sessions_due()
+        assert save(writer, "before").status == writer.request("GET", "/api/user").status == 200
+        with dead_standby(server):
+            wait_until(lambda: writer.request("POST", "/api/short-urls", json={"path": "d/x"}).status == 503, 10, "commits wait")
+            with concurrent.futures.ThreadPoolExecutor(8) as tabs:
+                assert {answer.body["messageId"] for answer in tabs.map(save, [writer] * 8, "abcdefgh")} == {"database.stalled"}
+            assert [one["title"] for one in reader.request("GET", "/api/search").body] == ["before"], "also with a session that is due"
+            wait_until(lambda: all("standby" in waits_for(node) for node in cluster.nodes), 25, "also an idle node knows", 0.2)
+        for node in cluster.nodes:
+            node.wait_ready()
+        assert save(writer, "after").status == reader.request("GET", "/api/user").status == 200
+
+
+def test_nodes_say_that_the_database_was_made_anew_and_serve_when_it_is_migrated(make_cluster, database_server):
+    cluster = make_cluster(2, None)
+    person = cluster.person()
+    assert save(person, "before").status == 200
+    is_postgres = database_server.kind == "postgres"
+    database_server.sql(f"DROP DATABASE {cluster.database}" + " WITH (FORCE)" * is_postgres)
+    database_server.sql(f"CREATE DATABASE {cluster.database}" + f" OWNER {cluster.database}" * is_postgres)
+    wait_until(lambda: all("migrate" in waits_for(node) for node in cluster.nodes), 20, "the nodes say what to do", 0.2)
+    assert person.request("GET", "/api/search").status == 503
+
+    assert cluster.nodes[0].run("migrate").returncode == 0
+    for node in cluster.nodes:
+        node.wait_ready(60)
+    assert save(cluster.person(), "after").status == 200
+    assert [one["title"] for one in cluster.nodes[1].api()("GET", "/api/search").json()] == ["after"]

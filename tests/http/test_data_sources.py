@@ -1,0 +1,95 @@
+"""Dashboards that name data sources which are not here, and what is told about data sources that are."""
+import json
+
+import pytest
+
+from fakeprometheus import fake_prometheus
+
+PANEL = {"id": 1, "type": "stat", "datasource": "Metrics", "targets": [{"refId": "A", "expr": "up", "instant": True}]}
+CHOICES = "/api/dashboards/uid/d/datasources"
+
+
+@pytest.fixture
+def api(node):
+    call = node.api()
+    call("POST", "/api/dashboards/db", json={"dashboard": {"uid": "d", "title": "D", "panels": [PANEL]}}).raise_for_status()
+    yield call
+    call("DELETE", "/api/dashboards/uid/d").raise_for_status()
+    for source in call("GET", "/api/datasources").json():
+        call("DELETE", f"/api/datasources/{source['id']}")
+
+
+def add(api, uid, url="http://127.0.0.1:9", **more):
+    source = {"uid": uid, "name": uid, "type": "prometheus", "access": "proxy", "url": url, **more}
+    api("POST", "/api/datasources", json=source).raise_for_status()
+    return source
+
+
+def view(api):
+    lines = {line["kind"]: line for line in map(json.loads, api("POST", "/api/dashboards/uid/d/view", json={}).text.splitlines())}
+    return lines["dashboard"].get("missingSources"), lines["panel"]["view"]
+
+
+def test_the_only_one_of_the_type_stands_in_and_of_several_the_chosen_one(api):
+    with fake_prometheus(value=111) as first, fake_prometheus(value=222) as second:
+        add(api, "a", first)
+        (missing,), panel = view(api)
+        assert (missing["name"], missing["uid"], missing["isChosen"]) == ("Metrics", "a", False) and '"111"' in json.dumps(panel)
+
+        add(api, "b", second)
+        (missing,), panel = view(api)
+        assert (missing["uid"], len(missing["candidates"]), panel["state"]) == ("", 2, "error")
+
+        for uid in "ab":
+            api("PUT", CHOICES, json={"choices": [{"name": "Metrics", "type": "prometheus", "uid": uid}]}).raise_for_status()
+        (missing,), panel = view(api)
+        assert missing["isChosen"] and '"222"' in json.dumps(panel)
+    assert api("GET", "/api/dashboards/uid/d").json()["dashboard"]["panels"] == [PANEL]
+
+
+def test_a_choice_needs_the_right_to_edit_and_a_source_that_fits(node, api):
+    add(api, "logs", type="loki")
+    wrong = api("PUT", CHOICES, json={"choices": [{"name": "Metrics", "type": "prometheus", "uid": "logs"}]})
+    assert wrong.status_code == 400 and "logs" in wrong.text
+    api("POST", "/api/admin/users", json={"login": "viewer", "password": "viewer"})
+    assert node.api("viewer", "viewer")("PUT", CHOICES, json={"choices": []}).status_code == 403
+
+
+@pytest.mark.parametrize("query, kind", [
+    ({"expr": 'rate(http_total{path="|= x"}[5m])'}, "prometheus"),
+    ({"expr": '{__name__=~"a.*"}'}, "prometheus"),
+    ({"expr": 'up{job="${job}"} != 0'}, "prometheus"),
+    ({"expr": '{app="$app"}'}, "loki"),
+    ({"expr": 'sum(rate({app="a"} |~ "b" [1m]))'}, "loki"),
+    ({"query": "SELECT mean(x) FROM m WHERE $timeFilter"}, "influxdb"),
+    ({"query": 'from(bucket: "b") |> range(start: -1h)'}, "influxdb"),
+    ({"target": "servers.*.load"}, "graphite"),
+    ({"rawSql": "SELECT 1"}, ""),
+])
+def test_the_language_of_a_query_tells_the_type_before_an_import(node, query, kind):
+    answer = node.api()("POST", "/api/dashboards/missing-datasources", json={"dashboard": {"panels": [PANEL | {"targets": [query]}]}})
+    assert [(one["name"], one["type"], one["panels"]) for one in answer.json()["missing"]] == [("Metrics", kind, 1)]
+
+
+def test_of_several_the_default_stands_in(api):
+    add(api, "a")
+    add(api, "b", isDefault=True)
+    assert view(api)[0][0]["uid"] == "b"
+
+
+@pytest.mark.parametrize("is_partial", [True, False])
+def test_a_partial_answer_of_victoriametrics_is_told_on_the_panel(api, is_partial):
+    with fake_prometheus(isPartial=is_partial) as url:
+        add(api, f"partial-{is_partial}", url, name="Metrics")
+        missing, panel = view(api)
+    assert missing is None and panel["state"] == "done"
+    assert ("partial" in json.dumps(panel.get("notices"))) == is_partial
+
+
+def test_the_log_names_who_sent_stored_secrets_to_another_host(node, api):
+    source = add(api, "moved", secureJsonData={"basicAuthPassword": "not-for-logs"})
+    changed = api("PUT", "/api/datasources/uid/moved", json=source | {"url": "http://u:not-for-logs@127.0.0.2:9", "secureJsonData": {}})
+    assert changed.json()["datasource"]["secureJsonFields"] == {"basicAuthPassword": True}
+    line = next(line for line in node.text().splitlines() if "address of a data source" in line)
+    assert all(word in line for word in ('"admin"', '"moved"', "127.0.0.1:9", "127.0.0.2:9", "basicAuthPassword"))
+    assert "not-for-logs" not in node.text()

@@ -1,0 +1,102 @@
+"""Files, variables and proxies as people bring them. The same on every database."""
+import json
+
+import pytest
+import requests
+
+from ports import wait_until
+
+ENCODINGS = ["utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "cp1252"]
+NAME = "Größe – Zürich"
+
+
+def write(node, path, text, encoding="utf-8"):
+    file = node.folder / path
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_bytes(text.encode(encoding))
+    return file
+
+
+def provide_dashboards(node, more=""):
+    write(node, "provisioning/dashboards/all.yaml", f"providers: [{{name: all, {more} options: {{path: ../../boards}}}}]")
+
+
+@pytest.mark.parametrize("encoding", ENCODINGS)
+def test_settings_provisioning_and_bodies_are_read_in_any_encoding_case_and_line_end(make_node, encoding):
+    node = make_node()
+    write(node, "metrics-dashboard.ini", f"; für später\r[SMTP]\rFrom_Name = {NAME}\r", encoding)
+    write(node, "provisioning/datasources/a.YML", f"DataSources:\r  - <<: {{Type: Prometheus}}\r    NAME: {NAME}\r", encoding)
+    answered = json.dumps({"meta": {}, "dashboard": {"uid": "file", "title": NAME}}, ensure_ascii=False)
+    write(node, "boards/a.json", answered, encoding)
+    provide_dashboards(node)
+    api = node.start().api()
+    assert f"smtp.from_name = {NAME} " in node.run("config", "show").stdout
+    assert [(one["name"], one["type"]) for one in api("GET", "/api/datasources").json()] == [(NAME, "prometheus")]
+    for route in ("db", "import"):
+        body = json.dumps({"dashboard": {"uid": route, "title": NAME}, "overwrite": True}, ensure_ascii=False).encode(encoding)
+        api("POST", "/api/dashboards/" + route, data=body, headers={"Content-Type": "application/json"}).raise_for_status()
+    assert {api("GET", "/api/dashboards/uid/" + uid).json()["dashboard"]["title"] for uid in ("file", "db", "import")} == {NAME}
+
+
+@pytest.mark.parametrize("name, encoding", [("Метрики", "cp1251"), ("Łódź", "cp1250"), ("监控", "gbk")])
+def test_a_code_page_that_cannot_be_told_is_named_unless_only_comments_use_it(make_node, name, encoding):
+    node = make_node()
+    write(node, "provisioning/datasources/a.yaml", f"datasources: # {name}\r\n  - {{type: loki, name: {name}}}\r\n", encoding)
+    refused = node.run("serve")
+    assert refused.returncode == 1 and "a.yaml: line 2 is not in the encoding UTF-8" in refused.stderr
+
+
+def test_a_variable_may_name_a_file_with_its_value(make_node):
+    node = make_node()
+    del node.settings["security.admin_password"]
+    node.environment = {"GF_SECURITY_ADMIN_PASSWORD__FILE": str(write(node, "word", "from ${a} file\r\n", "utf-16"))}
+    assert node.start().api(password="from ${a} file")("GET", "/api/user").status_code == 200
+    assert "unknown setting" not in node.text()
+
+
+def test_dashboard_files_are_looked_at_as_often_as_their_provider_says(make_node):
+    node = make_node()
+    provide_dashboards(node, "updateIntervalSeconds: 1,")
+    write(node, "boards/a.json", '{"title": "A"}')
+    api = node.start().api()
+    write(node, "boards/b.json", '{"uid": "b", "title": "B"}')
+    wait_until(lambda: api("GET", "/api/dashboards/uid/b").ok, 7, "the new file is applied before the usual ten seconds", 0.2)
+
+
+def test_the_log_goes_to_a_file_that_is_rotated(make_node):
+    node = make_node(**{"log.mode": "file", "log.file.max_lines": "5", "log.file.format": "json", "app_mode": "development"})
+    old = write(node, "data/log/metrics-dashboard.log.2001-01-01.001", "old\n")
+    node.start()
+    for number in range(12):
+        node.status_of(f"/api/number-{number}")
+    node.stop()
+    files = [file.read_text().splitlines() for file in old.parent.iterdir()]
+    assert not old.exists() and max(map(len, files)) == 5
+    assert sum("/api/number-" in json.loads(line)["msg"] for lines in files for line in lines) == 12
+    assert "/api/number-" not in node.text()
+
+
+def test_a_log_that_cannot_be_written_goes_to_the_console(make_node):
+    node = make_node(**{"log.mode": "file syslog", "paths.logs": "/dev/null/logs"}).start()
+    assert all(words in node.text() for words in ("[paths] logs", "starts", "syslog has no effect"))
+
+
+@pytest.mark.parametrize("settings, proxy, named", [
+    ({"server.serve_from_sub_path": "true"}, lambda path: path.removeprefix("/md"), "serve_from_sub_path = false"),
+    ({}, lambda path: path, "serve_from_sub_path = true"),
+    ({"auth.anonymous.enabled": "true"}, lambda path: path, "serve_from_sub_path = true"),
+    ({"server.enforce_domain": "true"}, lambda path: path.removeprefix("http://localhost/md"), "enforce_domain"),
+])
+def test_a_proxy_that_disagrees_leads_to_a_page_that_names_the_setting(make_node, settings, proxy, named):
+    node = make_node(**{"server.root_url": "http://localhost/md/"} | settings).start()
+    answer = requests.get(node.url + proxy("/md/d/x?a=b"), allow_redirects=False, timeout=10)
+    if answer.is_redirect:
+        answer = requests.get(node.url + proxy(answer.headers["Location"]), allow_redirects=False, timeout=10)
+    assert answer.status_code == 404 and named in answer.text
+
+
+def test_a_change_of_a_folder_that_a_balancer_repeats_is_made_once(node):
+    api = node.api()
+    api("POST", "/api/folders", json={"uid": "f", "title": "Before"})
+    answers = [api("PUT", "/api/folders/f", json={"title": title, "version": 1}) for title in ("After", "After", "Other")]
+    assert [(one.status_code, one.json().get("version")) for one in answers] == [(200, 2), (200, 2), (412, None)]

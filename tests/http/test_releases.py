@@ -1,0 +1,57 @@
+"""What an earlier release stored opens, and answers as it did then. tests/releases/record.py made the folders."""
+import contextlib
+import json
+import sqlite3
+import subprocess
+import urllib.parse
+
+import pytest
+import requests
+
+from fakeprometheus import fake_prometheus
+from node import ROOT
+
+
+def restore(node, release):
+    """Gives what that release answered."""
+    url = urllib.parse.urlsplit(node.settings.get("database.url", "sqlite:"))
+    kind = url.scheme.replace("postgresql", "postgres")
+    dump = (release / f"{kind}.sql").read_text()
+    if kind == "sqlite":
+        (node.folder / "data").mkdir()
+        with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db")) as database:
+            database.executescript(dump)
+    else:
+        command = (["psql", "-q", "-v", "ON_ERROR_STOP=1", url.geturl()] if kind == "postgres" else
+                   ["mariadb", "--default-character-set=utf8mb4", "-h", "127.0.0.1", "-P", str(url.port), "-u", "root", url.path[1:]])
+        subprocess.run(command, input=dump, text=True, check=True, timeout=120)
+    return json.loads((release / f"{kind}.json").read_text())
+
+
+def as_known_then(now, then):
+    """Without the members that came since, and with the old values of those that move with time."""
+    if isinstance(now, dict) and isinstance(then, dict):
+        return {key: then[key] if key.startswith("lastSeen") else as_known_then(now[key], then[key]) for key in then if key in now}
+    if isinstance(now, list) and isinstance(then, list) and len(now) == len(then):
+        return list(map(as_known_then, now, then))
+    return now
+
+
+@pytest.mark.parametrize("release", sorted((ROOT / "tests/releases").glob("[0-9]*")), ids=lambda path: path.name)
+def test_everything_answers_as_before(make_node, release):
+    node = make_node(**{"quota.enabled": "true"})
+    recorded = restore(node, release)
+    api = node.start().api()
+    for path, then in recorded["answers"].items():
+        assert as_known_then(api("GET", "/api/" + path).json(), then) == then, path
+    for token in recorded["tokens"]:
+        assert requests.get(node.url + "/api/search", headers={"Authorization": "Bearer " + token}, timeout=10).status_code == 200
+
+    dashboard = recorded["answers"]["dashboards/uid/ovens"]["dashboard"]
+    saved = node.api("editor", "word-of-the-editor")("POST", "/api/dashboards/db", json={"dashboard": dashboard, "folderUid": "inner"})
+    assert saved.json()["version"] == 3
+    heard = []
+    with fake_prometheus(heard=heard) as url:
+        api("PUT", "/api/datasources/uid/p", json=recorded["answers"]["datasources/uid/p"] | {"url": url}).raise_for_status()
+        api("GET", "/api/datasources/uid/p/health")
+    assert heard[0]["X-Tenant"] == "sealed-tenant"

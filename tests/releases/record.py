@@ -1,0 +1,92 @@
+#!/usr/bin/env python3
+"""Fills a node of a release through its API on each database, and keeps the database and the answers for tests/http/test_releases.py.
+
+Usage: MDASH_SERVER=<program of that release> record.py <folder>"""
+import json
+import pathlib
+import re
+import sqlite3
+import subprocess
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from cluster import own_database_server  # noqa: E402
+from node import Node  # noqa: E402
+
+BOARD = {"uid": "ovens", "title": "Öfen 烤箱 🥖", "tags": ["a", "b"], "panels": [{"id": 1, "type": "stat", "title": "it's \\ \"hot\""}]}
+WRITES = [
+    ("POST", "orgs", {"name": "Second"}),
+    ("POST", "admin/users", {"login": "editor", "email": "editor@example.org", "password": "word-of-the-editor"}),
+    ("PATCH", "org/users/2", {"role": "Editor"}),
+    ("POST", "orgs/2/users", {"loginOrEmail": "editor", "role": "Viewer"}),
+    ("POST", "teams", {"name": "Night"}),
+    ("POST", "teams/1/members", {"userId": 2}),
+    ("POST", "folders", {"uid": "top", "title": "Top"}),
+    ("POST", "folders", {"uid": "inner", "title": "Inner", "parentUid": "top"}),
+    ("POST", "folders/top/permissions", {"items": [{"teamId": 1, "permission": 2}]}),
+    ("POST", "dashboards/db", {"dashboard": BOARD, "folderUid": "inner"}),
+    ("POST", "dashboards/db", {"dashboard": BOARD | {"refresh": "1m"}, "folderUid": "inner", "overwrite": True, "message": "again"}),
+    ("POST", "dashboards/uid/ovens/permissions", {"items": [{"userId": 2, "permission": 4}]}),
+    ("POST", "user/stars/dashboard/uid/ovens", {}),
+    ("PUT", "user/preferences", {"theme": "dark"}),
+    ("PUT", "teams/1/preferences", {"timezone": "utc"}),
+    ("PUT", "org/preferences", {"homeDashboardUID": "ovens"}),
+    ("POST", "datasources", {"uid": "p", "name": "P", "type": "prometheus", "access": "proxy", "url": "http://127.0.0.1:9",
+                             "jsonData": {"httpHeaderName1": "X-Tenant"}, "secureJsonData": {"httpHeaderValue1": "sealed-tenant"}}),
+    ("POST", "datasources/uid/p/correlations", {"targetUID": "p", "label": "L", "config": {"type": "query", "field": "f", "target": {}}}),
+    ("POST", "serviceaccounts", {"name": "robot", "role": "Viewer"}),
+    ("POST", "serviceaccounts/3/tokens", {"name": "token"}),
+    ("POST", "auth/keys", {"name": "key", "role": "Viewer"}),
+    ("PUT", "orgs/1/quotas/dashboard", {"limit": 77}),
+    ("POST", "org/invites", {"loginOrEmail": "guest@example.org", "role": "Viewer"}),
+    ("POST", "short-urls", {"path": "d/ovens"}),
+    ("POST", "query-history", {"datasourceUid": "p", "queries": [{"expr": "up"}]}),
+]
+# Not invitations, short links and sessions, which end with time.
+READS = ("orgs orgs/2/users org/users users/2 teams/search teams/1/members folders folders/inner folders/top/permissions search "
+         "dashboards/uid/ovens dashboards/uid/ovens/versions dashboards/uid/ovens/versions/1 dashboards/uid/ovens/permissions "
+         "dashboards/tags user/stars user/preferences teams/1/preferences org/preferences datasources/uid/p datasources/correlations "
+         "serviceaccounts/3 serviceaccounts/3/tokens auth/keys orgs/1/quotas query-history?onlyStarred=true&datasourceUid=p").split()
+
+
+def fill(node, file):
+    api = node.start().api()
+
+    def ask(method, path, body=None):
+        answer = api(method, "/api/" + path, json=body)
+        assert answer.ok, f"{path}: {answer.text}"
+        return answer.json()
+
+    made = [ask(*write) for write in WRITES]
+    ask("POST", "query-history/star/" + made[-1]["result"]["uid"])
+    answers = ",\n".join(f"{json.dumps(path)}: {json.dumps(ask('GET', path), ensure_ascii=False)}" for path in READS)
+    file.write_text(f'{{"tokens": {json.dumps([one["key"] for one in made if "key" in one])}, "answers": {{\n{answers}}}}}\n')
+    api("POST", "/login", json={"user": "editor", "password": "word-of-the-editor"}).raise_for_status()
+    node.stop()
+
+
+def main(folder):
+    folder.mkdir(exist_ok=True)
+    settings = {"instance_name": "recorded", "quota.enabled": "true", "paths.data": "data"}
+    forget_machine = ["DELETE FROM cluster_node_config", "DELETE FROM self_sample", "UPDATE cluster_node SET host_id = 'recorded'"]
+    node = Node(settings=settings)
+    fill(node, folder / "sqlite.json")
+    database = sqlite3.connect(node.folder / "data/metrics-dashboard.db")
+    database.executescript(";".join(forget_machine))
+    (folder / "sqlite.sql").write_text("\n".join(database.iterdump()) + "\n")
+    node.remove()
+    for kind in ("postgres", "mysql"):
+        with own_database_server(kind) as server:
+            name = server.make_database()
+            node = Node(server.url(name), settings)
+            fill(node, folder / f"{kind}.json")
+            node.remove()
+            server.sql(";".join(forget_machine), name)
+            command = (["pg_dump", "--no-owner", "--no-privileges", "--inserts", server.url(name)] if kind == "postgres" else
+                       ["mariadb-dump", "--compact", "--hex-blob", "-h", "127.0.0.1", "-P", str(server.port), "-u", "root", name])
+            dump = subprocess.run(command, check=True, capture_output=True, text=True).stdout
+            (folder / f"{kind}.sql").write_text(re.sub(r"^(--.*|/\*.*|\\(un)?restrict.*)?\n", "", dump, flags=re.M))
+
+
+if __name__ == "__main__":
+    main(pathlib.Path(sys.argv[1]))

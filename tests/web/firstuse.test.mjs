@@ -1,0 +1,226 @@
+// What somebody tries first who knows dashboard servers: a real node, a real Prometheus.
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { after, afterEach, before, describe, it } from 'node:test'
+import { startNode } from './node.mjs'
+import { startPrometheus } from './prometheus.mjs'
+import { axe, launch, open, picture, ready } from './support.mjs'
+
+const chart = (id, targets, more) => ({
+  id,
+  type: 'timeseries',
+  title: `Chart ${id}`,
+  datasource: 'Metrics',
+  gridPos: { x: id * 12 - 12, y: 0, w: 12, h: 9 },
+  targets,
+  ...more,
+})
+const PUBLISHED = {
+  title: 'Published',
+  graphTooltip: 2,
+  schemaVersion: 39,
+  time: { from: 'now-15m', to: 'now' },
+  templating: { list: [{ name: 'job', type: 'query', datasource: 'Metrics', query: 'label_values(job)' }] },
+  panels: [
+    chart(1, [
+      { refId: 'A', expr: 'sum(up{job="$job"}) or vector(1)', legendFormat: 'small' },
+      { refId: 'B', expr: 'vector(1000)', legendFormat: 'large' },
+    ]),
+    chart(2, [{ refId: 'A', expr: 'vector(2)' }], { timeFrom: 'now-1d/d' }),
+  ],
+}
+
+let browser, node, prometheus
+async function api(method, path, body) {
+  const answer = await fetch(`${node.url}/api/${path}`, {
+    method,
+    headers: { Authorization: `Basic ${btoa('admin:admin')}`, 'Content-Type': 'application/json' },
+    body: JSON.stringify(body),
+  })
+  assert.equal(answer.status, 200, path)
+  return answer.json()
+}
+async function visit(path, name, options) {
+  const opened = await open({ browser, mock: node }, path, options)
+  await ready(opened.page, name)
+  return opened
+}
+const press = (page, name) => page.getByRole('button', { name, exact: true }).first().click()
+async function drag(page) {
+  const { x, y } = await page.locator('.u-over').first().boundingBox()
+  await page.mouse.move(x + 100, y + 50)
+  await page.mouse.down()
+  await page.mouse.move(x + 300, y + 50, { steps: 4 })
+  await page.mouse.up()
+  await page.waitForURL(/from=\d+/)
+}
+
+before(async () => {
+  const settings = {
+    MD_AUTH_ANONYMOUS_ENABLED: 'true',
+    MD_USERS_DEFAULT_THEME: 'dark',
+    MD_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: join(import.meta.dirname, '../corpus/dashboards/canal.json'),
+  }
+  ;[browser, node, prometheus] = await Promise.all([launch(), startNode({ settings }), startPrometheus()])
+  await api('POST', 'datasources', { uid: 'p', name: 'Ours', type: 'prometheus', access: 'proxy', url: prometheus.url })
+  await api('POST', 'dashboards/db', { dashboard: { ...PUBLISHED, uid: 'd' } })
+})
+afterEach(() => Promise.all(browser.contexts().map((context) => context.close())))
+after(() => Promise.all([browser?.close(), node?.stop(), prometheus?.remove()]))
+
+describe('a visitor', () => {
+  it('gets the home dashboard and theme of the settings, then of the organisation, and no 401', async () => {
+    const { page, errors } = await visit('/', 'dashboard', { user: null })
+    assert.deepEqual([await page.textContent('h1'), await page.getAttribute('html', 'data-theme')], ['Canal locks', 'dark'])
+    await api('PUT', 'org/preferences', { homeDashboardUID: 'd', theme: 'light' })
+    await page.goto(`${node.url}/?kiosk`)
+    await ready(page, 'dashboard')
+    assert.deepEqual([page.url(), await page.getAttribute('html', 'data-theme')], [`${node.url}/d/d?kiosk`, 'light'])
+    await api('PUT', 'org/preferences', {})
+    assert.deepEqual(errors, [])
+  })
+
+  it('is offered the pages that open for him, and reads one version', async () => {
+    const { page } = await visit('/?overview', 'home', { user: null })
+    assert.deepEqual(await page.locator('.nav a').allTextContents(), ['Home', 'Dashboards', 'Alerting', 'Data sources'])
+    const version = await page.textContent('.status > span:last-child')
+    await page.goto(`${node.url}/login`)
+    await page.getByText(version, { exact: true }).waitFor()
+  })
+})
+
+describe('a dashboard', () => {
+  it('says once which data source stands in, until that is chosen', async () => {
+    const { page } = await visit('/d/d', 'dashboard')
+    const notice = page.getByText('“Metrics” is not here; its data is shown from “Ours”.')
+    await notice.waitFor()
+    assert.equal(await page.locator('section[data-state=done]').count(), 2)
+    await page.getByText('since now-1d/d').waitFor()
+    await press(page, 'Choose data sources')
+    await page.getByLabel('Instead of “Metrics”').waitFor()
+    await picture(page, 'stand-in')
+    assert.deepEqual(await axe(page), [])
+    await press(page, 'Use these')
+    await notice.waitFor({ state: 'detached' })
+  })
+
+  it('isolates a series, leaves no tooltip after a zoom, and keeps the focus', async () => {
+    const { page } = await visit('/d/d', 'dashboard')
+    await press(page, 'small')
+    assert.match(await page.textContent('.legend-name.off'), /^large/)
+    await picture(page, 'isolated')
+    await page.locator('.u-over').first().hover()
+    await page.locator('.tip').first().waitFor()
+    await drag(page)
+    await page.locator('.tip').first().waitFor({ state: 'detached' })
+    await page.keyboard.press('v')
+    await page.waitForSelector('.grid-alone')
+    await page.keyboard.press('Escape')
+    await page.waitForSelector('.grid [data-key="1"]:focus-within')
+    await page.keyboard.press('?')
+    await page.waitForSelector('.keys kbd')
+    assert.deepEqual(
+      (await page.locator('.keys kbd').allTextContents()).filter((key) => !key.trim()),
+      [],
+    )
+  })
+
+  it('is copied as a link without a clipboard interface, and exported', async () => {
+    const { page } = await visit('/d/d', 'dashboard', { permissions: ['clipboard-read'] })
+    const clipboard = await page.evaluateHandle(() => navigator.clipboard)
+    await page.evaluate(() => delete Navigator.prototype.clipboard)
+    await press(page, 'Share')
+    await press(page, 'Copy link')
+    await page.waitForSelector('.toast')
+    assert.match(await clipboard.evaluate((one) => one.readText()), /\/d\/d\?from=/)
+    await page.locator('.dash-head [aria-haspopup=menu]').last().click()
+    const [file] = await Promise.all([page.waitForEvent('download'), page.getByText('Export as JSON').click()])
+    assert.deepEqual(JSON.parse(readFileSync(await file.path())), { ...PUBLISHED, uid: 'd', id: null, version: 1 })
+  })
+
+  it('names a range over midnight whole', async () => {
+    const { page } = await visit('/d/d?from=now-24h&to=now', 'dashboard')
+    assert.equal(await page.$eval('.dash-head .time-button b', (words) => words.scrollWidth - words.clientWidth), 0)
+  })
+
+  it('refreshes without a request that ends as aborted', async () => {
+    const { page } = await visit('/d/d', 'dashboard')
+    for (let round = 0; round < 25; round += 1) {
+      const ended = new Promise((resolve) => {
+        page.once('requestfinished', resolve).once('requestfailed', resolve)
+      })
+      await page.keyboard.type('dr')
+      assert.equal((await ended).failure(), null)
+      await page.locator('.asking').first().waitFor({ state: 'detached' })
+    }
+  })
+})
+
+describe('Explore', () => {
+  it('is reached from a panel, steps as the source scrapes, and shows a dragged range as dates', async () => {
+    const { page } = await visit('/explore', 'explore')
+    assert.equal(await page.getByLabel('Data source').inputValue(), 'p')
+    await page.goto(`${node.url}/d/d`)
+    await ready(page, 'dashboard')
+    await page.locator('[data-key="1"] [aria-haspopup=menu]').click()
+    const [answer] = await Promise.all([page.waitForResponse(/ds\/query/), page.getByRole('menuitem', { name: 'Explore' }).click()])
+    const [first, second] = (await answer.json()).results.A.frames[0].data.values[0]
+    assert.deepEqual([await page.inputValue('textarea'), second - first], ['sum(up{job="itself"}) or vector(1)', 15_000])
+    await drag(page)
+    assert.match(await page.getByLabel('From', { exact: true }).inputValue(), /^\d{4}-\d\d-\d\d \d\d:/)
+  })
+})
+
+describe('a data source', () => {
+  it('that is down needs attention, and variables find their values when it is back', async () => {
+    await prometheus.stop()
+    const { page } = await visit('/?overview', 'home')
+    await page.getByText('Data source “Ours” does not work').waitFor()
+    await picture(page, 'attention')
+    await page.goto(`${node.url}/d/d?from=now-7h&to=now&refresh=5s`)
+    await page.waitForSelector('[data-variable=job][data-state=error]')
+    await prometheus.start()
+    await page.waitForSelector('[data-variable=job][data-value=itself]')
+  })
+
+  it('takes headers and a bearer token, and asks for them again for another host', async () => {
+    const { page } = await visit('/datasources/new', 'datasource')
+    await page.getByLabel('Name', { exact: true }).fill('Tenant')
+    await page.fill('input[type=url]', prometheus.url)
+    await press(page, 'Add a header')
+    await page.getByLabel('Header', { exact: true }).fill('X-Scope-OrgID')
+    await page.getByLabel('Value', { exact: true }).fill('team')
+    await press(page, 'Add a bearer token')
+    await page.getByLabel('Bearer token').fill('word')
+    await page.click('button[type=submit]')
+    await page.waitForSelector('.banner.ok-edge')
+    const { jsonData, secureJsonFields } = await api('GET', 'datasources/name/Tenant')
+    assert.deepEqual([jsonData.httpHeaderName1, jsonData.httpHeaderName2], ['X-Scope-OrgID', 'Authorization'])
+    assert.deepEqual(secureJsonFields, { httpHeaderValue1: true, httpHeaderValue2: true })
+    await page.fill('input[type=url]', 'http://127.0.0.2:9090')
+    await page.getByLabel('Trust a certificate authority').check()
+    await page.click('button[type=submit]', { timeout: 5000 }) // no toast is in its way
+    await page.locator('.field-error', { hasText: 'enter this again' }).nth(1).waitFor()
+    await picture(page, 'source-form')
+    assert.deepEqual(await axe(page), [])
+  })
+
+  it('is asked for by an import where several fit, of a file in UTF-16, into the folder where it began', async () => {
+    await api('POST', 'datasources', { name: 'Second', type: 'prometheus', access: 'proxy', url: prometheus.url })
+    await api('POST', 'folders', { uid: 'f', title: 'Empty' })
+    const { page } = await visit('/dashboards/f/f', 'dashboards')
+    await page.locator('.card a[href*=import]').click()
+    await page.setInputFiles('input[type=file]', {
+      name: 'a.json',
+      mimeType: 'application/json',
+      buffer: Buffer.from(`\uFEFF${JSON.stringify({ meta: {}, dashboard: PUBLISHED })}`, 'utf16le'),
+    })
+    await page.getByText('“Metrics” is not here: 2 panels will show no data').waitFor()
+    await picture(page, 'import')
+    await page.getByLabel('Instead of “Metrics”').selectOption('Second')
+    await page.click('button[type=submit]')
+    await ready(page, 'dashboard')
+    assert.deepEqual([await page.locator('section[data-state=done]').count(), await page.textContent('.crumb a')], [2, 'Empty'])
+  })
+})

@@ -1,0 +1,36 @@
+// A real Prometheus that scrapes itself each second, and that a test may stop and start again.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import { freePort } from './node.mjs'
+
+export async function startPrometheus() {
+  const [folder, address] = [mkdtempSync(join(tmpdir(), 'mdash-prometheus-')), `127.0.0.1:${await freePort()}`]
+  const url = `http://${address}`
+  writeFileSync(
+    join(folder, 'prometheus.yml'),
+    `scrape_configs: [{job_name: itself, scrape_interval: 1s, static_configs: [{targets: ["${address}"]}]}]`,
+  )
+  const hasScraped = () =>
+    fetch(`${url}/api/v1/query?query=up`).then(
+      async (answer) => (await answer.text()).includes('itself'),
+      () => false,
+    )
+  let child
+  const start = async () => {
+    child = spawn('prometheus', ['--config.file=prometheus.yml', '--storage.tsdb.path=data', `--web.listen-address=${address}`], {
+      cwd: folder,
+      stdio: 'ignore',
+    })
+    for (const deadline = Date.now() + 60_000; !(await hasScraped()); await setTimeout(200))
+      if (Date.now() > deadline) throw new Error('Prometheus has no sample')
+  }
+  const stop = async () => {
+    if (child.kill()) await once(child, 'exit')
+  }
+  await start()
+  return { url, start, stop, remove: () => stop().then(() => rmSync(folder, { recursive: true })) }
+}
