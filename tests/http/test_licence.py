@@ -69,10 +69,11 @@ def test_settings_bring_a_licence(make_node):
     node = make_node(**{"enterprise.license_text": "no licence"}).start()
     wait_until(lambda: "That is no licence" in node.api()("GET", "/api/cluster").text, 12, "the finding")
     file = node.folder / "data" / "license.jwt"
+    foreign = issue("https://example.org/")  # told of, although it is older than the one that will hold
     file.write_text(issue_for(node, customer="by file"))
     wait_until(lambda: report(node)["state"] == "valid", 5, "the file is noticed")
     assert "license_path" in report(node)["installedBy"]
-    file.write_text(issue("https://example.org/"))
+    file.write_text(foreign, encoding="utf-16")
     wait_until(lambda: "is for https://example.org/" in node.api()("GET", "/api/cluster").text, 12, "the finding")
     assert report(node)["company"] == "by file"
 

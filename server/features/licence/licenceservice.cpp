@@ -122,7 +122,7 @@ Result<bool> LicenceService::offer(const QString &token, const QString &by)
     if (!held)
         return tl::unexpected(held.error());
     const auto licence = readLicence(token.trimmed().toStdString(), m_trusted);
-    if (licence && licence->issuedAt <= held->newestIssuedAt)
+    if (licence && licence->issuedAt <= held->newestIssuedAt && licensedHost(licence->url) == licensedHost(m_rootUrl))
         return held->token == token.trimmed();
     return admit(token.trimmed(), *held).and_then([&](const Licence &good) {
         m_memory.clear();
