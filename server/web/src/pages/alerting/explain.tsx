@@ -89,68 +89,8 @@ function Known({
         ))}
       </ul>
       <h3 class="alert-heading">{t('alerting.triesOf')}</h3>
-      {attempts.length === 0 ? (
-        <p class="card-body soft">{t('alerting.noTries')}</p>
-      ) : (
-        <ol class="alert-steps">
-          {attempts.map((attempt) => {
-            const outcome = attemptOutcome(attempt)
-            return (
-              <li key={`${attempt.fence} ${attempt.attempt}`}>
-                <span class="muted">
-                  <Moment at={attempt.armedAt ?? attempt.endedAt} />
-                </span>
-                <b class="strong">{attempt.node}</b>
-                <span class="row tight">
-                  <Glyph state={outcome.state} />
-                  <span>
-                    {outcome.word}
-                    {attempt.outcome === 'delivered' && attempt.armedAt && attempt.endedAt ? (
-                      <span class="soft"> {t('alerting.within', lengthText(attempt.endedAt - attempt.armedAt))}</span>
-                    ) : (
-                      ''
-                    )}
-                    {attempt.detail && <span class="soft">: {attempt.detail}</span>}
-                  </span>
-                </span>
-              </li>
-            )
-          })}
-        </ol>
-      )}
-      <dl class="kv">
-        <dt>{t('alerting.kind')}</dt>
-        <dd>
-          <StateWord {...messageKind(notification)} />
-        </dd>
-        <dt>{t('alerting.result')}</dt>
-        <dd>
-          <StateWord {...result} />
-        </dd>
-        <dt>{t('alerting.decided')}</dt>
-        <dd>
-          <Moment at={notification.decidedAt} />
-        </dd>
-        <dt>{t('alerting.instances')}</dt>
-        <dd>{t('alerting.firingResolved', notification.firing, notification.resolved)}</dd>
-        {rules.length > 0 && (
-          <>
-            <dt>{t('alerting.rules')}</dt>
-            <dd>
-              <span>
-                {rules.map((uid, index) => (
-                  <span key={uid}>
-                    {index > 0 && ', '}
-                    <a href={url(`alerting/list?rule=${encodeURIComponent(uid)}`)}>{uid}</a>
-                  </span>
-                ))}
-              </span>
-            </dd>
-          </>
-        )}
-        <dt>{t('alerting.key')}</dt>
-        <dd class="mono">{notification.nkey}</dd>
-      </dl>
+      {attempts.length === 0 ? <p class="card-body soft">{t('alerting.noTries')}</p> : <Attempts attempts={attempts} />}
+      <MessageFacts notification={notification} rules={rules} />
       {payload !== undefined && payload !== null && (
         <details class="details alert-payload">
           <summary>{t('alerting.payload')}</summary>
@@ -158,5 +98,73 @@ function Known({
         </details>
       )}
     </>
+  )
+}
+
+function Attempts({ attempts }: Pick<MessageDetails, 'attempts'>): JSX.Element {
+  return (
+    <ol class="alert-steps">
+      {attempts.map((attempt) => {
+        const outcome = attemptOutcome(attempt)
+        return (
+          <li key={`${attempt.fence} ${attempt.attempt}`}>
+            <span class="muted">
+              <Moment at={attempt.armedAt ?? attempt.endedAt} />
+            </span>
+            <b class="strong">{attempt.node}</b>
+            <span class="row tight">
+              <Glyph state={outcome.state} />
+              <span>
+                {outcome.word}
+                {attempt.outcome === 'delivered' && attempt.armedAt && attempt.endedAt ? (
+                  <span class="soft"> {t('alerting.within', lengthText(attempt.endedAt - attempt.armedAt))}</span>
+                ) : (
+                  ''
+                )}
+                {attempt.detail && <span class="soft">: {attempt.detail}</span>}
+              </span>
+            </span>
+          </li>
+        )
+      })}
+    </ol>
+  )
+}
+
+function MessageFacts({ notification, rules }: Pick<MessageDetails, 'notification' | 'rules'>): JSX.Element {
+  return (
+    <dl class="kv">
+      <dt>{t('alerting.kind')}</dt>
+      <dd>
+        <StateWord {...messageKind(notification)} />
+      </dd>
+      <dt>{t('alerting.result')}</dt>
+      <dd>
+        <StateWord {...messageResult(notification)} />
+      </dd>
+      <dt>{t('alerting.decided')}</dt>
+      <dd>
+        <Moment at={notification.decidedAt} />
+      </dd>
+      <dt>{t('alerting.instances')}</dt>
+      <dd>{t('alerting.firingResolved', notification.firing, notification.resolved)}</dd>
+      {rules.length > 0 && (
+        <>
+          <dt>{t('alerting.rules')}</dt>
+          <dd>
+            <span>
+              {rules.map((uid, index) => (
+                <span key={uid}>
+                  {index > 0 && ', '}
+                  <a href={url(`alerting/list?rule=${encodeURIComponent(uid)}`)}>{uid}</a>
+                </span>
+              ))}
+            </span>
+          </dd>
+        </>
+      )}
+      <dt>{t('alerting.key')}</dt>
+      <dd class="mono">{notification.nkey}</dd>
+    </dl>
   )
 }

@@ -1,21 +1,20 @@
 import type { JSX } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
-import { listAlertGroups, listMessages, type AlertGroup, type Message } from '../../api/alerting'
+import { useState } from 'preact/hooks'
+import { listAlertGroups, listMessages, type AlertGroup, type Message, type Messages } from '../../api/alerting'
 import { place, url } from '../../app/router'
-import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { errorSentence, errorText } from '../../ui/errors'
+import { errorSentence } from '../../ui/errors'
 import { countText, lengthText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
-import { Blank, Failed, Loading } from '../../ui/states'
+import { Blank } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
 import { toast } from '../../ui/toast'
 import { useLive } from '../../ui/uselive'
 import { MessageDetail } from './explain'
 import type { PartProps } from './page'
-import { chosen, Filter, finds, Labels, Moment, Split } from './parts'
+import { chosen, Filter, finds, Labels, Moment, Split, NoneFits, NotYet, Outdated, useFilter, useList } from './parts'
 import { isOpen, isProblem, messageKind, messageResult } from './words'
 
 const EVERY_MS = 5000
@@ -35,35 +34,12 @@ function joined(newest: Message[], older: Message[]): Message[] {
 
 /** What was told to whom: a row a message, and why for the chosen one. */
 export function Notifications({ onReady }: PartProps): JSX.Element {
-  const newest = useLive((signal) => listMessages(undefined, signal), EVERY_MS)
-  const [older, setOlder] = useState<{ messages: Message[]; next: string | undefined } | undefined>(undefined)
-  const [loading, setLoading] = useState(false)
-  const [text, setText] = useState('')
-  const [choice, setChoice] = useState<Choice>('all')
-  const known = newest.value !== undefined || newest.error !== undefined
-  useEffect(() => {
-    if (known) onReady()
-  }, [known])
-  if (!newest.value)
-    return (
-      <section class="card">
-        {newest.error ? <Failed error={newest.error} acts={<Button label={t('states.retry')} onClick={newest.again} />} /> : <Loading />}
-      </section>
-    )
+  const newest = useList((signal) => listMessages(undefined, signal), EVERY_MS, onReady)
+  const { all, next, loading, more } = useOlder(newest.value)
+  const filter = useFilter<Choice>('all')
+  const { text, choice } = filter
+  if (!newest.value) return <NotYet list={newest} />
 
-  const next = older ? older.next : newest.value.next
-  const more = async (): Promise<void> => {
-    setLoading(true)
-    const answer = await listMessages(next)
-    setLoading(false)
-    if (answer.ok)
-      setOlder({
-        messages: [...(older?.messages ?? newest.value?.notifications ?? []), ...answer.value.notifications],
-        next: answer.value.next,
-      })
-    else toast(errorSentence(answer.error), { state: 'warning' })
-  }
-  const all = joined(newest.value.notifications, older?.messages ?? [])
   const found = all.filter(
     (message) =>
       fitsChoice(message, choice) &&
@@ -72,18 +48,11 @@ export function Notifications({ onReady }: PartProps): JSX.Element {
   const nkey = place.value.query.get('message') ?? undefined
   return (
     <Split detail={nkey !== undefined && <MessageDetail key={nkey} nkey={nkey} onChanged={newest.again} />}>
-      {newest.error && (
-        <Banner state="degraded" word={t('cluster.oldWord')} act={<Button small label={t('states.retry')} onClick={newest.again} />}>
-          {t('cluster.old', errorText(newest.error).title)}
-        </Banner>
-      )}
+      <Outdated list={newest} />
       {all.length > 0 && (
         <Filter
           label={t('alerting.searchMessages')}
-          text={text}
-          onText={setText}
-          choice={choice}
-          onChoice={setChoice}
+          {...filter}
           choices={[
             { id: 'all', label: t('alerting.all') },
             { id: 'sent', label: t('alerting.sent') },
@@ -98,19 +67,7 @@ export function Notifications({ onReady }: PartProps): JSX.Element {
             {t('alerting.noMessagesDo')}
           </Blank>
         ) : found.length === 0 ? (
-          <Blank
-            state="unknown"
-            title={t('alerting.noMessageFits')}
-            acts={
-              <Button
-                label={t('alerting.showAll')}
-                onClick={() => {
-                  setText('')
-                  setChoice('all')
-                }}
-              />
-            }
-          />
+          <NoneFits title={t('alerting.noMessageFits')} onClear={filter.clear} />
         ) : (
           <Table
             label={t('alerting.notifications')}
@@ -196,4 +153,21 @@ function Untold(): JSX.Element | null {
       </p>
     </Card>
   )
+}
+
+/** The newest messages, and the older ones that were asked for. */
+function useOlder(newest: Messages | undefined): { all: Message[]; next: string | undefined; loading: boolean; more: () => Promise<void> } {
+  const [older, setOlder] = useState<{ messages: Message[]; next: string | undefined } | undefined>(undefined)
+  const [loading, setLoading] = useState(false)
+  const next = older ? older.next : newest?.next
+  const more = async (): Promise<void> => {
+    setLoading(true)
+    const answer = await listMessages(next)
+    setLoading(false)
+    if (answer.ok)
+      setOlder({ messages: [...(older?.messages ?? newest?.notifications ?? []), ...answer.value.notifications], next: answer.value.next })
+    else toast(errorSentence(answer.error), { state: 'warning' })
+  }
+  const all = joined(newest?.notifications ?? [], older?.messages ?? [])
+  return { all, next, loading, more }
 }

@@ -1,13 +1,19 @@
 // What the parts of the alerting page share.
 import type { ComponentChildren, JSX } from 'preact'
-import { useEffect, useId, useRef } from 'preact/hooks'
+import { useEffect, useId, useRef, useState } from 'preact/hooks'
 import { withQuery } from '../../api/client'
+import type { Result } from '../../api/result'
 import { place, url } from '../../app/router'
 import { timeZone } from '../../app/session'
 import { useShortcuts } from '../../app/shortcuts'
+import { Banner } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { errorText } from '../../ui/errors'
 import { clockText, exactText } from '../../ui/format'
 import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
+import { Blank, Failed, Loading } from '../../ui/states'
+import { useLive, type Live } from '../../ui/uselive'
 import search from 'icon:search'
 import x from 'icon:x'
 
@@ -138,4 +144,53 @@ export function finds(wanted: string, texts: string[]): boolean {
     .toLocaleLowerCase()
     .split(/\s+/)
     .every((word) => all.includes(word))
+}
+
+/** As useLive(); `onReady` is called when the first answer or error has come. */
+export function useList<T>(load: (signal: AbortSignal) => Promise<Result<T>>, period: number, onReady: () => void): Live<T> {
+  const list = useLive(load, period)
+  const known = list.value !== undefined || list.error !== undefined
+  useEffect(() => {
+    if (known) onReady()
+  }, [known])
+  return list
+}
+
+export function NotYet({ list }: { list: Live<unknown> }): JSX.Element {
+  return (
+    <section class="card">
+      {list.error ? <Failed error={list.error} acts={<Button label={t('states.retry')} onClick={list.again} />} /> : <Loading />}
+    </section>
+  )
+}
+
+export function Outdated({ list }: { list: Live<unknown> }): JSX.Element | null {
+  if (!list.value || !list.error) return null
+  return (
+    <Banner state="degraded" word={t('cluster.oldWord')} act={<Button small label={t('states.retry')} onClick={list.again} />}>
+      {t('cluster.old', errorText(list.error).title)}
+    </Banner>
+  )
+}
+
+type FilterState<Choice> = {
+  text: string
+  onText: (text: string) => void
+  choice: Choice
+  onChoice: (choice: Choice) => void
+  clear: () => void
+}
+
+export function useFilter<Choice>(all: Choice): FilterState<Choice> {
+  const [text, onText] = useState('')
+  const [choice, onChoice] = useState(all)
+  const clear = (): void => {
+    onText('')
+    onChoice(all)
+  }
+  return { text, onText, choice, onChoice, clear }
+}
+
+export function NoneFits({ title, onClear }: { title: string; onClear: () => void }): JSX.Element {
+  return <Blank state="unknown" title={title} acts={<Button label={t('alerting.showAll')} onClick={onClear} />} />
 }

@@ -1,18 +1,14 @@
 import type { JSX } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
 import { listRules, MOST_ALERTS, type Alert, type AlertRule } from '../../api/alerting'
 import { place, url } from '../../app/router'
 import { Banner } from '../../ui/banner'
-import { Button } from '../../ui/button'
-import { errorText } from '../../ui/errors'
 import { countText, lengthText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
-import { Blank, Failed, Loading } from '../../ui/states'
+import { Blank } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
-import { useLive } from '../../ui/uselive'
 import type { PartProps } from './page'
-import { chosen, Detail, Filter, finds, Labels, Moment, Split } from './parts'
+import { chosen, Detail, Filter, finds, Labels, Moment, Split, useFilter, NoneFits, NotYet, Outdated, useList } from './parts'
 import { instanceState, ruleHealth, ruleState } from './words'
 
 const EVERY_MS = 5000
@@ -27,19 +23,10 @@ const countOf = (rule: AlertRule): number => Object.values(rule.totals).reduce((
 
 /** Alert rules, the firing ones first, and what is known of the chosen one. */
 export function Rules({ onReady, shared }: PartProps & { shared: string | undefined }): JSX.Element {
-  const rules = useLive(listRules, EVERY_MS)
-  const [text, setText] = useState('')
-  const [choice, setChoice] = useState<Choice>('all')
-  const known = rules.value !== undefined || rules.error !== undefined
-  useEffect(() => {
-    if (known) onReady()
-  }, [known])
-  if (!rules.value)
-    return (
-      <section class="card">
-        {rules.error ? <Failed error={rules.error} acts={<Button label={t('states.retry')} onClick={rules.again} />} /> : <Loading />}
-      </section>
-    )
+  const rules = useList(listRules, EVERY_MS, onReady)
+  const filter = useFilter<Choice>('all')
+  const { text, choice } = filter
+  if (!rules.value) return <NotYet list={rules} />
 
   const all = rules.value
   const uid = shared ?? place.value.query.get('rule') ?? undefined
@@ -48,63 +35,13 @@ export function Rules({ onReady, shared }: PartProps & { shared: string | undefi
     .filter((rule) => fitsChoice(rule, choice) && finds(text, [rule.name, rule.folder, rule.group, ...Object.values(rule.labels)]))
     .toSorted((a, b) => rank(a) - rank(b))
   const count = (of: Choice): string => countText(all.filter((rule) => fitsChoice(rule, of)).length)
-  const columns: Column<AlertRule>[] = [
-    { id: 'state', title: t('alerting.state'), cell: (rule) => <StateWord {...ruleState(rule)} /> },
-    {
-      id: 'name',
-      title: t('alerting.rule'),
-      cell: (rule) => (
-        <a class="strong" href={chosen('alerting/list', 'rule', rule.uid)} aria-current={rule.uid === uid ? 'true' : undefined}>
-          {rule.name}
-        </a>
-      ),
-    },
-    {
-      id: 'place',
-      title: t('alerting.group'),
-      hide: 'phone',
-      cell: (rule) => (
-        <span class="soft">
-          {rule.folder} › {rule.group}
-        </span>
-      ),
-    },
-    { id: 'instances', title: t('alerting.instances'), number: true, hide: 'phone', cell: (rule) => countText(countOf(rule)) },
-    {
-      id: 'evaluated',
-      title: t('alerting.evaluated'),
-      hide: 'phone',
-      cell: (rule) => (
-        <span class="soft">
-          <Moment at={momentOf(rule.lastEvaluation)} />
-        </span>
-      ),
-    },
-    {
-      id: 'health',
-      title: t('alerting.health'),
-      cell: (rule) => (
-        <span class="row tight">
-          <StateWord {...ruleHealth(rule)} />
-          {rule.lastError && <span class="soft alert-note clip hide-narrow">{rule.lastError}</span>}
-        </span>
-      ),
-    },
-  ]
   return (
     <Split detail={uid !== undefined && <RuleDetail rule={one} />}>
-      {rules.error && (
-        <Banner state="degraded" word={t('cluster.oldWord')} act={<Button small label={t('states.retry')} onClick={rules.again} />}>
-          {t('cluster.old', errorText(rules.error).title)}
-        </Banner>
-      )}
+      <Outdated list={rules} />
       {all.length > 0 && (
         <Filter
           label={t('alerting.searchRules')}
-          text={text}
-          onText={setText}
-          choice={choice}
-          onChoice={setChoice}
+          {...filter}
           choices={[
             { id: 'all', label: t('alerting.all') },
             { id: 'firing', label: `${t('alerting.firing')} ${count('firing')}` },
@@ -119,21 +56,9 @@ export function Rules({ onReady, shared }: PartProps & { shared: string | undefi
             {t('alerting.noRulesDo')}
           </Blank>
         ) : found.length === 0 ? (
-          <Blank
-            state="unknown"
-            title={t('alerting.noRuleFits')}
-            acts={
-              <Button
-                label={t('alerting.showAll')}
-                onClick={() => {
-                  setText('')
-                  setChoice('all')
-                }}
-              />
-            }
-          />
+          <NoneFits title={t('alerting.noRuleFits')} onClear={filter.clear} />
         ) : (
-          <Table label={t('alerting.rules')} columns={columns} rows={found} keyOf={(rule) => rule.uid} current={uid} />
+          <Table label={t('alerting.rules')} columns={ruleColumns(uid)} rows={found} keyOf={(rule) => rule.uid} current={uid} />
         )}
       </section>
     </Split>
@@ -155,7 +80,7 @@ function RuleDetail({ rule }: { rule: AlertRule | undefined }): JSX.Element {
         </Blank>
       </Detail>
     )
-  const { summary, description, runbook_url: runbook } = rule.annotations
+  const { summary, description } = rule.annotations
   return (
     <Detail title={rule.name} back="alerting/list">
       {rule.lastError && (
@@ -172,46 +97,7 @@ function RuleDetail({ rule }: { rule: AlertRule | undefined }): JSX.Element {
           {description && <span class="soft">{description}</span>}
         </p>
       )}
-      <dl class="kv">
-        <dt>{t('alerting.state')}</dt>
-        <dd>
-          <StateWord {...ruleState(rule)} />
-        </dd>
-        <dt>{t('alerting.health')}</dt>
-        <dd>
-          <StateWord {...ruleHealth(rule)} />
-        </dd>
-        <dt>{t('alerting.group')}</dt>
-        <dd>
-          {rule.folder} › {rule.group}
-        </dd>
-        <dt>{t('alerting.evaluatedEvery')}</dt>
-        <dd>{lengthText(rule.interval * 1000)}</dd>
-        <dt>{t('alerting.firesAfter')}</dt>
-        <dd>{lengthText(rule.duration * 1000)}</dd>
-        <dt>{t('alerting.evaluated')}</dt>
-        <dd>
-          <Moment at={momentOf(rule.lastEvaluation)} />
-        </dd>
-        {Object.keys(rule.labels).length > 0 && (
-          <>
-            <dt>{t('alerting.labels')}</dt>
-            <dd>
-              <Labels of={rule.labels} />
-            </dd>
-          </>
-        )}
-        {runbook && /^https?:/.test(runbook) && (
-          <>
-            <dt>{t('alerting.runbook')}</dt>
-            <dd>
-              <a href={runbook} target="_blank" rel="noreferrer">
-                {runbook}
-              </a>
-            </dd>
-          </>
-        )}
-      </dl>
+      <RuleFacts rule={rule} />
       <Instances rule={rule} />
     </Detail>
   )
@@ -265,4 +151,94 @@ function Instances({ rule }: { rule: AlertRule }): JSX.Element {
 export function valueText(value: string): string {
   const number = Number(value)
   return value === '' ? '–' : Number.isFinite(number) ? String(Number(number.toPrecision(6))) : value
+}
+
+const ruleColumns = (uid: string | undefined): Column<AlertRule>[] => [
+  { id: 'state', title: t('alerting.state'), cell: (rule) => <StateWord {...ruleState(rule)} /> },
+  {
+    id: 'name',
+    title: t('alerting.rule'),
+    cell: (rule) => (
+      <a class="strong" href={chosen('alerting/list', 'rule', rule.uid)} aria-current={rule.uid === uid ? 'true' : undefined}>
+        {rule.name}
+      </a>
+    ),
+  },
+  {
+    id: 'place',
+    title: t('alerting.group'),
+    hide: 'phone',
+    cell: (rule) => (
+      <span class="soft">
+        {rule.folder} › {rule.group}
+      </span>
+    ),
+  },
+  { id: 'instances', title: t('alerting.instances'), number: true, hide: 'phone', cell: (rule) => countText(countOf(rule)) },
+  {
+    id: 'evaluated',
+    title: t('alerting.evaluated'),
+    hide: 'phone',
+    cell: (rule) => (
+      <span class="soft">
+        <Moment at={momentOf(rule.lastEvaluation)} />
+      </span>
+    ),
+  },
+  {
+    id: 'health',
+    title: t('alerting.health'),
+    cell: (rule) => (
+      <span class="row tight">
+        <StateWord {...ruleHealth(rule)} />
+        {rule.lastError && <span class="soft alert-note clip hide-narrow">{rule.lastError}</span>}
+      </span>
+    ),
+  },
+]
+
+function RuleFacts({ rule }: { rule: AlertRule }): JSX.Element {
+  const runbook = rule.annotations['runbook_url']
+  return (
+    <dl class="kv">
+      <dt>{t('alerting.state')}</dt>
+      <dd>
+        <StateWord {...ruleState(rule)} />
+      </dd>
+      <dt>{t('alerting.health')}</dt>
+      <dd>
+        <StateWord {...ruleHealth(rule)} />
+      </dd>
+      <dt>{t('alerting.group')}</dt>
+      <dd>
+        {rule.folder} › {rule.group}
+      </dd>
+      <dt>{t('alerting.evaluatedEvery')}</dt>
+      <dd>{lengthText(rule.interval * 1000)}</dd>
+      <dt>{t('alerting.firesAfter')}</dt>
+      <dd>{lengthText(rule.duration * 1000)}</dd>
+      <dt>{t('alerting.evaluated')}</dt>
+      <dd>
+        <Moment at={momentOf(rule.lastEvaluation)} />
+      </dd>
+      {Object.keys(rule.labels).length > 0 && (
+        <>
+          <dt>{t('alerting.labels')}</dt>
+          <dd>
+            <Labels of={rule.labels} />
+          </dd>
+        </>
+      )}
+      {runbook && /^https?:/.test(runbook) && (
+        <>
+          <dt>{t('alerting.runbook')}</dt>
+          <dd>
+            <a href={runbook} target="_blank" rel="noreferrer">
+              {runbook}
+            </a>
+          </dd>
+        </>
+      )}
+    </dl>
+  )
 }

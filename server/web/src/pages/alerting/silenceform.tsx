@@ -37,9 +37,8 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
 
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault()
-    if (named.length === 0 || isTooWide(named))
-      return setError(named.length === 0 ? t('alerting.matcherMissing') : t('alerting.matcherTooWide'))
-    if (comment.trim() === '') return setError(t('alerting.commentMissing'))
+    const problem = problemOf(named, comment)
+    if (problem) return setError(problem)
     setBusy(true)
     const answer = await saveSilence({
       ...(silence ? { id: silence.id } : {}),
@@ -54,7 +53,6 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
     toast(silence ? t('alerting.silenceChanged') : t('alerting.silenceMade'))
     return onSaved()
   }
-  const change = (index: number, next: Matcher): void => setMatchers(matchers.map((one, at) => (at === index ? next : one)))
   const lengths = LENGTHS.map((one) => ({ value: String(one), text: lengthText(one) }))
   return (
     <Dialog
@@ -69,42 +67,7 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
       }
     >
       <form id={id} class="stack" onSubmit={(event) => void submit(event)}>
-        <fieldset class="alert-matchers">
-          <legend>{t('alerting.silenceWhich')}</legend>
-          {matchers.map((matcher, index) => (
-            <div key={index} class="alert-matcher">
-              <TextField
-                label={t('alerting.label')}
-                value={matcher.name}
-                onValue={(name) => change(index, { ...matcher, name })}
-                autocomplete="off"
-                spellcheck={false}
-                placeholder="alertname"
-              />
-              <SelectField
-                label={t('alerting.operator')}
-                value={operatorOf(matcher)}
-                onValue={(operator) => change(index, withOperator(matcher, operator))}
-                options={OPERATORS.map((one) => ({ value: one, text: one }))}
-              />
-              <TextField
-                label={t('alerting.value')}
-                value={matcher.value}
-                onValue={(value) => change(index, { ...matcher, value })}
-                autocomplete="off"
-                spellcheck={false}
-              />
-              <Button
-                kind="ghost"
-                icon={x}
-                name={t('alerting.removeMatcher')}
-                disabledReason={matchers.length === 1 ? t('alerting.matcherMissing') : undefined}
-                onClick={() => setMatchers(matchers.filter((_, at) => at !== index))}
-              />
-            </div>
-          ))}
-          <Button small icon={plus} label={t('alerting.addMatcher')} onClick={() => setMatchers([...matchers, EMPTY])} />
-        </fieldset>
+        <MatcherFields matchers={matchers} onChange={setMatchers} />
         <Affected matchers={named} />
         <SelectField
           label={t('alerting.howLong')}
@@ -114,12 +77,7 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
           options={silence ? [{ value: UNCHANGED, text: t('alerting.asItIs') }, ...lengths] : lengths}
         />
         <TextField label={t('alerting.comment')} value={comment} onValue={setComment} help={t('alerting.commentHelp')} maxLength={1000} />
-        {error && (
-          <p class="field-error" role="alert">
-            <Glyph state="down" />
-            {error}
-          </p>
-        )}
+        {error && <FormError error={error} />}
       </form>
     </Dialog>
   )
@@ -137,6 +95,63 @@ function Affected({ matchers }: { matchers: Matcher[] }): JSX.Element {
   return (
     <p class="soft" aria-live="polite">
       {now === undefined ? t('alerting.affectsLater') : t('alerting.affects', now)}
+    </p>
+  )
+}
+
+function MatcherFields({ matchers, onChange }: { matchers: Matcher[]; onChange: (matchers: Matcher[]) => void }): JSX.Element {
+  const change = (index: number, next: Matcher): void => onChange(matchers.map((one, at) => (at === index ? next : one)))
+  return (
+    <fieldset class="alert-matchers">
+      <legend>{t('alerting.silenceWhich')}</legend>
+      {matchers.map((matcher, index) => (
+        <div key={index} class="alert-matcher">
+          <TextField
+            label={t('alerting.label')}
+            value={matcher.name}
+            onValue={(name) => change(index, { ...matcher, name })}
+            autocomplete="off"
+            spellcheck={false}
+            placeholder="alertname"
+          />
+          <SelectField
+            label={t('alerting.operator')}
+            value={operatorOf(matcher)}
+            onValue={(operator) => change(index, withOperator(matcher, operator))}
+            options={OPERATORS.map((one) => ({ value: one, text: one }))}
+          />
+          <TextField
+            label={t('alerting.value')}
+            value={matcher.value}
+            onValue={(value) => change(index, { ...matcher, value })}
+            autocomplete="off"
+            spellcheck={false}
+          />
+          <Button
+            kind="ghost"
+            icon={x}
+            name={t('alerting.removeMatcher')}
+            disabledReason={matchers.length === 1 ? t('alerting.matcherMissing') : undefined}
+            onClick={() => onChange(matchers.filter((_, at) => at !== index))}
+          />
+        </div>
+      ))}
+      <Button small icon={plus} label={t('alerting.addMatcher')} onClick={() => onChange([...matchers, EMPTY])} />
+    </fieldset>
+  )
+}
+
+function problemOf(matchers: Matcher[], comment: string): string | undefined {
+  if (matchers.length === 0) return t('alerting.matcherMissing')
+  if (isTooWide(matchers)) return t('alerting.matcherTooWide')
+  return comment.trim() === '' ? t('alerting.commentMissing') : undefined
+}
+
+function FormError({ error }: { error: string }): JSX.Element {
+  return (
+    <p class="field-error" role="alert">
+      <Glyph state="down" />
+      {error}
     </p>
   )
 }
