@@ -15,7 +15,7 @@ mdash_add_console_library(mdash_console_client
 mdash_add_console_library(mdash_console_models
     SOURCES models/alertingrows.cpp models/clusterrows.cpp models/dashboardrows.cpp models/dashboardtext.cpp models/filteredrows.cpp models/jobs.cpp models/keyedmodel.cpp models/licencetexts.cpp
             models/nodefigures.cpp models/orders.cpp models/peoplerows.cpp models/texts.cpp
-    LINKS mdash_console_client)
+    LINKS mdash_console_client mdash_panels)
 mdash_add_console_library(mdash_console_widgets
     SOURCES widgets/banner.cpp widgets/chart.cpp widgets/clustermap.cpp widgets/colours.cpp widgets/consolestyle.cpp widgets/filterbar.cpp widgets/icons.cpp widgets/page.cpp
             widgets/rowdelegate.cpp widgets/rowsview.cpp widgets/statelabel.cpp widgets/ticks.cpp
