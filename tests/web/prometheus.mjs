@@ -14,8 +14,9 @@ export async function startPrometheus() {
     join(folder, 'prometheus.yml'),
     `scrape_configs: [{job_name: itself, scrape_interval: 1s, static_configs: [{targets: ["${address}"]}]}]`,
   )
+  // Variables are asked for up to whole ten seconds.
   const hasScraped = () =>
-    fetch(`${url}/api/v1/query?query=up`).then(
+    fetch(`${url}/api/v1/query?query=up offset 11s`).then(
       async (answer) => (await answer.text()).includes('itself'),
       () => false,
     )

@@ -12,7 +12,8 @@ namespace {
 
 Response lines(std::shared_ptr<BodyStream> stream)
 {
-    return Response::stream(std::move(stream), "application/x-ndjson").header("Cache-Control", "no-store");
+    // No cache keeps the answer to a POST. With no-store, Chromium reports some streams that were read to their end as aborted.
+    return Response::stream(std::move(stream), "application/x-ndjson").header("Cache-Control", "private, no-cache");
 }
 
 /// `var-<name>` parameters of a query string, as the URLs of dashboards have them.

@@ -169,7 +169,7 @@ function rules({ state, query }) {
   return { body: { status: 'success', data: { groups: [...groups.values()], totals: {} } } }
 }
 
-const entry = ({ ago, took, tries, explanation, ...one }) => ({
+const entry = ({ ago, took, tries: _tries, explanation: _explanation, ...one }) => ({
   ...one,
   decidedAt: Date.now() - ago,
   ...(one.state === 'sent' || one.state === 'dead' ? { finishedAt: Date.now() - ago + took } : {}),

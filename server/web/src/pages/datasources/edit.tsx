@@ -92,6 +92,7 @@ function Editor({ stored, onSaved }: { stored: DataSource | undefined; onSaved: 
     if (Object.keys(found).length > 0) announce(t('datasources.mend'))
     else await save(draft).then(onSaved)
   }
+  useEffect(() => reveal(document.querySelector('.source-form .field-error')), [errors])
   // A source that was just added is asked at once: that is what one wants to know next.
   useEffect(() => { if (stored && new URLSearchParams(location.search).has('test')) void test(stored.uid) }, [])
   return (
@@ -100,7 +101,7 @@ function Editor({ stored, onSaved }: { stored: DataSource | undefined; onSaved: 
       {!stored && <KindChoice type={draft.type} onType={(type) => setDraft({ ...emptyDraft(type), name: draft.name })} />}
       {stored && !kind && <Banner state="unknown" word={kindName(draft.type)}>{t('datasources.unknownKind')}</Banner>}
       <SourceForm draft={draft} errors={errors} kind={kind} stored={stored} disabled={fixed} onDraft={(change) => setDraft({ ...draft, ...change })} />
-      {verdict && <div ref={reveal}><Banner state={verdict.good ? 'ok' : 'down'} word={verdict.good ? t('datasources.worksWord') : t('datasources.failsWord')}>{verdict.sentence}</Banner></div>}
+      {verdict && Object.keys(errors).length === 0 && <div ref={reveal}><Banner state={verdict.good ? 'ok' : 'down'} word={verdict.good ? t('datasources.worksWord') : t('datasources.failsWord')}>{verdict.sentence}</Banner></div>}
       <div class="row wrap">
         {!fixed && <Button type="submit" kind="primary" label={stored ? t('datasources.saveTest') : t('datasources.addTest')} busy={busy === 'save'} />}
         {stored && <Button label={t('datasources.test')} busy={busy === 'test'} onClick={() => void test(stored.uid)} />}
