@@ -32,7 +32,7 @@ DATA=$PWD/demo-cluster
 DEFAULT_DATA=$DATA
 PORT=
 MODE=start
-WINDOW= ALERT= BUILT=
+WINDOW='' ALERT='' BUILT=''
 while [ $# -gt 0 ]; do
     case $1 in
     --port) shift; PORT=${1:-0} ;;
@@ -61,7 +61,7 @@ KNOWN_PORT=$(cat "$DATA/port" 2>/dev/null)
 [ -z "$PORT" ] || [ -z "$KNOWN_PORT" ] || [ "$PORT" = "$KNOWN_PORT" ] ||
     die "--port $PORT: the cluster in $DATA has port $KNOWN_PORT. Give another --data for another cluster."
 PORT=${PORT:-${KNOWN_PORT:-8443}}
-is_port "$PORT" && [ "$PORT" -ge 1024 ] && [ "$PORT" -le 65529 ] || die "--port $PORT: expected a number from 1024 to 65529."
+{ is_port "$PORT" && [ "$PORT" -ge 1024 ] && [ "$PORT" -le 65529 ]; } || die "--port $PORT: expected a number from 1024 to 65529."
 URL=https://localhost:$PORT
 NODES="1 2 3"
 DATABASE_PORT=$((PORT + 4))
@@ -261,7 +261,7 @@ alert() {
 start_alert() {
     if ! receiver_pid >/dev/null; then
         must_be_free "$RECEIVER_PORT"
-        mkdir -p -m 700 "$DATA/receiver"
+        install -d -m 700 "$DATA/receiver"
         setsid nohup $PYTHON resources/receiver.py --port "$RECEIVER_PORT" >>"$DATA/receiver/log" 2>&1 </dev/null &
         echo $! >"$DATA/receiver/pid"
         wait_for receiver 20 curl -sf -o /dev/null --noproxy '*' "http://127.0.0.1:$RECEIVER_PORT/"
@@ -331,6 +331,7 @@ end_and_wait() {
 }
 
 stop() {
+    # shellcheck disable=SC2046 # no word for one that does not run
     end_and_wait $(balancer_pid) $(receiver_pid)
     echo "HAProxy stopped. The nodes stop when their last requests have ended …"
     end_and_wait $(for number in $NODES; do node_pid "$number"; done)

@@ -17,7 +17,8 @@ program=build/fuzz/tests/fuzz/mdash-fuzz
 $program | python3 tests/fuzz/seeds.py build/fuzz/seeds
 
 failed=0
-for target in ${*:-$($program | cut -d ' ' -f 1)}; do
+targets=${*:-$($program | cut -d ' ' -f 1)}
+for target in $targets; do
     step "$target"
     MD_FUZZ_TARGET=$target $program -max_total_time="${FUZZ_SECONDS:-60}" -timeout=10 -max_len=4096 \
         -artifact_prefix="build/fuzz/found/$target-" "build/fuzz/seeds/$target" >"$LOGS/fuzz-$target.log" 2>&1 || failed=1

@@ -1,5 +1,6 @@
 #!/bin/sh
 # Installs the test tools, builds, runs every test, and ends with the line "N passed, N failed, N skipped".
+# shellcheck disable=SC2317 # functions that run() calls by name
 set -u
 cd "$(dirname "$0")/.." || exit 1
 . resources/install.sh
@@ -8,13 +9,15 @@ usage() {
     cat <<EOF
 Usage: sh tests/run.sh [part …]
 
-Parts, all of them by default and in this order:
+Parts, all of them by default:
   http      the optimised build: its bounds of memory and time, and a real node over HTTP on each database
   unit      unit and store tests with address and undefined sanitizers, on SQLite, PostgreSQL and MariaDB
   threads   the concurrent parts with the thread sanitizer
   web       type check, lint and unit tests of the browser UI
   browser   real dashboards in Chromium, with a real Prometheus
   console   the desktop console without a screen: its parts, and its pages against a real node
+  install   the preset server-only, installed and packed
+  lint      formatters and linters on new and changed code
 
 Options: --help. Logs go to build/logs.
 EOF
@@ -23,13 +26,13 @@ EOF
 PARTS=
 while [ $# -gt 0 ]; do
     case $1 in
-    unit | threads | web | http | browser | console) PARTS="$PARTS $1" ;;
+    unit | threads | web | http | browser | console | install | lint) PARTS="$PARTS $1" ;;
     --help | -h) usage; exit 0 ;;
     *) usage >&2; STEP=arguments; die "unknown part \"$1\"." ;;
     esac
     shift
 done
-PARTS=${PARTS:-unit threads web http browser console}
+PARTS=${PARTS:-unit threads web http browser console install lint}
 PYTHON=/usr/bin/python3 # Debian's, which the packages belong to, also where another one comes first
 LOGS=$PWD/build/logs
 COUNTS=$LOGS/counts
@@ -97,7 +100,7 @@ wants() {
 
 step "packages"
 # shellcheck disable=SC2046
-install_packages $(packages_of resources/packages.build resources/packages.test) $(npm_package)
+install_packages $(packages_of resources/packages.build resources/packages.console resources/packages.test) $(npm_package)
 
 HTTP=
 if wants http; then
@@ -110,13 +113,27 @@ if wants http; then
     HTTP=$!
     trap 'wait $HTTP' EXIT # it ends its own servers
 fi
-if wants unit; then
+if wants unit || wants lint; then
     step "build with address and undefined sanitizers"
     build_preset asan unit-tests
 fi
 if wants threads; then
     step "build with the thread sanitizer"
     build_preset tsan unit-tests
+fi
+if wants console || wants lint; then
+    step "build of the desktop console"
+    build_preset console-tests metrics-dashboard-console unit-app mdash_web
+fi
+if wants install; then
+    step "the node alone, installed and packed"
+    build_preset server-only
+    run install count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider tests/install
+fi
+if wants lint; then
+    step "formatters and linters"
+    { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
+    run lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
 fi
 if [ -n "$HTTP" ]; then
     step "a real node over HTTP"
@@ -143,11 +160,9 @@ if wants browser; then
     build_preset release metrics-dashboard-server
     run browser count_line sh tests/web/browser.sh
 fi
-if wants console && [ -d app ]; then
+if wants console; then
     step "the desktop console"
-    # shellcheck disable=SC2046
-    install_packages $(packages_of resources/packages.console)
-    build_preset console-tests metrics-dashboard-server metrics-dashboard-console unit-app
+    build_preset console-tests metrics-dashboard-server
     QT_QPA_PLATFORM=offscreen
     export QT_QPA_PLATFORM
     run console-parts count_qt ctest --test-dir build/release/tests/unit/app -V --no-tests=error

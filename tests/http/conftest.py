@@ -21,6 +21,12 @@ collect_ignore_glob = ["test_files.py", "test_guide.py", "test_packages.py", "te
 
 def pytest_configure(config):
     config.addinivalue_line("filterwarnings", "ignore:Unverified HTTPS request")  # certificates of the tests are nobody's
+    config.addinivalue_line("markers", "only_on(*databases): of sqlite, postgres and mysql; it is no test of the others")
+
+
+def pytest_collection_modifyitems(items):
+    kind = SERVER.split(":")[0].replace("postgresql", "postgres") or "sqlite"
+    items[:] = [item for item in items if all(kind in mark.args for mark in item.iter_markers("only_on"))]
 
 
 def fresh_database():

@@ -19,7 +19,7 @@ def test_what_one_node_gets_holds_on_all_within_two_seconds(cluster):
         assert install(node, issue(root_url, customer=f"number {number}")).status_code == 200
         began = time.monotonic()
         for other in cluster.nodes:
-            wait_until(lambda: customer(other) == f"number {number}", 2, "the licence on every node")
+            wait_until(lambda other=other, number=number: customer(other) == f"number {number}", 2, "the licence on every node")
         assert time.monotonic() - began < 2
         time.sleep(1)  # a licence knows its second: the next one is to be newer
 

@@ -163,9 +163,8 @@ def transaction_pooler(server, user, password):
         shutil.rmtree(folder)
 
 
+@pytest.mark.only_on("postgres")
 def test_a_pooler_in_transaction_mode_is_named_and_worked_with(make_cluster, database_server):
-    if database_server.kind != "postgres":
-        pytest.skip("PgBouncer is for PostgreSQL")
     cluster = make_cluster(1, balancer=None)
     one = cluster.nodes[0]
     with transaction_pooler(database_server, cluster.database, PASSWORD) as port:
@@ -185,9 +184,8 @@ def test_a_pooler_in_transaction_mode_is_named_and_worked_with(make_cluster, dat
     (["--wsrep-on=ON", "--wsrep-provider=/usr/lib/galera/libgalera_smm.so", "--wsrep-cluster-address=gcomm://", "--binlog-format=ROW"],
      "use one primary"),
 ])
+@pytest.mark.only_on("mysql")
 def test_a_mariadb_that_cannot_work_is_refused(database_server, options, said):
-    if database_server.kind != "mysql":
-        pytest.skip("options of MariaDB")
     with own_database_server("mysql", options) as server:
         node = Node(server.url(server.make_database()))
         try:

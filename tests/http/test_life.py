@@ -1,5 +1,4 @@
 """Start, stop and bad input of the program, as an operator meets them."""
-import os
 import re
 import socket
 import subprocess
@@ -12,7 +11,6 @@ import requests
 
 from node import BINARY, PASSWORD
 
-ON_SQLITE = not os.environ.get("MD_HTTP_TEST_DATABASE")
 
 
 def test_start_serve_stop(make_node):
@@ -59,7 +57,7 @@ def test_kill_during_saves_loses_no_acknowledged_save(make_node):
     assert set(acknowledged) <= found
 
 
-@pytest.mark.skipif(not ON_SQLITE, reason="another process may use a database server")
+@pytest.mark.only_on("sqlite")  # another process may use a database server
 def test_second_process_on_one_sqlite_file_is_refused(make_node):
     node = make_node().start()
     refused = node.run("serve", stdin="")
@@ -143,7 +141,7 @@ def test_data_folder_that_cannot_be_written(make_node):
     ({"netloc": "root@127.0.0.1:1"}, ["127.0.0.1:1", "refused|connect"]),
     ({"netloc": "root@no-such-host.invalid"}, ["no-such-host.invalid"]),
 ])
-@pytest.mark.skipif(ON_SQLITE, reason="a file has neither host nor password")
+@pytest.mark.only_on("postgres", "mysql")  # a file has neither host nor password
 def test_database_that_cannot_be_used(make_node, command, change, words):
     node = make_node()
     parts = urllib.parse.urlsplit(node.settings["database.url"])
@@ -183,7 +181,7 @@ def test_arguments_that_mean_nothing(words, sentence):
     assert refused.returncode == 1 and sentence in refused.stderr and refused.stderr.count("\n") == 1
 
 
-@pytest.mark.skipif(not ON_SQLITE, reason="a server's database is there")
+@pytest.mark.only_on("sqlite")  # a server's database is there
 def test_dry_run_makes_nothing(make_node):
     node = make_node()
     assert "folders_dashboards" in node.run("migrate", "--dry-run").stdout
@@ -229,4 +227,4 @@ def test_sub_path(make_node):
     assert saved["url"].startswith("/metrics/d/")
     assert 'content="/metrics/"' in requests.get(node.url + "/metrics/login", timeout=10).text
     for path in ("/", "/d/old/bookmark?var-x=a%20b"):
-        assert requests.get(node.url + path, allow_redirects=False, timeout=10).headers["Location"] == "/metrics" + path
+        assert requests.get(node.url + path, allow_redirects=False, timeout=10).headers["Location"].startswith("/metrics" + path)

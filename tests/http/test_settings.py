@@ -65,9 +65,10 @@ def test_unknown_settings_are_told_once_with_the_nearest_known_one(tmp_path):
                                                     "[database]\npassword = abc#def\n[live]\nha_engine = Redis\nha_engine_address=127.0.0.1:1\n")
     done = run(tmp_path, "config", "show", MD_SERVER_HTPP_PORT="1", GF_SERVER_DOMAIN="d.example.org", MD_SOMETHING_ELSE="x", GF_FEATURE_TOGGLES_ENABLE="a,b")
     assert done.returncode == 0
-    for words in (["Server.HTTP_Port", "server.http_port"], ["databse.host", "database.host"], ["MD_SERVER_HTPP_PORT", "MD_SERVER_HTTP_PORT"],
+    for words in (["databse.host", "database.host"], ["MD_SERVER_HTPP_PORT", "MD_SERVER_HTTP_PORT"],
                   ["line 8", "password", '"""']):
         assert len([line for line in done.stderr.splitlines() if all(word in line for word in words)]) == 1, done.stderr
+    assert "server.http_port = 3001 " in done.stdout, "another letter case is the same key"
     assert "MD_SOMETHING_ELSE" not in done.stderr and "abc" not in done.stderr + done.stdout
     shown = done.stdout.splitlines()
     assert any(line.startswith("server.domain = d.example.org") and "GF_SERVER_DOMAIN" in line for line in shown)
