@@ -1,13 +1,14 @@
 """What is wrong with a cluster's set-up is said in one sentence with what to do, and breaks no other node."""
 import contextlib
 import shutil
+import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 import databases
 from cluster import own_database_server, roomy_folder
-from databaseserver import PASSWORD
+from databaseserver import PASSWORD, SHIPPED
 from node import Node
 from ports import accepts, free_port, wait_until
 from processes import Process
@@ -194,3 +195,11 @@ def test_a_mariadb_that_cannot_work_is_refused(database_server, options, said):
             assert said in last_line(node)
         finally:
             node.remove()
+
+
+@pytest.mark.only_on("postgres")
+def test_the_shipped_statements_need_no_superuser(database_server):
+    database_server.sql("CREATE ROLE managed LOGIN CREATEROLE CREATEDB")
+    made = subprocess.run(["psql", "-v", "ON_ERROR_STOP=1", f"postgres://managed@127.0.0.1:{database_server.port}/postgres",
+                           "-f", SHIPPED / "postgresql.sql"], capture_output=True, text=True, timeout=60)
+    assert (made.returncode, made.stderr) == (0, "")

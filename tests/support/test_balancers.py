@@ -73,3 +73,15 @@ def test_while_no_node_is_ready_those_that_live_are_asked(haproxy, nodes):
     nodes[1].set_ready(True)
     wait_until(lambda: haproxy.states()["node-2"] == "UP", 5, "HAProxy sees it")
     assert {ask(haproxy).headers["X-Mdash-Node"] for _ in range(6)} == {"node-2"}
+
+
+@pytest.mark.parametrize("method", ["PUT", "DELETE"])
+def test_a_change_that_a_node_got_is_not_repeated(balancer, nodes, method):
+    assert ask(balancer, "/dies", method=method, data=b"once").status_code == 502
+    assert [body for node in nodes for body in node.changes] == [b"once"]
+
+
+def test_a_change_that_no_node_got_goes_to_another(balancer, nodes):
+    nodes[0].__exit__()
+    assert {ask(balancer, method="PUT", data=b"x" * 100_000).status_code for _ in range(6)} == {200}
+    assert [len(body) for node in nodes for body in node.changes] == [100_000] * 6
