@@ -70,14 +70,15 @@ std::vector<Column> evaluatorColumns()
             {u"state"_s, AlertingTexts::tr("State")},
             {u"rules"_s, AlertingTexts::tr("Rules evaluated"), true},
             {u"shards"_s, AlertingTexts::tr("Shards written"), true},
-            {u"heartbeat"_s, AlertingTexts::tr("Heartbeat"), true},
-            {u"clock"_s, AlertingTexts::tr("Clock, ms"), true},
-            {u"version"_s, AlertingTexts::tr("Version")}};
+            {u"heartbeat"_s, AlertingTexts::tr("Heartbeat"), true}};
 }
 
 std::vector<Row> evaluatorRows(const ClusterReport &cluster, const AlertShardsAnswer &shards)
 {
     std::vector<Row> rows;
+    qint64 allRules = 0;
+    for (const AlertGroupHolder &group : shards.groups)
+        allRules += group.rules;
     for (const MemberReport &node : cluster.nodes) {
         const auto part =
             std::find_if(shards.nodes.begin(), shards.nodes.end(), [&](const AlertEvaluator &each) { return each.id == node.id; });
@@ -86,11 +87,9 @@ std::vector<Row> evaluatorRows(const ClusterReport &cluster, const AlertShardsAn
         rows.push_back({node.id,
                         {{node.name, {}},
                          stateCell(node, cluster.now),
-                         whole(evaluator.rules),
+                         whole(shards.mode == "all"_L1 && evaluator.shards > 0 ? allRules : evaluator.rules),
                          whole(evaluator.shards),
-                         {durationText(age), age},
-                         {signedText(node.clockOffsetMs), node.clockOffsetMs},
-                         {node.version, {}}}});
+                         {durationText(age), age}}});
     }
     return rows;
 }

@@ -23,7 +23,8 @@ LicenceVerdict verdictOn(const LicenceReport &licence, qint64 now)
     if (licence.state == "valid"_L1) {
         const qint64 days = (licence.exp * 1000 - now) / dayMs;
         return {days < warningDays ? State::Warning : State::Ok, LicenceTexts::tr("Valid."),
-                days == 1 ? LicenceTexts::tr("1 day left") : LicenceTexts::tr("%1 days left").arg(days)};
+                days == 1 ? LicenceTexts::tr("1 day left") : LicenceTexts::tr("%1 days left").arg(days),
+                LicenceTexts::tr("%1 d").arg(days)};
     }
     if (licence.state == "notYetValid"_L1)
         return {State::Degraded, LicenceTexts::tr("Not valid yet."), {}};

@@ -11,6 +11,7 @@ struct LicenceVerdict
     State state = State::Unknown;
     QString word;
     QString left; // such as "12 days left"; empty without an end
+    QString badge{}; // the same where there is little room
 };
 [[nodiscard]] LicenceVerdict verdictOn(const LicenceReport &licence, qint64 now);
 

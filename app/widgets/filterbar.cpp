@@ -50,6 +50,7 @@ void FilterBar::add(QAction *action)
 void FilterBar::count()
 {
     const int all = m_view.rows().sourceModel()->rowCount(), shown = m_view.rows().matching();
+    m_count->setVisible(!m_view.rootIsDecorated()); // of a tree it would count the top only
     m_count->setText(shown == all ? QString::number(all) : tr("%1 of %2").arg(shown).arg(all));
 }
 

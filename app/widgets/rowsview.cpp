@@ -7,6 +7,7 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QPainter>
+#include <QScrollBar>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -28,6 +29,7 @@ RowsView::RowsView(KeyedModel &model, QWidget *parent) : QTreeView(parent), m_ro
     header()->setHighlightSections(false);
     connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, &RowsView::selectionMoved);
     connect(m_rows, &QAbstractItemModel::rowsInserted, this, &RowsView::fitColumns);
+    connect(m_rows, &QAbstractItemModel::dataChanged, this, &RowsView::widenFor);
     connect(m_rows, &QAbstractItemModel::rowsRemoved, viewport(), qOverload<>(&QWidget::update));
 }
 
@@ -63,7 +65,8 @@ QSize RowsView::sizeHint() const
 {
     const int row = std::max(24, fontMetrics().height() + 10);
     const int count = std::clamp(m_rows->rowCount(), 2, 10);
-    return {400, header()->sizeHint().height() + count * row + 2 * frameWidth() + 2};
+    const int bar = header()->length() > viewport()->width() ? horizontalScrollBar()->sizeHint().height() : 0;
+    return {400, header()->sizeHint().height() + count * row + bar + 2 * frameWidth() + 2};
 }
 
 /// Only when rows come: widths that follow every new value would make the table jump.
@@ -76,13 +79,25 @@ void RowsView::fitColumns()
     for (int column = 0; column < m_rows->columnCount(); ++column) {
         if (column == m_wideColumn)
             continue;
-        resizeColumnToContents(column);
-        setColumnWidth(column, columnWidth(column) + 12);
+        setColumnWidth(column, std::max(sizeHintForColumn(column) + 12, header()->sectionSizeHint(column)));
         others += columnWidth(column);
     }
     if (m_wideColumn >= 0)
         setColumnWidth(m_wideColumn, std::max(120, viewport()->width() - others));
     updateGeometry();
+}
+
+/// A value that would be cut off is worth a jump. Only visible rows count, as for the first widths.
+void RowsView::widenFor(const QModelIndex &first, const QModelIndex &last)
+{
+    if (!visualRect(first).intersects(viewport()->rect()))
+        return;
+    for (int column = first.column(); column <= last.column(); ++column) {
+        if (column != m_wideColumn && sizeHintForIndex(first.siblingAtColumn(column)).width() > columnWidth(column)) {
+            m_fittedRows = -1;
+            return fitColumns();
+        }
+    }
 }
 
 void RowsView::resizeEvent(QResizeEvent *event)

@@ -38,6 +38,7 @@ protected:
 
 private:
     void fitColumns();
+    void widenFor(const QModelIndex &first, const QModelIndex &last);
     void copy() const;
 
     FilteredRows *m_rows;

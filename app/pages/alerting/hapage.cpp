@@ -62,8 +62,7 @@ QWidget *HaPage::makeNodes()
     auto *splitter = new QSplitter(this);
     splitter->addWidget(nodes);
     splitter->addWidget(holders);
-    splitter->setStretchFactor(0, 3);
-    splitter->setStretchFactor(1, 2);
+    splitter->setSizes({580, 470});
     splitter->setChildrenCollapsible(false);
     splitter->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
     return splitter;

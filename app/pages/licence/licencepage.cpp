@@ -128,7 +128,7 @@ void LicencePage::show(const LicenceReport &licence)
     m_installed->setText(licence.installedAt > 0 ? tr("%1 by %2").arg(timeText(licence.installedAt), licence.installedBy) : u"–"_s);
     m_id->setText(licence.jti.isEmpty() ? u"–"_s : licence.jti);
     m_remove->setEnabled(licence.state != "none"_L1);
-    Q_EMIT badgeChanged({verdict.state == State::Warning ? verdict.left : QString(),
+    Q_EMIT badgeChanged({verdict.state == State::Warning ? verdict.badge : QString(),
                          verdict.state == State::Ok || verdict.state == State::Info ? State::None : verdict.state});
 }
 

@@ -52,7 +52,7 @@ std::vector<PeriodicJob> DashboardsNode::jobs(NodeBase &node)
 /// What was seen is shown while the database is away, until a node changes it or who may see it.
 void DashboardsNode::follow(EventBus &bus)
 {
-    for (const QString &topic : {u"session"_s, u"user"_s, u"team"_s, u"org"_s, u"permission"_s, u"folder"_s})
+    for (const QString &topic : {u"session"_s, u"team"_s, u"org"_s, u"permission"_s, u"folder"_s})
         bus.subscribe(topic, [this](const ReceivedEvent &) { memory.seen.clear(); });
     bus.subscribe(u"dashboard"_s, [this](const ReceivedEvent &event) { memory.seen.forget(event.payload.section(u' ', 0, 0)); });
     bus.onResync([this] { memory.seen.clear(); });

@@ -46,7 +46,7 @@ void followEvents(EventBus &bus, LiveHub &hub)
     });
     bus.subscribe(u"folder"_s, [&hub](const ReceivedEvent &) { tellChanges(hub, hub.dashboards()); }); // it may be gone with them
     bus.subscribe(u"session"_s, [&hub](const ReceivedEvent &) { review(hub, false); });
-    for (const QString &topic : {u"user"_s, u"team"_s, u"org"_s, u"permission"_s, u"folder"_s})
+    for (const QString &topic : {u"team"_s, u"org"_s, u"permission"_s, u"folder"_s})
         bus.subscribe(topic, [&hub](const ReceivedEvent &) { review(hub, true); });
     bus.onResync([&hub] {
         tellChanges(hub, hub.dashboards());

@@ -112,7 +112,7 @@ std::vector<PeriodicJob> SessionsNode::jobs(NodeBase &node)
 /// Who was seen is remembered for while the database is away, until a node changes something about it.
 void SessionsNode::follow(EventBus &bus)
 {
-    for (const QString &topic : {u"session"_s, u"user"_s, u"team"_s, u"org"_s, u"permission"_s, u"folder"_s})
+    for (const QString &topic : {u"session"_s, u"team"_s, u"org"_s, u"permission"_s, u"folder"_s})
         bus.subscribe(topic, [this](const ReceivedEvent &) { checked.clear(); });
     bus.onResync([this] { checked.clear(); });
     authentication.ageOfMemory = [&bus] { return Millis(bus.age()); };

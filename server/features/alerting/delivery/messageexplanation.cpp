@@ -7,17 +7,24 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
+QString alertsText(qint64 count)
+{
+    return count == 1 ? u"1 alert"_s : u"%1 alerts"_s.arg(count);
+}
+
 QString whyItWasSent(const NotificationEntry &entry)
 {
     if (entry.kind == "test"_L1)
         return u"Somebody tested the contact point."_s;
     if (entry.kind == "repeat"_L1)
-        return u"It repeats that %1 alerts fire: the repeat interval was over."_s.arg(entry.firing);
+        return u"The repeat interval was over, with %1 still firing."_s.arg(alertsText(entry.firing));
     if (entry.kind == "resolved"_L1)
-        return u"The receiver held %1 alerts as firing that do so no more."_s.arg(entry.resolved);
+        return u"%1 that the receiver knew as firing had resolved."_s.arg(alertsText(entry.resolved));
+    if (entry.resolved == 0 && entry.firing == 1)
+        return u"An alert began to fire that the receiver did not know of."_s;
     if (entry.resolved == 0)
-        return u"Of the %1 alerts that fire the receiver did not know all."_s.arg(entry.firing);
-    return u"%1 alerts fire and %2 have resolved, which the receiver did not know."_s.arg(entry.firing).arg(entry.resolved);
+        return u"%1 fired, and the receiver did not know of all of them."_s.arg(alertsText(entry.firing));
+    return u"%1 fired and %2 had resolved, which the receiver did not know."_s.arg(alertsText(entry.firing)).arg(entry.resolved);
 }
 
 QString whoSentIt(const MessageLedger::Found &message, const std::vector<NotificationAttempt> &attempts)
