@@ -4,6 +4,7 @@
 #include "base/utf8.h"
 
 #include <QDateTime>
+#include <QLocale>
 #include <QRegularExpression>
 
 #include <charconv>
@@ -98,6 +99,24 @@ QDateTime applyMath(std::string_view text, QDateTime when, RoundTo round, const 
     return when;
 }
 
+/// The days that a date in another spelling than ISO's may mean, each as ISO with the time of @p text after it.
+QStringList readingsOf(const QString &text)
+{
+    static const QRegularExpression parts(u"^(\\w+[./ -]+\\w+[./, -]+\\d+)(?:[T, ]+(\\d\\d?)(:.*))?$"_s);
+    const auto match = parts.match(text);
+    if (!match.hasMatch())
+        return {};
+    const QString time = match.hasCaptured(2) ? u'T' + match.captured(2).rightJustified(2, u'0') + match.captured(3) : QString();
+    QStringList readings;
+    for (const char *form :
+         {"yyyy/M/d", "d.M.yyyy", "d/M/yyyy", "M/d/yyyy", "d MMM yyyy", "d MMMM yyyy", "d-MMM-yyyy", "MMM d, yyyy", "MMMM d, yyyy"}) {
+        if (const QDate day = QLocale::c().toDate(match.captured(1), QString::fromLatin1(form)); day.isValid())
+            readings.append(day.toString(Qt::ISODate) + time);
+    }
+    readings.removeDuplicates();
+    return readings;
+}
+
 /// Invalid if @p text is no date.
 QDateTime dateIn(std::string_view text, RoundTo round, const Calendar &calendar)
 {
@@ -145,10 +164,14 @@ Result<TimePoint> parseTime(std::string_view text, TimePoint now, const Calendar
         return toTimePoint(when);
     if (const auto millis = epochMillis(text))
         return *millis;
-    const auto ago = parseDuration(text);
-    if (!ago)
-        return notATime(text);
-    return now - *ago;
+    if (const auto ago = parseDuration(text))
+        return now - *ago;
+    const QStringList readings = readingsOf(fromUtf8(text));
+    if (readings.size() > 1)
+        return fail(ErrorCode::InvalidInput,
+                    u"\"%1\" does not tell day from month: expected %2"_s.arg(quoted(text), readings.join(u" or "_s)));
+    when = dateIn(readings.value(0).toStdString(), round, calendar);
+    return when.isValid() ? Result<TimePoint>(toTimePoint(when)) : notATime(text);
 }
 
 Result<TimeRange> parseTimeRange(std::string_view from, std::string_view to, TimePoint now, const Calendar &calendar)

@@ -46,6 +46,16 @@ def test_a_code_page_that_cannot_be_told_is_named_unless_only_comments_use_it(ma
     assert refused.returncode == 1 and "a.yaml: line 2 is not in the encoding UTF-8" in refused.stderr
 
 
+def test_what_breaks_a_pasted_file_is_named(make_node):
+    node = make_node()
+    provide_dashboards(node)
+    write(node, "boards/a.json", '{\n"title": "A",\n// a comment\n}')
+    assert "line 3; JSON has no comments" in node.start().text()
+    node.stop()
+    write(node, "provisioning/datasources/a.yaml", "datasources:\n\t- name: A\n")
+    assert "indented with tabs" in node.run("serve").stderr
+
+
 def test_a_variable_may_name_a_file_with_its_value(make_node):
     node = make_node()
     del node.settings["security.admin_password"]

@@ -14,6 +14,16 @@ namespace mdash {
 
 namespace {
 
+/// What pasted text often has, and what the parser's own words do not name.
+QString likelyCause(const std::string &text)
+{
+    if (text.starts_with("```"))
+        return u"; the file begins with the ``` of Markdown"_s;
+    if (text.find("\n\t") != std::string::npos)
+        return u"; lines are indented with tabs, expected spaces"_s;
+    return text.find("\u00a0") != std::string::npos ? u"; the file has no-break spaces (U+00A0), expected plain ones"_s : QString();
+}
+
 /// @p visits bounds the search: aliases can merge a mapping into itself.
 std::optional<YAML::Node> yamlMember(const YAML::Node &node, const char *key, int &visits)
 {
@@ -58,7 +68,8 @@ Result<YamlValue> YamlValue::parseFile(const QString &path, const QMap<QString, 
         const YAML::Node node = YAML::Load(*text);
         return YamlValue(std::make_shared<const Document>(Document{path, environment, false}), node, {});
     } catch (const YAML::Exception &error) {
-        return fail(ErrorCode::InvalidInput, u"%1 line %2: %3"_s.arg(path).arg(error.mark.line + 1).arg(QString::fromStdString(error.msg)));
+        return fail(ErrorCode::InvalidInput,
+                    u"%1 line %2: %3"_s.arg(path).arg(error.mark.line + 1).arg(QString::fromStdString(error.msg) + likelyCause(*text)));
     }
 }
 

@@ -30,6 +30,12 @@ private Q_SLOTS:
         QVERIFY(mdash::parseTime("now-1Q/fQ", now, fromJune, RoundTo::Start) == at("2023-12-01T00:00:00Z"));
     }
 
+    void dayAndMonthThatCouldBeSwapped_areNotGuessed()
+    {
+        const auto time = mdash::parseTime("01/02/2024", {}, QTimeZone::utc(), RoundTo::Start);
+        QVERIFY(!time && time.error().detail.endsWith("2024-02-01 or 2024-01-02"_L1));
+    }
+
     void parseTime_data()
     {
         QTest::addColumn<QByteArray>("text");
@@ -42,6 +48,8 @@ private Q_SLOTS:
         QTest::newRow("from a date") << "2024-01-31||+1M/d"_ba << true << "2024-02-29T23:59:59.999Z"_ba;
         QTest::newRow("compact") << "20240501T101500"_ba << false << "2024-05-01T10:15:00Z"_ba;
         QTest::newRow("compact date") << "20240501"_ba << false << "2024-05-01T00:00:00Z"_ba;
+        for (const char *spelling : {"2024/05/23 9:30", "23.5.2024 09:30", "5/23/2024 9:30", "23/05/2024 9:30", "May 23, 2024 9:30"})
+            QTest::newRow(spelling) << QByteArray(spelling) << false << "2024-05-23T09:30:00Z"_ba;
         QTest::newRow("a month") << "2024-04"_ba << true << "2024-04-30T23:59:59.999Z"_ba;
         QTest::newRow("day") << "now/d"_ba << false << "2024-05-15T00:00:00Z"_ba;
         QTest::newRow("day end") << "now/d"_ba << true << "2024-05-15T23:59:59.999Z"_ba;

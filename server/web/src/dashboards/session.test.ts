@@ -210,3 +210,17 @@ test('a closed session neither asks nor changes', () => {
   asked[0]!.send(dashboard([1]))
   expect(session.dashboard.value).toBeNull()
 })
+
+test('a slow panel holds up neither the refreshes of others nor the age of the data', async () => {
+  let now = 5000
+  session = new DashboardSession({ ...around(), now: () => now })
+  await opened([1, 2], [1, 2])
+  for (const round of [1, 2, 3, 4]) {
+    now += 5000
+    session.refresh()
+    expect(asked[round]!.request.panels?.map((one) => one.id)).toEqual(round === 1 ? [1, 2] : [1])
+    asked[round]!.send(panel(1))
+    expect(session.lastGood.value).toBe(now)
+    if (round > 1) await asked[round]!.finish(end)
+  }
+})

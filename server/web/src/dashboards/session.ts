@@ -78,9 +78,9 @@ export class DashboardSession {
     this.#whole()
   }
 
-  /** Asks for the panels near the window again, and for variables that found nothing. Does nothing while a whole answer is still on its way. */
+  /** Asks for the panels near the window again, and for variables that found nothing. Does nothing while variables are on their way. */
   refresh() {
-    if ([...this.#running].some((one) => one.whole) || this.connection.value === 'lost') return
+    if (([...this.#running].some((one) => one.whole) && !this.#variablesSettled()) || this.connection.value === 'lost') return
     const isWanting = (one: VariableLine) => one.type === 'query' && (one.state === 'error' || one.options.length === 0)
     if (!this.#running.size && this.variables.value.some(isWanting)) {
       this.#whole()

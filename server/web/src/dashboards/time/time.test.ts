@@ -119,3 +119,10 @@ test('clockText and dateTimeText pad', () => {
   expect(clockText(at('2026-01-02T03:04:05.006Z'), 'utc', 'ms')).toBe('03:04:05.006')
   expect(dateTimeText(at('2026-01-02T03:04:05Z'), 'utc')).toBe('2026-01-02 03:04:05')
 })
+
+test('date math starts at a date too, and follows the fiscal year', () => {
+  const utc = { now, zone: 'UTC', fiscalStart: 3 }
+  expect(iso(resolveTime('2024-01-31||+1M/d', utc, true))).toBe('2024-02-29T23:59:59.999Z')
+  expect(iso(resolveTime('20240501T101500', utc))).toBe('2024-05-01T10:15:00.000Z')
+  expect([false, true].map((end) => iso(resolveTime('now/fy', utc, end)))).toEqual(['2026-04-01T00:00:00.000Z', '2027-03-31T23:59:59.999Z'])
+})

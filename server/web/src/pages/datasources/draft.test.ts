@@ -22,6 +22,21 @@ describe('a data source draft', () => {
     expect(toSend({ ...draftOf(stored), basicAuth: false, basicAuthPassword: 's3cret' }, stored)).toMatchObject({ secureJsonData: {}, basicAuthUser: '' })
   })
 
+  it('lets no stored secret go to another server', () => {
+    const before = { ...stored, secureJsonFields: { basicAuthPassword: true, unshown: true } }
+    const moved = { ...draftOf(before), url: 'http://other:9090' }
+    expect(errorsOf({ ...moved, url: 'http://p:9090/prefix' }, true, before)).toEqual({})
+    expect(errorsOf(moved, true, before)).toEqual({ basicAuthPassword: 'again' })
+    expect(toSend({ ...moved, basicAuthPassword: 'new' }, before).secureJsonData).toEqual({ basicAuthPassword: 'new', unshown: '' })
+  })
+
+  it('sends a bearer token and certificates as secrets', () => {
+    const headers = [{ slot: 1, name: 'Authorization', value: 'word', isBearer: true }]
+    const sent = toSend({ ...emptyDraft('loki'), headers, withCa: true, tlsCACert: 'a', withClient: true, tlsClientCert: 'b', tlsClientKey: 'c' }, undefined)
+    expect(sent.jsonData).toEqual({ httpHeaderName1: 'Authorization', tlsAuth: true, tlsAuthWithCACert: true })
+    expect(sent.secureJsonData).toEqual({ httpHeaderValue1: 'Bearer word', tlsCACert: 'a', tlsClientCert: 'b', tlsClientKey: 'c' })
+  })
+
   it('asks InfluxDB by database, or by bucket and token', () => {
     const influx = { ...emptyDraft('influxdb'), name: 'I', url: 'http://i:8086', token: 't' }
     expect(toSend({ ...influx, database: 'telegraf' }, undefined)).toMatchObject({ jsonData: { version: 'InfluxQL', dbName: 'telegraf' }, secureJsonData: {} })
