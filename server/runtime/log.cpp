@@ -95,9 +95,9 @@ private:
     std::atomic<bool> m_isFileFailing{false};
 };
 
-LogSink readSink(const Settings &settings, const QString &mode)
+LogSink readSink(const Settings &settings, const QString &section)
 {
-    const QString section = u"log."_s + mode, level = settings.text(section, u"level"_s);
+    const QString mode = section.section(u'.', 1), level = settings.text(section, u"level"_s);
     return {settings.list(u"log"_s, u"mode"_s).contains(mode, Qt::CaseInsensitive),
             level.isEmpty() ? std::nullopt : std::optional(levelNamed(level)), settings.text(section, u"format"_s) == "json"_L1};
 }
@@ -120,8 +120,8 @@ Result<LogOptions> readLogOptions(const Settings &settings)
 {
     LogOptions log{levelNamed(settings.text(u"log"_s, u"level"_s)),
                    {},
-                   readSink(settings, u"console"_s),
-                   readSink(settings, u"file"_s),
+                   readSink(settings, u"log.console"_s),
+                   readSink(settings, u"log.file"_s),
                    readLogFile(settings)};
     if (settings.text(u"DEFAULT"_s, u"app_mode"_s) == "development"_L1 && !settings.isConfigured(u"log"_s, u"level"_s))
         log.level = LogLevel::Debug;

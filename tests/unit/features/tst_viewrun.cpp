@@ -236,8 +236,9 @@ private Q_SLOTS:
     void failingPanel_saysSo_othersGoOn()
     {
         Stage stage;
-        stage.sources.json = "{'schemaVersion':39,'panels':[{'id':1,'type':'stat','title':'A','datasource':'Prom','targets':[{'expr':'a'}]},{'id':2,'type':'stat','datasource':'Prom','targets':[{'expr':'b'}]},"
-            "{'id':3,'type':'table','datasource':'Sql','targets':[{'rawSql':'select 1'}]},{'id':4,'type':'stat','datasource':'gone','targets':[{'expr':'c'}]}]}";
+        stage.sources.json =
+            "{'schemaVersion':39,'panels':[{'id':1,'type':'stat','title':'A','datasource':'Prom','targets':[{'expr':'a'}]},{'id':2,'type':'stat','datasource':'Prom','targets':[{'expr':'b'}]},"
+            "{'id':3,'type':'table','datasource':'Sql','targets':[{'rawSql':'select 1'}]},{'id':4,'type':'stat','datasource':{'type':'graphite','uid':'gone'},'targets':[{'target':'c'}]}]}";
         stage.sources.prometheus.answersAtOnce = false;
         const auto stream = stage.begin();
         stage.work();

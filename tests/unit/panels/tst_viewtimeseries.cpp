@@ -69,7 +69,7 @@ private Q_SLOTS:
         context.scope = &scope;
         const view::Link link = panel.view({series("a", {1})}, context).links.at(0);
         QCOMPARE(link.text, std::string("To Production"));
-        QCOMPARE(link.url, std::string("https://x.example/p&1?e=p%261"));
+        QCOMPARE(link.url, std::string("https://x.example/p%261?e=p%261"));
     }
 
     void build_joinsDifferentTimes()

@@ -41,7 +41,7 @@ private Q_SLOTS:
         const auto options = Settings::load({m_home.path(), {}, {u"cfg:log.level=critical"_s, u"cfg:remote_cache.type=memcached"_s}, {}})
                                  .and_then(readNodeOptions);
         QVERIFY2(options, options ? "" : qPrintable(options.error().detail));
-        QCOMPARE(options->log.level, u"error"_s);
+        QCOMPARE(options->log.level, LogLevel::Error);
     }
 
     void smtp_isOffByDefault()
