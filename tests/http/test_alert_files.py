@@ -73,6 +73,13 @@ def test_files_bring_rules_and_notifications_and_leave_what_people_add(node):
     assert {path: node.start().api()("GET", path).json() for path in (RULES, POINTS, POLICIES)} == before  # the same files change nothing
 
 
+def test_a_reload_applies_a_changed_file_at_once(node):
+    api = node.start().api()
+    (node.folder / "provisioning/alerting/all.yaml").write_text(ALERTS.replace("$A > 90", "$A > 95"))
+    assert api("POST", "/api/admin/provisioning/alerting/reload").json() == {"message": "Alerting config reloaded"}
+    assert "$A > 95" in [query["model"].get("expression") for query in api("GET", f"{RULES}/disk-full").json()["data"]]
+
+
 def test_what_no_file_names_any_more_is_people_s(node):
     node.start()
     node.stop()

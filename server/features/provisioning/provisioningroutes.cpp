@@ -8,9 +8,11 @@ void ProvisioningRoutes::declare(Router &router)
 {
     router.add({Method::Post, "/api/admin/provisioning/datasources/reload", Access::serverAdmin(), 1_KiB, handler(this, &ProvisioningRoutes::reloadDataSources)});
     router.add({Method::Post, "/api/admin/provisioning/dashboards/reload", Access::serverAdmin(), 1_KiB, handler(this, &ProvisioningRoutes::reloadDashboards)});
+    router.add({Method::Post, "/api/admin/provisioning/alerting/reload", Access::serverAdmin(), 1_KiB,
+                handler(this, &ProvisioningRoutes::reloadAlerting)});
 }
 
-/// Both kinds at once: their files are one set.
+/// All kinds at once: their files are one set.
 Result<void> ProvisioningRoutes::reload()
 {
     const auto outcome = m_provisioning.run(true);
@@ -33,6 +35,11 @@ Result<Response> ProvisioningRoutes::reloadDataSources(const Request &, const Pr
 Result<Response> ProvisioningRoutes::reloadDashboards(const Request &, const Principal &)
 {
     return reload().map([] { return Response::message("Dashboards config reloaded"); });
+}
+
+Result<Response> ProvisioningRoutes::reloadAlerting(const Request &, const Principal &)
+{
+    return reload().map([] { return Response::message("Alerting config reloaded"); });
 }
 
 } // namespace mdash

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// POST /api/admin/provisioning/{datasources,dashboards}/reload.
+/// POST /api/admin/provisioning/{datasources,dashboards,alerting}/reload.
 class ProvisioningRoutes
 {
 public:
@@ -15,6 +15,7 @@ public:
 private:
     Result<Response> reloadDataSources(const Request &request, const Principal &caller);
     Result<Response> reloadDashboards(const Request &request, const Principal &caller);
+    Result<Response> reloadAlerting(const Request &request, const Principal &caller);
     Result<void> reload();
 
     ProvisioningTurn &m_provisioning;
