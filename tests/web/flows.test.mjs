@@ -449,7 +449,7 @@ describe('folders and dashboards', () => {
     await page.waitForLoadState('networkidle')
     for (const name of ['New folder', 'More for this folder']) assert.equal(await page.getByRole('button', { name }).count(), 0, name)
     assert.equal(await page.getByRole('checkbox').count(), 0)
-    assert.equal(await page.getByRole('link', { name: 'Data sources' }).count(), 0)
+    assert.equal(await page.getByRole('link', { name: 'Explore' }).count(), 0)
     await context.close()
   })
 

@@ -16,7 +16,7 @@ Result<Response> toAnswer(const QueryResults &results, int statusOfFailure)
     return Response::json(writeQueryResults(results), hasError(results) ? statusOfFailure : 200);
 }
 
-Result<Response> healthAnswer(const Result<std::string> &health)
+Result<Response> healthAnswer(const Result<std::string> &health, int statusOfFailure)
 {
     if (!health && health.error().code == ErrorCode::NotFound)
         return tl::unexpected(health.error());
@@ -28,7 +28,7 @@ Result<Response> healthAnswer(const Result<std::string> &health)
                                   json.member("message", health.error().detail);
                               json.endObject();
                           }),
-                          health ? 200 : 400);
+                          health ? 200 : statusOfFailure);
 }
 
 } // namespace
@@ -77,7 +77,9 @@ Reply QueriesRoutes::health(const Request &request, const Principal &caller)
     const auto ref = dataSourceRefOf(request);
     if (!ref)
         return Result<Response>(tl::unexpected(ref.error()));
-    return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref), [](const Result<std::string> &health) { return healthAnswer(health); });
+    const int statusOfFailure = request.queryBoolean("quiet") ? 200 : 400;
+    return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref),
+                  [statusOfFailure](const Result<std::string> &health) { return healthAnswer(health, statusOfFailure); });
 }
 
 } // namespace mdash

@@ -31,3 +31,5 @@ export async function saveSource(uid: string | undefined, draft: SourceDraft): P
 
 /** Asks the source itself. An unhealthy one is a 400 whose message says why, so it comes back as an error. */
 export const checkSource = (uid: string, signal?: AbortSignal): Promise<Result<Health>> => request(`${path(uid)}/health`, healthDecoder, { patient: false, ...signalled(signal) })
+/** The same test where nobody asked for it: an unhealthy source is an answer, which counts as no error of the node. */
+export const probeSource = (uid: string, signal: AbortSignal): Promise<Result<Health>> => request(`${path(uid)}/health?quiet=true`, healthDecoder, { patient: false, signal })

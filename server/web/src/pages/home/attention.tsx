@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { listRules } from '../../api/alerting'
 import { away } from '../../api/connection'
-import { checkSource } from '../../api/datasources'
+import { probeSource } from '../../api/datasources'
 import { ok, type Result } from '../../api/result'
 import { url } from '../../app/router'
 import { addedSources, may, mayOpen, settings } from '../../app/session'
@@ -23,8 +23,8 @@ async function failingSources(signal: AbortSignal): Promise<Result<Matter[]>> {
   const matters: Matter[] = []
   await Promise.all(Array.from({ length: SOURCES_AT_ONCE }, async () => {
     for (let source = waiting.shift(); source?.uid && !signal.aborted; source = waiting.shift()) {
-      const answer = await checkSource(source.uid, signal)
-      if (!answer.ok && answer.error.kind === 'refused') matters.push({ state: 'down', title: t('home.sourceDown', source.name), sentence: answer.error.message, path: `datasources/edit/${encodeURIComponent(source.uid)}` })
+      const answer = await probeSource(source.uid, signal)
+      if (answer.ok && answer.value.status !== 'OK') matters.push({ state: 'down', title: t('home.sourceDown', source.name), sentence: answer.value.message, path: `datasources/edit/${encodeURIComponent(source.uid)}` })
     }
   }))
   return ok(matters)
