@@ -82,6 +82,12 @@ run() {
     echo "$name: $verdict after $(($(date +%s) - started)) s; $(tail -n 1 "$COUNTS" | awk '{print $1 " passed, " $2 " failed, " $3 " skipped"}')"
 }
 
+# beside NAME COUNTER COMMAND …: as run, in the background until the next "wait". For parts that wait more than they compute.
+beside() {
+    run "$@" &
+    trap wait EXIT # it ends its own servers
+}
+
 # with_databases COMMAND …: runs it beside a PostgreSQL and a MariaDB of its own, which end with it.
 with_databases() {
     folder=$(mktemp -d "$(if [ -w /dev/shm ]; then echo /dev/shm; else echo /tmp; fi)/mdash-databases-XXXXXX")
@@ -102,16 +108,21 @@ step "packages"
 # shellcheck disable=SC2046
 install_packages $(packages_of resources/packages.build resources/packages.console resources/packages.test) $(npm_package)
 
-HTTP=
 if wants http; then
     step "bounds of memory and time in the optimised build"
     build_preset release-tests metrics-dashboard-server metrics-dashboard-server-next metrics-dashboard-licence unit-tests
     run bounds count_qt ctest --preset release-tests -V -L bounds
     step "a real node over HTTP (goes on beside the builds)"
-    # These tests wait far more than they compute: the builds below get what they leave of the processors.
-    run http count_line with_databases $PYTHON tests/http/run.py &
-    HTTP=$!
-    trap 'wait $HTTP' EXIT # it ends its own servers
+    beside http count_line with_databases $PYTHON tests/http/run.py
+fi
+if wants web; then
+    step "browser UI: types, lint, unit tests"
+    build_preset release-tests mdash_web_types
+    run web count_line sh tests/web/unit.sh
+fi
+if wants browser || wants console; then
+    step "build of the node"
+    build_preset release-tests metrics-dashboard-server
 fi
 if wants unit || wants lint; then
     step "build with address and undefined sanitizers"
@@ -135,10 +146,10 @@ if wants lint; then
     { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
     run lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
 fi
-if [ -n "$HTTP" ]; then
-    step "a real node over HTTP"
-    wait "$HTTP"
-    trap - EXIT
+wait
+if wants browser; then
+    step "a real browser (goes on beside the other parts)"
+    beside browser count_line sh tests/web/browser.sh
 fi
 if wants unit; then
     step "unit tests"
@@ -150,24 +161,14 @@ if wants threads; then
     export TSAN_OPTIONS
     run threads count_qt with_databases ctest --preset tsan -V -L concurrent
 fi
-if wants web; then
-    step "browser UI: types, lint, unit tests"
-    build_preset release-tests mdash_web_types
-    run web count_line sh tests/web/unit.sh
-fi
-if wants browser; then
-    step "a real browser"
-    build_preset release metrics-dashboard-server
-    run browser count_line sh tests/web/browser.sh
-fi
 if wants console; then
     step "the desktop console"
-    build_preset console-tests metrics-dashboard-server
     QT_QPA_PLATFORM=offscreen
     export QT_QPA_PLATFORM
     run console-parts count_qt ctest --test-dir build/release/tests/unit/app -V --no-tests=error
     run console count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider tests/app
 fi
+wait
 
 [ ! -s "$FAILED" ] || printf '\nFailed parts: %s; their logs are in build/logs.\n' "$(paste -s -d ' ' "$FAILED")"
 awk '{ p += $1; f += $2; s += $3 } END { printf "\n%d passed, %d failed, %d skipped\n", p, f, s; exit f > 0 }' "$COUNTS"

@@ -8,7 +8,7 @@ import subprocess
 import sys
 
 from changes import BASE, ROOT, Change, changes, has_history
-from tidy import tidy_commands
+from tidy import clang_tidy
 
 NODE_TOOLS = ROOT / "server/web/node_modules/.bin"
 
@@ -50,7 +50,7 @@ CHECKS = {
     "shellcheck": lambda _: on_changed_lines(["shellcheck", "--external-sources", "--shell=sh", "--format=gcc"],
                                              changes(".sh", "/postinst", "/prerm", "/postrm")),
     "oxlint": lambda _: on_changed_lines([NODE_TOOLS / "oxlint", "--deny-warnings", "--format=unix"], changes(".mjs")),
-    "clang-tidy": lambda _: complaints(*tidy_commands(changes(".cpp", ".h"))),
+    "clang-tidy": lambda _: clang_tidy(changes(".cpp", ".h")),
 }
 
 

@@ -1,13 +1,28 @@
-"""clang-tidy on the batches of the build, without their files that did not change: most of its time goes into the headers of libraries."""
+"""clang-tidy on changed files, many as one: a run spends six seconds in the headers of libraries, and a fraction of one in a file of ours."""
+import concurrent.futures
+import dataclasses
 import json
+import os
 import pathlib
 import re
 import shlex
+import subprocess
+import tempfile
 
 from changes import ROOT, Change
 
 BUILDS = [ROOT / "build/asan", ROOT / "build/release"]  # the first has all unit tests, the second the console
-SCRATCH = ROOT / "build/lint/batches"
+BATCH_SIZE = 60
+# Types, and functions and constants up to their ( { [ or =
+DEFINITION = re.compile(r"^(?:(?:struct|class|enum class) (\w+)\b(?!:)|[A-Za-z][^][({=;\n]*[ *&](\w+)(?: =|[({[]))", re.M)
+
+
+@dataclasses.dataclass
+class Batch:
+    """Files of one part of the tree, no two of which call something of their own by the same name."""
+    top: str
+    sources: list[pathlib.Path] = dataclasses.field(default_factory=list)
+    names: set[str] = dataclasses.field(default_factory=set)
 
 
 def sources_of(unit: pathlib.Path) -> list[pathlib.Path]:
@@ -19,25 +34,53 @@ def sources_of(unit: pathlib.Path) -> list[pathlib.Path]:
 
 def flags_of(command: str) -> list[str]:
     """Those that say what the code means; GCC's others are not clang's."""
-    words = shlex.split(command)
-    return [word for before, word in zip(["", *words], words) if word.startswith(("-D", "-I", "-std", "-isystem")) or before == "-isystem"]
+    return [word for word in shlex.split(command.replace("-isystem ", "-isystem")) if word.startswith(("-D", "-I", "-std", "-isystem"))]
 
 
-def tidy_commands(changed: dict[str, Change]) -> list[list]:
-    def has_new_code(path: str) -> bool:
-        lines = (ROOT / path).read_text().splitlines()
-        return any(line and not line.lstrip().startswith(("//", "#include")) for a, b in changed[path].ranges for line in lines[a - 1:b])
+def flags_by_source() -> dict[pathlib.Path, list[str]]:
+    entries = (entry for build in reversed(BUILDS) for entry in json.loads((build / "compile_commands.json").read_text()))
+    return {path: flags_of(entry["command"]) for entry in entries for path in sources_of(pathlib.Path(entry["file"]))}
 
-    wanted = {(ROOT / path).with_suffix(".cpp") for path in changed if has_new_code(path)}
-    lines = json.dumps([{"name": path, "lines": change.ranges} for path, change in changed.items()], separators=(",", ":"))
-    SCRATCH.mkdir(parents=True, exist_ok=True)
-    (SCRATCH / "options").write_text(f"--quiet '--line-filter={lines}'")
-    commands = []
-    for entry in (entry for build in BUILDS for entry in json.loads((build / "compile_commands.json").read_text())):
-        if sources := [path for path in sources_of(pathlib.Path(entry["file"])) if path in wanted]:
-            wanted.difference_update(sources)
-            before = '#include "support/testclass.h"\n' if sources[0].name.startswith("tst_") else ""
-            batch = SCRATCH / f"{len(commands)}.cpp"
-            batch.write_text("".join(f'{before}#include "{path}"\n' for path in sources))
-            commands.append(["clang-tidy-16", f"@{SCRATCH}/options", batch, "--", "-w", "-fPIC", *flags_of(entry["command"])])
-    return commands
+
+def has_new_code(path: str, change: Change) -> bool:
+    lines = (ROOT / path).read_text().splitlines()
+    return any(line and not line.lstrip().startswith(("//", "#include")) for a, b in change.ranges for line in lines[a - 1:b])
+
+
+def batches_of(sources: list[pathlib.Path]) -> list[Batch]:
+    batches: list[Batch] = []
+    for path in sources:
+        parts = path.relative_to(ROOT).parts
+        top = next(name for name in ("app", "tests", "features", "server", "shared") if name in parts)
+        names = {kind or other for kind, other in DEFINITION.findall(path.read_text())}
+        batch = next((one for one in batches if one.top == top and len(one.sources) < BATCH_SIZE and not one.names & names), None)
+        if not batch:
+            batches.append(batch := Batch(top))
+        batch.sources.append(path)
+        batch.names |= names
+    return sorted(batches, key=lambda one: -len(one.sources))
+
+
+def findings_in(sources: list[pathlib.Path], flags: dict[pathlib.Path, list[str]], line_filter: str) -> list[str]:
+    with tempfile.TemporaryDirectory(dir=ROOT / "build") as folder:  # below .clang-tidy
+        batch, options = pathlib.Path(folder, "batch.cpp"), pathlib.Path(folder, "options")
+        before = '#include "support/testclass.h"\n' if any(path.name.startswith("tst_") for path in sources) else ""
+        batch.write_text(before + "".join(f'#include "{path}"\n' for path in sources))
+        options.write_text(f"--quiet '--line-filter={line_filter}'")
+        all_flags = {flag.partition("=")[0]: flag for path in sources for flag in flags[path]}.values()
+        done = subprocess.run(["clang-tidy-16", f"@{options}", batch, "--", "-w", "-fPIC", *all_flags],
+                              cwd=ROOT, capture_output=True, text=True, errors="replace")
+    clash = re.search(r".*\[clang-diagnostic-error]", done.stdout)
+    if clash and (half := len(sources) // 2):
+        print(f"{len(sources)} files are read in halves: {clash[0]}", flush=True)
+        return findings_in(sources[:half], flags, line_filter) + findings_in(sources[half:], flags, line_filter)
+    return [done.stdout + done.stderr] if done.returncode else []
+
+
+def clang_tidy(changed: dict[str, Change]) -> list[str]:
+    flags = flags_by_source()
+    wanted = {(ROOT / path).with_suffix(".cpp") for path, change in changed.items() if has_new_code(path, change)}
+    line_filter = json.dumps([{"name": path, "lines": change.ranges} for path, change in changed.items()], separators=(",", ":"))
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        found = pool.map(lambda batch: findings_in(batch.sources, flags, line_filter), batches_of(sorted(wanted & flags.keys())))
+        return [text for texts in found for text in texts]

@@ -98,7 +98,7 @@ Result<void> SessionsNode::check(const Settings &settings)
 
 std::vector<PeriodicJob> SessionsNode::jobs(NodeBase &node)
 {
-    constexpr Millis endedSessionsKeptFor = 24h;
+    static constexpr Millis endedSessionsKeptFor = 24h;
     const SessionLifetimes lifetimes = lifetimesOf(*node.settings);
     return {guardedJob(u"sessions"_s, 10min,
                        [lifetimes](Database &database) {

@@ -86,7 +86,8 @@ struct Scene
 };
 
 using Said = std::pair<QStringList, QStringList>;
-const QStringList a{u"a"_s}, b{u"b"_s}, ab{u"a"_s, u"b"_s}, none;
+const QStringList a{u"a"_s}, b{u"b"_s}, ab{u"a"_s, u"b"_s};
+const QStringList none{};
 
 Result<TimeInterval> always()
 {
