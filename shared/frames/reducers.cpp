@@ -217,7 +217,7 @@ void Reduction::count()
 {
     if (m_totals)
         return;
-    m_totals.emplace();
+    m_totals = Totals{};
     if (isNumeric())
         countNumbers();
     else
