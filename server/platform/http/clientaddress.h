@@ -1,25 +1,12 @@
 #pragma once
 
-#include <array>
-#include <optional>
+#include "base/network.h"
+
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace mdash {
-
-/// An IP network such as 10.0.0.0/8 or ::1. IPv4 is kept as IPv4-mapped IPv6, so both compare.
-class Network
-{
-public:
-    /// nullopt if @p text is neither an address nor a network.
-    [[nodiscard]] static std::optional<Network> parse(std::string_view text);
-    [[nodiscard]] bool contains(std::string_view address) const;
-
-private:
-    std::array<unsigned char, 16> m_bytes{};
-    int m_bits = 128;
-};
 
 /// The proxies whose X-Forwarded-… headers count.
 class TrustedProxies

@@ -1,5 +1,7 @@
 #include "platform/net/addresspolicy.h"
 
+#include "base/network.h"
+
 #include <arpa/inet.h>
 #include <ifaddrs.h>
 #include <netinet/in.h>
@@ -10,50 +12,22 @@
 namespace mdash {
 namespace {
 
-struct Network
-{
-    std::array<std::uint8_t, 16> bytes;
-    int bits;
-    AddressClass kind;
+constexpr std::array forbiddenNetworks{
+    "0.0.0.0/8", // "this" network; Linux takes it for loopback
+    "169.254.0.0/16", // link-local, cloud metadata
+    "100.100.100.200", // cloud metadata
+    "224.0.0.0/4", // multicast
+    "240.0.0.0/4", // reserved, broadcast
+    "::", // unspecified
+    "fe80::/10", // link-local
+    "ff00::/8", // multicast
+    "fd00:ec2::254", // cloud metadata
+    "2001::/32", // Teredo: hides an IPv4 address behind a relay
 };
 
-constexpr std::array networksV4{
-    Network{{0}, 8, AddressClass::Forbidden},             // "this" network; Linux takes it for loopback
-    Network{{169, 254}, 16, AddressClass::Forbidden},     // link-local, cloud metadata
-    Network{{100, 100, 100, 200}, 32, AddressClass::Forbidden}, // cloud metadata
-    Network{{224}, 4, AddressClass::Forbidden},           // multicast
-    Network{{240}, 4, AddressClass::Forbidden},           // reserved, broadcast
-    Network{{10}, 8, AddressClass::Private},
-    Network{{127}, 8, AddressClass::Private},
-    Network{{172, 16}, 12, AddressClass::Private},
-    Network{{192, 168}, 16, AddressClass::Private},
-    Network{{100, 64}, 10, AddressClass::Private},        // carrier-grade NAT
-    Network{{192, 0, 0}, 24, AddressClass::Private},
-    Network{{198, 18}, 15, AddressClass::Private},        // benchmarks
-};
-
-constexpr std::array networksV6{
-    Network{{}, 128, AddressClass::Forbidden},            // ::
-    Network{{0xfe, 0x80}, 10, AddressClass::Forbidden},   // link-local
-    Network{{0xff}, 8, AddressClass::Forbidden},          // multicast
-    Network{{0xfd, 0x00, 0x0e, 0xc2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x02, 0x54}, 128, AddressClass::Forbidden}, // metadata
-    Network{{0x20, 0x01, 0, 0}, 32, AddressClass::Forbidden}, // Teredo: hides an IPv4 address behind a relay
-    Network{{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1}, 128, AddressClass::Private}, // ::1
-    Network{{0xfc}, 7, AddressClass::Private},
-    Network{{0xfe, 0xc0}, 10, AddressClass::Private},     // old site-local
-};
-
-bool isWithin(const IpAddress &address, const Network &network)
-{
-    for (int bit = 0; bit < network.bits; bit += 8) {
-        const auto index = static_cast<std::size_t>(bit / 8);
-        const int used = std::min(8, network.bits - bit);
-        const auto mask = static_cast<std::uint8_t>(0xff << (8 - used));
-        if ((address.bytes[index] & mask) != (network.bytes[index] & mask))
-            return false;
-    }
-    return true;
-}
+/// Loopback, site networks, carrier-grade NAT, protocol assignments, benchmarks.
+constexpr std::array privateNetworks{"127.0.0.0/8", "::1",       "10.0.0.0/8",    "172.16.0.0/12", "192.168.0.0/16",
+                                     "fc00::/7",    "fec0::/10", "100.64.0.0/10", "192.0.0.0/24",  "198.18.0.0/15"};
 
 /// Where in an IPv6 address an IPv4 address is hidden; nullopt if it is not of such a form.
 std::optional<std::size_t> embeddedV4(const std::array<std::uint8_t, 16> &bytes)
@@ -142,12 +116,12 @@ std::optional<IpAddress> IpAddress::parse(const char *text)
 
 AddressClass classOf(const IpAddress &address)
 {
-    const auto find = [&](const auto &networks) {
-        const auto found = std::find_if(networks.begin(), networks.end(),
-                                        [&](const Network &network) { return isWithin(address, network); });
-        return found == networks.end() ? AddressClass::Public : found->kind;
-    };
-    return address.isV6 ? find(networksV6) : find(networksV4);
+    const auto &own = address.bytes;
+    const IpBytes bytes = address.isV6 ? own : IpBytes{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff, own[0], own[1], own[2], own[3]};
+    const auto holds = [&](const char *network) { return Network::parse(network).value().contains(bytes); };
+    if (std::ranges::any_of(forbiddenNetworks, holds))
+        return AddressClass::Forbidden;
+    return std::ranges::any_of(privateNetworks, holds) ? AddressClass::Private : AddressClass::Public;
 }
 
 AddressPolicy::AddressPolicy(const EgressOptions &options)
