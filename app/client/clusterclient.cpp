@@ -27,12 +27,13 @@ struct ClusterClient::Pending
 
 namespace {
 
-/// How a node explains itself: {"message", "messageId"}.
+/// How a node explains itself: {"message", "messageId"}, and the reason in "error" where clients compare the message.
 Error errorIn(const NodeOutcome &outcome)
 {
     const auto document = JsonDocument::parse(std::string_view(outcome.body.constData(), static_cast<std::size_t>(outcome.body.size())));
     const JsonValue body = document ? document->root() : JsonValue();
-    const QString text = body["message"].text();
+    const QString message = body["message"].text(), reason = body["error"].text();
+    const QString text = message.isEmpty() || reason.isEmpty() ? message : message + u": "_s + reason;
     const ErrorCode code = [&] {
         switch (outcome.status) {
         case 400: return ErrorCode::InvalidInput;

@@ -55,6 +55,30 @@ QWidget *drawn(const view::TimeSeriesBody &body, QWidget *parent)
     return chart;
 }
 
+/// A large value whose letters shrink until it fits: with a digit cut off it would be another number.
+class StatLabel : public QLabel
+{
+public:
+    StatLabel(const QString &value, double scale, QWidget *parent) : QLabel(value, parent), m_largest(font())
+    {
+        m_largest.setPointSizeF(m_largest.pointSizeF() * scale);
+        m_largest.setWeight(QFont::DemiBold);
+        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    }
+
+protected:
+    void resizeEvent(QResizeEvent *) override
+    {
+        const double needed = QFontMetricsF(m_largest).horizontalAdvance(text() + u' ');
+        QFont fitting = m_largest;
+        fitting.setPointSizeF(m_largest.pointSizeF() * std::clamp(width() / needed, 0.1, 1.0));
+        setFont(fitting);
+    }
+
+private:
+    QFont m_largest;
+};
+
 QWidget *drawn(const view::StatsBody &body, QWidget *parent)
 {
     auto *stats = new QWidget(parent);
@@ -62,14 +86,10 @@ QWidget *drawn(const view::StatsBody &body, QWidget *parent)
     const int columns = std::max(1, static_cast<int>(std::ceil(std::sqrt(static_cast<double>(body.items.size())))));
     int place = 0;
     for (const view::StatItem &item : body.items) {
-        auto *label = new QLabel(text(item.prefix + item.text + item.suffix), stats);
+        auto *label = new StatLabel(text(item.prefix + item.text + item.suffix), body.items.size() > 4 ? 1.3 : 2, stats);
         label->setTextFormat(Qt::PlainText);
         label->setAlignment(Qt::AlignCenter);
         label->setToolTip(text(item.name));
-        QFont large = label->font();
-        large.setPointSizeF(large.pointSizeF() * (body.items.size() > 4 ? 1.3 : 2));
-        large.setWeight(QFont::DemiBold);
-        label->setFont(large);
         QPalette palette = label->palette();
         palette.setColor(QPalette::WindowText, panelColour(palette, text(item.colour), true));
         label->setPalette(palette);

@@ -161,6 +161,21 @@ private Q_SLOTS:
         frozen.unlock();
     }
 
+    void order_isRefusedWithItsReason()
+    {
+        Node node("node-a");
+        node.say("/api/thing", R"({"message":"Too short","error":"expected at least 4 characters"})", 400);
+        ClusterClient client;
+        client.open(node.address(), ana);
+        QTRY_COMPARE(client.state().phase, Phase::Online);
+
+        Heard heard;
+        client.send(ApiCall::order("POST", u"/api/thing"_s), this, heard.take());
+
+        QTRY_VERIFY(heard.answer);
+        QCOMPARE(heard.answer->error().detail, u"Too short: expected at least 4 characters"_s);
+    }
+
     void order_isNeverSentTwice()
     {
         Node first("node-a");
