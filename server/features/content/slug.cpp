@@ -1,5 +1,7 @@
 #include "features/content/slug.h"
 
+#include <QStringBuilder>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -45,12 +47,12 @@ std::optional<QString> problemWithUid(const QString &uid)
 
 QString dashboardUrlOfSlug(const QString &subUrl, const QString &uid, const QString &slug)
 {
-    return subUrl + "/d/"_L1 + uid + u'/' + slug;
+    return subUrl % "/d/"_L1 % uid % u'/' % slug;
 }
 
 QString folderUrlOfSlug(const QString &subUrl, const QString &uid, const QString &slug)
 {
-    return subUrl + "/dashboards/f/"_L1 + uid + u'/' + slug;
+    return subUrl % "/dashboards/f/"_L1 % uid % u'/' % slug;
 }
 
 QString dashboardUrl(const QString &subUrl, const QString &uid, const QString &title)

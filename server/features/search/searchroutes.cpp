@@ -91,11 +91,12 @@ Result<Response> SearchRoutes::search(const Request &request, const Principal &c
     if (!query.dashboardIds.empty() && !query.dashboardUids.isEmpty())
         return fail(ErrorCode::InvalidInput, u"search supports UIDs or IDs, not both"_s);
     return m_search.search(caller, query).map([&](const std::vector<SearchHit> &hits) {
-        std::vector<ContentHit> found;
-        found.reserve(hits.size());
-        for (const SearchHit &hit : hits)
-            found.push_back(reportOf(hit, m_subUrl));
-        return Response::json(jsonOf(found));
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginArray();
+            for (const SearchHit &hit : hits)
+                writeJson(json, reportOf(hit, m_subUrl));
+            json.endArray();
+        }));
     });
 }
 
