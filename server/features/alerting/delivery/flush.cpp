@@ -11,7 +11,8 @@ namespace {
 
 constexpr qint64 latestLook = 5'000; // ms by which nodes may be late for a slot; a repetition does not wait a whole interval for that
 
-constexpr std::array messageStates{"queued"_L1, "claimed"_L1, "sending"_L1, "sent"_L1, "unknown"_L1, "dead"_L1, "superseded"_L1};
+constexpr std::array messageStates{"queued"_L1,  "claimed"_L1, "sending"_L1,    "sent"_L1,
+                                   "unknown"_L1, "dead"_L1,    "superseded"_L1, "withheld"_L1};
 constexpr std::array flushReasons{"fires"_L1, "resolved"_L1, "repeats"_L1,  "rerouted"_L1,   "unchanged"_L1,
                                   "waits"_L1, "muted"_L1,    "inactive"_L1, "suppressed"_L1, "notWanted"_L1};
 

@@ -6,7 +6,7 @@
 namespace mdash {
 
 /// Of a message: a row of alert_outbox. Superseded and Dead ones were not delivered, or nobody knows.
-enum class MessageState { Queued, Claimed, Sending, Sent, Unknown, Dead, Superseded };
+enum class MessageState { Queued, Claimed, Sending, Sent, Unknown, Dead, Superseded, Withheld };
 [[nodiscard]] QLatin1StringView nameOf(MessageState state); // as stored and as the API says it
 [[nodiscard]] MessageState messageStateOf(QStringView name); // Dead for what is no name
 
@@ -32,8 +32,11 @@ struct ToldIntegration
 
     /// The last message is sent now.
     [[nodiscard]] bool isBusy() const { return last && (last->state == MessageState::Claimed || last->state == MessageState::Sending); }
-    /// It has arrived, or nobody will know.
-    [[nodiscard]] bool isTold() const { return last && (last->state == MessageState::Sent || last->state == MessageState::Unknown); }
+    /// It has arrived, or nobody will know; or the old system has told it, beside which this one is on trial.
+    [[nodiscard]] bool isTold() const
+    {
+        return last && (last->state == MessageState::Sent || last->state == MessageState::Unknown || last->state == MessageState::Withheld);
+    }
     /// What the receiver holds as firing.
     [[nodiscard]] ToldSet held() const;
     [[nodiscard]] qint64 lastToldAt() const { return isTold() ? last->decidedAt : toldAt; }

@@ -258,8 +258,9 @@ Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion
 {
     const MessageContent &content = *flush.message;
     const auto [point, integration] = findIntegration(question.config, flush.integrationUid);
-    const MessageSubject subject{group.orgId,  point->name,    group.routeUid + ':' + writeLabels(group.labels),
-                                 group.labels, m_node.rootUrl, mostAlertsOf(*integration)};
+    const MessageSubject subject{group.orgId,      point->name,    group.routeUid + ':' + writeLabels(group.labels),
+                                 group.labels,     m_node.rootUrl, mostAlertsOf(*integration),
+                                 &question.config, integration};
     MessagePayload payload = messagePayload(subject, question.instances, content);
     ClaimedMessage message{.nkey = messageKey(m_node.clusterId, flush.integrationUid, group.id, seq, question.instances, content),
                            .orgId = group.orgId,
@@ -272,9 +273,13 @@ Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion
                            .decidedAt = group.now,
                            .claimedAt = group.now,
                            .configVersion = question.config.version};
-    const QString problem = m_node.whyUnsendable(*integration);
-    const bool isOurs = problem.isEmpty() && m_node.hasRoom(*integration);
-    const MessageState state = !problem.isEmpty() ? MessageState::Dead : isOurs ? MessageState::Claimed : MessageState::Queued;
+    const QString problem = integration->isWithheld ? QString() : m_node.whyUnsendable(*integration);
+    const bool isOpen = problem.isEmpty() && !integration->isWithheld;
+    const bool isOurs = isOpen && m_node.hasRoom(*integration);
+    const MessageState state = integration->isWithheld ? MessageState::Withheld
+                               : !problem.isEmpty()    ? MessageState::Dead
+                               : isOurs                ? MessageState::Claimed
+                                                       : MessageState::Queued;
     const auto claimTime = static_cast<qint64>(OutboxStore::claimTime.count());
     const auto done = m_database.execute(
         m_database.dialect().insert(
@@ -303,7 +308,7 @@ Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion
          group.now,
          group.now,
          m_node.owner,
-         problem.isEmpty() ? SqlValue(std::nullopt) : SqlValue(group.now),
+         isOpen ? SqlValue(std::nullopt) : SqlValue(group.now),
          problem,
          point->name.left(longestTitle),
          payload.title.left(longestTitle),

@@ -214,10 +214,10 @@ Result<qint64> MessageLedger::removeByKey(const QString &select, const SqlValues
 
 Result<qint64> MessageLedger::removeMessages(Millis olderThan, qint64 most)
 {
-    return removeByKey(u"SELECT nkey FROM alert_outbox WHERE finished_at < DBNOW - ? AND state IN ('sent', 'unknown', 'dead', 'superseded')"
-                       " AND NOT EXISTS (SELECT 1 FROM alert_told WHERE open_nkey = alert_outbox.nkey) LIMIT %1"_s.arg(most),
-                       {static_cast<qint64>(olderThan.count())}, u"nkey"_s,
-                       {u"alert_attempt"_s, u"alert_message_rule"_s, u"alert_outbox"_s});
+    return removeByKey(
+        u"SELECT nkey FROM alert_outbox WHERE finished_at < DBNOW - ? AND state IN ('sent', 'unknown', 'dead', 'superseded', 'withheld')"
+        " AND NOT EXISTS (SELECT 1 FROM alert_told WHERE open_nkey = alert_outbox.nkey) LIMIT %1"_s.arg(most),
+        {static_cast<qint64>(olderThan.count())}, u"nkey"_s, {u"alert_attempt"_s, u"alert_message_rule"_s, u"alert_outbox"_s});
 }
 
 Result<qint64> MessageLedger::removeIdleGroups(Millis olderThan, qint64 most)

@@ -13,6 +13,9 @@ struct MessageSubject
     Labels groupLabels;
     std::string rootUrl; // of this installation, ends in '/'
     std::size_t mostAlerts = 0; // that the receiver wants in one message; 0: all
+    const NotificationConfig *config = nullptr; // for its templates
+    const Integration *integration = nullptr; // that is told
+    QStringList notes; // sentences that people read before all else: "In place of ops-mail: …"
 };
 
 struct MessagePayload

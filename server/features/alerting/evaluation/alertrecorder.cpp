@@ -69,6 +69,25 @@ Result<void> AlertRecorder::writeTransitions(const AlertRecord &record)
     });
 }
 
+Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationConfig &config)
+{
+    AlertGrouping grouping(m_database, config);
+    std::set<std::string_view> concerned;
+    for (const AlertTransition &transition : record.transitions) {
+        if (touchesGroups(transition))
+            concerned.insert(transition.labelsHash);
+    }
+    for (const AlertInstance *one : record.instances) {
+        if (concerned.contains(one->labelsHash))
+            grouping.add(*one);
+    }
+    const auto regrouped = record.isRegrouped ? grouping.regroup(record.orgId, record.ruleUid) : Result<void>();
+    return regrouped.and_then([&] { return grouping.touch(record.tick); })
+        .and_then([&] { return writeInstances(record); })
+        .and_then([&] { return grouping.join(); })
+        .and_then([&] { return writeTransitions(record); });
+}
+
 Result<bool> AlertRecorder::record(const ShardHold &hold, const AlertRecord &record, const NotificationConfig &config)
 {
     const auto done = m_database.transact([&](Transaction &) -> Result<void> {
@@ -77,21 +96,7 @@ Result<bool> AlertRecorder::record(const ShardHold &hold, const AlertRecord &rec
             return tl::unexpected(claimed.error());
         if (!*claimed)
             return fail(ErrorCode::Conflict, u"another node has gone on with the rule"_s, fenced);
-        AlertGrouping grouping(m_database, config);
-        std::set<std::string_view> concerned;
-        for (const AlertTransition &transition : record.transitions) {
-            if (touchesGroups(transition))
-                concerned.insert(transition.labelsHash);
-        }
-        for (const AlertInstance *one : record.instances) {
-            if (concerned.contains(one->labelsHash))
-                grouping.add(*one);
-        }
-        const auto regrouped = record.isRegrouped ? grouping.regroup(record.orgId, record.ruleUid) : Result<void>();
-        return regrouped.and_then([&] { return grouping.touch(record.tick); })
-            .and_then([&] { return writeInstances(record); })
-            .and_then([&] { return grouping.join(); })
-            .and_then([&] { return writeTransitions(record); });
+        return write(record, config);
     });
     if (!done && done.error().messageId == fenced)
         return false;

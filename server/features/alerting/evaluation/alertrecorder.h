@@ -38,6 +38,8 @@ public:
     /// One transaction. False if another node holds the shard, or somebody knew a newer version of the rule, its state or the policies:
     /// then nothing is written, and what this node knows of the rule is old.
     [[nodiscard]] Result<bool> record(const ShardHold &hold, const AlertRecord &record, const NotificationConfig &config);
+    /// Instances, groups and history alone, in a transaction of the caller, who sees to it that nobody else writes these instances.
+    Result<void> write(const AlertRecord &record, const NotificationConfig &config);
     /// A rule that was deleted and made again counts its versions anew: lets a state of its former life be followed. False if the rule has
     /// another version than @p ruleVersion by now.
     [[nodiscard]] Result<bool> adopt(OrgId orgId, const QString &ruleUid, int ruleVersion);

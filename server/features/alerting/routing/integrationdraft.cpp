@@ -136,6 +136,7 @@ Result<void> sealSecrets(NotificationConfigStore &store, OrgId orgId, Integratio
 Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredIntegration *stored, bool mayMoveSecrets)
 {
     StoredIntegration integration = draft.integration;
+    integration.isWithheld = integration.isWithheld || (stored && stored->isWithheld);
     const auto settings = JsonDocument::parse(integration.settings);
     const auto former = JsonDocument::parse(stored ? stored->settings : "{}");
     if (!settings || !former)

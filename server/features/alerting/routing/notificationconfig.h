@@ -45,6 +45,7 @@ struct Integration
     bool tellsResolved = true;
     bool repeatsWhenUnsure = true; // delivery "at least once"; false: "at most once"
     QString provenance;
+    bool isWithheld = false; // on trial: its messages are decided and not sent
 };
 
 struct ContactPoint
@@ -86,6 +87,7 @@ struct NotificationConfig
     NotificationRoute root;
     std::map<std::string, std::vector<TimeInterval>> timings; // by the names that routes use
     std::vector<InhibitRule> inhibitRules;
+    std::vector<std::pair<QString, std::string>> templates; // name and text
 
     [[nodiscard]] const ContactPoint *find(const QString &name) const
     {

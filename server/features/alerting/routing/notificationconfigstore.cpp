@@ -56,6 +56,7 @@ Result<Integration> NotificationConfigStore::opened(OrgId orgId, const StoredInt
     integration.settings = stored.settings;
     integration.tellsResolved = stored.tellsResolved;
     integration.provenance = stored.provenance;
+    integration.isWithheld = stored.isWithheld;
     const auto settings = JsonDocument::parse(stored.settings);
     integration.repeatsWhenUnsure = !settings || settings->root()["delivery"].string() != "at_most_once";
     for (const auto &[name, sealed] : stored.secrets) {
@@ -94,6 +95,8 @@ Result<NotificationConfigPtr> NotificationConfigStore::find(OrgId orgId)
     const auto others = JsonDocument::parse(stored->otherSettings);
     if (auto rules = others.and_then([](const JsonDocument &each) { return readInhibitRules(each.root()["inhibit_rules"]); }))
         config->inhibitRules = *std::move(rules);
+    for (const MessageTemplate &each : stored->templates)
+        config->templates.emplace_back(each.name, each.text);
     config->root = routeOf(stored->policies, {});
     nameRoutes(config->root);
     return config;

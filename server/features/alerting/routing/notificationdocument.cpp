@@ -13,7 +13,10 @@ void writeIntegration(JsonWriter &json, const StoredIntegration &integration)
     json.key("secrets").beginObject();
     for (const auto &[name, sealed] : integration.secrets)
         json.member(name, sealed.toBase64().toStdString());
-    json.endObject().member("tellsResolved", integration.tellsResolved).member("provenance", integration.provenance).endObject();
+    json.endObject().member("tellsResolved", integration.tellsResolved).member("provenance", integration.provenance);
+    if (integration.isWithheld)
+        json.member("withheld", true);
+    json.endObject();
 }
 
 StoredIntegration readIntegration(const JsonValue &object)
@@ -26,6 +29,7 @@ StoredIntegration readIntegration(const JsonValue &object)
         integration.secrets.emplace(secret.key, QByteArray::fromBase64(secret.value.text().toLatin1()));
     integration.tellsResolved = object["tellsResolved"].boolean(true);
     integration.provenance = object["provenance"].text();
+    integration.isWithheld = object["withheld"].boolean();
     return integration;
 }
 

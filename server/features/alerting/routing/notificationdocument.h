@@ -29,6 +29,7 @@ struct StoredIntegration
     std::map<std::string, QByteArray> secrets; // sealed, by name of the setting
     bool tellsResolved = true;
     QString provenance;
+    bool isWithheld = false; // on trial: its messages are decided and not sent
 
     friend bool operator==(const StoredIntegration &, const StoredIntegration &) = default;
 };

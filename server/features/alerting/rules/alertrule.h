@@ -49,7 +49,7 @@ struct AlertRule
     qint64 panelId = 0;
     int version = 1; // grows with each change
     qint64 updatedAt = 0; // ms
-    std::string otherSettings = "{}"; // members of the API that are kept and given back but have no effect yet
+    std::string otherSettings = "{}"; // members of the API as they came; settingsOf() reads them
 };
 
 } // namespace mdash

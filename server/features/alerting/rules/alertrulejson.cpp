@@ -93,7 +93,7 @@ void readCommon(BodyReader &body, AlertRule &rule, const RuleNames &names)
     rule.otherSettings.clear();
     JsonWriter others(rule.otherSettings);
     others.beginObject();
-    for (const std::string_view name : {"notification_settings", "missing_series_evals_to_resolve"}) {
+    for (const std::string_view name : {"notification_settings", "notification_routes", "missing_series_evals_to_resolve", "alert_name"}) {
         if (const JsonValue value = body.value(name); !value.isNull())
             others.rawMember(name, value.json());
     }

@@ -13,6 +13,9 @@ namespace mdash {
 
 enum class AlertState { Normal, Pending, Alerting, NoData, Error, Recovering };
 
+/// AlertInstance::ruleUid of alerts that another program posted to the Alertmanager API. No rule can have it.
+inline constexpr QLatin1StringView receivedRuleUid("(received)");
+
 /// One label set of a rule and how things stand with it: a row of alert_instance. Times are ms of the database's clock.
 struct AlertInstance
 {

@@ -1,0 +1,55 @@
+#include "features/alerting/rules/rulesettings.h"
+
+#include "api/bodyreader.h"
+#include "features/alerting/routing/policyjson.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+void readOwnRoutes(BodyReader &body, RuleSettings &settings)
+{
+    std::vector<JsonValue> routes = body.elements("notification_routes");
+    if (const JsonValue one = body.object("notification_settings"); one.exists())
+        routes.push_back(one);
+    if (!routes.empty() || body.value("notification_routes").isArray())
+        settings.routes.emplace();
+    for (const JsonValue &each : routes) {
+        auto policy = readPolicy(each);
+        if (!policy)
+            body.note("notification_settings", policy.error().detail);
+        else if (policy->receiver.isEmpty())
+            body.note("notification_settings", u"receiver: expected the name of a contact point, got none"_s);
+        else
+            settings.routes->push_back(*std::move(policy));
+    }
+}
+
+} // namespace
+
+Result<RuleSettings> settingsOf(const AlertRule &rule)
+{
+    constexpr qint64 mostEvaluations = 1'000'000;
+    RuleSettings settings;
+    if (rule.otherSettings == "{}")
+        return settings;
+    const auto document = JsonDocument::parse(rule.otherSettings);
+    if (!document)
+        return tl::unexpected(document.error());
+    BodyReader body(document->root());
+    readOwnRoutes(body, settings);
+    if (const JsonValue record = body.object("record"); record.exists()) {
+        settings.recording = RuleRecording{std::string(record["metric"].string()), std::string(record["from"].string()),
+                                           std::string(record["target_datasource_uid"].string())};
+    }
+    if (const qint64 missing = body.integer("missing_series_evals_to_resolve"); missing > 0) // clients say "not set" by 0 and -1
+        settings.missingEvaluations = std::min(missing, mostEvaluations);
+    settings.alertName = body.text("alert_name").toStdString();
+    if (!body.problem().isEmpty())
+        return fail(ErrorCode::InvalidInput, body.problem());
+    return settings;
+}
+
+} // namespace mdash
