@@ -75,7 +75,7 @@ def test_a_rule_lives_through_the_api(api):
     ({"data": []}, ["data"]),
     ({"data": [{"refId": "A"}]}, ["data", "[0].datasourceUid"]),
     ({"folderUID": "nowhere"}, ["folderUID", "nowhere"]),
-    ({"record": {"metric": "m", "from": "A"}}, ["recording rules"]),
+    ({"record": {"metric": "9 m", "from": "A"}}, ["record.metric", "9 m"]),
     ({"uid": "no spaces"}, ["uid"]),
 ])
 def test_a_bad_rule_is_refused_by_name(api, changes, words):

@@ -2,8 +2,10 @@
 
 #include "base/utf8.h"
 #include "features/alerting/rules/alertruledefinition.h"
+#include "features/alerting/rules/rulesettings.h"
 #include "features/content/slug.h"
 
+#include <algorithm>
 #include <set>
 
 using namespace Qt::Literals::StringLiterals;
@@ -46,6 +48,30 @@ std::optional<QString> problemWithQueries(const AlertRule &rule)
     return std::nullopt;
 }
 
+bool isNameOfMetric(std::string_view name)
+{
+    constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_:0123456789";
+    return !name.empty() && name.find_first_not_of(allowed) == std::string_view::npos && name.front() > '9';
+}
+
+std::optional<QString> problemWithRecording(const AlertRule &rule, const RuleRecording &recording)
+{
+    if (!isNameOfMetric(recording.metric))
+        return u"record.metric: expected a name of letters, digits, _ and : that begins with no digit, got \"%1\""_s.arg(
+            fromUtf8(recording.metric).left(longestAlertName));
+    if (std::ranges::find(rule.data, recording.from, &AlertQuery::refId) == rule.data.end())
+        return u"record.from: expected the refId of one of the rule's queries, got \"%1\""_s.arg(fromUtf8(recording.from));
+    return std::nullopt;
+}
+
+std::optional<QString> problemWithSettings(const AlertRule &rule)
+{
+    const auto settings = settingsOf(rule);
+    if (!settings)
+        return settings.error().detail;
+    return settings->recording ? problemWithRecording(rule, *settings->recording) : std::nullopt;
+}
+
 } // namespace
 
 Result<void> checkAlertRule(const AlertRule &rule)
@@ -58,6 +84,8 @@ Result<void> checkAlertRule(const AlertRule &rule)
         if (const auto problem = problemWithName(member, name))
             return invalidRule(rule, *problem);
     }
+    if (const auto problem = problemWithSettings(rule))
+        return invalidRule(rule, *problem);
     if (const auto problem = problemWithQueries(rule))
         return invalidRule(rule, *problem);
     if (const std::size_t size = definitionOf(rule).size(); size > mostRuleBytes)

@@ -43,18 +43,6 @@ AlertQuery readAlertQuery(const JsonValue &object, BodyReader &body, std::string
     return query;
 }
 
-Labels readLabels(BodyReader &body, std::string_view name)
-{
-    Labels labels;
-    for (const JsonMember &each : body.object(name).members()) {
-        const bool isScalar = each.value.isString() || each.value.isNumber() || each.value.isBool(); // files often have numbers
-        if (each.key.empty() || !isScalar)
-            body.refuse(name, u"names with texts"_s);
-        labels[std::string(each.key)] = each.value.isString() ? std::string(each.value.string()) : each.value.json();
-    }
-    return labels;
-}
-
 Millis readDuration(BodyReader &body, std::string_view name)
 {
     const QString text = body.text(name);
@@ -88,12 +76,13 @@ void readCommon(BodyReader &body, AlertRule &rule, const RuleNames &names)
     rule.noDataState = readState(body, names.noData, noDataStateOf, u"one of NoData, Alerting, OK, KeepLast"_s);
     rule.execErrState = readState(body, names.execErr, execErrStateOf, u"one of Error, Alerting, OK, KeepLast"_s);
     rule.isPaused = body.boolean(names.isPaused);
-    if (body.object("record").exists())
-        body.note("record", u"recording rules are not supported, expected an alert rule"_s);
+    if (rule.condition.empty())
+        rule.condition = body.object("record")["from"].string();
     rule.otherSettings.clear();
     JsonWriter others(rule.otherSettings);
     others.beginObject();
-    for (const std::string_view name : {"notification_settings", "notification_routes", "missing_series_evals_to_resolve", "alert_name"}) {
+    for (const std::string_view name :
+         {"notification_settings", "notification_routes", "missing_series_evals_to_resolve", "alert_name", "record", "metadata"}) {
         if (const JsonValue value = body.value(name); !value.isNull())
             others.rawMember(name, value.json());
     }
@@ -160,6 +149,18 @@ std::vector<AlertQuery> readQueries(BodyReader &body, std::string_view name)
     for (std::size_t i = 0; i < elements.size(); ++i)
         queries.push_back(readAlertQuery(elements[i], body, name, u"[%1]"_s.arg(i)));
     return queries;
+}
+
+Labels readLabels(BodyReader &body, std::string_view name)
+{
+    Labels labels;
+    for (const JsonMember &each : body.object(name).members()) {
+        const bool isScalar = each.value.isString() || each.value.isNumber() || each.value.isBool(); // files often have numbers
+        if (each.key.empty() || !isScalar)
+            body.refuse(name, u"names with texts"_s);
+        labels[std::string(each.key)] = each.value.isString() ? std::string(each.value.string()) : each.value.json();
+    }
+    return labels;
 }
 
 void writeProvisionedRule(JsonWriter &json, const AlertRule &rule)

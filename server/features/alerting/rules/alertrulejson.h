@@ -19,6 +19,9 @@ void writeQueries(JsonWriter &json, const std::vector<AlertQuery> &queries);
 /// Fills in what models lack: refId, intervalMs, maxDataPoints. Problems are noted in @p body, whose member @p name is read.
 [[nodiscard]] std::vector<AlertQuery> readQueries(BodyReader &body, std::string_view name);
 
+/// The member @p name of @p body; numbers and truths count as their texts.
+[[nodiscard]] Labels readLabels(BodyReader &body, std::string_view name);
+
 // The forms of the provisioning API, which files share:
 void writeProvisionedRule(JsonWriter &json, const AlertRule &rule);
 /// Fails with InvalidInput "invalid alert rule: …" that names the member. @p place is where the rule is in its document.
