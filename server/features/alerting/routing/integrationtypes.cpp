@@ -1,66 +1,231 @@
 #include "features/alerting/routing/integrationtypes.h"
 
 #include <algorithm>
+#include <span>
 
 namespace mdash {
+
 namespace {
+
+namespace catalogue {
+
+using enum IntegrationOption::Kind;
+
+struct OptionRow
+{
+    std::string_view name; // ! is required, * is a secret
+    IntegrationOption::Kind kind = Text;
+    std::string_view label, standard, description, choices;
+};
+
+constexpr OptionRow title{"title", Template, "Title", defaultTitleTemplate};
+constexpr OptionRow message{"message", LongTemplate, "Message", defaultMessageTemplate};
+constexpr OptionRow description{"description", LongTemplate, "Description", defaultMessageTemplate};
+constexpr OptionRow secretHook{"url*!", Address, "Webhook URL"};
+
+constexpr OptionRow ofAll[] = {
+    {"delivery", Choice, "Delivery", "at_least_once", "Whether a message is sent again when nobody knows if it arrived.",
+     "at_least_once at_most_once"},
+    {"fallbackAfter", Duration, "Fall back after", "",
+     "Such as 5m. The next integration stands by, and is told only of what this one has not accepted by then."},
+    {"fallbackTo", Text, "Fall back to", "", "A contact point that is told instead of the next integration."},
+};
+constexpr OptionRow alertmanager[] = {
+    {"url!", Address, "URL", "", "Separate the members of a cluster with commas."},
+    {"basicAuthUser", Text, "User"},
+    {"basicAuthPassword*", Text, "Password"},
+};
+constexpr OptionRow discord[] = {
+    secretHook,
+    title,
+    message,
+    {"avatar_url", Template, "Avatar URL"},
+    {"use_discord_username", Switch, "Use the name that the webhook has in Discord"},
+};
+constexpr OptionRow email[] = {
+    {"addresses!", Lines, "Addresses", "", "Separated by commas, semicolons or lines."},
+    {"singleEmail", Switch, "One e-mail for all addresses", "true"},
+    {"subject", Template, "Subject", defaultTitleTemplate},
+    message,
+    {"html", LongTemplate, "HTML", "", "Replaces the HTML part. Inserted values are escaped."},
+};
+constexpr OptionRow googleChat[] = {secretHook, title, message};
+constexpr OptionRow opsgenie[] = {
+    {"apiKey*!", Text, "API key"},
+    {"apiUrl", Address, "API URL", "https://api.opsgenie.com/v2/alerts"},
+    {"message", Template, "Message", defaultTitleTemplate},
+    description,
+    {"autoClose", Switch, "Close the alert when it resolves", "true"},
+    {"priority", Template, "Priority", "", "P1 to P5."},
+    {"overridePriority", Switch, "Take the priority from the label og_priority", "true"},
+    {"sendTagsAs", Choice, "Send labels as", "tags", "", "tags details both"},
+    {"responders", TemplatePairs, "Responders", "", "One a line, such as team: ops. Kinds are team, user, escalation and schedule."},
+};
+constexpr OptionRow pagerDuty[] = {
+    {"integrationKey*!", Text, "Integration key"},
+    {"severity", Template, "Severity", "critical", "critical, error, warning or info."},
+    {"summary", Template, "Summary", defaultTitleTemplate},
+    {"class", Template, "Class", "default"},
+    {"component", Template, "Component", "Metrics Dashboard"},
+    {"group", Template, "Group", "default"},
+    {"source", Template, "Source", "{{ .ExternalURL }}"},
+    {"client", Template, "Client", "Metrics Dashboard"},
+    {"client_url", Template, "Client URL", "{{ .ExternalURL }}"},
+    {"details", TemplatePairs, "Details",
+     "firing: {{ template \"__text_alert_list\" .Alerts.Firing }}\nresolved: {{ template \"__text_alert_list\" .Alerts.Resolved }}\n"
+     "num_firing: {{ len .Alerts.Firing }}\nnum_resolved: {{ len .Alerts.Resolved }}",
+     "One name: value a line."},
+    {"url", Address, "API URL", "https://events.pagerduty.com/v2/enqueue"},
+};
+constexpr OptionRow pushover[] = {
+    {"apiToken*!", Text, "API token"},
+    {"userKey*!", Text, "User key"},
+    {"device", Template, "Devices", "", "Separated by commas."},
+    {"priority", Template, "Priority while firing", "0", "From -2 to 2, which repeats until somebody confirms."},
+    {"okPriority", Template, "Priority when resolved", "0"},
+    {"retry", Number, "Seconds between repeats", "60", "With priority 2; at least 30."},
+    {"expire", Number, "Seconds until repeats end", "3600", "With priority 2; at most 10800."},
+    {"sound", Template, "Sound while firing"},
+    {"okSound", Template, "Sound when resolved"},
+    title,
+    message,
+    {"apiUrl", Address, "API URL", "https://api.pushover.net/1/messages.json"},
+};
+constexpr OptionRow slack[] = {
+    {"url*", Address, "Webhook URL", "", "Either this, or a token and a recipient."},
+    {"token*", Text, "Token"},
+    {"recipient", Template, "Recipient", "", "A channel or a member, by name or ID."},
+    {"editInPlace", Switch, "Edit the message when the group changes", "", "Needs a token."},
+    title,
+    {"text", LongTemplate, "Text", defaultMessageTemplate},
+    {"color", Template, "Colour"},
+    {"username", Template, "User name", "Metrics Dashboard"},
+    {"icon_emoji", Template, "Icon emoji"},
+    {"icon_url", Template, "Icon URL"},
+    {"mentionUsers", Template, "Mention members", "", "IDs, separated by commas."},
+    {"mentionGroups", Template, "Mention groups", "", "IDs, separated by commas."},
+    {"mentionChannel", Choice, "Mention the channel", "", "", "here channel"},
+    {"endpointUrl", Address, "API URL", "https://slack.com/api/chat.postMessage"},
+};
+constexpr OptionRow teams[] = {{"url!", Address, "Webhook URL"}, title, {"sectiontitle", Template, "Section title"}, message};
+constexpr OptionRow telegram[] = {
+    {"bottoken*!", Text, "Bot token"},
+    {"chatid!", Text, "Chat ID"},
+    {"message_thread_id", Number, "Thread ID"},
+    message,
+    {"parse_mode", Choice, "Markup", "HTML", "", "HTML Markdown MarkdownV2 None"},
+    {"disable_web_page_preview", Switch, "No previews of links"},
+    {"protect_content", Switch, "No forwarding or saving"},
+    {"disable_notifications", Switch, "No sound"},
+    {"apiUrl", Address, "API URL", "https://api.telegram.org"},
+};
+constexpr OptionRow victorOps[] = {
+    {"url*!", Address, "REST endpoint URL", "", "With its API key and routing key."},
+    {"messageType", Template, "Message type", "CRITICAL", "CRITICAL, WARNING or INFO."},
+    title,
+    description,
+};
+constexpr OptionRow webhook[] = {
+    {"url!", Address, "URL"},
+    {"httpMethod", Choice, "HTTP method", "POST", "", "POST PUT"},
+    {"username", Text, "User"},
+    {"password*", Text, "Password"},
+    {"authorization_scheme", Text, "Authorization scheme", "Bearer"},
+    {"authorization_credentials*", Text, "Authorization credentials"},
+    {"headers", Pairs, "Extra headers", "", "One name: value a line."},
+    {"maxAlerts", Number, "Most alerts in a message", "0", "0 means all."},
+    title,
+    message,
+    {"payload.template", LongTemplate, "Custom payload", "", "Replaces the whole body."},
+    {"payload.vars", Pairs, "Payload variables", "", "One name: value a line; the template reads .Vars.name."},
+    {"hmacConfig.secret*", Text, "Signing secret", "", "Signs the body with HMAC-SHA256."},
+    {"hmacConfig.header", Text, "Signature header", "X-Grafana-Alerting-Signature"},
+    {"hmacConfig.timestampHeader", Text, "Timestamp header", "", "If set, the time is sent in it and signed with the body."},
+    {"tlsConfig.insecureSkipVerify", Switch, "Accept any certificate"},
+    {"tlsConfig.caCertificate*", Lines, "CA certificate"},
+    {"tlsConfig.clientCertificate*", Lines, "Client certificate"},
+    {"tlsConfig.clientKey*", Lines, "Client key"},
+};
+
+std::vector<std::string_view> wordsIn(std::string_view text)
+{
+    std::vector<std::string_view> words;
+    while (!text.empty()) {
+        words.push_back(text.substr(0, text.find(' ')));
+        text.remove_prefix(std::min(text.size(), words.back().size() + 1));
+    }
+    return words;
+}
+
+IntegrationOption optionOf(const OptionRow &row)
+{
+    std::string name(row.name);
+    const bool isRequired = std::erase(name, '!') > 0, isSecret = std::erase(name, '*') > 0;
+    const std::string_view label = row.label.empty() ? row.name.substr(0, name.size()) : row.label;
+    return {std::move(name), isRequired, isSecret, row.kind, label, row.standard, row.description, wordsIn(row.choices)};
+}
 
 struct TypeRow
 {
-    std::string_view type, name, description, options; // names of options; ! is required, * is a secret
+    std::string_view type, name, description;
+    std::span<const OptionRow> options;
+    std::string_view titleOption, messageOption;
+    bool hasKey = false;
+    std::string_view storedOptions; // of a type that is not delivered
 };
 
-constexpr TypeRow typeRows[] = {
-    {"dingding", "DingDing", "Sends messages to a DingDing robot", "url! msgType title message"},
-    {"discord", "Discord", "Sends messages to a Discord channel", "url*! message avatar_url use_discord_username title"},
-    {"email", "Email", "Sends messages by the SMTP server of the node", "addresses! singleEmail message subject"},
-    {"googlechat", "Google Chat", "Sends messages to a Google Chat room", "url*! title message"},
-    {"kafka", "Kafka REST Proxy", "Writes messages to a Kafka topic", "kafkaRestProxy! kafkaTopic! username password* description details"},
-    {"LINE", "LINE", "Sends messages to LINE Notify", "token*! title description"},
-    {"opsgenie", "OpsGenie", "Opens and closes alerts of OpsGenie",
-     "apiKey*! apiUrl message description autoClose overridePriority sendTagsAs responders"},
-    {"pagerduty", "PagerDuty", "Opens and resolves incidents of PagerDuty",
-     "integrationKey*! severity class component group summary source client client_url details"},
-    {"prometheus-alertmanager", "Alertmanager", "Hands alerts to an Alertmanager", "url! basicAuthUser basicAuthPassword*"},
-    {"pushover", "Pushover", "Sends messages by Pushover",
-     "apiToken*! userKey*! device priority okPriority retry expire sound okSound title message"},
-    {"sensugo", "Sensu Go", "Sends events to Sensu Go", "url! apikey*! entity check handler namespace message"},
-    {"slack", "Slack", "Sends messages to a Slack channel",
-     "recipient token* url* endpointUrl username icon_emoji icon_url mentionUsers mentionGroups mentionChannel text title color"},
-    {"teams", "Microsoft Teams", "Sends messages to a channel of Microsoft Teams", "url! message title sectiontitle"},
-    {"telegram", "Telegram", "Sends messages to a Telegram chat",
-     "bottoken*! chatid! message parse_mode disable_notifications message_thread_id"},
-    {"threema", "Threema Gateway", "Sends messages by Threema", "gateway_id! recipient_id! api_secret*! title description"},
-    {"victorops", "VictorOps", "Sends alerts to VictorOps", "url*! messageType title description"},
-    {"webex", "Cisco Webex Teams", "Sends messages to a Webex room", "bot_token*! room_id! api_url message"},
-    {"webhook", "Webhook", "Posts messages to an address as JSON",
-     "url! httpMethod username password* authorization_scheme authorization_credentials* maxAlerts title message delivery"},
-    {"wecom", "WeCom", "Sends messages to WeCom", "url* secret* agent_id corp_id touser msgtype title message"},
+constexpr TypeRow onlyStored(std::string_view type, std::string_view name, std::string_view options)
+{
+    return {.type = type, .name = name, .description = "Is stored and exported, but sends nothing", .storedOptions = options};
+}
+
+constexpr TypeRow rows[] = {
+    onlyStored("dingding", "DingDing", "url! msgType title message"),
+    {"discord", "Discord", "Sends messages to a Discord channel", discord, "title", "message"},
+    {"email", "Email", "Sends messages by the SMTP server of the node", email, "subject", "message", true},
+    {"googlechat", "Google Chat", "Sends messages to a Google Chat room", googleChat, "title", "message"},
+    onlyStored("kafka", "Kafka REST Proxy", "kafkaRestProxy! kafkaTopic! username password* description details"),
+    onlyStored("LINE", "LINE", "token*! title description"),
+    {"opsgenie", "OpsGenie", "Opens and closes alerts of OpsGenie", opsgenie, "message", "description", true},
+    {"pagerduty", "PagerDuty", "Opens and resolves incidents of PagerDuty", pagerDuty, "summary", "", true},
+    {"prometheus-alertmanager", "Alertmanager", "Hands alerts to an Alertmanager", alertmanager, "", "", true},
+    {"pushover", "Pushover", "Sends messages by Pushover", pushover, "title", "message"},
+    onlyStored("sensugo", "Sensu Go", "url! apikey*! entity check handler namespace message"),
+    {"slack", "Slack", "Sends messages to a Slack channel", slack, "title", "text"},
+    {"teams", "Microsoft Teams", "Sends messages to a channel of Microsoft Teams", teams, "title", "message"},
+    {"telegram", "Telegram", "Sends messages to a Telegram chat", telegram, "", "message"},
+    onlyStored("threema", "Threema Gateway", "gateway_id! recipient_id! api_secret*! title description"),
+    {"victorops", "VictorOps", "Sends alerts to VictorOps", victorOps, "title", "description", true},
+    onlyStored("webex", "Cisco Webex Teams", "bot_token*! room_id! api_url message"),
+    {"webhook", "Webhook", "Posts messages to an address as JSON", webhook, "title", "message", true},
+    onlyStored("wecom", "WeCom", "url* secret* agent_id corp_id touser msgtype title message"),
 };
 
 IntegrationType typeOf(const TypeRow &row)
 {
-    IntegrationType type{row.type, row.name, row.description, {}};
-    std::string_view rest = row.options;
-    while (!rest.empty()) {
-        std::string word(rest.substr(0, rest.find(' ')));
-        rest.remove_prefix(std::min(rest.size(), word.size() + 1));
-        IntegrationOption option;
-        option.isRequired = std::erase(word, '!') > 0;
-        option.isSecret = std::erase(word, '*') > 0;
-        option.name = std::move(word);
-        type.options.push_back(std::move(option));
-    }
+    IntegrationType type{row.type, row.name, row.description, {}, !row.options.empty(), !row.hasKey, row.titleOption, row.messageOption};
+    for (const std::string_view name : wordsIn(row.storedOptions))
+        type.options.push_back(optionOf({name}));
+    std::ranges::transform(row.options, std::back_inserter(type.options), optionOf);
+    std::ranges::transform(ofAll, std::back_inserter(type.options), optionOf);
     return type;
 }
 
+} // namespace catalogue
+
 } // namespace
+
+const IntegrationOption *IntegrationType::option(std::string_view optionName) const
+{
+    const auto found = std::ranges::find(options, optionName, &IntegrationOption::name);
+    return found == options.end() ? nullptr : &*found;
+}
 
 const std::vector<IntegrationType> &integrationTypes()
 {
     static const std::vector<IntegrationType> types = [] {
         std::vector<IntegrationType> all;
-        std::ranges::transform(typeRows, std::back_inserter(all), typeOf);
+        std::ranges::transform(catalogue::rows, std::back_inserter(all), catalogue::typeOf);
         return all;
     }();
     return types;

@@ -100,36 +100,42 @@ Response policiesAnswer(const NotificationDocument &document, int status)
     return Response::json(jsonBody([&](JsonWriter &json) { writePolicy(json, document.policies, document.policiesProvenance); }), status);
 }
 
-/// "httpMethod" as "Http method".
-std::string labelOf(const std::string &option)
+std::string_view formElementOf(const IntegrationOption &option)
 {
-    std::string label;
-    for (const char c : option) {
-        const bool isCapital = c >= 'A' && c <= 'Z';
-        if (isCapital || c == '_')
-            label += ' ';
-        if (c != '_')
-            label += isCapital ? static_cast<char>(c + 32) : c;
+    using enum IntegrationOption::Kind;
+    switch (option.kind) {
+    case Switch: return "checkbox";
+    case Choice: return "select";
+    case Lines:
+    case Pairs:
+    case LongTemplate:
+    case TemplatePairs: return "textarea";
+    default: return "input";
     }
-    if (!label.empty() && label.front() >= 'a' && label.front() <= 'z')
-        label.front() = static_cast<char>(label.front() - 32);
-    return label;
+}
+
+void writeTypeOption(JsonWriter &json, const IntegrationOption &option)
+{
+    json.beginObject().member("element", formElementOf(option)).member("inputType", option.isSecret ? "password" : "text");
+    json.member("label", option.label).member("description", option.description).member("placeholder", option.standard);
+    json.member("propertyName", option.name);
+    if (option.choices.empty())
+        json.key("selectOptions").null();
+    else
+        writeArray(json, "selectOptions", option.choices, [](JsonWriter &writer, std::string_view choice) {
+            writer.beginObject().member("value", choice).member("label", choice).endObject();
+        });
+    json.key("showWhen").beginObject().member("field", "").member("is", "").endObject().member("required", option.isRequired);
+    json.member("validationRule", "").member("secure", option.isSecret).member("dependsOn", "").endObject();
 }
 
 void writeType(JsonWriter &json, const IntegrationType &type)
 {
     json.beginObject().member("type", type.type).member("name", type.name).member("heading", std::string(type.name) + " settings");
-    json.member("description", type.description).member("info", "").key("options").beginArray();
-    for (const IntegrationOption &option : type.options) {
-        json.beginObject()
-            .member("element", "input")
-            .member("inputType", option.isSecret ? "password" : "text")
-            .member("label", labelOf(option.name));
-        json.member("description", "").member("placeholder", "").member("propertyName", option.name).key("selectOptions").null();
-        json.key("showWhen").beginObject().member("field", "").member("is", "").endObject().member("required", option.isRequired);
-        json.member("validationRule", "").member("secure", option.isSecret).member("dependsOn", "").endObject();
-    }
-    json.endArray().endObject();
+    json.member("description", type.description).member("info", "");
+    json.member("deliverable", type.isDeliverable).member("mayRepeat", type.mayRepeat);
+    writeArray(json, "options", type.options, writeTypeOption);
+    json.endObject();
 }
 
 } // namespace
