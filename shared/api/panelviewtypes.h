@@ -317,17 +317,24 @@ template<>
 inline constexpr auto members<view::TextBody> =
     std::tuple{member("nodes", &view::TextBody::nodes), member("plain", &view::TextBody::plain)};
 template<>
-inline constexpr auto members<view::ListBody> = std::tuple{member("of", &view::ListBody::of, "dashboards|annotations"),
-                                                           member("limit", &view::ListBody::limit),
-                                                           sparse("starred", &view::ListBody::starred),
-                                                           sparse("recent", &view::ListBody::recent),
-                                                           sparse("found", &view::ListBody::found),
-                                                           sparse("headings", &view::ListBody::headings),
-                                                           sparse("keepTime", &view::ListBody::keepTime),
-                                                           sparse("keepVariables", &view::ListBody::keepVariables),
-                                                           sparse("query", &view::ListBody::query),
-                                                           sparse("tags", &view::ListBody::tags),
-                                                           sparse("folderUid", &view::ListBody::folderUid)};
+inline constexpr auto members<view::ListBody> =
+    std::tuple{member("of", &view::ListBody::of, "dashboards|annotations|alerts"),
+               member("limit", &view::ListBody::limit),
+               sparse("starred", &view::ListBody::starred),
+               sparse("recent", &view::ListBody::recent),
+               sparse("found", &view::ListBody::found),
+               sparse("headings", &view::ListBody::headings),
+               sparse("keepTime", &view::ListBody::keepTime),
+               sparse("keepVariables", &view::ListBody::keepVariables),
+               sparse("query", &view::ListBody::query),
+               sparse("tags", &view::ListBody::tags),
+               sparse("folderUid", &view::ListBody::folderUid),
+               sparse("states", &view::ListBody::states),
+               sparse("matchers", &view::ListBody::matchers),
+               sparse("ofDashboard", &view::ListBody::ofDashboard),
+               sparse("order", &view::ListBody::order, "name|nameDescending|importance|oldest|newest"),
+               sparse("groupBy", &view::ListBody::groupBy),
+               sparse("countOnly", &view::ListBody::countOnly)};
 template<>
 inline constexpr auto members<view::PanelError> =
     std::tuple{member("messageId", &view::PanelError::messageId), member("message", &view::PanelError::message),

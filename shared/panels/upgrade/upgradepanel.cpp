@@ -13,6 +13,15 @@ void upgradeAnyGraph(JsonTree &panel)
     upgradeGraph(panel);
 }
 
+void upgradeOldAlertList(JsonTree &panel)
+{
+    panel.set("options", JsonTree::object({{"maxItems", panel["limit"].integer(10)},
+                                           {"alertName", panel["nameFilter"]},
+                                           {"dashboardAlerts", panel["onlyAlertsOnDashboard"]},
+                                           {"sortOrder", panel["sortOrder"]},
+                                           {"stateFilter", panel["stateFilter"]}}));
+}
+
 bool hasOldTableShape(const JsonTree &panel)
 {
     return panel["styles"].isArray() || (panel["columns"].isArray() && !panel["fieldConfig"].isObject());
@@ -21,10 +30,15 @@ bool hasOldTableShape(const JsonTree &panel)
 /// The step that turns a legacy panel into a current one; nullptr if it is current.
 Step legacyStep(const JsonTree &panel)
 {
-    static constexpr std::array<std::pair<std::string_view, Step>, 9> steps = {{
-        {"graph", upgradeAnyGraph}, {"singlestat", upgradeSinglestat}, {"grafana-singlestat-panel", upgradeSinglestat}, {"table-old", upgradeOldTable},
-        {"grafana-piechart-panel", upgradeOldPie}, {"natel-discrete-panel", upgradeDiscrete},
-        {"grafana-polystat-panel", upgradePolystat}, {"text2", upgradeOldText}, {"heatmap-old", upgradeOldHeatmap}}};
+    static constexpr std::array<std::pair<std::string_view, Step>, 9> steps = {{{"graph", upgradeAnyGraph},
+                                                                                {"singlestat", upgradeSinglestat},
+                                                                                {"grafana-singlestat-panel", upgradeSinglestat},
+                                                                                {"table-old", upgradeOldTable},
+                                                                                {"grafana-piechart-panel", upgradeOldPie},
+                                                                                {"natel-discrete-panel", upgradeDiscrete},
+                                                                                {"grafana-polystat-panel", upgradePolystat},
+                                                                                {"text2", upgradeOldText},
+                                                                                {"heatmap-old", upgradeOldHeatmap}}};
     const std::string_view type = panel["type"].text();
     for (const auto &[name, step] : steps) {
         if (name == type)
@@ -36,6 +50,8 @@ Step legacyStep(const JsonTree &panel)
         return upgradeOldHeatmap;
     if (type == "text" && panel["content"].isString() && !panel["options"].has("content"))
         return upgradeOldText;
+    if (type == "alertlist" && panel["options"].members().empty())
+        return upgradeOldAlertList;
     return nullptr;
 }
 
@@ -63,7 +79,8 @@ void upgradePanel(JsonTree &panel)
     if (const Step step = legacyStep(panel))
         step(panel);
     panel.set("type", currentType(panel["type"].text()));
-    for (const Step step : {upgradeFieldOptions, upgradeMappings, upgradeThresholds, upgradeLegend, upgradeTableCells, upgradeTransformations})
+    for (const Step step :
+         {upgradeFieldOptions, upgradeMappings, upgradeThresholds, upgradeLegend, upgradeTableCells, upgradeTransformations})
         step(panel);
 }
 

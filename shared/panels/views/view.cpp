@@ -22,7 +22,7 @@ struct PanelKind
     bool needsData = true;
 };
 
-constexpr std::array<PanelKind, 15> kinds{{{"timeseries", buildTimeSeries, "palette-classic"},
+constexpr std::array<PanelKind, 16> kinds{{{"timeseries", buildTimeSeries, "palette-classic"},
                                            {"stat", buildStat, "thresholds"},
                                            {"gauge", buildGauge, "thresholds"},
                                            {"bargauge", buildBarGauge, "thresholds"},
@@ -36,6 +36,7 @@ constexpr std::array<PanelKind, 15> kinds{{{"timeseries", buildTimeSeries, "pale
                                            {"status-history", buildStatusHistory, "thresholds"},
                                            {"logs", buildLogs, "thresholds"},
                                            {"dashlist", buildDashboardList, "thresholds", false},
+                                           {"alertlist", buildAlertList, "thresholds", false},
                                            {"annolist", buildAnnotationList, "thresholds", false}}};
 
 const PanelKind *panelKindOf(std::string_view type)
@@ -114,8 +115,14 @@ PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewConte
     }
     buildTable({panel, fields, context}, view);
     view.state = view::PanelState::Unsupported;
-    view.error = panel.type.empty() ? view::PanelError{"panel.untyped", "The dashboard does not say what kind of panel this is: that of a library panel must be part of it.", {}, {}}
-                                    : view::PanelError{"panel.unsupported", "Panels of type " + panel.type + " cannot be drawn here; the data is shown as a table.", {}, {}};
+    view.error =
+        panel.type.empty()
+            ? view::PanelError{"panel.untyped",
+                               "The dashboard does not say what kind of panel this is: that of a library panel must be part of it.",
+                               {},
+                               {}}
+            : view::PanelError{
+                  "panel.unsupported", "Panels of type " + panel.type + " cannot be drawn here; the data is shown as a table.", {}, {}};
     return view;
 }
 

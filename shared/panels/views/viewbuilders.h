@@ -35,10 +35,10 @@ void buildStateTimeline(const ViewInput &input, PanelView &view);
 void buildStatusHistory(const ViewInput &input, PanelView &view);
 void buildLogs(const ViewInput &input, PanelView &view);
 void buildDashboardList(const ViewInput &input, PanelView &view);
+void buildAlertList(const ViewInput &input, PanelView &view);
 void buildAnnotationList(const ViewInput &input, PanelView &view);
 
 /// @p value if it is one of @p known, else @p fallback.
-[[nodiscard]] std::string oneOf(std::string_view value, std::initializer_list<std::string_view> known,
-                                std::string_view fallback);
+[[nodiscard]] std::string oneOf(std::string_view value, std::initializer_list<std::string_view> known, std::string_view fallback);
 
 } // namespace mdash
