@@ -5,6 +5,7 @@
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/delivery/alertdeliveryfeature.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
+#include "features/alerting/rules/ruleeditorfeature.h"
 #include "features/correlations/correlationsfeature.h"
 #include "features/frontend/frontendfeature.h"
 #include "features/health/healthfeature.h"
@@ -25,7 +26,7 @@ namespace mdash {
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, UsersNode, SessionsNode, ContentNode, DashboardsNode, DataSourcesNode,
                QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, AlertDeliveryNode, AdministrationNode, HealthNode, ProvisioningNode,
-               PanelsNode, LiveNode, LicenceNode, FrontendNode>
+               PanelsNode, LiveNode, RuleEditorNode, LicenceNode, FrontendNode>
 {
     using PartList::PartList;
 };
@@ -37,7 +38,7 @@ struct WorkerFeatureParts final
                ContentWorker, FoldersWorker, DashboardsWorker, SearchWorker, AccessControlWorker, StarsWorker, ShortUrlsWorker,
                DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker,
                AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, PanelsWorker, LiveWorker,
-               LicenceWorker, FrontendWorker>
+               RuleEditorWorker, LicenceWorker, FrontendWorker>
 {
     using PartList::PartList;
 };

@@ -1,5 +1,6 @@
 // Writes the types of the HTTP API as TypeScript to the file that it is told.
 #include "api/alertnotifications.h"
+#include "api/alertrules.h"
 #include "api/cluster.h"
 #include "api/content.h"
 #include "api/frontendsession.h"
@@ -19,6 +20,7 @@ int main(int count, char *arguments[])
         qFatal("usage: mdash_write_types FILE");
     TypeScript types;
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
+    types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList>();
     types.add<NotificationList, NotificationDetails, NotificationSettlement, NotificationGroupList>();
     types.add<view::ViewRequest, view::DashboardLine, view::VariableLine, view::PanelLine, view::AnnotationsLine, view::MovedLine,

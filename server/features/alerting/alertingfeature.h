@@ -10,6 +10,7 @@
 #include "features/alerting/routing/notificationsroutes.h"
 #include "features/alerting/rules/alertrulefolders.h"
 #include "features/alerting/rules/provisionedrulesroutes.h"
+#include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerroutes.h"
 #include "features/folders/foldersfeature.h"
 #include "features/provisioning/provisioningfeature.h"
@@ -26,10 +27,12 @@ struct AlertingWorker
 
     AlertRulesStore rulesStore;
     RuleFolders folders;
+    NotificationConfigStore configs;
+    RuleReceivers receivers;
     AlertRulesService rules;
     AlertGroupsService groups;
     AlertRuleFolders contents;
-    NotificationConfigStore configs;
+    ConfigHistoryStore configHistory;
     NotificationsService notifications;
     SilencesStore silencesStore;
     SilencesService silences;
@@ -43,7 +46,7 @@ private:
     ProvisionedRulesRoutes m_provisionedRules{rules, groups};
     RulerRoutes m_ruler{rules, groups};
     NotificationsRoutes m_notifications{notifications};
-    AlertmanagerConfigRoutes m_config{notifications};
+    AlertmanagerConfigRoutes m_config{notifications, configHistory};
     SilencesRoutes m_silences{silences};
     RuleStatesRoutes m_states{states};
     ExportRoutes m_exports{groups, notifications};

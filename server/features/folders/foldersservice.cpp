@@ -36,8 +36,7 @@ FoldersService::FoldersService(Database &database, FoldersStore &folders, Dashbo
                                ContentCatalogue &catalogue, PermissionsService &permissions)
     : m_database(database), m_folders(folders), m_dashboards(dashboards), m_content(content), m_catalogue(catalogue),
       m_permissions(permissions)
-{
-}
+{}
 
 Result<FoldersService::Found> FoldersService::find(const Principal &caller, const QString &uid, Right least, const QString &action)
 {
@@ -101,7 +100,8 @@ Result<FolderView> FoldersService::getById(const Principal &caller, FolderId id)
     return get(caller, (*folder)->uid);
 }
 
-Result<std::vector<FolderEntry>> FoldersService::list(const Principal &caller, const QString &wantedParent, Right least, qint64 limit, qint64 offset)
+Result<std::vector<FolderEntry>> FoldersService::list(const Principal &caller, const QString &wantedParent, Right least, qint64 limit,
+                                                      qint64 offset)
 {
     const QString parentUid = folderUidOf(wantedParent);
     const auto rights = m_permissions.rightsOf(caller);
@@ -181,7 +181,8 @@ Result<void> FoldersService::checkPlace(OrgId orgId, const FolderEntry &folder, 
     if (!above)
         return tl::unexpected(above.error());
     if (above->size() + levels > mostLevels)
-        return fail(ErrorCode::InvalidInput, u"folders may lie in each other %1 levels deep, this would make %2"_s.arg(mostLevels).arg(above->size() + levels),
+        return fail(ErrorCode::InvalidInput,
+                    u"folders may lie in each other %1 levels deep, this would make %2"_s.arg(mostLevels).arg(above->size() + levels),
                     u"folders.tooDeep"_s);
     return {};
 }
@@ -195,7 +196,9 @@ Result<void> FoldersService::changeUid(OrgId orgId, const QString &formerUid, co
         return folderUidTaken();
     return m_folders.renameParent(orgId, formerUid, uid, seq)
         .and_then([&] { return m_dashboards.renameFolder(orgId, formerUid, uid, seq); })
-        .and_then([&] { return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Folder, formerUid}); });
+        .and_then([&] {
+            return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Folder, formerUid});
+        });
 }
 
 Result<FolderView> FoldersService::update(const Principal &caller, const QString &uid, const FolderChange &change)
@@ -293,16 +296,17 @@ Result<FolderView> FoldersService::move(const Principal &caller, const QString &
     return namingTheConflict(changeParent(caller, *found, target)).and_then([&] { return get(caller, uid); });
 }
 
-Result<void> FoldersService::removeAlertRules(Transaction &transaction, OrgId orgId, const std::vector<FolderEntry> &folders, bool isWanted)
+Result<void> FoldersService::removeAlertRules(Transaction &transaction, const Principal &caller, const std::vector<FolderEntry> &folders,
+                                              bool isWanted)
 {
     for (const FolderEntry &each : m_alertRules ? folders : std::vector<FolderEntry>()) {
-        const auto rules = m_alertRules->count(orgId, each.uid);
+        const auto rules = m_alertRules->count(caller.orgId, each.uid);
         if (!rules)
             return tl::unexpected(rules.error());
         if (*rules > 0 && !isWanted)
             return fail(ErrorCode::InvalidInput, u"folder cannot be deleted: folder contains alert rules"_s,
                         u"folders.containsAlertRules"_s);
-        if (auto done = *rules > 0 ? m_alertRules->remove(transaction, orgId, each.uid) : Result<void>(); !done)
+        if (auto done = m_alertRules->remove(transaction, caller.orgId, each.uid, caller.login); !done)
             return done;
     }
     return {};
@@ -317,22 +321,27 @@ Result<void> FoldersService::removeTree(Transaction &transaction, const Principa
     if (!folders)
         return tl::unexpected(folders.error());
     folders->push_back(folder);
-    if (auto done = removeAlertRules(transaction, caller.orgId, *folders, withAlertRules); !done)
+    if (auto done = removeAlertRules(transaction, caller, *folders, withAlertRules); !done)
         return done;
     for (const FolderEntry &each : *folders) {
         const auto dashboards = m_dashboards.inFolder(caller.orgId, each.uid);
         if (!dashboards)
             return tl::unexpected(dashboards.error());
         for (const DashboardEntry &dashboard : *dashboards) {
-            auto done = m_dashboards.remove(caller.orgId, dashboard.id)
-                            .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Dashboard, dashboard.id.value); })
-                            .and_then([&] { return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Dashboard, dashboard.uid}); });
+            auto done =
+                m_dashboards.remove(caller.orgId, dashboard.id)
+                    .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Dashboard, dashboard.id.value); })
+                    .and_then([&] {
+                        return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Dashboard, dashboard.uid});
+                    });
             if (!done)
                 return done;
         }
         auto done = m_folders.remove(caller.orgId, each.id)
                         .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Folder, each.id.value); })
-                        .and_then([&] { return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Folder, each.uid}); });
+                        .and_then([&] {
+                            return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Folder, each.uid});
+                        });
         if (!done)
             return done;
     }

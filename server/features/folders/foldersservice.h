@@ -13,7 +13,7 @@ struct FolderView
 {
     FolderEntry folder;
     std::vector<FolderEntry> parents; // from the root down, without itself
-    QString createdBy, updatedBy;     // logins, or "Anonymous"
+    QString createdBy, updatedBy; // logins, or "Anonymous"
     Right right = Right::None;
     bool hasOwnGrants = false;
 };
@@ -51,7 +51,8 @@ public:
     [[nodiscard]] Result<FolderView> get(const Principal &caller, const QString &uid);
     [[nodiscard]] Result<FolderView> getById(const Principal &caller, FolderId id);
     /// Direct children of @p parentUid that the caller may view, by title; with @p least Edit only those he may edit.
-    [[nodiscard]] Result<std::vector<FolderEntry>> list(const Principal &caller, const QString &parentUid, Right least, qint64 limit, qint64 offset);
+    [[nodiscard]] Result<std::vector<FolderEntry>> list(const Principal &caller, const QString &parentUid, Right least, qint64 limit,
+                                                        qint64 offset);
     [[nodiscard]] Result<FolderView> create(const Principal &caller, const NewFolder &wanted);
     [[nodiscard]] Result<FolderView> update(const Principal &caller, const QString &uid, const FolderChange &change);
     [[nodiscard]] Result<FolderView> move(const Principal &caller, const QString &uid, const QString &parentUid);
@@ -73,7 +74,8 @@ private:
     Result<Found> find(const Principal &caller, const QString &uid, Right least, const QString &action);
     Result<FolderView> view(const Principal &caller, Found found);
     Result<void> removeTree(Transaction &transaction, const Principal &caller, const FolderEntry &folder, bool withAlertRules);
-    Result<void> removeAlertRules(Transaction &transaction, OrgId orgId, const std::vector<FolderEntry> &folders, bool isWanted);
+    Result<void> removeAlertRules(Transaction &transaction, const Principal &caller, const std::vector<FolderEntry> &folders,
+                                  bool isWanted);
     /// Fails with Conflict if a dashboard beside @p folder has its name, with InvalidInput if its tree of @p levels gets too deep.
     Result<void> checkPlace(OrgId orgId, const FolderEntry &folder, std::size_t levels);
     /// Call in the transaction that gives the folder its new uid: takes along what refers to it by the former one.

@@ -56,6 +56,7 @@ const QStringList contentTables{
     u"prunable_source"_s,
     u"source_choice"_s,
     u"alert_rule"_s,
+    u"alert_rule_version"_s,
     u"alert_config"_s,
     u"alert_silence"_s,
     u"alert_rule_state"_s,
@@ -114,9 +115,9 @@ Result<OrgId> OrganisationsStore::insert(const QString &name, UserId administrat
         const auto id = insertRow(name);
         if (!id || !administrator.isSet())
             return id;
-        const auto member = m_database.execute(
-            u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
-            {*id, administrator, roleName(OrgRole::Admin)});
+        const auto member =
+            m_database.execute(u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
+                               {*id, administrator, roleName(OrgRole::Admin)});
         if (!member)
             return tl::unexpected(member.error());
         return id;

@@ -109,14 +109,15 @@ std::string labelsJson(const std::vector<std::string> &values)
 
 DataSourceProxyRoutes::DataSourceProxyRoutes(QueryService &queries, Egress &egress, Executor executor, const Clock &clock)
     : m_queries(queries), m_egress(egress), m_executor(std::move(executor)), m_clock(clock)
-{
-}
+{}
 
 void DataSourceProxyRoutes::declare(Router &router)
 {
     const Access asks = Access::to("datasources:query");
     const Handler proxies = [this](const Request &r, const Principal &c) { return proxy(r, c); };
     const Handler resources = [this](const Request &r, const Principal &c) { return resource(r, c); };
+    for (const char *path : {"/api/prometheus/:uid/api/v1/rules", "/api/prometheus/:uid/api/v1/alerts"})
+        router.add({Method::Get, path, Access::to("alert.rules.external:read"), 1_KiB, handler(this, &DataSourceProxyRoutes::ownAlerting)});
     constexpr std::array methods{Method::Get, Method::Post, Method::Put, Method::Patch, Method::Delete};
     for (const Method method : methods) {
         for (const char *prefix : {"/api/datasources/proxy/uid/:uid", "/api/datasources/proxy/:id"}) {
@@ -166,6 +167,21 @@ Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &c
     return forward(request, caller, **source, resourcePath(type, rest));
 }
 
+/// The rules or alerts that a Prometheus or a Loki evaluates itself.
+Reply DataSourceProxyRoutes::ownAlerting(const Request &request, const Principal &caller)
+{
+    const auto source = m_queries.source(caller.orgId, {{}, request.param("uid").toStdString()});
+    if (!source)
+        return Result<Response>(tl::unexpected(source.error()));
+    const std::string &type = (*source)->type;
+    if (!forwardsResources(type))
+        return Result<Response>(
+            fail(ErrorCode::InvalidInput,
+                 u"expected a data source of type prometheus or loki, got one of type %1"_s.arg(QString::fromStdString(type))));
+    const std::string path = request.path.substr(request.path.rfind("api/v1/"));
+    return forward(request, caller, **source, type == "loki" ? "prometheus/" + path : path);
+}
+
 /// The self metrics have no address to forward to, but editors ask every source of their language for labels.
 Reply DataSourceProxyRoutes::labels(const Request &request, const DataSourceSettings &source, std::string_view path)
 {
@@ -178,7 +194,8 @@ Reply DataSourceProxyRoutes::labels(const Request &request, const DataSourceSett
         });
 }
 
-Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source, std::string_view path)
+Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source,
+                                     std::string_view path)
 {
     const std::string_view method = methodName(request.method);
     if (const auto allowed = checkProxyCall(source.type, method, path, caller.role); !allowed)

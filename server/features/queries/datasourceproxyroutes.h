@@ -18,6 +18,7 @@ public:
 private:
     Reply proxy(const Request &request, const Principal &caller);
     Reply resource(const Request &request, const Principal &caller);
+    Reply ownAlerting(const Request &request, const Principal &caller);
     Reply labels(const Request &request, const DataSourceSettings &source, std::string_view path);
     Reply forward(const Request &request, const Principal &caller, const DataSourceSettings &source, std::string_view path);
 

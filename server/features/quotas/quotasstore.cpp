@@ -16,6 +16,7 @@ QString countedIn(const QString &target)
         {u"org"_s, u"org WHERE 1 = 1"_s},
         {u"dashboard"_s, u"dashboard WHERE 1 = 1"_s},
         {u"data_source"_s, u"data_source WHERE 1 = 1"_s},
+        {u"alert_rule"_s, u"alert_rule WHERE provenance <> 'dashboard'"_s},
         {u"api_key"_s, u"api_token WHERE 1 = 1"_s},
     };
     return places.value(target);
@@ -62,7 +63,8 @@ Result<qint64> QuotasStore::used(const QuotaOwner &owner, const QString &target)
 Result<bool> QuotasStore::exists(const QuotaOwner &owner)
 {
     const bool isOrganisation = owner.orgId.isSet();
-    const QString sql = isOrganisation ? u"SELECT id FROM org WHERE id = ?"_s : u"SELECT id FROM user_account WHERE id = ? AND is_service_account = 0"_s;
+    const QString sql =
+        isOrganisation ? u"SELECT id FROM org WHERE id = ?"_s : u"SELECT id FROM user_account WHERE id = ? AND is_service_account = 0"_s;
     const qint64 id = isOrganisation ? owner.orgId.value : owner.userId.value;
     return m_database.selectOne(sql, {id}, firstInteger).map([](const std::optional<qint64> &found) { return found.has_value(); });
 }

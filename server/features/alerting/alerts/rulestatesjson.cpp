@@ -5,6 +5,7 @@
 #include "base/timestamp.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/alertrulejson.h"
+#include "features/alerting/rules/rulereceivers.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -84,14 +85,21 @@ std::string_view stateOf(const AlertRuleStanding &standing)
     return isAnyInstance(standing, AlertState::Pending) ? "pending" : "inactive";
 }
 
-void countStates(std::map<std::string, qint64> &totals, const AlertRuleStanding &standing)
+std::string healthOf(const AlertRuleStanding &standing)
+{
+    return standing.state.version == 0 ? std::string("unknown") : standing.state.health;
+}
+
+void countStates(std::map<std::string, qint64> &totals, const AlertRuleStanding &standing, const RuleStatesFilter &filter)
 {
     for (const AlertInstance &each : standing.state.instances) {
-        if (each.state != AlertState::Normal)
+        if (each.state != AlertState::Normal && filter.takes(each.state, each.labels))
             ++totals[lowered(nameOf(each.state).toStdString())];
     }
-    if (standing.state.normal.count > 0)
-        totals["normal"] += standing.state.normal.count;
+    const auto isTaken = [&](const Labels &labels) { return filter.takes(AlertState::Normal, labels); };
+    const NormalInstances &normal = standing.state.normal;
+    if (const qint64 count = !filter.hasMatchers() && isTaken({}) ? normal.count : std::ranges::count_if(normal.labels, isTaken); count > 0)
+        totals["normal"] += count;
 }
 
 void writeTotals(JsonWriter &json, const std::map<std::string, qint64> &totals)
@@ -106,7 +114,7 @@ void writeAlertsOf(JsonWriter &json, const AlertRuleStanding &standing, const Ru
 {
     std::size_t left = format.mostAlerts;
     for (const AlertInstance &each : standing.state.instances) {
-        if (each.state == AlertState::Normal || left == 0)
+        if (each.state == AlertState::Normal || left == 0 || !format.filter.takes(each.state, each.labels))
             continue;
         --left;
         const std::string state = nameOf(each.state).toStdString() + (each.reason.empty() ? std::string() : " (" + each.reason + ')');
@@ -114,8 +122,8 @@ void writeAlertsOf(JsonWriter &json, const AlertRuleStanding &standing, const Ru
                    shownValue(standing.rule, each.value));
     }
     for (const Labels &labels : standing.state.normal.labels) {
-        if (left == 0)
-            return;
+        if (left == 0 || !format.filter.takes(AlertState::Normal, labels))
+            continue;
         --left;
         writeAlert(json, shownLabels(labels, standing.rule, format), {}, "Normal", standing.state.lastTick, {});
     }
@@ -138,9 +146,12 @@ void writeRuleState(JsonWriter &json, const AlertRuleStanding &standing, const R
     writeLabels(json, rule.labels);
     json.key("alerts").beginArray();
     writeAlertsOf(json, standing, format);
-    json.endArray().member("health", standing.state.version == 0 ? std::string("unknown") : standing.state.health);
+    json.endArray().member("health", healthOf(standing));
     writeText(json, "lastError", standing.state.lastError);
-    json.member("type", "alerting").member("lastEvaluation", formatTimestamp(standing.lastEvaluation)).member("evaluationTime", 0);
+    if (const std::string_view settings = rawMember(rule.otherSettings, "notification_settings"); !settings.empty())
+        json.rawMember("notificationSettings", settings);
+    json.member("type", isRecordingRule(rule) ? "recording" : "alerting");
+    json.member("lastEvaluation", formatTimestamp(standing.lastEvaluation)).member("evaluationTime", 0);
     json.member("uid", rule.uid).member("folderUid", rule.folderUid).member("isPaused", rule.isPaused);
     writeText(json, "provenance", rule.provenance.toStdString());
     writeSources(json, rule);
@@ -148,6 +159,8 @@ void writeRuleState(JsonWriter &json, const AlertRuleStanding &standing, const R
     countStates(totals, standing);
     json.key("totals");
     writeTotals(json, totals);
+    totals.clear();
+    countStates(totals, standing, format.filter);
     json.key("totalsFiltered");
     writeTotals(json, totals);
     json.endObject();

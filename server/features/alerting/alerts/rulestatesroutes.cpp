@@ -19,23 +19,27 @@ std::size_t limitOf(const Request &request, std::initializer_list<std::string_vi
     return std::numeric_limits<std::size_t>::max();
 }
 
-/// Leaves what the parameters ask for.
-void keepWanted(std::vector<AlertRuleStanding> &standings, const Request &request)
+/// With the members that clients of Prometheus read.
+Error asPrometheusRefusal(Error error)
 {
-    const QStringList names = request.queryAll("rule_name"), states = request.queryAll("state");
-    const QString partOfName = request.query("search.rule_name").value_or(QString()),
-                  partOfFolder = request.query("search.folder").value_or(QString());
-    std::erase_if(standings, [&](const AlertRuleStanding &each) {
-        const std::string_view state = stateOf(each);
-        const bool isInState = states.isEmpty() || states.contains(QLatin1StringView(state.data(), static_cast<qsizetype>(state.size())));
-        const bool isNamed = names.isEmpty() || names.contains(each.rule.title);
-        return !isInState || !isNamed || !each.rule.title.contains(partOfName, Qt::CaseInsensitive) ||
-               !each.rule.folderTitle.contains(partOfFolder, Qt::CaseInsensitive);
-    });
-    standings.resize(std::min(standings.size(), limitOf(request, {"rule_limit", "limit_rules"})));
+    error.extra = R"("status":"error","errorType":"bad_data","error":)";
+    JsonWriter(error.extra).value(error.detail);
+    return error;
 }
 
 using Standings = std::vector<AlertRuleStanding>;
+
+/// Rules by state, and those that are not well by health too.
+std::map<std::string, qint64> totalsOfRules(const Standings &standings)
+{
+    std::map<std::string, qint64> totals;
+    for (const AlertRuleStanding &each : standings) {
+        ++totals[std::string(stateOf(each))];
+        if (each.state.health != "ok")
+            ++totals[each.state.health];
+    }
+    return totals;
+}
 
 /// The rules of one group, which stand one after the other.
 void writeStateGroup(JsonWriter &json, Standings::const_iterator first, Standings::const_iterator end, const RuleStatesFormat &format)
@@ -68,19 +72,19 @@ void RuleStatesRoutes::declare(Router &router)
 
 Result<Response> RuleStatesRoutes::rules(const Request &request, const Principal &caller)
 {
-    const AlertRulesStore::Filter filter{request.query("folder_uid").value_or(QString()), request.query("rule_group").value_or(QString()),
-                                         request.query("dashboard_uid").value_or(QString()), request.queryInteger("panel_id", 0)};
-    if (filter.panelId != 0 && filter.dashboardUid.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"panel_id: expected dashboard_uid with it"_s);
-    const RuleStatesFormat format{request.queryBoolean("includeInternalLabels"), limitOf(request, {"limit_alerts"})};
+    const auto filter = RuleStatesFilter::read(request);
+    if (!filter)
+        return tl::unexpected(asPrometheusRefusal(filter.error()));
+    const RuleStatesFormat format{request.queryBoolean("includeInternalLabels"), limitOf(request, {"limit_alerts"}), *filter};
     std::size_t skipped = limitOf(request, {"group_next_token"}), groupsLeft = limitOf(request, {"group_limit"});
     skipped = skipped == std::numeric_limits<std::size_t>::max() ? 0 : skipped;
-    return m_states.rules(caller, filter).map([&](Standings standings) {
-        keepWanted(standings, request);
+    return m_states.rules(caller, filter->stored()).map([&](Standings standings) {
+        std::erase_if(standings, [&](const AlertRuleStanding &each) { return !filter->takes(each); });
+        const auto totals = totalsOfRules(standings);
+        standings.resize(std::min(standings.size(), limitOf(request, {"rule_limit", "limit_rules"})));
         return Response::json(jsonBody([&](JsonWriter &json) {
             std::size_t number = 0;
             bool isCut = false;
-            std::map<std::string, qint64> totals;
             json.beginObject().member("status", "success").key("data").beginObject().key("groups").beginArray();
             for (auto first = standings.cbegin(); first != standings.cend();) {
                 const auto end = std::find_if(first, standings.cend(), [&](const AlertRuleStanding &each) {
@@ -95,8 +99,6 @@ Result<Response> RuleStatesRoutes::rules(const Request &request, const Principal
                 }
                 first = end;
             }
-            for (const AlertRuleStanding &each : standings)
-                ++totals[std::string(stateOf(each))];
             json.endArray().key("totals");
             writeTotals(json, totals);
             if (isCut)

@@ -76,7 +76,16 @@ Result<MuteTiming> readMuteTiming(const JsonValue &object, const QString &place)
 
 void writeAlertmanagerConfig(JsonWriter &json, const NotificationDocument &document)
 {
-    json.beginObject().key("template_files").beginObject();
+    writeAlertmanagerMembers(json.beginObject().member("version", document.version), document);
+    json.endObject();
+}
+
+void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &document)
+{
+    json.key("template_file_provenances").beginObject();
+    for (const MessageTemplate &each : document.templates)
+        writeText(json, each.name.toStdString(), each.provenance.toStdString());
+    json.endObject().key("template_files").beginObject();
     for (const MessageTemplate &each : document.templates)
         json.member(each.name.toStdString(), each.text);
     json.endObject().key("alertmanager_config").beginObject().key("route");
@@ -87,13 +96,14 @@ void writeAlertmanagerConfig(JsonWriter &json, const NotificationDocument &docum
     const auto others = JsonDocument::parse(document.otherSettings);
     for (const JsonMember &each : others ? others->root().members() : std::vector<JsonMember>())
         json.rawMember(each.key, each.value.json());
-    json.endObject().endObject();
+    json.endObject();
 }
 
 Result<AlertmanagerConfig> readAlertmanagerConfig(const JsonValue &object)
 {
     BodyReader outer(object), body(outer.requiredObject("alertmanager_config"), u"alertmanager_config"_s);
     AlertmanagerConfig config;
+    config.knownVersion = outer.optionalInteger("version");
     for (const JsonMember &each : outer.object("template_files").members())
         config.document.templates.push_back(
             {QString::fromUtf8(each.key.data(), static_cast<qsizetype>(each.key.size())), std::string(each.value.string()), {}});

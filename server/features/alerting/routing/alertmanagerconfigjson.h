@@ -9,9 +9,12 @@ struct AlertmanagerConfig
 {
     NotificationDocument document; // without contact points
     std::vector<std::pair<QString, std::vector<IntegrationDraft>>> contactPoints; // by name
+    std::optional<qint64> knownVersion{}; // that was edited
 };
 
 void writeAlertmanagerConfig(JsonWriter &json, const NotificationDocument &document);
+/// The same into an open object, without the version.
+void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &document);
 /// Fails with InvalidInput that names the member.
 [[nodiscard]] Result<AlertmanagerConfig> readAlertmanagerConfig(const JsonValue &object);
 

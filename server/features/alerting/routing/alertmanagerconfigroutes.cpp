@@ -1,5 +1,6 @@
 #include "features/alerting/routing/alertmanagerconfigroutes.h"
 
+#include "base/timestamp.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 
 namespace mdash {
@@ -11,6 +12,10 @@ void AlertmanagerConfigRoutes::declare(Router &router)
     router.add({Method::Get, config, read, 1_KiB, handler(this, &AlertmanagerConfigRoutes::get)});
     router.add({Method::Post, config, write, 4_MiB, handler(this, &AlertmanagerConfigRoutes::replace)});
     router.add({Method::Delete, config, write, 1_KiB, handler(this, &AlertmanagerConfigRoutes::reset)});
+    const std::string versions = "/api/alertmanager/grafana/config/history";
+    router.add({Method::Get, versions, write, 1_KiB, handler(this, &AlertmanagerConfigRoutes::history)});
+    for (const char *path : {"/:id/_activate", "/:id/activate"})
+        router.add({Method::Post, versions + path, write, 1_KiB, handler(this, &AlertmanagerConfigRoutes::activate)});
 }
 
 Result<Response> AlertmanagerConfigRoutes::get(const Request &, const Principal &caller)
@@ -24,8 +29,9 @@ Result<Response> AlertmanagerConfigRoutes::replace(const Request &request, const
 {
     return request.json()
         .and_then([](const JsonDocument &body) { return readAlertmanagerConfig(body.root()); })
-        .and_then(
-            [&](AlertmanagerConfig config) { return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints)); })
+        .and_then([&](AlertmanagerConfig config) {
+            return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion);
+        })
         .map([] { return Response::json(R"({"message":"configuration created"})", 202); });
 }
 
@@ -33,6 +39,37 @@ Result<Response> AlertmanagerConfigRoutes::reset(const Request &, const Principa
 {
     return m_notifications.resetAll(caller).map(
         [] { return Response::json(R"({"message":"configuration deleted; the default is applied"})", 202); });
+}
+
+Result<Response> AlertmanagerConfigRoutes::history(const Request &request, const Principal &caller)
+{
+    constexpr qint64 mostVersions = 100;
+    const qint64 limit = request.queryInteger("limit", 0);
+    const auto entries = m_history.list(caller.orgId, limit > 0 ? std::min(limit, mostVersions) : mostVersions);
+    if (!entries)
+        return tl::unexpected(entries.error());
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginArray();
+        for (const ConfigHistoryStore::Entry &each : *entries) {
+            json.beginObject().member("id", each.document.version).member("last_applied", formatTimestamp(each.updatedAt));
+            writeAlertmanagerMembers(json.member("updatedBy", each.updatedBy), each.document);
+            json.endObject();
+        }
+        json.endArray();
+    }));
+}
+
+Result<Response> AlertmanagerConfigRoutes::activate(const Request &request, const Principal &caller)
+{
+    const auto version = request.idParam("id");
+    const auto entries = version.and_then([&](qint64 last) { return m_history.list(caller.orgId, 1, last); });
+    if (!entries)
+        return tl::unexpected(entries.error());
+    if (entries->empty() || entries->front().document.version != *version)
+        return fail(ErrorCode::NotFound, QStringLiteral("the configuration has no version %1").arg(*version));
+    return m_notifications.goBackTo(caller, entries->front().document).map([] {
+        return Response::json(R"({"message":"configuration activated"})", 202);
+    });
 }
 
 } // namespace mdash

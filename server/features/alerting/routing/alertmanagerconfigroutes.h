@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/routing/confighistorystore.h"
 #include "features/alerting/routing/notificationsservice.h"
 #include "platform/http/router.h"
 
@@ -10,15 +11,20 @@ namespace mdash {
 class AlertmanagerConfigRoutes
 {
 public:
-    explicit AlertmanagerConfigRoutes(NotificationsService &notifications) : m_notifications(notifications) {}
+    AlertmanagerConfigRoutes(NotificationsService &notifications, ConfigHistoryStore &history)
+        : m_notifications(notifications), m_history(history)
+    {}
     void declare(Router &router);
 
 private:
     Result<Response> get(const Request &request, const Principal &caller);
     Result<Response> replace(const Request &request, const Principal &caller);
     Result<Response> reset(const Request &request, const Principal &caller);
+    Result<Response> history(const Request &request, const Principal &caller);
+    Result<Response> activate(const Request &request, const Principal &caller);
 
     NotificationsService &m_notifications;
+    ConfigHistoryStore &m_history;
 };
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/rules/rulereceivers.h"
 #include "platform/crypto/random.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -36,6 +37,18 @@ void renameReceiver(NotificationPolicy &policy, const QString &former, const QSt
         policy.receiver = name;
     for (NotificationPolicy &each : policy.routes)
         renameReceiver(each, former, name);
+}
+
+void renameFallbacks(NotificationDocument &document, const QString &former, const QString &name)
+{
+    std::string quoted;
+    JsonWriter(quoted).value(name);
+    for (StoredContactPoint &point : document.contactPoints) {
+        for (StoredIntegration &each : point.integrations) {
+            if (const auto settings = JsonDocument::parse(each.settings); settings && settings->root()["fallbackTo"].text() == former)
+                each.settings = withMembersOfObject(each.settings, {{"fallbackTo", quoted}});
+        }
+    }
 }
 
 /// Sets or replaces what has the name of @p wanted.
@@ -92,6 +105,31 @@ Result<void> checkMarked(const NotificationDocument &before, NotificationDocumen
     return {};
 }
 
+template<class Named>
+void keepMarksOf(const std::vector<Named> &before, std::vector<Named> &after)
+{
+    for (Named &each : after) {
+        const auto known = std::ranges::find(before, each.name, &Named::name);
+        each.provenance = known == before.end() ? QString() : known->provenance;
+    }
+}
+
+/// People put @p next in the place of @p document. Whose a thing is, and whether it is on trial, is not theirs to say.
+Result<void> replaceAsPeople(NotificationDocument &document, NotificationDocument next)
+{
+    for (StoredContactPoint &point : next.contactPoints) {
+        for (StoredIntegration &each : point.integrations) {
+            const StoredIntegration *stored = document.integration(each.uid).second;
+            each.provenance = stored ? stored->provenance : QString();
+            each.isWithheld = stored ? stored->isWithheld : each.isWithheld;
+        }
+    }
+    next.policiesProvenance = document.policiesProvenance;
+    keepMarksOf(document.muteTimings, next.muteTimings);
+    keepMarksOf(document.templates, next.templates);
+    return checkMarked(document, next).map([&] { document = std::move(next); });
+}
+
 /// Whoever may change everything may also send stored secrets elsewhere.
 bool mayMoveSecrets(const Principal &caller)
 {
@@ -100,15 +138,19 @@ bool mayMoveSecrets(const Principal &caller)
 
 } // namespace
 
-Result<void> NotificationsService::change(const Principal &caller, const Edit &edit)
+Result<void> NotificationsService::change(const Principal &caller, const Edit &edit, const Edit &also)
 {
     return m_store.change(caller.orgId, caller.login, [&](NotificationDocument &document) {
-        return edit(document).and_then([&] { return checkNotifications(document); });
+        const NotificationDocument before = document;
+        return edit(document)
+            .and_then([&] { return checkNotifications(document); })
+            .and_then([&] { return also ? also(document) : Result<void>(); })
+            .and_then([&] { return m_rules.follow(caller, before, document); });
     });
 }
 
 Result<QString> NotificationsService::addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft,
-                                                     ChangedBy way)
+                                                     ChangedBy way, const Edit &also)
 {
     if (draft.integration.uid.isEmpty())
         draft.integration.uid = randomUid();
@@ -116,16 +158,18 @@ Result<QString> NotificationsService::addIntegration(const Principal &caller, co
     const auto integration = sealSecrets(m_store, caller.orgId, draft).and_then([&] { return completed(draft, nullptr, true); });
     if (!integration)
         return tl::unexpected(integration.error());
-    return change(caller,
-                  [&](NotificationDocument &document) -> Result<void> {
-                      contactPointNamed(document, pointName).integrations.push_back(*integration);
-                      return {};
-                  })
+    return change(
+               caller,
+               [&](NotificationDocument &document) -> Result<void> {
+                   contactPointNamed(document, pointName).integrations.push_back(*integration);
+                   return {};
+               },
+               also)
         .map([&] { return draft.integration.uid; });
 }
 
 Result<void> NotificationsService::replaceIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft,
-                                                      ChangedBy way)
+                                                      ChangedBy way, const Edit &also)
 {
     const QString uid = draft.integration.uid;
     draft.integration.provenance = provenanceOf(way);
@@ -135,27 +179,31 @@ Result<void> NotificationsService::replaceIntegration(const Principal &caller, c
     sealed = sealed.and_then([&] { return sealSecrets(m_store, caller.orgId, draft); });
     if (!sealed)
         return sealed;
-    return change(caller, [&](NotificationDocument &document) -> Result<void> {
-        const auto [point, stored] = document.integration(uid);
-        if (!stored)
-            return fail(ErrorCode::NotFound, u"object not found: contact point with uid '%1' not found"_s.arg(uid));
-        if (auto allowed = checkProvenance(stored->provenance, way, nameOfPoint(point->name)); !allowed)
-            return allowed;
-        const auto wanted = completed(draft, stored, mayMoveSecrets(caller));
-        if (!wanted)
-            return tl::unexpected(wanted.error());
-        if (point->name != pointName && point->integrations.size() == 1 && !document.contactPoint(pointName)) {
-            renameReceiver(document.policies, point->name, pointName);
-            point->name = pointName;
-        }
-        if (point->name == pointName) {
-            *stored = *wanted;
+    return change(
+        caller,
+        [&](NotificationDocument &document) -> Result<void> {
+            const auto [point, stored] = document.integration(uid);
+            if (!stored)
+                return fail(ErrorCode::NotFound, u"object not found: contact point with uid '%1' not found"_s.arg(uid));
+            if (auto allowed = checkProvenance(stored->provenance, way, nameOfPoint(point->name)); !allowed)
+                return allowed;
+            const auto wanted = completed(draft, stored, mayMoveSecrets(caller));
+            if (!wanted)
+                return tl::unexpected(wanted.error());
+            if (point->name != pointName && point->integrations.size() == 1 && !document.contactPoint(pointName)) {
+                renameReceiver(document.policies, point->name, pointName);
+                renameFallbacks(document, point->name, pointName);
+                point->name = pointName;
+            }
+            if (point->name == pointName) {
+                *stored = *wanted;
+                return {};
+            }
+            takeOut(document, uid);
+            contactPointNamed(document, pointName).integrations.push_back(*wanted);
             return {};
-        }
-        takeOut(document, uid);
-        contactPointNamed(document, pointName).integrations.push_back(*wanted);
-        return {};
-    });
+        },
+        also);
 }
 
 Result<void> NotificationsService::putIntegration(const Principal &caller, const QString &pointName, const IntegrationDraft &draft,
@@ -166,21 +214,24 @@ Result<void> NotificationsService::putIntegration(const Principal &caller, const
     return isNew ? addIntegration(caller, pointName, draft, way).map([](const QString &) {}) : done;
 }
 
-Result<void> NotificationsService::removeIntegration(const Principal &caller, const QString &uid, ChangedBy way)
+Result<void> NotificationsService::removeIntegration(const Principal &caller, const QString &uid, ChangedBy way, const Edit &also)
 {
-    return change(caller, [&](NotificationDocument &document) -> Result<void> {
-        const auto [point, stored] = document.integration(uid);
-        if (!stored)
+    return change(
+        caller,
+        [&](NotificationDocument &document) -> Result<void> {
+            const auto [point, stored] = document.integration(uid);
+            if (!stored)
+                return {};
+            const QString name = point->name;
+            if (auto allowed = checkProvenance(stored->provenance, way, nameOfPoint(name)); !allowed)
+                return allowed;
+            if (point->integrations.size() == 1 && usesContactPoint(document.policies, name))
+                return fail(ErrorCode::Conflict, u"%1 is used by a notification policy: change that first"_s.arg(nameOfPoint(name)),
+                            u"alerting.contactPointInUse"_s);
+            takeOut(document, uid);
             return {};
-        const QString name = point->name;
-        if (auto allowed = checkProvenance(stored->provenance, way, nameOfPoint(name)); !allowed)
-            return allowed;
-        if (point->integrations.size() == 1 && usesContactPoint(document.policies, name))
-            return fail(ErrorCode::Conflict, u"%1 is used by a notification policy: change that first"_s.arg(nameOfPoint(name)),
-                        u"alerting.contactPointInUse"_s);
-        takeOut(document, uid);
-        return {};
-    });
+        },
+        also);
 }
 
 Result<void> NotificationsService::setPolicies(const Principal &caller, const NotificationPolicy &policies, ChangedBy way)
@@ -240,7 +291,8 @@ Result<void> NotificationsService::removeTemplate(const Principal &caller, const
 }
 
 Result<void> NotificationsService::replaceAll(const Principal &caller, const NotificationDocument &wanted,
-                                              std::vector<std::pair<QString, std::vector<IntegrationDraft>>> drafts)
+                                              std::vector<std::pair<QString, std::vector<IntegrationDraft>>> drafts,
+                                              std::optional<qint64> knownVersion)
 {
     for (auto &[name, integrations] : drafts) {
         for (IntegrationDraft &draft : integrations) {
@@ -251,6 +303,12 @@ Result<void> NotificationsService::replaceAll(const Principal &caller, const Not
         }
     }
     return change(caller, [&](NotificationDocument &document) -> Result<void> {
+        if (knownVersion && *knownVersion != document.version)
+            return fail(
+                ErrorCode::Conflict,
+                u"the configuration was changed by somebody else: this edit is of version %1, and it has version %2"_s.arg(*knownVersion)
+                    .arg(document.version),
+                u"alerting.versionMismatch"_s);
         NotificationDocument next = wanted;
         for (const auto &[name, integrations] : drafts) {
             StoredContactPoint &point = next.contactPoints.emplace_back(StoredContactPoint{name, {}});
@@ -259,20 +317,16 @@ Result<void> NotificationsService::replaceAll(const Principal &caller, const Not
                 auto integration = completed(draft, stored, mayMoveSecrets(caller));
                 if (!integration)
                     return tl::unexpected(integration.error());
-                integration->provenance = stored ? stored->provenance : QString();
                 point.integrations.push_back(*std::move(integration));
             }
         }
-        next.policiesProvenance = document.policiesProvenance;
-        for (MuteTiming &timing : next.muteTimings) {
-            const auto known = std::ranges::find(document.muteTimings, timing.name, &MuteTiming::name);
-            timing.provenance = known == document.muteTimings.end() ? QString() : known->provenance;
-        }
-        if (auto allowed = checkMarked(document, next); !allowed)
-            return allowed;
-        document = std::move(next);
-        return {};
+        return replaceAsPeople(document, std::move(next));
     });
+}
+
+Result<void> NotificationsService::goBackTo(const Principal &caller, const NotificationDocument &earlier)
+{
+    return change(caller, [&](NotificationDocument &document) { return replaceAsPeople(document, earlier); });
 }
 
 Result<void> NotificationsService::release(const Principal &caller, const NotificationMarks &provided)

@@ -7,6 +7,8 @@
 
 namespace mdash {
 
+class RuleReceivers;
+
 /// What provisioning files have of an organisation: uids of integrations, names, and whether they have its policies.
 struct NotificationMarks
 {
@@ -18,20 +20,27 @@ struct NotificationMarks
 class NotificationsService
 {
 public:
-    explicit NotificationsService(NotificationConfigStore &store) : m_store(store) {}
+    NotificationsService(NotificationConfigStore &store, RuleReceivers &rules) : m_store(store), m_rules(rules) {}
+
+    using Edit = std::function<Result<void>(NotificationDocument &)>;
+    /// Stores what @p edit and then @p also make of the document, in one transaction, if that is sound. Rules follow what is renamed;
+    /// fails with Conflict if one uses what goes.
+    Result<void> change(const Principal &caller, const Edit &edit, const Edit &also = {});
 
     [[nodiscard]] Result<NotificationDocument> document(OrgId orgId) { return m_store.document(orgId); }
     /// Those that have saved something.
     [[nodiscard]] Result<std::vector<OrgId>> organisations() { return m_store.organisations(); }
 
     /// Adds an integration to the contact point of that name, which is made if there is none. Answers its uid.
-    Result<QString> addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft, ChangedBy way);
+    Result<QString> addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft, ChangedBy way,
+                                   const Edit &also = {});
     /// Replaces the integration of the draft's uid, which moves if its contact point has another name. NotFound if there is none.
-    Result<void> replaceIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft, ChangedBy way);
+    Result<void> replaceIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft, ChangedBy way,
+                                    const Edit &also = {});
     /// Either of both, by the draft's uid.
     Result<void> putIntegration(const Principal &caller, const QString &pointName, const IntegrationDraft &draft, ChangedBy way);
     /// Succeeds also if there is none; with the last integration its contact point goes. Fails with Conflict if a policy uses that.
-    Result<void> removeIntegration(const Principal &caller, const QString &uid, ChangedBy way);
+    Result<void> removeIntegration(const Principal &caller, const QString &uid, ChangedBy way, const Edit &also = {});
 
     Result<void> setPolicies(const Principal &caller, const NotificationPolicy &policies, ChangedBy way);
     /// Back to the default, whose contact point is made if it is gone.
@@ -47,17 +56,18 @@ public:
     Result<void> removeTemplate(const Principal &caller, const QString &name, ChangedBy way);
 
     /// Everything at once, as an Alertmanager's configuration has it: what @p wanted lacks goes. @p drafts are its integrations, by
-    /// contact point.
+    /// contact point. Fails with Conflict if the document has another version than @p knownVersion.
     Result<void> replaceAll(const Principal &caller, const NotificationDocument &wanted,
-                            std::vector<std::pair<QString, std::vector<IntegrationDraft>>> drafts);
+                            std::vector<std::pair<QString, std::vector<IntegrationDraft>>> drafts, std::optional<qint64> knownVersion = {});
+    /// Stores an @p earlier version as the next one, as people would.
+    Result<void> goBackTo(const Principal &caller, const NotificationDocument &earlier);
     Result<void> resetAll(const Principal &caller);
     /// What files provided once and is not in @p provided is people's from now on.
     Result<void> release(const Principal &caller, const NotificationMarks &provided);
 
 private:
-    using Edit = std::function<Result<void>(NotificationDocument &)>;
-    Result<void> change(const Principal &caller, const Edit &edit);
     NotificationConfigStore &m_store;
+    RuleReceivers &m_rules;
 };
 
 } // namespace mdash

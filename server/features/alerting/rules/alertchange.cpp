@@ -22,6 +22,11 @@ Result<qint64> lastAlertChange(Database &database, AlertChange kind)
 Result<qint64> nextAlertChange(Database &database, Transaction &transaction, AlertChange kind, OrgId orgId)
 {
     transaction.publish(kind == AlertChange::Rules ? u"alert_rule"_s : u"alert_config"_s, QString::number(orgId.value));
+    return raiseAlertChange(database, kind);
+}
+
+Result<qint64> raiseAlertChange(Database &database, AlertChange kind)
+{
     return database.execute(u"UPDATE alert_change SET last_no = last_no + 1 WHERE kind = ?"_s, {rowOf(kind)}).and_then([&](qint64) {
         return lastAlertChange(database, kind);
     });

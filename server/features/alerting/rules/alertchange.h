@@ -13,4 +13,7 @@ enum class AlertChange { Rules, Config };
 /// before. Tells the nodes by an event, `alert_rule` or `alert_config`, whose payload is the organisation's id.
 [[nodiscard]] Result<qint64> nextAlertChange(Database &database, Transaction &transaction, AlertChange kind, OrgId orgId);
 
+/// The same without an event; nodes see the change at their next look. Who takes both kinds takes Config first.
+[[nodiscard]] Result<qint64> raiseAlertChange(Database &database, AlertChange kind);
+
 } // namespace mdash

@@ -1,6 +1,8 @@
 #include "features/alerting/rules/alertgroupsservice.h"
 
 #include "features/alerting/rules/alertrulecheck.h"
+#include "features/alerting/rules/rulereceivers.h"
+#include "features/alerting/rules/rulerows.h"
 #include "platform/crypto/random.h"
 
 #include <algorithm>
@@ -8,22 +10,12 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
-namespace {
-
-QStringList uidsOf(const std::vector<AlertRule> &rules)
-{
-    QStringList uids;
-    for (const AlertRule &rule : rules)
-        uids.append(rule.uid);
-    return uids;
-}
-
-} // namespace
 
 /// What has to be written so that a group becomes as wanted.
 struct AlertGroupsService::Plan
 {
     std::vector<AlertRule> created, updated, deleted;
+    std::vector<AlertRule> rerouted; // updated ones whose settings change
     QStringList renamed; // uids of updated ones
 };
 
@@ -59,7 +51,7 @@ Result<std::optional<AlertRule>> AlertGroupsService::takeFormer(const Principal 
     auto elsewhere = uid.isEmpty() ? Result<std::optional<AlertRule>>(std::nullopt) : m_store.find(caller.orgId, uid);
     if (!elsewhere || !*elsewhere)
         return elsewhere;
-    return m_folders.require(caller, (*elsewhere)->folderUid, Right::Edit).map([&] { return *std::move(elsewhere); });
+    return m_folders.require(caller, **elsewhere, Right::Edit).map([&] { return *std::move(elsewhere); });
 }
 
 /// Call with the next change number taken.
@@ -94,6 +86,8 @@ Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &cal
                 return tl::unexpected(allowed.error());
             if (rule.title != (*former)->title)
                 plan.renamed.append(rule.uid);
+            if (rule.otherSettings != (*former)->otherSettings)
+                plan.rerouted.push_back(rule);
             plan.updated.push_back(std::move(rule));
         }
     }
@@ -118,7 +112,7 @@ Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &cal
 Result<void> AlertGroupsService::carryOut(const Plan &plan, qint64 change, const QString &by)
 {
     for (const AlertRule &rule : plan.deleted) {
-        if (const auto done = m_store.remove(rule.orgId, rule.uid); !done)
+        if (const auto done = m_store.remove(rule.orgId, rule.uid, by); !done)
             return tl::unexpected(done.error());
     }
     const bool maySwap = plan.renamed.size() > 1;
@@ -153,9 +147,12 @@ Result<AlertGroupChange> AlertGroupsService::replace(const Principal &caller, Al
         if (!plan)
             return tl::unexpected(plan.error());
         const auto room = plan->created.size() > plan->deleted.size() ? m_quotas.requireRoom(caller, u"alert_rule"_s) : Result<void>();
-        return room.and_then([&] { return carryOut(*plan, *change, caller.login); }).map([&] {
-            return AlertGroupChange{uidsOf(plan->created), uidsOf(plan->updated), uidsOf(plan->deleted)};
-        });
+        return room.and_then([&] { return m_receivers.check(caller.orgId, plan->created); })
+            .and_then([&] { return m_receivers.check(caller.orgId, plan->rerouted); })
+            .and_then([&] { return carryOut(*plan, *change, caller.login); })
+            .map([&] {
+                return AlertGroupChange{uidsOfRules(plan->created), uidsOfRules(plan->updated), uidsOfRules(plan->deleted)};
+            });
     });
 }
 
@@ -169,8 +166,11 @@ Result<qint64> AlertGroupsService::remove(const Principal &caller, const QString
         if (!rules)
             return tl::unexpected(rules.error());
         for (const AlertRule &rule : *rules) {
-            const auto done =
-                checkProvenance(rule.provenance, way, nameOfRule(rule)).and_then([&] { return m_store.remove(caller.orgId, rule.uid); });
+            if (name.isEmpty() && rule.provenance == dashboardProvenance)
+                continue;
+            const auto done = checkProvenance(rule.provenance, way, nameOfRule(rule)).and_then([&] {
+                return m_store.remove(caller.orgId, rule.uid, caller.login);
+            });
             if (!done)
                 return tl::unexpected(done.error());
         }

@@ -17,8 +17,9 @@ struct AlertGroupChange
 class AlertGroupsService
 {
 public:
-    AlertGroupsService(Database &database, AlertRulesStore &store, AlertRulesService &rules, RuleFolders &folders, QuotasService &quotas)
-        : m_database(database), m_store(store), m_rules(rules), m_folders(folders), m_quotas(quotas)
+    AlertGroupsService(Database &database, AlertRulesStore &store, AlertRulesService &rules, RuleFolders &folders, QuotasService &quotas,
+                       RuleReceivers &receivers)
+        : m_database(database), m_store(store), m_rules(rules), m_folders(folders), m_quotas(quotas), m_receivers(receivers)
     {}
 
     [[nodiscard]] Result<RuleFolders::Folder> folder(const Principal &caller, const QString &uidOrTitle, Right least)
@@ -48,6 +49,7 @@ private:
     AlertRulesService &m_rules;
     RuleFolders &m_folders;
     QuotasService &m_quotas;
+    RuleReceivers &m_receivers;
 };
 
 } // namespace mdash

@@ -84,6 +84,9 @@ Result<void> checkAlertRule(const AlertRule &rule)
         if (const auto problem = problemWithName(member, name))
             return invalidRule(rule, *problem);
     }
+    if (constexpr qsizetype longestLink = 40; rule.dashboardUid.size() > longestLink)
+        return invalidRule(rule,
+                           u"__dashboardUid__ has %1 characters: at most %2 are accepted"_s.arg(rule.dashboardUid.size()).arg(longestLink));
     if (const auto problem = problemWithSettings(rule))
         return invalidRule(rule, *problem);
     if (const auto problem = problemWithQueries(rule))
@@ -93,14 +96,23 @@ Result<void> checkAlertRule(const AlertRule &rule)
     return {};
 }
 
+Result<void> checkGroupInterval(std::chrono::seconds interval)
+{
+    constexpr qint64 longest = std::numeric_limits<qint32>::max();
+    if (interval.count() <= 0 || interval % schedulerStep != std::chrono::seconds(0))
+        return fail(ErrorCode::InvalidInput,
+                    u"interval: expected a multiple of %1 seconds above 0, got %2"_s.arg(schedulerStep.count()).arg(interval.count()));
+    if (interval.count() > longest)
+        return fail(ErrorCode::InvalidInput, u"interval: expected at most %1 seconds, got %2"_s.arg(longest).arg(interval.count()));
+    return {};
+}
+
 Result<void> checkAlertGroup(const AlertRuleGroup &group)
 {
     if (const auto problem = problemWithName(u"name of the rule group"_s, group.name))
         return fail(ErrorCode::InvalidInput, *problem);
-    if (group.interval.count() <= 0 || group.interval % schedulerStep != std::chrono::seconds(0))
-        return fail(
-            ErrorCode::InvalidInput,
-            u"interval: expected a multiple of %1 seconds above 0, got %2"_s.arg(schedulerStep.count()).arg(group.interval.count()));
+    if (auto good = checkGroupInterval(group.interval); !good)
+        return good;
     if (group.rules.size() > mostRulesInGroup)
         return fail(ErrorCode::InvalidInput,
                     u"the group has %1 rules: at most %2 are accepted"_s.arg(group.rules.size()).arg(mostRulesInGroup));

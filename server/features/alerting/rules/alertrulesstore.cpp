@@ -2,39 +2,15 @@
 
 #include "features/alerting/rules/alertchange.h"
 #include "features/alerting/rules/alertruledefinition.h"
+#include "features/alerting/rules/rulerows.h"
+#include "features/alerting/rules/ruleversionsstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-const QString selectRule =
-    u"SELECT r.id, r.org_id, r.uid, r.folder_uid, COALESCE(f.title, ''), r.rule_group, r.group_index, r.interval_s, r.title, r.is_paused,"
-    " r.version, r.provenance, r.dashboard_uid, r.panel_id, r.updated_at, r.definition"
-    " FROM alert_rule r LEFT JOIN folder f ON f.org_id = r.org_id AND f.uid = r.folder_uid"_s;
 const QString inOrder = u" ORDER BY r.org_id, r.folder_uid, r.rule_group, r.group_index, r.id"_s;
-
-AlertRule readRule(const Row &row)
-{
-    AlertRule rule;
-    rule.id = row.integer(0);
-    rule.orgId = row.id<OrgId>(1);
-    rule.uid = row.text(2);
-    rule.folderUid = row.text(3);
-    rule.folderTitle = row.text(4);
-    rule.group = row.text(5);
-    rule.groupIndex = static_cast<int>(row.integer(6));
-    rule.interval = std::chrono::seconds(row.integer(7));
-    rule.title = row.text(8);
-    rule.isPaused = row.truth(9);
-    rule.version = static_cast<int>(row.integer(10));
-    rule.provenance = row.text(11);
-    rule.dashboardUid = row.text(12);
-    rule.panelId = row.integer(13);
-    rule.updatedAt = row.integer(14);
-    readDefinition(row.utf8(15), rule);
-    return rule;
-}
 
 /// Of the columns that insert() and update() write alike.
 SqlValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
@@ -59,12 +35,12 @@ SqlValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
 
 Result<std::vector<AlertRule>> AlertRulesStore::select(const QString &conditions, const SqlValues &values)
 {
-    return m_database.select(selectRule + conditions + inOrder, values, readRule);
+    return m_database.select(selectRuleRows() + conditions + inOrder, values, readRuleRow);
 }
 
 Result<std::optional<AlertRule>> AlertRulesStore::selectOne(const QString &conditions, const SqlValues &values)
 {
-    return m_database.selectOne(selectRule + conditions, values, readRule);
+    return m_database.selectOne(selectRuleRows() + conditions, values, readRuleRow);
 }
 
 Result<qint64> AlertRulesStore::lastChange()
@@ -81,19 +57,34 @@ Result<std::vector<AlertRule>> AlertRulesStore::list(OrgId orgId, const Filter &
 {
     QString conditions = u" WHERE r.org_id = ?"_s;
     SqlValues values{orgId};
-    const std::pair<QString, QString> wanted[] = {
-        {u"r.folder_uid"_s, filter.folderUid}, {u"r.rule_group"_s, filter.group}, {u"r.dashboard_uid"_s, filter.dashboardUid}};
+    const std::pair<QString, QString> wanted[] = {{u"r.folder_uid"_s, filter.folderUid},
+                                                  {u"r.rule_group"_s, filter.group},
+                                                  {u"r.dashboard_uid"_s, filter.dashboardUid},
+                                                  {u"r.uid"_s, filter.uid}};
     for (const auto &[column, value] : wanted) {
         if (value.isEmpty())
             continue;
         conditions += u" AND %1 = ?"_s.arg(column);
         values.emplace_back(value);
     }
-    if (filter.panelId != 0) {
-        conditions += u" AND r.panel_id = ?"_s;
-        values.emplace_back(filter.panelId);
+    const std::pair<QString, qint64> numbers[] = {
+        {u" AND r.panel_id = ?"_s, filter.panelId}, {u" AND r.id = ?"_s, filter.id}, {u" AND r.change_no > ?"_s, filter.changedAfter}};
+    for (const auto &[condition, value] : numbers) {
+        if (value == 0)
+            continue;
+        conditions += condition;
+        values.emplace_back(value);
     }
+    if (filter.isOfPanel)
+        conditions += u" AND r.dashboard_uid <> '' AND r.panel_id > 0"_s;
+    if (filter.mayHaveOwnRoutes)
+        conditions += u" AND r.definition LIKE '%notification%'"_s;
     return select(conditions, values);
+}
+
+Result<std::vector<qint64>> AlertRulesStore::ids(OrgId orgId)
+{
+    return m_database.select(u"SELECT id FROM alert_rule WHERE org_id = ?"_s, {orgId}, [](const Row &row) { return row.integer(0); });
 }
 
 Result<std::optional<AlertRule>> AlertRulesStore::find(OrgId orgId, const QString &uid)
@@ -122,6 +113,8 @@ Result<qint64> AlertRulesStore::insert(const AlertRule &rule, qint64 change, con
 
 Result<bool> AlertRulesStore::update(const AlertRule &rule, qint64 change, const QString &by)
 {
+    if (const auto kept = RuleVersionsStore(m_database).keep(rule.orgId, rule.uid); !kept)
+        return tl::unexpected(kept.error());
     return m_database
         .execute(u"UPDATE alert_rule SET folder_uid = ?, rule_group = ?, group_index = ?, interval_s = ?, title = ?, is_paused = ?,"
                  " change_no = ?, provenance = ?, dashboard_uid = ?, panel_id = ?, definition = ?, updated_by = ?, version = version + 1,"
@@ -132,26 +125,33 @@ Result<bool> AlertRulesStore::update(const AlertRule &rule, qint64 change, const
 
 Result<void> AlertRulesStore::releaseTitle(OrgId orgId, const QString &uid)
 {
+    if (auto kept = RuleVersionsStore(m_database).keep(orgId, uid); !kept)
+        return kept;
     // No title begins with a control character.
     return m_database.execute(u"UPDATE alert_rule SET title = ? WHERE org_id = ? AND uid = ?"_s, {QChar(u'\u0001') + uid, orgId, uid})
         .map([](qint64) {});
 }
 
-Result<bool> AlertRulesStore::remove(OrgId orgId, const QString &uid)
+Result<bool> AlertRulesStore::remove(OrgId orgId, const QString &uid, const QString &by)
 {
+    if (const auto kept = RuleVersionsStore(m_database).putInBin(orgId, u"uid"_s, uid, by); !kept)
+        return tl::unexpected(kept.error());
     return m_database.execute(u"DELETE FROM alert_rule WHERE org_id = ? AND uid = ?"_s, {orgId, uid}).map(anyRow);
 }
 
-Result<qint64> AlertRulesStore::countIn(OrgId orgId, const QString &folderUid)
+Result<qint64> AlertRulesStore::countIn(OrgId orgId, const QString &folderUid, Counted counted)
 {
+    const QString which = counted == Counted::All ? QString() : u" AND provenance <> '%1'"_s.arg(dashboardProvenance);
     return m_database
-        .selectOne(u"SELECT COUNT(*) FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s, {orgId, folderUid},
+        .selectOne(u"SELECT COUNT(*) FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s + which, {orgId, folderUid},
                    [](const Row &row) { return row.integer(0); })
         .map([](const std::optional<qint64> &count) { return count.value_or(0); });
 }
 
-Result<void> AlertRulesStore::removeIn(OrgId orgId, const QString &folderUid)
+Result<void> AlertRulesStore::removeIn(OrgId orgId, const QString &folderUid, const QString &by)
 {
+    if (auto kept = RuleVersionsStore(m_database).putInBin(orgId, u"folder_uid"_s, folderUid, by); !kept)
+        return kept;
     return m_database.execute(u"DELETE FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s, {orgId, folderUid}).map([](qint64) {});
 }
 

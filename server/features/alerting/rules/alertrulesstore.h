@@ -21,9 +21,15 @@ public:
     {
         QString folderUid{}, group{}, dashboardUid{};
         qint64 panelId = 0;
+        QString uid{};
+        qint64 id = 0;
+        qint64 changedAfter = 0; // number of a change
+        bool isOfPanel = false;
+        bool mayHaveOwnRoutes = false; // all that name contact points, and perhaps more
     };
     /// In the order of folder, group and place.
     [[nodiscard]] Result<std::vector<AlertRule>> list(OrgId orgId, const Filter &filter);
+    [[nodiscard]] Result<std::vector<qint64>> ids(OrgId orgId);
     [[nodiscard]] Result<std::optional<AlertRule>> find(OrgId orgId, const QString &uid);
     [[nodiscard]] Result<std::optional<AlertRule>> findByTitle(OrgId orgId, const QString &folderUid, const QString &title);
 
@@ -36,11 +42,13 @@ public:
     Result<bool> update(const AlertRule &rule, qint64 change, const QString &by);
     /// Gives a rule a title that no other can have, until update() gives it the one it gets: for rules that swap theirs.
     Result<void> releaseTitle(OrgId orgId, const QString &uid);
-    Result<bool> remove(OrgId orgId, const QString &uid);
+    /// Into the bin, as with removeIn().
+    Result<bool> remove(OrgId orgId, const QString &uid, const QString &by = {});
 
     // For changes of folders:
-    [[nodiscard]] Result<qint64> countIn(OrgId orgId, const QString &folderUid);
-    Result<void> removeIn(OrgId orgId, const QString &folderUid);
+    enum class Counted { All, WithoutDashboardAlerts };
+    [[nodiscard]] Result<qint64> countIn(OrgId orgId, const QString &folderUid, Counted counted = Counted::All);
+    Result<void> removeIn(OrgId orgId, const QString &folderUid, const QString &by = {});
     /// The folder's rules belong to the one of @p uid, which may be the same under another title.
     Result<void> moveFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 change);
 

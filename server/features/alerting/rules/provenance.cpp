@@ -1,5 +1,7 @@
 #include "features/alerting/rules/provenance.h"
 
+#include "features/alerting/rules/rulerows.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -14,6 +16,10 @@ Result<void> checkProvenance(const QString &stored, ChangedBy way, const QString
     const bool isAllowed = stored.isEmpty() || way == ChangedBy::File || (stored == "api"_L1 && way != ChangedBy::People);
     if (isAllowed)
         return {};
+    if (stored == dashboardProvenance)
+        return fail(ErrorCode::Conflict,
+                    u"%1 follows a panel's alert: change it in the dashboard, or import it as a rule of its own"_s.arg(what),
+                    u"alerting.provenanceMismatch"_s);
     return fail(ErrorCode::Conflict,
                 u"%1 was provisioned by %2 and can only be changed there"_s.arg(what, stored == "api"_L1 ? u"the API"_s : u"a file"_s),
                 u"alerting.provenanceMismatch"_s);

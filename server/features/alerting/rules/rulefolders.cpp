@@ -1,5 +1,7 @@
 #include "features/alerting/rules/rulefolders.h"
 
+#include "features/alerting/rules/rulerows.h"
+
 #include <algorithm>
 #include <map>
 
@@ -8,12 +10,28 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Nullopt if there is no such folder.
-std::optional<SecuredObject> securedFolder(const OrgContent &content, const QString &uid)
+std::vector<FolderId> idsDownToFolder(const OrgContent &content, const QString &uid)
 {
     std::vector<FolderId> path;
     for (const FolderEntry *each : content.path(uid))
         path.push_back(each->id);
+    return path;
+}
+
+/// Nullopt unless the rule has the rights of a dashboard.
+std::optional<SecuredObject> securedDashboardOf(const OrgContent &content, const AlertRule &rule)
+{
+    const bool isOfDashboard = rule.provenance == dashboardProvenance || rule.folderUid == generalRuleFolder;
+    const DashboardEntry *dashboard = isOfDashboard ? content.dashboard(rule.dashboardUid) : nullptr;
+    if (!dashboard)
+        return std::nullopt;
+    return SecuredObject::dashboard(dashboard->id, idsDownToFolder(content, dashboard->folderUid));
+}
+
+/// Nullopt if there is no such folder.
+std::optional<SecuredObject> securedFolder(const OrgContent &content, const QString &uid)
+{
+    std::vector<FolderId> path = idsDownToFolder(content, uid);
     if (path.empty())
         return std::nullopt;
     const FolderId id = path.back();
@@ -40,7 +58,17 @@ Result<RuleFolders::Folder> RuleFolders::find(const Principal &caller, const QSt
 
 Result<void> RuleFolders::require(const Principal &caller, const QString &uid, Right least)
 {
-    const auto secured = m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) { return securedFolder(content, uid); });
+    AlertRule inFolder;
+    inFolder.folderUid = uid;
+    return require(caller, inFolder, least);
+}
+
+Result<void> RuleFolders::require(const Principal &caller, const AlertRule &rule, Right least)
+{
+    const auto secured = m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
+        const auto dashboard = securedDashboardOf(content, rule);
+        return dashboard ? dashboard : securedFolder(content, rule.folderUid);
+    });
     if (!secured)
         return tl::unexpected(secured.error());
     if (!*secured)
@@ -48,25 +76,30 @@ Result<void> RuleFolders::require(const Principal &caller, const QString &uid, R
     return m_permissions.require(caller, **secured, least, least >= Right::Edit ? u"alert.rules:write"_s : u"alert.rules:read"_s);
 }
 
-Result<std::vector<AlertRule>> RuleFolders::visible(const Principal &caller, std::vector<AlertRule> rules)
+Result<std::vector<Right>> RuleFolders::rightsOn(const Principal &caller, const std::vector<const AlertRule *> &rules)
 {
+    if (caller.role == OrgRole::Admin)
+        return std::vector(rules.size(), Right::Admin);
     const auto rights = m_permissions.rightsOf(caller);
     if (!rights)
         return tl::unexpected(rights.error());
-    if (const auto same = rights->uniform())
-        return *same >= Right::View ? std::move(rules) : std::vector<AlertRule>();
     return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
-        std::map<QString, bool> isVisible; // by folder
-        std::erase_if(rules, [&](const AlertRule &rule) {
-            const auto [folder, isNew] = isVisible.try_emplace(rule.folderUid, false);
-            if (isNew) {
-                const auto secured = securedFolder(content, rule.folderUid);
-                folder->second = secured && rights->allows(*secured, Right::View);
-            }
-            return !folder->second;
-        });
-        return std::move(rules);
+        std::map<QString, Right> byFolder;
+        std::vector<Right> found;
+        for (const AlertRule *rule : rules) {
+            const auto [folder, isNew] = byFolder.try_emplace(rule->folderUid, Right::None);
+            if (const auto secured = isNew ? securedFolder(content, rule->folderUid) : std::nullopt)
+                folder->second = rights->on(*secured);
+            const auto dashboard = securedDashboardOf(content, *rule);
+            found.push_back(dashboard ? rights->on(*dashboard) : folder->second);
+        }
+        return found;
     });
+}
+
+Result<std::vector<AlertRule>> RuleFolders::visible(const Principal &caller, std::vector<AlertRule> rules)
+{
+    return allowed(caller, std::move(rules), Right::View, [](const AlertRule &rule) { return &rule; });
 }
 
 } // namespace mdash

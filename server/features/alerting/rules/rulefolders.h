@@ -22,10 +22,30 @@ public:
     [[nodiscard]] Result<Folder> find(const Principal &caller, const QString &uidOrTitle, Right least);
     /// Fails with Forbidden. Rules of a folder that is gone are the administrators'.
     [[nodiscard]] Result<void> require(const Principal &caller, const QString &uid, Right least);
+    /// The same for a rule. One that follows a panel's alert, or lies in no folder, has the rights of its dashboard.
+    [[nodiscard]] Result<void> require(const Principal &caller, const AlertRule &rule, Right least);
+    /// Those of @p items on whose rule, to which @p ruleOf points, the caller has the right @p least.
+    template<class Item, class RuleOf>
+    [[nodiscard]] Result<std::vector<Item>> allowed(const Principal &caller, std::vector<Item> items, Right least, RuleOf ruleOf)
+    {
+        std::vector<const AlertRule *> rules;
+        rules.reserve(items.size());
+        for (const Item &item : items)
+            rules.push_back(ruleOf(item));
+        return rightsOn(caller, rules).map([&](const std::vector<Right> &rights) {
+            std::vector<Item> kept;
+            for (std::size_t i = 0; i < items.size(); ++i) {
+                if (rights[i] >= least)
+                    kept.push_back(std::move(items[i]));
+            }
+            return kept;
+        });
+    }
     /// Those of @p rules that the caller may see.
     [[nodiscard]] Result<std::vector<AlertRule>> visible(const Principal &caller, std::vector<AlertRule> rules);
 
 private:
+    Result<std::vector<Right>> rightsOn(const Principal &caller, const std::vector<const AlertRule *> &rules);
     ContentStore &m_content;
     ContentCatalogue &m_catalogue;
     PermissionsService &m_permissions;

@@ -1,0 +1,130 @@
+#include "features/alerting/alerts/rulestatesfilter.h"
+
+#include "base/utf8.h"
+#include "features/alerting/alerts/rulestatesjson.h"
+#include "features/alerting/routing/matchertext.h"
+#include "features/alerting/rules/rulereceivers.h"
+
+#include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Prometheus ends the names of lists with [].
+QStringList filterValues(const Request &request, const std::string &name)
+{
+    QStringList values = request.queryAll(name) + request.queryAll(name + "[]");
+    values.removeAll(QString());
+    return values;
+}
+
+bool filterAllows(const QStringList &wanted, const QString &given)
+{
+    return wanted.isEmpty() || wanted.contains(given);
+}
+
+/// As silences have it, or with the number of its operator as `type`, or as text.
+Result<std::vector<LabelMatcher>> readMatcherParameter(const std::string &text)
+{
+    const auto list = JsonDocument::parse('[' + text + ']');
+    if (!list || list->root().size() != 1)
+        return parseMatchers(text);
+    const JsonValue object = list->root().elements().at(0);
+    const qint64 type = object.member("type").integer(-1);
+    if (type < 0 || type > static_cast<qint64>(LabelMatcher::Operator::MatchesNot))
+        return readMatchers(list->root());
+    const LabelMatcher matcher{std::string(object.member("name").string()), static_cast<LabelMatcher::Operator>(type),
+                               std::string(object.member("value").string())};
+    return checkMatcher(matcher).map([&] { return std::vector{matcher}; });
+}
+
+} // namespace
+
+Result<void> RuleStatesFilter::readChoices(const Request &request)
+{
+    const std::tuple<const char *, QStringList *, QString> choices[] = {
+        {"rule_type", &m_types, u"alerting, recording"_s},
+        {"health", &m_healths, u"ok, error, nodata, unknown"_s},
+        {"state", &m_states, u"firing, alerting, pending, recovering, inactive, normal, nodata, error"_s}};
+    for (const auto &[name, into, known] : choices) {
+        for (const QString &value : filterValues(request, name)) {
+            if (!known.split(u", "_s).contains(value.toLower()))
+                return fail(ErrorCode::InvalidInput, u"%1: expected one of %2, got \"%3\""_s.arg(fromUtf8(name), known, value));
+            into->append(value.toLower());
+        }
+    }
+    if (m_states.contains("firing"_L1))
+        m_states << u"alerting"_s << u"recovering"_s;
+    if (m_states.contains("inactive"_L1))
+        m_states << u"normal"_s;
+    return {};
+}
+
+Result<RuleStatesFilter> RuleStatesFilter::read(const Request &request)
+{
+    const auto text = [&](std::string_view name) { return request.query(name).value_or(QString()); };
+    const auto single = [](const QStringList &values) { return values.size() == 1 ? values.front() : QString(); };
+    RuleStatesFilter filter;
+    filter.m_uids = filterValues(request, "rule_uid");
+    filter.m_names = filterValues(request, "rule_name");
+    filter.m_groups = filterValues(request, "rule_group");
+    filter.m_sources = filterValues(request, "datasource_uid");
+    filter.m_receivers = filterValues(request, "receiver_name");
+    filter.m_inName = text("search.rule_name");
+    filter.m_inGroup = text("search.rule_group");
+    filter.m_inFolder = text("search.folder");
+    filter.m_stored = {.folderUid = text("folder_uid"),
+                       .group = single(filter.m_groups),
+                       .dashboardUid = text("dashboard_uid"),
+                       .panelId = request.queryInteger("panel_id", 0),
+                       .uid = single(filter.m_uids)};
+    if (filter.m_stored.panelId != 0 && filter.m_stored.dashboardUid.isEmpty())
+        return fail(ErrorCode::InvalidInput, u"panel_id: expected dashboard_uid with it"_s);
+    for (const QString &each : filterValues(request, "matcher")) {
+        const auto matchers = readMatcherParameter(each.toStdString());
+        if (!matchers)
+            return tl::unexpected(matchers.error());
+        std::ranges::copy(*matchers, std::back_inserter(filter.m_matchers));
+    }
+    return filter.readChoices(request).map([&] { return std::move(filter); });
+}
+
+bool RuleStatesFilter::takesDefinition(const AlertRule &rule) const
+{
+    const auto isWantedSource = [&](const AlertQuery &query) { return m_sources.contains(fromUtf8(query.datasourceUid)); };
+    const auto isWantedReceiver = [&](const QString &name) { return m_receivers.contains(name); };
+    return filterAllows(m_uids, rule.uid) && filterAllows(m_names, rule.title) && filterAllows(m_groups, rule.group) &&
+           filterAllows(m_types, isRecordingRule(rule) ? u"recording"_s : u"alerting"_s) &&
+           rule.title.contains(m_inName, Qt::CaseInsensitive) && rule.group.contains(m_inGroup, Qt::CaseInsensitive) &&
+           rule.folderTitle.contains(m_inFolder, Qt::CaseInsensitive) &&
+           (m_sources.isEmpty() || std::ranges::any_of(rule.data, isWantedSource)) &&
+           (m_receivers.isEmpty() || std::ranges::any_of(ownReceiversOf(rule), isWantedReceiver));
+}
+
+bool RuleStatesFilter::takes(const AlertRuleStanding &standing) const
+{
+    const QString health = fromUtf8(healthOf(standing));
+    if (!takesDefinition(standing.rule) || !filterAllows(m_healths, health))
+        return false;
+    const auto &instances = standing.state.instances;
+    const auto isInWantedState = [&](const AlertInstance &each) {
+        return each.state == AlertState::Recovering && m_states.contains("recovering"_L1);
+    };
+    const QString state = fromUtf8(stateOf(standing)).replace("firing"_L1, "alerting"_L1).replace("inactive"_L1, "normal"_L1);
+    if (!filterAllows(m_states, state) && !m_states.contains(health) && std::ranges::none_of(instances, isInWantedState))
+        return false;
+    const auto isMatched = [&](const Labels &labels) { return matchesAll(m_matchers, labels); };
+    if (instances.empty() && standing.state.normal.labels.empty())
+        return isMatched(standing.rule.labels);
+    return std::ranges::any_of(instances, isMatched, &AlertInstance::labels) ||
+           std::ranges::any_of(standing.state.normal.labels, isMatched);
+}
+
+bool RuleStatesFilter::takes(AlertState state, const Labels &labels) const
+{
+    return (m_states.isEmpty() || m_states.contains(nameOf(state), Qt::CaseInsensitive)) && matchesAll(m_matchers, labels);
+}
+
+} // namespace mdash

@@ -1,0 +1,41 @@
+#include "features/alerting/rules/ruleeditorfeature.h"
+
+#include "features/alerting/rules/ruleeditorroutes.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+std::vector<PeriodicJob> RuleEditorNode::jobs(NodeBase &)
+{
+    return {guardedJob(u"alert-rule-versions"_s, std::chrono::hours(1),
+                       [](Database &database) { return RuleVersionsStore(database).removeOld(Jobs::batchRows); })};
+}
+
+struct RuleEditorWorker::Rooms
+{
+    Rooms(Database &database, RuleCatalogue &catalogue, AlertingWorker &alerting, DataSourceRegistry &sources)
+        : tallies(database), versionsStore(database), list(catalogue, alerting.rulesStore, tallies, alerting.folders),
+          versions(versionsStore, alerting.rules, alerting.folders), routes(list, alerting.rules, versions, alerting.folders, sources)
+    {}
+
+    RuleTalliesStore tallies;
+    RuleVersionsStore versionsStore;
+    RuleListService list;
+    RuleVersionsService versions;
+    RuleEditorRoutes routes;
+};
+
+RuleEditorWorker::RuleEditorWorker(WorkerBase &worker, Needs needs)
+    : m_rooms(std::make_unique<Rooms>(worker.database, needs.get<RuleEditorNode>().catalogue, needs.get<AlertingWorker>(),
+                                      needs.get<DataSourcesWorker>().service))
+{}
+
+RuleEditorWorker::~RuleEditorWorker() = default;
+
+void RuleEditorWorker::declare(Router &router)
+{
+    m_rooms->routes.declare(router);
+}
+
+} // namespace mdash

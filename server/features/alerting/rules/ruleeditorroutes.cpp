@@ -1,0 +1,214 @@
+#include "features/alerting/rules/ruleeditorroutes.h"
+
+#include "api/describedjson.h"
+#include "base/utf8.h"
+#include "features/alerting/routing/matchertext.h"
+#include "features/alerting/rules/alertrulejson.h"
+#include "features/alerting/rules/bulkedit.h"
+#include "features/dashboards/dashboarddifference.h"
+
+#include <QSet>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+Result<RuleSearch> readRuleSearch(const Request &request)
+{
+    constexpr qint64 usualRules = 100, mostRules = 10'000;
+    const auto text = [&](std::string_view name) { return request.query(name).value_or(QString()); };
+    RuleSearch search;
+    search.words = text("query").split(u' ', Qt::SkipEmptyParts);
+    search.states = request.queryAll("state");
+    search.states.removeAll(QString());
+    search.folderUid = text("folderUid");
+    search.group = text("group");
+    search.datasourceUid = text("datasourceUid");
+    search.receiver = text("receiver");
+    search.dashboardUid = text("dashboardUid");
+    search.limit = request.queryInteger("limit", usualRules);
+    search.offset = request.queryInteger("offset", 0);
+    if (search.limit < 0 || search.limit > mostRules)
+        return fail(ErrorCode::InvalidInput, u"limit: expected 0 to %1, got %2"_s.arg(mostRules).arg(search.limit));
+    if (search.offset < 0)
+        return fail(ErrorCode::InvalidInput, u"offset: expected 0 or more, got %1"_s.arg(search.offset));
+    for (const QString &each : request.queryAll("matcher")) {
+        const auto matchers = each.isEmpty() ? std::vector<LabelMatcher>() : parseMatchers(each.toStdString());
+        if (!matchers)
+            return tl::unexpected(matchers.error());
+        std::ranges::copy(*matchers, std::back_inserter(search.matchers));
+    }
+    return search;
+}
+
+RawJson provisionedFormOf(const AlertRule &rule)
+{
+    return {jsonBody([&](JsonWriter &json) { writeProvisionedRule(json, rule); })};
+}
+
+std::vector<RuleChange> changesOfRule(const AlertRule &before, const AlertRule &after)
+{
+    const auto comparable = [](const AlertRule &rule) {
+        return JsonDocument::parse(withMembersOfObject(provisionedFormOf(rule).text,
+                                                       {{"updated", "0"}, {"intervalSeconds", std::to_string(rule.interval.count())}}));
+    };
+    const auto side = [](const std::string &text) { return text.empty() ? RawJson() : RawJson{text}; };
+    const auto former = comparable(before), later = comparable(after);
+    std::vector<RuleChange> changes;
+    for (const JsonDifference &each : (former && later) ? differencesOf(former->root(), later->root()) : std::vector<JsonDifference>())
+        changes.push_back({each.path, side(each.before), side(each.after)});
+    return changes;
+}
+
+} // namespace
+
+void RuleEditorRoutes::declare(Router &router)
+{
+    const auto read = Access::to("alert.rules:read"), write = Access::to("alert.rules:write");
+    const auto create = Access::to("alert.rules:create"), erase = Access::to("alert.rules:delete");
+    const std::string rules = "/api/alerting/rules", deleted = "/api/alerting/bin";
+    router.add({Method::Get, rules, read, 1_KiB, handler(this, &RuleEditorRoutes::list)});
+    router.add({Method::Post, rules, create, 2_MiB, handler(this, &RuleEditorRoutes::save), WithoutDatabase::Fails, "alert_rule"});
+    router.add({Method::Get, rules + "/:uid", read, 1_KiB, handler(this, &RuleEditorRoutes::get)});
+    router.add({Method::Put, rules + "/:uid", write, 2_MiB, handler(this, &RuleEditorRoutes::save)});
+    router.add({Method::Delete, rules + "/:uid", erase, 1_KiB, handler(this, &RuleEditorRoutes::remove)});
+    router.add({Method::Get, rules + "/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::versions)});
+    router.add({Method::Get, "/api/ruler/grafana/api/v1/rule/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::rulerVersions)});
+    router.add({Method::Post, rules + "/:uid/restore", write, 1_KiB, handler(this, &RuleEditorRoutes::restore)});
+    router.add({Method::Post, "/api/alerting/bulk-edit", write, 1_MiB, handler(this, &RuleEditorRoutes::editMany)});
+    router.add({Method::Get, deleted, read, 1_KiB, handler(this, &RuleEditorRoutes::bin)});
+    router.add({Method::Post, deleted + "/:uid/restore", create, 1_KiB, handler(this, &RuleEditorRoutes::undelete), WithoutDatabase::Fails,
+                "alert_rule"});
+    router.add({Method::Delete, deleted + "/:uid", erase, 1_KiB, handler(this, &RuleEditorRoutes::purge)});
+}
+
+Result<Response> RuleEditorRoutes::formOf(const Principal &caller, const Result<AlertRule> &rule)
+{
+    if (!rule)
+        return tl::unexpected(rule.error());
+    const bool canEdit = rule->provenance.isEmpty() && m_folders.require(caller, *rule, Right::Edit);
+    return Response::json(jsonOf(RuleForm{provisionedFormOf(*rule), rule->interval.count(), rule->version, canEdit}));
+}
+
+Result<Response> RuleEditorRoutes::list(const Request &request, const Principal &caller)
+{
+    return readRuleSearch(request)
+        .and_then([&](const RuleSearch &search) { return m_list.page(caller, search); })
+        .map([](const RuleListPage &page) { return Response::json(jsonOf(page)); });
+}
+
+Result<Response> RuleEditorRoutes::get(const Request &request, const Principal &caller)
+{
+    return formOf(caller, m_rules.find(caller, request.param("uid")));
+}
+
+Result<Response> RuleEditorRoutes::save(const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    if (!document)
+        return tl::unexpected(document.error());
+    BodyReader body(document->root());
+    const JsonValue given = body.requiredObject("rule");
+    RuleSaving saving{.knownVersion = body.version("version")};
+    if (const auto seconds = body.optionalInteger("intervalSeconds"))
+        saving.groupInterval = std::chrono::seconds(*seconds);
+    auto rule = body.done().and_then([&] { return readProvisionedRule(given); });
+    if (!rule)
+        return tl::unexpected(rule.error());
+    if (request.method == Method::Post)
+        return formOf(caller, m_rules.create(caller, *std::move(rule), ChangedBy::People, saving));
+    rule->uid = request.param("uid");
+    return formOf(caller, m_rules.update(caller, *std::move(rule), ChangedBy::People, saving));
+}
+
+Result<Response> RuleEditorRoutes::remove(const Request &request, const Principal &caller)
+{
+    return m_rules.remove(caller, request.param("uid"), ChangedBy::People).map([] { return Response::message("rule deleted"); });
+}
+
+Result<Response> RuleEditorRoutes::editMany(const Request &request, const Principal &caller)
+{
+    const auto edit = request.json().and_then([](const JsonDocument &body) { return readBulkEdit(body.root()); });
+    if (!edit)
+        return tl::unexpected(edit.error());
+    if (!edit->toDatasource.empty()) {
+        const auto source = m_sources.find(caller.orgId, {{}, edit->toDatasource});
+        if (!source && source.error().code != ErrorCode::NotFound)
+            return tl::unexpected(source.error());
+        if (!source || !*source)
+            return badRequestData(u"datasource.to: there is no data source with uid \"%1\""_s.arg(fromUtf8(edit->toDatasource)));
+    }
+    return m_rules.updateMany(caller, *edit).map([&](const QStringList &uids) {
+        const QSet<QString> changed(uids.begin(), uids.end());
+        BulkEditOutcome outcome;
+        for (const QString &uid : edit->uids)
+            (changed.contains(uid) ? outcome.changed : outcome.unchanged).append(uid);
+        return Response::json(jsonOf(outcome));
+    });
+}
+
+Result<Response> RuleEditorRoutes::versions(const Request &request, const Principal &caller)
+{
+    return m_versions.versions(caller, request.param("uid")).map([](const std::vector<PastRule> &all) {
+        RuleVersionList answer;
+        for (std::size_t i = 0; i < all.size(); ++i) {
+            const AlertRule &rule = all[i].rule;
+            answer.versions.push_back({rule.version, rule.updatedAt, all[i].updatedBy, provisionedFormOf(rule),
+                                       i + 1 < all.size() ? changesOfRule(all[i + 1].rule, rule) : std::vector<RuleChange>()});
+        }
+        return Response::json(jsonOf(answer));
+    });
+}
+
+Result<Response> RuleEditorRoutes::rulerVersions(const Request &request, const Principal &caller)
+{
+    return m_versions.versions(caller, request.param("uid")).map([](const std::vector<PastRule> &all) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginArray();
+            for (const PastRule &each : all)
+                writeRulerRule(json, each.rule);
+            json.endArray();
+        }));
+    });
+}
+
+Result<Response> RuleEditorRoutes::restore(const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    if (!document)
+        return tl::unexpected(document.error());
+    BodyReader body(document->root());
+    const int version = body.version("version");
+    if (version < 1)
+        body.refuse("version", u"the number of a version"_s);
+    return formOf(caller, body.done().and_then([&] { return m_versions.restore(caller, request.param("uid"), version); }));
+}
+
+Result<Response> RuleEditorRoutes::bin(const Request &, const Principal &caller)
+{
+    return m_versions.bin(caller).map([](const std::vector<PastRule> &all) {
+        RuleBin answer;
+        for (const PastRule &each : all)
+            answer.rules.push_back(
+                {each.rule.uid, each.rule.title, each.rule.folderTitle, each.rule.group, each.deletedAt, each.deletedBy});
+        return Response::json(jsonOf(answer));
+    });
+}
+
+Result<Response> RuleEditorRoutes::undelete(const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    if (!document)
+        return tl::unexpected(document.error());
+    BodyReader body(document->root());
+    const QString folderUid = body.text("folderUid");
+    return formOf(caller, body.done().and_then([&] { return m_versions.undelete(caller, request.param("uid"), folderUid); }));
+}
+
+Result<Response> RuleEditorRoutes::purge(const Request &request, const Principal &caller)
+{
+    return m_versions.purge(caller, request.param("uid")).map([] { return Response::message("rule deleted for good"); });
+}
+
+} // namespace mdash

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "features/alerting/rules/rulelistservice.h"
+#include "features/alerting/rules/ruleversionsservice.h"
+#include "features/datasources/datasourceregistry.h"
+#include "platform/http/router.h"
+
+namespace mdash {
+
+/// `/api/alerting/` rules, bin and bulk-edit: single rules as people's editors list, change and bring back. One per worker.
+class RuleEditorRoutes
+{
+public:
+    RuleEditorRoutes(RuleListService &list, AlertRulesService &rules, RuleVersionsService &versions, RuleFolders &folders,
+                     DataSourceRegistry &sources)
+        : m_list(list), m_rules(rules), m_versions(versions), m_folders(folders), m_sources(sources)
+    {}
+    void declare(Router &router);
+
+private:
+    Result<Response> list(const Request &request, const Principal &caller);
+    Result<Response> get(const Request &request, const Principal &caller);
+    Result<Response> save(const Request &request, const Principal &caller);
+    Result<Response> remove(const Request &request, const Principal &caller);
+    Result<Response> editMany(const Request &request, const Principal &caller);
+    Result<Response> versions(const Request &request, const Principal &caller);
+    Result<Response> rulerVersions(const Request &request, const Principal &caller);
+    Result<Response> restore(const Request &request, const Principal &caller);
+    Result<Response> bin(const Request &request, const Principal &caller);
+    Result<Response> undelete(const Request &request, const Principal &caller);
+    Result<Response> purge(const Request &request, const Principal &caller);
+    Result<Response> formOf(const Principal &caller, const Result<AlertRule> &rule);
+
+    RuleListService &m_list;
+    AlertRulesService &m_rules;
+    RuleVersionsService &m_versions;
+    RuleFolders &m_folders;
+    DataSourceRegistry &m_sources;
+};
+
+} // namespace mdash

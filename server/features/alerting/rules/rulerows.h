@@ -1,0 +1,17 @@
+#pragma once
+
+#include "features/alerting/rules/alertrule.h"
+#include "platform/storage/row.h"
+
+namespace mdash {
+
+/// AlertRule::provenance of a rule that follows the `alert` block of a panel.
+inline constexpr QLatin1StringView dashboardProvenance("dashboard");
+/// AlertRule::folderUid of such a rule whose dashboard lies in no folder.
+inline constexpr QLatin1StringView generalRuleFolder("general");
+
+/// SELECT from alert_rule, called r: the 16 columns that readRuleRow() reads, then @p more.
+[[nodiscard]] QString selectRuleRows(const QString &more = {});
+[[nodiscard]] AlertRule readRuleRow(const Row &row);
+
+} // namespace mdash

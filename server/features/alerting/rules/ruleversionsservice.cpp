@@ -1,0 +1,62 @@
+#include "features/alerting/rules/ruleversionsservice.h"
+
+#include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+Result<std::vector<PastRule>> RuleVersionsService::versions(const Principal &caller, const QString &uid)
+{
+    return m_rules.find(caller, uid).and_then([&](const AlertRule &rule) { return m_store.of(rule.id); });
+}
+
+Result<AlertRule> RuleVersionsService::restore(const Principal &caller, const QString &uid, int version)
+{
+    const auto all = versions(caller, uid);
+    if (!all)
+        return tl::unexpected(all.error());
+    const auto wanted = std::ranges::find(*all, version, [](const PastRule &each) { return each.rule.version; });
+    if (wanted == all->end())
+        return fail(ErrorCode::NotFound, u"version: the rule has no version %1"_s.arg(version), u"alerting.versionNotFound"_s);
+    const AlertRule &present = all->front().rule;
+    AlertRule rule = wanted->rule;
+    rule.folderUid = present.folderUid;
+    rule.group = present.group;
+    rule.isPaused = present.isPaused;
+    return m_rules.update(caller, std::move(rule), ChangedBy::People, {.knownVersion = present.version});
+}
+
+Result<std::vector<PastRule>> RuleVersionsService::bin(const Principal &caller)
+{
+    return m_store.bin(caller.orgId, {}).and_then([&](std::vector<PastRule> rules) {
+        return m_folders.allowed(caller, std::move(rules), Right::View, [](const PastRule &each) { return &each.rule; });
+    });
+}
+
+/// For whoever may change it.
+Result<AlertRule> RuleVersionsService::inBin(const Principal &caller, const QString &uid)
+{
+    const auto found = m_store.bin(caller.orgId, uid);
+    if (!found)
+        return tl::unexpected(found.error());
+    if (found->empty())
+        return fail(ErrorCode::NotFound, u"the bin has no rule with uid \"%1\""_s.arg(uid), u"alerting.ruleNotFound"_s);
+    return m_folders.require(caller, found->front().rule, Right::Edit).map([&] { return found->front().rule; });
+}
+
+Result<AlertRule> RuleVersionsService::undelete(const Principal &caller, const QString &uid, const QString &folderUid)
+{
+    return inBin(caller, uid).and_then([&](AlertRule rule) {
+        if (!folderUid.isEmpty())
+            rule.folderUid = folderUid;
+        return m_rules.create(caller, std::move(rule), ChangedBy::People, {.isFromBin = true});
+    });
+}
+
+Result<void> RuleVersionsService::purge(const Principal &caller, const QString &uid)
+{
+    return inBin(caller, uid).and_then([&](const AlertRule &rule) { return m_store.purge(rule); });
+}
+
+} // namespace mdash
