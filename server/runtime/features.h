@@ -5,6 +5,8 @@
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/delivery/alertdeliveryfeature.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
+#include "features/alerting/history/alerthistoryfeature.h"
+#include "features/alerting/rehearsal/rehearsalfeature.h"
 #include "features/alerting/rules/ruleeditorfeature.h"
 #include "features/correlations/correlationsfeature.h"
 #include "features/frontend/frontendfeature.h"
@@ -25,8 +27,8 @@ namespace mdash {
 /// What the features have once a node: thread-safe, outlives the workers. Each stands after those that it needs.
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, UsersNode, SessionsNode, ContentNode, DashboardsNode, DataSourcesNode,
-               QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, AlertDeliveryNode, AdministrationNode, HealthNode, ProvisioningNode,
-               PanelsNode, LiveNode, RuleEditorNode, LicenceNode, FrontendNode>
+               QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, AlertDeliveryNode, RehearsalNode, AdministrationNode, HealthNode,
+               ProvisioningNode, PanelsNode, LiveNode, RuleEditorNode, LicenceNode, FrontendNode>
 {
     using PartList::PartList;
 };
@@ -37,8 +39,8 @@ struct WorkerFeatureParts final
                SessionsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker, PermissionsWorker, ServiceAccountsWorker,
                ContentWorker, FoldersWorker, DashboardsWorker, SearchWorker, AccessControlWorker, StarsWorker, ShortUrlsWorker,
                DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker,
-               AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, PanelsWorker, LiveWorker,
-               RuleEditorWorker, LicenceWorker, FrontendWorker>
+               AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker,
+               RehearsalWorker, PanelsWorker, LiveWorker, RuleEditorWorker, LicenceWorker, FrontendWorker>
 {
     using PartList::PartList;
 };

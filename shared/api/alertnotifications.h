@@ -18,7 +18,7 @@ struct NotificationEntry
 {
     QString nkey, groupId, integration, receiver, title; // integration: its uid; receiver: its contact point
     QString kind; // firing, resolved, repeat or test
-    QString state; // queued, claimed, sending, sent, unknown, dead or superseded
+    QString state; // queued, claimed, sending, sent, unknown, dead, superseded or withheld
     qint64 firing = 0, resolved = 0;
     qint64 decidedAt = 0;
     std::optional<qint64> finishedAt;
@@ -26,6 +26,7 @@ struct NotificationEntry
     bool isRepeatPossible = false; // the receiver may have it more than once
     QString node; // that sends it, or did last
     QString error; // of the last attempt
+    QString inPlaceOf; // of a fallback: the contact point that failed
     friend bool operator==(const NotificationEntry &, const NotificationEntry &) = default;
 };
 template<>
@@ -43,7 +44,8 @@ inline constexpr auto members<NotificationEntry> = std::tuple{member("nkey", &No
                                                               member("attempts", &NotificationEntry::attempts),
                                                               member("repeatPossible", &NotificationEntry::isRepeatPossible),
                                                               sparse("node", &NotificationEntry::node),
-                                                              sparse("error", &NotificationEntry::error)};
+                                                              sparse("error", &NotificationEntry::error),
+                                                              sparse("inPlaceOf", &NotificationEntry::inPlaceOf)};
 
 /// Newest first.
 struct NotificationList

@@ -1,5 +1,7 @@
 // Writes the types of the HTTP API as TypeScript to the file that it is told.
+#include "api/alerthistory.h"
 #include "api/alertnotifications.h"
+#include "api/alertrehearsal.h"
 #include "api/alertrules.h"
 #include "api/cluster.h"
 #include "api/content.h"
@@ -21,6 +23,7 @@ int main(int count, char *arguments[])
     TypeScript types;
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
+    types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList>();
     types.add<NotificationList, NotificationDetails, NotificationSettlement, NotificationGroupList>();
     types.add<view::ViewRequest, view::DashboardLine, view::VariableLine, view::PanelLine, view::AnnotationsLine, view::MovedLine,

@@ -215,10 +215,10 @@ def silence(**changes):
 
 def test_a_silence_is_changed_and_ended(everybody):
     api = everybody["editor"]
-    made = ok(api("POST", SILENCES, json=silence()))["silenceID"]
+    made = ok(api("POST", SILENCES, json=silence()), 202)["silenceID"]
     one = SILENCES.removesuffix("s") + f"/{made}"
     assert ok(api("GET", one))["status"]["state"] == "pending"
-    assert ok(api("POST", SILENCES, json=silence(id=made, comment="longer", endsAt="2090-01-03T00:00:00Z")))["silenceID"] == made
+    assert ok(api("POST", SILENCES, json=silence(id=made, comment="longer", endsAt="2090-01-03T00:00:00Z")), 202)["silenceID"] == made
     assert made in [each["id"] for each in ok(api("GET", SILENCES, params={"filter": 'team="db"'}))]
     assert made not in [each["id"] for each in ok(api("GET", SILENCES, params={"filter": 'team="web"'}))]
     ok(api("DELETE", one))

@@ -59,6 +59,7 @@ const QStringList contentTables{
     u"alert_rule_version"_s,
     u"alert_config"_s,
     u"alert_silence"_s,
+    u"alert_source_reach"_s,
     u"alert_rule_state"_s,
     u"alert_instance"_s,
     u"alert_transition"_s,

@@ -46,10 +46,12 @@ Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Pr
         std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
             const bool isShown =
                 alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty()) : active;
-            const bool isReceived = receiver.isEmpty() || std::ranges::any_of(alert.groups, [&](const AlertGroupKey &each) {
-                                        return each.route->receiver == receiver;
-                                    });
-            return !isShown || !isReceived || !matchesAll(*filter, alert.instance.labels);
+            const bool isReceived =
+                receiver.isEmpty() || std::ranges::any_of(alert.groups, [&](const AlertGroupKey &each) {
+                    const LabelMatcher pattern{"name", LabelMatcher::Operator::Matches, receiver.toStdString()};
+                    return each.route->receiver == receiver || matches(pattern, {{"name", each.route->receiver.toStdString()}});
+                });
+            return !isShown || !isReceived || !Silence{.matchers = *filter}.covers(alert.instance);
         });
         return firing;
     });
@@ -71,8 +73,12 @@ void AlertmanagerRoutes::write(JsonWriter &json, const ActiveAlert &alert, qint6
     for (const std::string &hash : alert.inhibitedBy)
         json.value(hash);
     json.endArray().endObject().member("updatedAt", formatTimestamp(instance.lastTick));
-    json.member("generatorURL", m_rootUrl + "alerting/grafana/" + instance.ruleUid.toStdString() + "/view").key("labels");
-    writeLabels(json, instance.labels);
+    const auto link = instance.annotations.find("__generatorURL__");
+    const std::string page =
+        instance.ruleUid.startsWith(u'(') ? "alerting" : "alerting/grafana/" + instance.ruleUid.toStdString() + "/view";
+    json.member("generatorURL", link == instance.annotations.end() ? m_rootUrl + page : link->second);
+    json.member("ruleUid", instance.ruleUid).key("labels");
+    writeLabels(json, instance.ruleUid == receivedRuleUid ? withoutInternal(instance.labels) : instance.labels);
     json.endObject();
 }
 

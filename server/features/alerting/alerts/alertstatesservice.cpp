@@ -1,6 +1,7 @@
 #include "features/alerting/alerts/alertstatesservice.h"
 
 #include "features/alerting/rules/alertgrid.h"
+#include "features/alerting/rules/rulesettings.h"
 
 #include <algorithm>
 #include <map>
@@ -8,30 +9,35 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
-namespace {
-
-/// What keeps @p alert quiet: firing instances of other alerts that its inhibit rules name.
-std::vector<std::string> inhibitorsOf(const AlertInstance &alert, const std::vector<ActiveAlert> &firing, const NotificationConfig &config)
+OwnRoutes ReadableAlerts::routesOf(const QString &ruleUid, std::string_view otherwise, qint64 at) const
 {
-    std::vector<std::string> found;
-    for (const InhibitRule &rule : config.inhibitRules) {
-        if (!matchesAll(rule.target, alert.labels) || matchesAll(rule.source, alert.labels))
-            continue;
-        const auto hasEqualLabels = [&](const Labels &labels) {
-            return std::ranges::all_of(rule.equal, [&](const std::string &name) {
-                const auto a = labels.find(name), b = alert.labels.find(name);
-                return (a == labels.end() ? std::string() : a->second) == (b == alert.labels.end() ? std::string() : b->second);
-            });
-        };
-        for (const ActiveAlert &other : firing) {
-            if (matchesAll(rule.source, other.instance.labels) && hasEqualLabels(other.instance.labels))
-                found.push_back(other.instance.labelsHash);
-        }
-    }
-    return found;
+    const auto rule = rules.find(ruleUid);
+    return rule == rules.end() || rule->second.updatedAt > at ? ownRoutesIn(otherwise)
+                                                              : settingsOf(rule->second).value_or(RuleSettings()).routes;
 }
 
-} // namespace
+Result<ReadableAlerts> AlertStatesService::readable(const Principal &caller, const QString &ruleUid, const AlertRulesStore::Filter &filter)
+{
+    const bool isOne = !ruleUid.isEmpty() && !ruleUid.startsWith(u'(');
+    auto found =
+        isOne ? m_rules.find(caller, ruleUid).map([](const AlertRule &rule) { return std::vector{rule}; }) : m_rules.list(caller, filter);
+    if (!found && (found.error().code != ErrorCode::NotFound || caller.role != OrgRole::Admin))
+        return tl::unexpected(found.error());
+    ReadableAlerts readable;
+    std::set<QString> uids{receivedRuleUid};
+    std::set<std::string> sources;
+    for (AlertRule &rule : std::move(found).value_or(std::vector<AlertRule>())) {
+        for (const AlertQuery &query : rule.data) {
+            if (sources.insert(query.datasourceUid).second)
+                uids.insert(sourceRuleUid(query.datasourceUid));
+        }
+        const QString &uid = *uids.insert(rule.uid).first;
+        readable.rules.emplace(uid, std::move(rule));
+    }
+    if (caller.role != OrgRole::Admin)
+        readable.uids = std::move(uids);
+    return readable;
+}
 
 Result<std::vector<AlertRuleStanding>> AlertStatesService::rules(const Principal &caller, const AlertRulesStore::Filter &filter)
 {
@@ -62,30 +68,35 @@ Result<std::vector<AlertRuleStanding>> AlertStatesService::rules(const Principal
 
 Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
 {
-    auto standings = rules(caller, {});
-    const auto now = m_silences.now();
-    const auto config = m_configs.find(caller.orgId);
-    if (!standings || !now || !config)
-        return tl::unexpected(!standings ? standings.error() : !now ? now.error() : config.error());
-    const auto silences = m_silences.list(caller.orgId, *now);
-    if (!silences)
-        return tl::unexpected(silences.error());
-    FiringAlerts firing{*config, {}, *now};
-    for (AlertRuleStanding &standing : *standings) {
-        for (AlertInstance &instance : standing.state.instances) {
-            if (!instance.isFiring())
-                continue;
-            ActiveAlert &alert = firing.alerts.emplace_back();
-            alert.instance = std::move(instance);
-            alert.groups = groupsOf(**config, alert.instance.labels);
-            for (const Silence &silence : *silences) {
-                if (silence.isActiveAt(*now) && !silence.matchers.empty() && matchesAll(silence.matchers, alert.instance.labels))
-                    alert.silencedBy.append(silence.id);
-            }
+    const auto shown = readable(caller);
+    const auto now = shown.and_then([&](const auto &) { return m_silences.now(); });
+    const auto document = now.and_then([&](qint64) { return m_configs.document(caller.orgId); });
+    const auto silences = document.and_then([&](const auto &) { return m_silences.list(caller.orgId, *now); });
+    const auto instances = silences.and_then([&](const auto &) { return m_states.firing(caller.orgId); });
+    if (!instances)
+        return tl::unexpected(instances.error());
+    FiringAlerts firing{std::make_shared<const NotificationConfig>(configOf(caller.orgId, *document)), {}, *now};
+    std::vector<Labels> labels;
+    std::ranges::transform(*instances, std::back_inserter(labels), &AlertInstance::labels);
+    const Inhibitors inhibitors(firing.config->inhibitRules, labels);
+    for (const AlertInstance &instance : *instances) {
+        const bool isOfSource = instance.ruleUid.startsWith(u"(source");
+        const bool isDeleted = !instance.ruleUid.startsWith(u'(') && !shown->rules.contains(instance.ruleUid);
+        if (!shown->has(instance.ruleUid) || isDeleted)
+            continue;
+        const auto stored = isOfSource ? m_states.ownRoutes(caller.orgId, instance.ruleUid) : std::string();
+        if (!stored)
+            return tl::unexpected(stored.error());
+        ActiveAlert &alert = firing.alerts.emplace_back();
+        alert.instance = instance;
+        alert.groups = groupsOf(*firing.config, instance.labels, shown->routesOf(instance.ruleUid, *stored));
+        for (const Silence &silence : *silences) {
+            if (silence.isActiveAt(*now) && silence.covers(instance))
+                alert.silencedBy.append(silence.id);
         }
+        for (const std::size_t place : inhibitors.of(instance.labels))
+            alert.inhibitedBy.push_back((*instances)[place].labelsHash);
     }
-    for (ActiveAlert &alert : firing.alerts)
-        alert.inhibitedBy = inhibitorsOf(alert.instance, firing.alerts, **config);
     return firing;
 }
 

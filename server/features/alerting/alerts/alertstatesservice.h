@@ -2,8 +2,11 @@
 
 #include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/routing/notificationconfigstore.h"
+#include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/rules/alertrulesservice.h"
 #include "features/alerting/states/alertstatesstore.h"
+
+#include <set>
 
 namespace mdash {
 
@@ -32,6 +35,18 @@ struct FiringAlerts
     qint64 now = 0; // ms, database time
 };
 
+/// The rules that somebody may read. With them he may read received alerts, and those of the data sources that they ask.
+struct ReadableAlerts
+{
+    std::map<QString, AlertRule> rules; // by uid
+    std::optional<std::set<QString>> uids; // AlertInstance::ruleUid; none: all, also of deleted rules
+
+    [[nodiscard]] bool has(const QString &ruleUid) const { return !uids || uids->contains(ruleUid); }
+    /// @p otherwise for a rule that is not here, or was changed after @p at.
+    [[nodiscard]] OwnRoutes routesOf(const QString &ruleUid, std::string_view otherwise,
+                                     qint64 at = std::numeric_limits<qint64>::max()) const;
+};
+
 /// How things stand with alerts, read from what the cluster has written: so it is the same on each node. One per worker.
 class AlertStatesService
 {
@@ -42,6 +57,9 @@ public:
 
     /// In the order of folder, group and place.
     [[nodiscard]] Result<std::vector<AlertRuleStanding>> rules(const Principal &caller, const AlertRulesStore::Filter &filter);
+    /// With @p ruleUid, the answer may lack all others.
+    [[nodiscard]] Result<ReadableAlerts> readable(const Principal &caller, const QString &ruleUid = {},
+                                                  const AlertRulesStore::Filter &filter = {});
     [[nodiscard]] Result<FiringAlerts> firing(const Principal &caller);
 
 private:

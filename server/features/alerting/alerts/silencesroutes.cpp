@@ -17,6 +17,8 @@ void writeSilence(JsonWriter &json, const Silence &silence, qint64 now)
     json.beginObject().member("id", silence.id).key("status").beginObject().member("state", state).endObject();
     json.member("updatedAt", formatTimestamp(silence.updatedAt)).member("comment", silence.comment).member("createdBy", silence.createdBy);
     json.member("startsAt", formatTimestamp(silence.startsAt)).member("endsAt", formatTimestamp(silence.endsAt));
+    if (silence.acknowledgement)
+        json.member("acknowledgement", true);
     json.rawMember("matchers", matchersJson(silence.matchers)).endObject();
 }
 
@@ -46,6 +48,13 @@ Result<Silence> readSilence(const JsonValue &object)
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, u"silence failed validation: "_s + body.problem());
     return silence;
+}
+
+/// The field's server answers 202. Programs on Alertmanager's own client, as amtool, take anything but its 200 for a failure.
+int statusOfNewSilence(const Request &request)
+{
+    const std::string_view agent = request.header("user-agent");
+    return agent.starts_with("Go-http-client") || agent.starts_with("Alertmanager") || agent.starts_with("amtool") ? 200 : 202;
 }
 
 /// Whether a silence for such alerts is asked for: the values that it silences stand for labels.
@@ -103,8 +112,9 @@ Result<Response> SilencesRoutes::put(const Request &request, const Principal &ca
     return request.json()
         .and_then([](const JsonDocument &body) { return readSilence(body.root()); })
         .and_then([&](Silence silence) { return m_silences.put(caller, std::move(silence)); })
-        .map([](const QString &id) {
-            return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("silenceID", id).endObject(); }));
+        .map([&](const QString &id) {
+            return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("silenceID", id).endObject(); }),
+                                  statusOfNewSilence(request));
         });
 }
 

@@ -84,6 +84,8 @@ Result<QString> SilencesService::put(const Principal &caller, Silence wanted)
             return tl::unexpected(good.error());
         if (!staysItself)
             silence.id = newId;
+        else if (isSameSecond((*stored)->endsAt, silence.endsAt)) // who gives it an end of his own makes it a usual silence
+            silence.acknowledgement = (*stored)->acknowledgement;
         const auto ended = *stored && !staysItself ? expireAt(caller.orgId, **stored, *now) : Result<void>();
         return ended.and_then([&] { return m_store.put(caller.orgId, silence); })
             .and_then([&] { return m_store.removeOld(caller.orgId, *now - keptMs); })

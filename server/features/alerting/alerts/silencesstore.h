@@ -1,21 +1,9 @@
 #pragma once
 
-#include "features/alerting/routing/notificationconfig.h"
+#include "features/alerting/routing/suppression.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
-
-/// While it holds, alerts that all of its matchers match are told to nobody. Times are ms of the database's clock.
-struct Silence
-{
-    QString id;
-    std::vector<LabelMatcher> matchers;
-    qint64 startsAt = 0, endsAt = 0, updatedAt = 0;
-    QString createdBy, comment;
-
-    [[nodiscard]] bool isExpiredAt(qint64 now) const { return endsAt <= now; }
-    [[nodiscard]] bool isActiveAt(qint64 now) const { return startsAt <= now && now < endsAt; }
-};
 
 /// Rows of alert_silence. Nobody is told when one changes: each flush reads what holds.
 class SilencesStore
@@ -28,12 +16,19 @@ public:
     /// Those that end after @p endingAfter, newest end first.
     [[nodiscard]] Result<std::vector<Silence>> list(OrgId orgId, qint64 endingAfter);
     [[nodiscard]] Result<std::optional<Silence>> find(OrgId orgId, const QString &id);
+    /// Those that hold at @p now, and acknowledgements of the week before, which later messages name.
+    [[nodiscard]] Result<std::vector<Silence>> forFlush(OrgId orgId, qint64 now);
+    /// Ends the acknowledgements of @p changed instances of a rule that have resolved or got worse; lets those run out whose instance is
+    /// gone.
+    Result<void> followAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed);
     /// Inserts or replaces it; updatedAt is the database's time.
     Result<void> put(OrgId orgId, const Silence &silence);
     /// Forgets what ended before @p endedBefore.
     Result<void> removeOld(OrgId orgId, qint64 endedBefore);
 
 private:
+    Result<std::vector<Silence>> select(const QString &conditions, const SqlValues &values);
+
     Database &m_database;
 };
 

@@ -137,16 +137,11 @@ void AlertDeliveryNode::run()
 AlertDeliveryWorker::AlertDeliveryWorker(WorkerBase &worker, Needs needs)
     : ledger(worker.database),
       routes(ledger, worker.node.clock,
-             [rules = &needs.get<AlertingWorker>().rules, rights = &needs.get<PermissionsWorker>().service](const Principal &caller) {
+             [states = &needs.get<AlertingWorker>().states, rights = &needs.get<PermissionsWorker>().service](const Principal &caller) {
                  return rights->rightsOf(caller).and_then([&](const CallerRights &all) -> Result<std::optional<std::set<QString>>> {
                      if (all.uniform().value_or(Right::None) >= Right::View)
                          return std::nullopt;
-                     return rules->list(caller, {}).map([](const std::vector<AlertRule> &found) {
-                         std::set<QString> uids;
-                         for (const AlertRule &rule : found)
-                             uids.insert(rule.uid);
-                         return std::optional(std::move(uids));
-                     });
+                     return states->readable(caller).map([](const ReadableAlerts &readable) { return readable.uids; });
                  });
              })
 {}

@@ -1,5 +1,7 @@
 #include "features/alerting/delivery/flush.h"
 
+#include "base/duration.h"
+
 #include <algorithm>
 #include <array>
 #include <set>
@@ -9,31 +11,17 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 latestLook = 5'000; // ms by which nodes may be late for a slot; a repetition does not wait a whole interval for that
-
 constexpr std::array messageStates{"queued"_L1,  "claimed"_L1, "sending"_L1,    "sent"_L1,
                                    "unknown"_L1, "dead"_L1,    "superseded"_L1, "withheld"_L1};
-constexpr std::array flushReasons{"fires"_L1, "resolved"_L1, "repeats"_L1,  "rerouted"_L1,   "unchanged"_L1,
-                                  "waits"_L1, "muted"_L1,    "inactive"_L1, "suppressed"_L1, "notWanted"_L1};
+constexpr std::array flushReasons{"fires"_L1, "resolved"_L1, "repeats"_L1,    "rerouted"_L1,  "unchanged"_L1, "waits"_L1,
+                                  "muted"_L1, "inactive"_L1, "suppressed"_L1, "notWanted"_L1, "standsBy"_L1};
 
-bool isSourceFor(const InhibitRule &rule, const Labels &source, const Labels &target)
+/// What an integration is told of.
+struct Duty
 {
-    const auto valueIn = [](const Labels &labels, const std::string &name) {
-        const auto found = labels.find(name);
-        return found == labels.end() ? std::string_view() : std::string_view(found->second);
-    };
-    return matchesAll(rule.source, source) &&
-           std::ranges::all_of(rule.equal, [&](const std::string &name) { return valueIn(source, name) == valueIn(target, name); }) &&
-           !(matchesAll(rule.source, target) && matchesAll(rule.target, source)); // two of a kind do not hush each other
-}
-
-bool isInhibited(const FlushQuestion &question, const Labels &labels)
-{
-    return std::ranges::any_of(question.config.inhibitRules, [&](const InhibitRule &rule) {
-        return matchesAll(rule.target, labels) &&
-               std::ranges::any_of(question.firingLabels, [&](const Labels &source) { return isSourceFor(rule, source, labels); });
-    });
-}
+    bool hearsFiring = true; // a fallback that stands by hears only the end of what it was told
+    ToldSet inherited; // held by the one in whose place it is told
+};
 
 /// Decides for one integration after the other; what all of them share is worked out once.
 class FlushDecision
@@ -41,14 +29,14 @@ class FlushDecision
 public:
     explicit FlushDecision(const FlushQuestion &question) : m_question(question)
     {
+        const Inhibitors inhibitors(question.config.inhibitRules, question.firingLabels);
         for (const AlertInstance &instance : question.instances) {
             m_hashes.push_back(toldHashOf(instance));
-            m_suppressedBy.push_back(instance.isFiring() ? suppressorsOf(instance.labels) : QStringList());
+            m_suppressedBy.push_back(instance.isFiring() ? suppressorsOf(instance, inhibitors) : QStringList());
         }
-        findTiming();
     }
 
-    [[nodiscard]] IntegrationFlush decideFor(const Integration &integration, const ToldIntegration &told);
+    [[nodiscard]] IntegrationFlush decideFor(const Integration &integration, const ToldIntegration &told, const Duty &duty);
     [[nodiscard]] IntegrationFlush takeBack(const Integration &integration, const ToldIntegration &told);
     [[nodiscard]] std::vector<std::size_t> settled() const;
 
@@ -59,8 +47,19 @@ private:
         ToldSet holds, compared;
         qint64 toldAt = 0;
     };
-    [[nodiscard]] QStringList suppressorsOf(const Labels &labels) const;
-    void findTiming();
+    /// How the group differs from what an integration knows.
+    struct News
+    {
+        MessageContent content;
+        ToldSet heldFromNow; // if no message is written
+        bool hasNew = false, hasUnwanted = false;
+        QStringList suppressors;
+    };
+
+    [[nodiscard]] QStringList suppressorsOf(const AlertInstance &instance, const Inhibitors &inhibitors) const;
+    [[nodiscard]] bool hasWorsened(const AlertInstance &instance, qint64 after) const;
+    [[nodiscard]] QStringList whoAcknowledged() const;
+    [[nodiscard]] News newsFor(const Integration &integration, const Known &known, const Duty &duty) const;
     [[nodiscard]] Known knownTo(const ToldIntegration &told) const;
     void keep(const ToldSet &held);
     void write(IntegrationFlush &flush, const ToldIntegration &told, MessageContent content, const Known &known);
@@ -69,41 +68,43 @@ private:
     const FlushQuestion &m_question;
     std::vector<quint64> m_hashes;
     std::vector<QStringList> m_suppressedBy;
-    FlushReason m_timing = FlushReason::Unchanged; // Muted or Inactive if a timing forbids messages now
-    QString m_timingName;
+    const std::optional<QuietTiming> m_timing = quietTiming(m_question.config, m_question.route, m_question.instant);
     std::set<quint64> m_held; // by any integration, or soon
 };
 
-QStringList FlushDecision::suppressorsOf(const Labels &labels) const
+QStringList FlushDecision::suppressorsOf(const AlertInstance &instance, const Inhibitors &inhibitors) const
 {
     QStringList names;
-    for (const ActiveSilence &silence : m_question.silences) {
-        if (matchesAll(silence.matchers, labels))
+    for (const Silence &silence : m_question.silences) {
+        if (silence.covers(instance))
             names.append(silence.id);
     }
-    if (isInhibited(m_question, labels))
+    if (!inhibitors.of(instance.labels).empty())
         names.append(u"inhibited"_s);
     return names;
 }
 
-void FlushDecision::findTiming()
+bool FlushDecision::hasWorsened(const AlertInstance &instance, qint64 after) const
 {
-    const auto holdsNow = [&](const std::string &name) {
-        const auto timing = m_question.config.timings.find(name);
-        return timing != m_question.config.timings.end() && std::ranges::any_of(timing->second, [&](const TimeInterval &each) {
-                   return each.contains(TimePoint(Millis(m_question.instant)));
-               });
-    };
-    const auto &active = m_question.route.activeTimings;
-    if (!active.empty() && std::ranges::none_of(active, holdsNow)) {
-        m_timing = FlushReason::Inactive;
-        m_timingName = QString::fromStdString(active.front());
+    return std::ranges::any_of(m_question.acknowledgements, [&](const Silence &each) {
+        return each.acknowledges(instance) && each.acknowledgement->hasWorsened && each.endsAt > after;
+    });
+}
+
+QStringList FlushDecision::whoAcknowledged() const
+{
+    QStringList notes;
+    for (const Silence &each : m_question.acknowledgements) {
+        const auto instance = std::ranges::find_if(m_question.instances, [&](const AlertInstance &one) { return each.acknowledges(one); });
+        if (instance == m_question.instances.end())
+            continue;
+        const bool isWorse = each.acknowledgement->hasWorsened && instance->isFiring();
+        notes.append(u"%1 was acknowledged by %2%3%4."_s.arg(alertNameOf(instance->labels), each.createdBy,
+                                                             each.comment.isEmpty() ? QString() : u" (%1)"_s.arg(each.comment.left(200)),
+                                                             isWorse ? u" and has got worse since"_s : QString()));
     }
-    const auto &mute = m_question.route.muteTimings;
-    if (const auto now = std::ranges::find_if(mute, holdsNow); now != mute.end()) {
-        m_timing = FlushReason::Muted;
-        m_timingName = QString::fromStdString(*now);
-    }
+    notes.removeDuplicates();
+    return notes;
 }
 
 FlushDecision::Known FlushDecision::knownTo(const ToldIntegration &told) const
@@ -135,6 +136,7 @@ void FlushDecision::write(IntegrationFlush &flush, const ToldIntegration &told, 
     flush.told = known.holds;
     flush.toldAt = known.toldAt;
     flush.message = std::move(content);
+    flush.notes = whoAcknowledged();
 }
 
 /// @p heldFromNow is what the integration holds without what it does not want to hear of.
@@ -155,7 +157,35 @@ void FlushDecision::writeNothing(IntegrationFlush &flush, const ToldIntegration 
     flush.toldAt = known.toldAt;
 }
 
-IntegrationFlush FlushDecision::decideFor(const Integration &integration, const ToldIntegration &told)
+FlushDecision::News FlushDecision::newsFor(const Integration &integration, const Known &known, const Duty &duty) const
+{
+    News news;
+    for (std::size_t i = 0; i < m_hashes.size(); ++i) {
+        const AlertInstance &instance = m_question.instances[i];
+        const quint64 hash = m_hashes[i];
+        const bool isHeld = known.holds.has(hash);
+        if (isHeld && (instance.isFiring() || integration.tellsResolved))
+            news.heldFromNow.add(hash, known.holds.isSure(hash));
+        if (!instance.isFiring()) {
+            const bool isInherited = duty.inherited.has(hash) && instance.resolvedAt > known.toldAt;
+            if ((known.compared.has(hash) || isInherited) && integration.tellsResolved)
+                news.content.resolved.push_back(i);
+            news.hasUnwanted |= isHeld && !integration.tellsResolved;
+        } else if (!m_suppressedBy[i].isEmpty()) {
+            if (isHeld)
+                news.content.tells.add(hash, known.holds.isSure(hash));
+            else
+                news.suppressors += m_suppressedBy[i];
+        } else if (duty.hearsFiring || isHeld) {
+            news.content.firing.push_back(i);
+            news.content.tells.add(hash, true);
+            news.hasNew |= duty.hearsFiring && (!known.compared.isSure(hash) || hasWorsened(instance, known.toldAt));
+        }
+    }
+    return news;
+}
+
+IntegrationFlush FlushDecision::decideFor(const Integration &integration, const ToldIntegration &told, const Duty &duty)
 {
     IntegrationFlush flush{.integrationUid = integration.uid};
     if (told.isBusy()) {
@@ -165,52 +195,29 @@ IntegrationFlush FlushDecision::decideFor(const Integration &integration, const 
         return flush;
     }
     const Known known = knownTo(told);
-    if (m_timing != FlushReason::Unchanged) {
+    if (m_timing) {
         keep(known.holds);
         if (told.last)
             keep(told.last->tells);
-        flush.reason = m_timing;
-        flush.detail = {m_timingName};
+        flush.reason = m_timing->isMute ? FlushReason::Muted : FlushReason::Inactive;
+        flush.detail = {m_timing->name};
         return flush;
     }
-    MessageContent content;
-    ToldSet heldFromNow;
-    bool hasNew = false, hasUnwanted = false;
-    QStringList suppressors;
-    for (std::size_t i = 0; i < m_hashes.size(); ++i) {
-        const quint64 hash = m_hashes[i];
-        const bool isHeld = known.holds.has(hash);
-        if (!m_question.instances[i].isFiring()) {
-            if (known.compared.has(hash) && integration.tellsResolved)
-                content.resolved.push_back(i);
-            hasUnwanted |= isHeld && !integration.tellsResolved;
-            if (isHeld && integration.tellsResolved)
-                heldFromNow.add(hash, known.holds.isSure(hash));
-            continue;
-        }
-        if (isHeld)
-            heldFromNow.add(hash, known.holds.isSure(hash));
-        if (!m_suppressedBy[i].isEmpty()) {
-            if (isHeld)
-                content.tells.add(hash, known.holds.isSure(hash));
-            else
-                suppressors += m_suppressedBy[i];
-            continue;
-        }
-        content.firing.push_back(i);
-        content.tells.add(hash, true);
-        hasNew |= !known.compared.isSure(hash);
-    }
-    const bool isDue = !content.firing.empty() && known.toldAt + m_question.route.repeatInterval.count() <= m_question.instant + latestLook;
-    if (hasNew || !content.resolved.empty() || isDue) {
-        flush.reason = hasNew ? FlushReason::Fires : content.resolved.empty() ? FlushReason::Repeats : FlushReason::Resolved;
-        write(flush, told, std::move(content), known);
+    News news = newsFor(integration, known, duty);
+    const bool isDue = duty.hearsFiring && !news.content.firing.empty() &&
+                       known.toldAt + m_question.route.repeatInterval.count() <= m_question.instant + latestLook;
+    if (news.hasNew || !news.content.resolved.empty() || isDue) {
+        flush.reason = news.hasNew ? FlushReason::Fires : news.content.resolved.empty() ? FlushReason::Repeats : FlushReason::Resolved;
+        write(flush, told, std::move(news.content), known);
         return flush;
     }
-    suppressors.removeDuplicates();
-    flush.reason = !suppressors.isEmpty() ? FlushReason::Suppressed : hasUnwanted ? FlushReason::NotWanted : FlushReason::Unchanged;
-    flush.detail = suppressors;
-    writeNothing(flush, told, known, heldFromNow);
+    news.suppressors.removeDuplicates();
+    flush.reason = !duty.hearsFiring             ? FlushReason::StandsBy
+                   : !news.suppressors.isEmpty() ? FlushReason::Suppressed
+                   : news.hasUnwanted            ? FlushReason::NotWanted
+                                                 : FlushReason::Unchanged;
+    flush.detail = news.suppressors;
+    writeNothing(flush, told, known, news.heldFromNow);
     return flush;
 }
 
@@ -247,14 +254,83 @@ std::vector<std::size_t> FlushDecision::settled() const
     return places;
 }
 
-qint64 nextSlot(const FlushQuestion &question)
+ToldIntegration toldTo(const FlushQuestion &question, const Integration &integration)
 {
-    const qint64 interval = std::max<qint64>(question.route.groupInterval.count(), 1'000);
-    const qint64 passed = std::max<qint64>(question.instant - question.gridFrom, -1);
-    return question.gridFrom + (passed < 0 ? 0 : passed / interval + 1) * interval;
+    const auto known = std::ranges::find(question.told, integration.uid, &ToldIntegration::integrationUid);
+    return known == question.told.end() ? ToldIntegration{.integrationUid = integration.uid, .seq = question.gridFrom} : *known;
+}
+
+bool hasOpenMessage(const ToldIntegration &told)
+{
+    return told.isBusy() || (told.last && told.last->state == MessageState::Queued);
+}
+
+/// Why the fallback of @p integration is told, as the end of a sentence; empty if it is not.
+QString whyFallbackIsTold(const Integration &integration, const ToldIntegration &told, const IntegrationFlush &flush, qint64 instant)
+{
+    if (!integration.fallbackAfter || !told.last)
+        return {};
+    if (told.last->state == MessageState::Dead)
+        return u"which could not be told"_s;
+    if (told.last->state == MessageState::Unknown && !flush.message)
+        return u"of which nobody knows whether it was told"_s;
+    if (hasOpenMessage(told) && instant - told.last->waitingSince >= integration.fallbackAfter->count())
+        return u"which has not accepted its message for %1"_s.arg(QString::fromStdString(formatDuration(*integration.fallbackAfter)));
+    return {};
+}
+
+/// One entry in @p answer for each of @p recipients.
+void decideForRecipients(FlushAnswer &answer, FlushDecision &decision, const FlushQuestion &question,
+                         const std::vector<Recipient> &recipients)
+{
+    QStringList failures; // by recipient
+    for (const auto &[point, integration, standsBy] : recipients) {
+        const ToldIntegration told = toldTo(question, integration);
+        const bool stepsIn = standsBy && !failures[static_cast<qsizetype>(*standsBy)].isEmpty();
+        IntegrationFlush flush{.integrationUid = integration.uid, .reason = standsBy ? FlushReason::StandsBy : FlushReason::Waits};
+        // Between slots a fallback is told once: what it refuses is not decided anew each few seconds.
+        const bool isItsTurn =
+            question.instant >= question.slotAt ||
+            (stepsIn && (!told.last || told.last->decidedAt < question.slotAt - question.route.groupInterval.count() || told.isTold()));
+        if (stepsIn && isItsTurn) {
+            const Recipient &failing = recipients[*standsBy];
+            flush = decision.decideFor(integration, told, {true, toldTo(question, failing.integration).told});
+            flush.inPlaceOf = failing.point.name;
+            flush.notes.prepend(u"Sent in place of %1 (%2), %3."_s.arg(failing.point.name, QString::fromStdString(failing.integration.type),
+                                                                       failures[static_cast<qsizetype>(*standsBy)]));
+        } else if (isItsTurn) {
+            flush = decision.decideFor(integration, told, {!standsBy, {}});
+        }
+        const bool isOnDuty = !standsBy || stepsIn;
+        failures.append(isOnDuty ? whyFallbackIsTold(integration, told, flush, question.instant) : QString());
+        if (isOnDuty && integration.fallbackAfter && failures.last().isEmpty() && (flush.message || hasOpenMessage(told)))
+            answer.fallbackLookAt = question.instant + std::clamp<qint64>(integration.fallbackAfter->count(), 1'000, flushAgainAfter);
+        answer.integrations.push_back(std::move(flush));
+    }
 }
 
 } // namespace
+
+qint64 nextSlot(const NotificationRoute &route, qint64 gridFrom, qint64 instant)
+{
+    const qint64 interval = std::max<qint64>(route.groupInterval.count(), 1'000);
+    return gridFrom + (instant < gridFrom ? 0 : (instant - gridFrom) / interval + 1) * interval;
+}
+
+void FlushQuestion::takeSilences(const std::vector<Silence> &all)
+{
+    for (const Silence &each : all) {
+        if (each.isActiveAt(instant))
+            silences.push_back(each);
+        if (each.acknowledgement && each.startsAt <= instant)
+            acknowledgements.push_back(each);
+    }
+}
+
+QString IntegrationFlush::kind() const
+{
+    return message && message->isResolved() ? u"resolved"_s : reason == FlushReason::Repeats ? u"repeat"_s : u"firing"_s;
+}
 
 QLatin1StringView nameOf(MessageState state)
 {
@@ -283,20 +359,15 @@ FlushAnswer decide(const FlushQuestion &question)
 {
     FlushAnswer answer;
     FlushDecision decision(question);
-    std::vector<ToldIntegration> told = question.told;
-    if (const ContactPoint *point = question.config.find(question.route.receiver)) {
-        for (const Integration &integration : point->integrations) {
-            const auto known = std::ranges::find(told, integration.uid, &ToldIntegration::integrationUid);
-            if (known == told.end()) {
-                answer.integrations.push_back(
-                    decision.decideFor(integration, {.integrationUid = integration.uid, .seq = question.gridFrom}));
-                continue;
-            }
-            answer.integrations.push_back(decision.decideFor(integration, *known));
-            told.erase(known);
-        }
+    const std::vector<Recipient> recipients = recipientsOf(question.config, question.route.receiver);
+    decideForRecipients(answer, decision, question, recipients);
+    if (question.instant < question.slotAt) {
+        answer.nextFlushAt = question.slotAt;
+        return answer;
     }
-    for (const ToldIntegration &other : told) {
+    for (const ToldIntegration &other : question.told) {
+        if (std::ranges::any_of(recipients, [&](const Recipient &each) { return each.integration.uid == other.integrationUid; }))
+            continue;
         if (const Integration *integration = findIntegration(question.config, other.integrationUid).second) {
             IntegrationFlush flush = decision.takeBack(*integration, other);
             if (flush.message || flush.told || flush.supersedesLast || flush.reason == FlushReason::Waits)
@@ -306,7 +377,7 @@ FlushAnswer decide(const FlushQuestion &question)
         }
     }
     answer.settled = decision.settled();
-    answer.nextFlushAt = nextSlot(question);
+    answer.nextFlushAt = nextSlot(question.route, question.gridFrom, question.instant);
     if (std::ranges::any_of(question.told, &ToldIntegration::isBusy))
         answer.nextFlushAt = std::min(answer.nextFlushAt, question.instant + flushAgainAfter);
     else if (answer.settled.size() == question.instances.size())

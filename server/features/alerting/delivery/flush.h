@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/alerting/delivery/toldset.h"
-#include "features/alerting/routing/notificationconfig.h"
+#include "features/alerting/routing/suppression.h"
 
 namespace mdash {
 
@@ -19,6 +19,7 @@ struct LastMessage
     int doubts = 0; // events after which it may have arrived although nobody knows
     qint64 configVersion = 0, decidedAt = 0;
     ToldSet tells;
+    qint64 waitingSince = 0; // when it was decided, or the first of those that it superseded
 };
 
 /// What one integration knows of a group: a row of alert_told and of the message it names.
@@ -42,12 +43,6 @@ struct ToldIntegration
     [[nodiscard]] qint64 lastToldAt() const { return isTold() ? last->decidedAt : toldAt; }
 };
 
-struct ActiveSilence
-{
-    QString id;
-    std::vector<LabelMatcher> matchers;
-};
-
 /// Everything that decide() looks at. What is referred to outlives the answer.
 struct FlushQuestion
 {
@@ -55,10 +50,15 @@ struct FlushQuestion
     const NotificationRoute &route;
     std::vector<AlertInstance> instances; // of the group
     std::vector<ToldIntegration> told;
-    std::vector<ActiveSilence> silences;
+    std::vector<Silence> silences; // that hold
     std::vector<Labels> firingLabels; // of the whole organisation; needed only with inhibit rules
     qint64 gridFrom = 0; // flushes are at gridFrom + k * group interval
     qint64 instant = 0;
+    qint64 slotAt = 0; // before it, only fallbacks are decided
+    std::vector<Silence> acknowledgements; // also those that have ended
+
+    /// Sorts @p all into those that matter at the instant.
+    void takeSilences(const std::vector<Silence> &all);
 };
 
 enum class FlushReason {
@@ -74,6 +74,7 @@ enum class FlushReason {
     Inactive, // timings; `detail` names one
     Suppressed, // all that is new is silenced or inhibited; `detail` names the silences
     NotWanted, // something resolved, and it does not want to hear of that
+    StandsBy, // it is the fallback of one that does not fail
 };
 [[nodiscard]] QLatin1StringView nameOf(FlushReason reason);
 
@@ -95,6 +96,11 @@ struct IntegrationFlush
     bool supersedesLast = false; // that message is queued and out of date
     std::optional<ToldSet> told; // to be stored as what it knew before `message`
     qint64 toldAt = 0;
+    QString inPlaceOf; // the contact point whose integration fails
+    QStringList notes; // what people read first in `message`
+
+    /// Of `message`: "firing", "resolved" or "repeat".
+    [[nodiscard]] QString kind() const;
 };
 
 struct FlushAnswer
@@ -103,11 +109,16 @@ struct FlushAnswer
     QStringList removedIntegrations; // no contact point has them any more: their queued messages end
     std::vector<std::size_t> settled; // instances that resolved and that nobody holds as firing: they leave the group
     qint64 nextFlushAt = 0;
+    std::optional<qint64> fallbackLookAt; // before that: a message is open that somebody stands by for
 };
 
 /// What is to be told of a group at an instant, to whom and why. Pure: each node gives the same answer to the same rows.
 [[nodiscard]] FlushAnswer decide(const FlushQuestion &question);
 
+/// The first slot of a group's grid after @p instant.
+[[nodiscard]] qint64 nextSlot(const NotificationRoute &route, qint64 gridFrom, qint64 instant);
+
+constexpr qint64 latestLook = 5'000; // ms by which nodes may be late for a slot; a repetition does not wait a whole interval for that
 constexpr qint64 flushAgainAfter = 5'000; // ms, while a message is under way
 constexpr qint64 neverFlushed = std::numeric_limits<qint64>::max(); // alert_group.next_flush_at of an idle group
 

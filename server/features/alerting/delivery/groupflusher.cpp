@@ -2,8 +2,10 @@
 
 #include "base/failpoint.h"
 #include "base/utf8.h"
+#include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/delivery/messagepayload.h"
 #include "features/alerting/delivery/outboxstore.h"
+#include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/dialect.h"
@@ -45,11 +47,10 @@ std::size_t mostAlertsOf(const Integration &integration)
     return static_cast<std::size_t>(std::max<qint64>(0, most.isString() ? most.text().toLongLong() : most.integer()));
 }
 
-QString kindOf(const IntegrationFlush &flush)
+qint64 waitingSinceOf(const FlushQuestion &question, const IntegrationFlush &flush)
 {
-    if (flush.message->isResolved())
-        return u"resolved"_s;
-    return flush.reason == FlushReason::Repeats ? u"repeat"_s : u"firing"_s;
+    const auto known = std::ranges::find(question.told, flush.integrationUid, &ToldIntegration::integrationUid);
+    return flush.supersedesLast && known != question.told.end() && known->last ? known->last->waitingSince : question.instant;
 }
 
 } // namespace
@@ -87,14 +88,14 @@ std::string messageKey(const QString &clusterId, const QString &integrationUid, 
     return key;
 }
 
-Result<GroupFlusher::DueGroups> GroupFlusher::findDue()
+Result<GroupFlusher::DueGroups> GroupFlusher::findDue(Millis patience)
 {
     DueGroups due;
     return m_database
         .forEach(
             u"SELECT '' AS group_id, 0 AS late, SCANNOW AS now UNION ALL SELECT group_id, late, now FROM (SELECT group_id, SCANNOW - next_flush_at AS late,"
-            " SCANNOW AS now FROM alert_group WHERE next_flush_at <= SCANNOW ORDER BY next_flush_at LIMIT %1) AS due"_s.arg(mostDue),
-            {},
+            " SCANNOW AS now FROM alert_group WHERE next_flush_at <= SCANNOW - ? ORDER BY next_flush_at LIMIT %1) AS due"_s.arg(mostDue),
+            {static_cast<qint64>(patience.count())},
             [&](const Row &row) {
                 due.now = row.integer(2);
                 if (std::string id = row.utf8(0); !trimmed(id).empty())
@@ -105,13 +106,14 @@ Result<GroupFlusher::DueGroups> GroupFlusher::findDue()
 
 Result<std::optional<GroupFlusher::Group>> GroupFlusher::lock(const std::string &groupId)
 {
-    return m_database.selectOne(u"SELECT org_id, route_uid, group_labels, grid_from, DBNOW,"
-                                " (SELECT MAX(version) FROM alert_config WHERE alert_config.org_id = alert_group.org_id)"
-                                " FROM alert_group WHERE group_id = ? AND next_flush_at <= DBNOW {forupdate} {skiplocked}"_s,
-                                {SqlValue::text(groupId)}, [&](const Row &row) {
-                                    return Group{groupId,        row.id<OrgId>(0), row.utf8(1),   readLabels(row.utf8(2)),
-                                                 row.integer(3), row.integer(4),   row.integer(5)};
-                                });
+    return m_database.selectOne(
+        u"SELECT org_id, route_uid, group_labels, grid_from, DBNOW,"
+        " (SELECT MAX(version) FROM alert_config WHERE alert_config.org_id = alert_group.org_id), slot_at, own_route"
+        " FROM alert_group WHERE group_id = ? AND next_flush_at <= DBNOW {forupdate} {skiplocked}"_s,
+        {SqlValue::text(groupId)}, [&](const Row &row) {
+            return Group{groupId,        row.id<OrgId>(0), row.utf8(1), readLabels(row.utf8(2)), row.integer(3), row.integer(4),
+                         row.integer(5), row.integer(6),   row.utf8(7)};
+        });
 }
 
 Result<GroupFlusher::Members> GroupFlusher::readMembers(const Group &group)
@@ -129,21 +131,6 @@ Result<GroupFlusher::Members> GroupFlusher::readMembers(const Group &group)
                                    members.instances.push_back(readInstance(row, firstOfInstance));
                            });
     return read.map([&] { return std::move(members); });
-}
-
-Result<std::vector<ActiveSilence>> GroupFlusher::readSilences(const Group &group)
-{
-    std::vector<ActiveSilence> silences;
-    return m_database
-        .forEach(u"SELECT id, matchers FROM alert_silence WHERE org_id = ? AND ends_at > ? AND starts_at <= ?"_s,
-                 {group.orgId, group.now, group.now},
-                 [&](const Row &row) {
-                     const auto document = JsonDocument::parse(row.utf8(1));
-                     const auto matchers = document.and_then([](const JsonDocument &json) { return readMatchers(json.root()); });
-                     if (matchers && !matchers->empty()) // a damaged one silences nothing
-                         silences.push_back({row.text(0), *matchers});
-                 })
-        .map([&] { return std::move(silences); });
 }
 
 Result<std::vector<Labels>> GroupFlusher::readFiring(const Group &group, const NotificationConfig &config)
@@ -179,7 +166,8 @@ Result<FlushedGroup> GroupFlusher::decideAndWrite(const Group &group)
     const auto config = m_node.configOf(group.orgId, group.configVersion);
     if (!config)
         return tl::unexpected(config.error());
-    const NotificationRoute *route = findRoute((*config)->root, group.routeUid);
+    const auto own = group.ownRoute.empty() ? std::nullopt : ownRouteOf(**config, group.ownRoute);
+    const NotificationRoute *route = own ? &*own : findRoute((*config)->root, group.routeUid);
     if (!route) {
         return m_database
             .execute(u"UPDATE alert_group SET next_flush_at = ?, last_why = ? WHERE group_id = ?"_s,
@@ -188,18 +176,19 @@ Result<FlushedGroup> GroupFlusher::decideAndWrite(const Group &group)
     }
     auto members = readMembers(group);
     auto told = members ? m_told.of(group.id) : tl::unexpected(members.error());
-    auto silences = told ? readSilences(group) : tl::unexpected(told.error());
+    auto silences = told ? SilencesStore(m_database).forFlush(group.orgId, group.now) : tl::unexpected(told.error());
     auto firing = silences ? readFiring(group, **config) : tl::unexpected(silences.error());
     if (!firing)
         return tl::unexpected(firing.error());
-    const FlushQuestion question{.config = **config,
-                                 .route = *route,
-                                 .instances = std::move(members->instances),
-                                 .told = *std::move(told),
-                                 .silences = *std::move(silences),
-                                 .firingLabels = *std::move(firing),
-                                 .gridFrom = group.gridFrom,
-                                 .instant = group.now};
+    FlushQuestion question{.config = **config,
+                           .route = *route,
+                           .instances = std::move(members->instances),
+                           .told = *std::move(told),
+                           .firingLabels = *std::move(firing),
+                           .gridFrom = group.gridFrom,
+                           .instant = group.now,
+                           .slotAt = group.slotAt};
+    question.takeSilences(*silences);
     return write(group, question, decide(question), members->orphans);
 }
 
@@ -239,9 +228,13 @@ Result<FlushedGroup> GroupFlusher::write(const Group &group, const FlushQuestion
     const auto done = endMessagesOf(answer.removedIntegrations, question.told).and_then([&] { return removeMembers(group, left); });
     if (!done)
         return tl::unexpected(done.error());
+    const qint64 lookAt = nextFlushAt == neverFlushed ? neverFlushed : std::min(nextFlushAt, answer.fallbackLookAt.value_or(nextFlushAt));
+    const bool hasSaidNothing = group.now < group.slotAt && flushed.decided == 0;
     return m_database
-        .execute(u"UPDATE alert_group SET next_flush_at = ?, flushes = flushes + 1, last_why = ? WHERE group_id = ?"_s,
-                 {nextFlushAt, SqlValue::text(whyJson(answer, nkeys, group.now)), SqlValue::text(group.id)})
+        .execute(u"UPDATE alert_group SET next_flush_at = ?, slot_at = ?, flushes = flushes + 1, last_why = COALESCE(?, last_why)"
+                 " WHERE group_id = ?"_s,
+                 {lookAt, lookAt < nextFlushAt ? nextFlushAt : 0,
+                  hasSaidNothing ? SqlValue(std::nullopt) : SqlValue::text(whyJson(answer, nkeys, group.now)), SqlValue::text(group.id)})
         .map([&](qint64) { return std::move(flushed); });
 }
 
@@ -260,7 +253,7 @@ Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion
     const auto [point, integration] = findIntegration(question.config, flush.integrationUid);
     const MessageSubject subject{group.orgId,      point->name,    group.routeUid + ':' + writeLabels(group.labels),
                                  group.labels,     m_node.rootUrl, mostAlertsOf(*integration),
-                                 &question.config, integration};
+                                 &question.config, integration,    flush.notes};
     MessagePayload payload = messagePayload(subject, question.instances, content);
     ClaimedMessage message{.nkey = messageKey(m_node.clusterId, flush.integrationUid, group.id, seq, question.instances, content),
                            .orgId = group.orgId,
@@ -282,18 +275,19 @@ Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion
                                                        : MessageState::Queued;
     const auto claimTime = static_cast<qint64>(OutboxStore::claimTime.count());
     const auto done = m_database.execute(
-        m_database.dialect().insert(
-            u"alert_outbox"_s,
-            {u"nkey"_s,           u"org_id"_s,   u"group_id"_s, u"integration_uid"_s, u"seq"_s,        u"kind"_s,       u"delivery"_s,
-             u"config_version"_s, u"payload"_s,  u"tells"_s,    u"state"_s,           u"owner"_s,      u"fence"_s,      u"lease_ms"_s,
-             u"lease_until"_s,    u"attempt"_s,  u"amb"_s,      u"available_at"_s,    u"decided_at"_s, u"decided_by"_s, u"finished_at"_s,
-             u"last_error"_s,     u"receiver"_s, u"title"_s,    u"firing"_s,          u"resolved"_s}),
+        m_database.dialect().insert(u"alert_outbox"_s,
+                                    {u"nkey"_s,        u"org_id"_s,        u"group_id"_s,       u"integration_uid"_s, u"seq"_s,
+                                     u"kind"_s,        u"delivery"_s,      u"config_version"_s, u"payload"_s,         u"tells"_s,
+                                     u"state"_s,       u"owner"_s,         u"fence"_s,          u"lease_ms"_s,        u"lease_until"_s,
+                                     u"attempt"_s,     u"amb"_s,           u"available_at"_s,   u"decided_at"_s,      u"decided_by"_s,
+                                     u"finished_at"_s, u"last_error"_s,    u"receiver"_s,       u"title"_s,           u"firing"_s,
+                                     u"resolved"_s,    u"waiting_since"_s, u"in_place_of"_s,    u"grid_from"_s}),
         {SqlValue::text(message.nkey),
          group.orgId,
          SqlValue::text(group.id),
          flush.integrationUid,
          seq,
-         kindOf(flush),
+         flush.kind(),
          message.isSentOnce ? u"amo"_s : u"alo"_s,
          question.config.version,
          SqlValue::text(message.payload),
@@ -313,7 +307,10 @@ Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion
          point->name.left(longestTitle),
          payload.title.left(longestTitle),
          static_cast<qint64>(content.firing.size()),
-         static_cast<qint64>(content.resolved.size())});
+         static_cast<qint64>(content.resolved.size()),
+         waitingSinceOf(question, flush),
+         flush.inPlaceOf,
+         group.gridFrom});
     if (!done)
         return tl::unexpected(done.error());
     if (const auto named = nameRules(message, question, content); !named)

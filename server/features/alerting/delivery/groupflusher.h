@@ -48,7 +48,8 @@ public:
         qint64 now = 0; // by the database's clock
         std::vector<Group> groups; // at most mostDue; the latest first
     };
-    [[nodiscard]] Result<DueGroups> findDue();
+    /// Those that have been due for @p patience.
+    [[nodiscard]] Result<DueGroups> findDue(Millis patience = Millis(0));
     /// Nullopt if another node has done it, or does it now.
     Result<std::optional<FlushedGroup>> flush(const std::string &groupId);
 
@@ -59,7 +60,8 @@ private:
         OrgId orgId;
         std::string routeUid;
         Labels labels;
-        qint64 gridFrom = 0, now = 0, configVersion = 0;
+        qint64 gridFrom = 0, now = 0, configVersion = 0, slotAt = 0;
+        std::string ownRoute;
     };
     struct Member
     {
@@ -73,7 +75,6 @@ private:
     };
     Result<std::optional<Group>> lock(const std::string &groupId);
     Result<Members> readMembers(const Group &group);
-    Result<std::vector<ActiveSilence>> readSilences(const Group &group);
     Result<std::vector<Labels>> readFiring(const Group &group, const NotificationConfig &config);
     Result<FlushedGroup> decideAndWrite(const Group &group);
     Result<FlushedGroup> write(const Group &group, const FlushQuestion &question, const FlushAnswer &answer,

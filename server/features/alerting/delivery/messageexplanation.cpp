@@ -16,6 +16,8 @@ QString whyItWasSent(const NotificationEntry &entry)
 {
     if (entry.kind == "test"_L1)
         return u"Somebody tested the contact point."_s;
+    if (!entry.inPlaceOf.isEmpty())
+        return u"It was sent in place of %1, which had not accepted its message."_s.arg(entry.inPlaceOf);
     if (entry.kind == "repeat"_L1)
         return u"The repeat interval was over, with %1 still firing."_s.arg(alertsText(entry.firing));
     if (entry.kind == "resolved"_L1)
@@ -36,6 +38,8 @@ QString whoSentIt(const MessageLedger::Found &message, const std::vector<Notific
         return decided + u" Node %1 delivered it with attempt %2."_s.arg(delivered->node).arg(delivered - attempts.begin() + 1);
     if (entry.state == "sent"_L1)
         return decided + u" It has arrived."_s;
+    if (entry.state == "withheld"_L1)
+        return decided + u" It was withheld, since the contact point is on trial."_s;
     if (entry.state == "superseded"_L1)
         return decided + u" A newer message that says all of it took its place before it was delivered."_s;
     if (entry.state == "unknown"_L1)

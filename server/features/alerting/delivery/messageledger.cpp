@@ -10,7 +10,7 @@ namespace {
 constexpr qint64 mostGroups = 5'000;
 const QString entryColumns =
     u"o.nkey, o.group_id, o.integration_uid, o.receiver, o.title, o.kind, o.state, o.firing, o.resolved, o.decided_at,"
-    " o.finished_at, o.attempt, o.amb, o.last_error, COALESCE(n.name, o.owner)"_s;
+    " o.finished_at, o.attempt, o.amb, o.last_error, COALESCE(n.name, o.owner), o.in_place_of"_s;
 const QString entryTables = u"alert_outbox o LEFT JOIN cluster_node n ON n.node_id = SUBSTR(o.owner, 1, 36)"_s;
 
 NotificationEntry readEntry(const Row &row)
@@ -29,7 +29,8 @@ NotificationEntry readEntry(const Row &row)
             .attempts = row.integer(11),
             .isRepeatPossible = row.integer(12) > 0,
             .node = row.text(14),
-            .error = row.text(13)};
+            .error = row.text(13),
+            .inPlaceOf = row.text(15)};
 }
 
 void readWhy(std::string_view json, NotificationGroup &group)
@@ -73,6 +74,8 @@ QString flushSentence(QStringView reason, const QStringList &detail)
         return u"Nothing was written: it is outside of the active timing \"%1\"."_s.arg(names);
     if (reason == nameOf(FlushReason::Suppressed))
         return u"Nothing was written: what is new is silenced or inhibited (%1)."_s.arg(names);
+    if (reason == nameOf(FlushReason::StandsBy))
+        return u"Nothing was written: this is a fallback, and the integration before it does not fail."_s;
     if (reason == nameOf(FlushReason::NotWanted))
         return u"Nothing was written: something has resolved, and the receiver does not want to hear of that."_s;
     return u"Nothing was written: the receiver knows how things stand."_s;
@@ -108,7 +111,7 @@ Result<std::optional<MessageLedger::Found>> MessageLedger::find(OrgId orgId, con
         u"SELECT %1, o.payload, COALESCE(d.name, o.decided_by) FROM %2 LEFT JOIN cluster_node d"
         " ON d.node_id = SUBSTR(o.decided_by, 1, 36) WHERE o.org_id = ? AND o.nkey = ?"_s.arg(entryColumns, entryTables),
         {orgId, nkey}, [](const Row &row) {
-            return Found{readEntry(row), row.text(16), row.utf8(15)};
+            return Found{readEntry(row), row.text(17), row.utf8(16)};
         });
 }
 

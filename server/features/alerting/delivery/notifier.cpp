@@ -9,6 +9,9 @@ Q_DECLARE_LOGGING_CATEGORY(lcNotify)
 namespace mdash {
 namespace {
 
+/// Slots often fall on an instant at which rules are evaluated. What they find then belongs into that message, whichever node is faster.
+constexpr Millis recordingTime{400};
+
 NotifierMeans withSender(NotifierMeans means, MessageSender &sender)
 {
     means.node.whyUnsendable = [&sender](const Integration &integration) { return sender.whyUnsendable(integration); };
@@ -30,10 +33,11 @@ Result<bool> Notifier::run()
         m_healthySince.reset();
         m_hasRecovered = false;
     }
-    const auto isMore = recover().and_then([this] { return m_flusher.findDue(); }).and_then([this](const GroupFlusher::DueGroups &due) {
-        return flushDue(due).and_then(
-            [&](bool hasGroups) { return takeDue(due.now).map([hasGroups](bool hasMessages) { return hasGroups || hasMessages; }); });
-    });
+    const auto isMore =
+        recover().and_then([this] { return m_flusher.findDue(recordingTime); }).and_then([this](const GroupFlusher::DueGroups &due) {
+            return flushDue(due).and_then(
+                [&](bool hasGroups) { return takeDue(due.now).map([hasGroups](bool hasMessages) { return hasGroups || hasMessages; }); });
+        });
     if (!isMore)
         m_healthySince.reset();
     return isMore;

@@ -9,8 +9,9 @@ namespace mdash {
 Result<std::vector<ToldIntegration>> ToldStore::of(const std::string &groupId)
 {
     return m_database.select(
-        u"SELECT t.integration_uid, t.seq, t.told, t.told_at, o.nkey, o.state, o.fence, o.amb, o.config_version, o.decided_at, o.tells"
-        " FROM alert_told t LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey WHERE t.group_id = ? ORDER BY t.integration_uid"_s,
+        u"SELECT t.integration_uid, t.seq, t.told, t.told_at, o.nkey, o.state, o.fence, o.amb, o.config_version, o.decided_at, o.tells,"
+        " o.waiting_since FROM alert_told t LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey"
+        " WHERE t.group_id = ? ORDER BY t.integration_uid"_s,
         {SqlValue::text(groupId)}, [](const Row &row) {
             ToldIntegration told{row.text(0), row.integer(1), ToldSet::fromBytes(row.bytes(2)), row.integer(3), std::nullopt};
             if (!row.isNull(4))
@@ -20,7 +21,8 @@ Result<std::vector<ToldIntegration>> ToldStore::of(const std::string &groupId)
                                         static_cast<int>(row.integer(7)),
                                         row.integer(8),
                                         row.integer(9),
-                                        ToldSet::fromBytes(row.bytes(10))};
+                                        ToldSet::fromBytes(row.bytes(10)),
+                                        row.integer(11) > 0 ? row.integer(11) : row.integer(9)};
             return told;
         });
 }
@@ -36,7 +38,8 @@ Result<void> ToldStore::write(const std::string &groupId, const QString &integra
         .map([](qint64) {});
 }
 
-Result<void> ToldStore::move(const std::string &from, const std::string &to, const std::vector<quint64> &instances)
+Result<void> ToldStore::move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,
+                             const QStringList &leftOut)
 {
     const auto before = of(from);
     const auto present = before ? of(to) : before;
@@ -46,6 +49,8 @@ Result<void> ToldStore::move(const std::string &from, const std::string &to, con
     if (!gridFrom)
         return tl::unexpected(gridFrom.error());
     for (const ToldIntegration &known : *before) {
+        if (leftOut.contains(known.integrationUid))
+            continue;
         const auto there = std::ranges::find(*present, known.integrationUid, &ToldIntegration::integrationUid);
         const bool isNew = there == present->end();
         if (!isNew && there->last && !there->isTold())

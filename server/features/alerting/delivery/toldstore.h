@@ -17,7 +17,9 @@ public:
                        const std::string &nkey);
 
     /// Instances that new policies put into another group take along what integrations know of them, so that nobody is told anew.
-    Result<void> move(const std::string &from, const std::string &to, const std::vector<quint64> &instances);
+    /// Those that are told of them by yet another group are @p leftOut.
+    Result<void> move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,
+                      const QStringList &leftOut = {});
 
 private:
     Database &m_database;

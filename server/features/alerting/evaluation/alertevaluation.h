@@ -14,6 +14,7 @@ struct EvaluationOptions
     EvaluationRun::Limits limits{};
     std::chrono::seconds leastInterval{10};
     int threads = 2;
+    std::string recordingTarget{};
 };
 
 /// What evaluation needs of its node; outlives it.
@@ -27,6 +28,7 @@ struct EvaluationSurroundings
     KeyRing &keys;
     DataSourceSettingsCache &sourceSettings;
     prometheus::Registry &registry;
+    Egress &egress;
 };
 
 /// Evaluates alert rules while it lives, on threads and connections that serve no request: two or more evaluate and record, one knows what

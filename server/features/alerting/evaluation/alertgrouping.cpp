@@ -12,12 +12,12 @@ namespace mdash {
 void AlertGrouping::note(const std::vector<AlertGroupKey> &keys)
 {
     for (const AlertGroupKey &key : keys)
-        m_groups.try_emplace(key.groupId, Group{key.route->uid, key.labels, key.route->groupWait});
+        m_groups.try_emplace(key.groupId, Group{key.route->uid, key.labels, key.route->groupWait, key.route->own});
 }
 
 void AlertGrouping::add(const AlertInstance &instance)
 {
-    const auto keys = groupsOf(m_config, instance.labels);
+    const auto keys = groupsOf(m_config, instance.labels, m_routes);
     note(keys);
     if (!instance.isFiring())
         return;
@@ -25,24 +25,57 @@ void AlertGrouping::add(const AlertInstance &instance)
         m_joining.insert({key.groupId, instance.orgId, instance.ruleUid, instance.labelsHash});
 }
 
+/// A group takes back what it knows to be told to an integration that it does not have: not if another group goes on with that one.
+void AlertGrouping::move(const Member &member, const std::vector<AlertGroupKey> &keys)
+{
+    m_leaving.insert(member);
+    QStringList all;
+    for (const AlertGroupKey &key : keys) {
+        for (const Recipient &each : recipientsOf(m_config, key.route->receiver))
+            all.append(each.integration.uid);
+    }
+    for (const AlertGroupKey &key : keys) {
+        QStringList others = all;
+        for (const Recipient &each : recipientsOf(m_config, key.route->receiver))
+            others.removeAll(each.integration.uid);
+        m_moves[{member.groupId, key.groupId, others}].push_back(toldHashOf(member.ruleUid, member.labelsHash));
+    }
+}
+
 Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid)
 {
-    return m_database.forEach(u"SELECT m.group_id, i.labels_hash, i.labels, g.route_uid, g.group_labels FROM alert_group_member m"
-                              " JOIN alert_instance i ON i.org_id = m.org_id AND i.rule_uid = m.rule_uid AND i.labels_hash = m.labels_hash"
-                              " JOIN alert_group g ON g.group_id = m.group_id WHERE m.org_id = ? AND m.rule_uid = ?"_s,
-                              {orgId, ruleUid}, [&](const Row &row) {
-                                  const std::string old = row.utf8(0);
-                                  const auto keys = groupsOf(m_config, readLabels(row.utf8(2)));
-                                  if (std::ranges::find(keys, old, &AlertGroupKey::groupId) != keys.end())
-                                      return;
-                                  note(keys);
-                                  m_groups.try_emplace(old, Group{row.utf8(3), readLabels(row.utf8(4)), {}});
-                                  m_leaving.insert({old, orgId, ruleUid, row.utf8(1)});
-                                  for (const AlertGroupKey &key : keys) {
-                                      m_joining.insert({key.groupId, orgId, ruleUid, row.utf8(1)});
-                                      m_moves[{old, key.groupId}].push_back(toldHashOf(ruleUid, row.utf8(1)));
-                                  }
-                              });
+    struct Grouped
+    {
+        Labels labels;
+        std::map<std::string, Group> groups; // by id
+    };
+    std::map<std::string, Grouped> instances; // by hash
+    const auto read = m_database.forEach(
+        u"SELECT i.labels_hash, i.labels, g.group_id, g.route_uid, g.group_labels, g.own_route FROM alert_instance i"
+        " LEFT JOIN alert_group_member m ON i.org_id = m.org_id AND i.rule_uid = m.rule_uid AND i.labels_hash = m.labels_hash"
+        " LEFT JOIN alert_group g ON g.group_id = m.group_id"
+        " WHERE i.org_id = ? AND i.rule_uid = ? AND (g.group_id IS NOT NULL OR i.state NOT IN ('Normal', 'Pending'))"_s,
+        {orgId, ruleUid}, [&](const Row &row) {
+            Grouped &instance = instances[row.utf8(0)];
+            instance.labels = readLabels(row.utf8(1));
+            if (!row.isNull(2))
+                instance.groups[row.utf8(2)] = {row.utf8(3), readLabels(row.utf8(4)), {}, row.utf8(5)};
+        });
+    for (auto &[hash, instance] : instances) {
+        const auto keys = groupsOf(m_config, instance.labels, m_routes);
+        for (const AlertGroupKey &key : keys) {
+            if (instance.groups.erase(key.groupId) == 0) {
+                note({key});
+                m_joining.insert({key.groupId, orgId, ruleUid, hash});
+            }
+        }
+        for (const auto &[old, group] : instance.groups) {
+            note(keys);
+            m_groups.try_emplace(old, group);
+            move({old, orgId, ruleUid, hash}, keys);
+        }
+    }
+    return read;
 }
 
 Result<void> AlertGrouping::wake(const std::string &groupId, const Group &group, qint64 tick)
@@ -57,10 +90,12 @@ Result<void> AlertGrouping::wake(const std::string &groupId, const Group &group,
     const auto found = update();
     if (!found || *found > 0)
         return found.map([](qint64) {});
-    const auto made = m_database.insertIfAbsent(
-        u"alert_group"_s,
-        {u"group_id"_s, u"org_id"_s, u"route_uid"_s, u"group_labels"_s, u"grid_from"_s, u"next_flush_at"_s, u"flushes"_s, u"last_why"_s},
-        {id, m_config.orgId, SqlValue::text(group.routeUid), SqlValue::text(writeLabels(group.labels)), first, first, 0, QString()});
+    const auto made =
+        m_database.insertIfAbsent(u"alert_group"_s,
+                                  {u"group_id"_s, u"org_id"_s, u"route_uid"_s, u"group_labels"_s, u"grid_from"_s, u"next_flush_at"_s,
+                                   u"flushes"_s, u"last_why"_s, u"own_route"_s},
+                                  {id, m_config.orgId, SqlValue::text(group.routeUid), SqlValue::text(writeLabels(group.labels)), first,
+                                   first, 0, QString(), SqlValue::text(group.ownRoute)});
     if (!made || *made)
         return made.map([](bool) {});
     return update().map([](qint64) {}); // somebody else made it meanwhile
@@ -78,7 +113,8 @@ Result<void> AlertGrouping::touch(qint64 tick)
 Result<void> AlertGrouping::join()
 {
     for (const auto &[groups, instances] : m_moves) {
-        if (const auto moved = ToldStore(m_database).move(groups.first, groups.second, instances); !moved)
+        const auto &[from, to, leftOut] = groups;
+        if (const auto moved = ToldStore(m_database).move(from, to, instances, leftOut); !moved)
             return moved;
     }
     for (const Member &member : m_leaving) {

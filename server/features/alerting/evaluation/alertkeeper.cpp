@@ -34,10 +34,10 @@ Result<void> AlertKeeper::run(EvaluationGraph &graph, bool mayHold)
     m_knowledge.time.set(look->now, asked);
     if (std::exchange(m_configChange, look->configChange) != look->configChange)
         m_knowledge.share.configs.forget();
-    const auto done =
-        followRules(graph, *look).and_then([&] { return m_knowledge.shards.renewDue(*graph.database, recordedTo(*look)); }).and_then([&] {
-            return followShards(graph, *look);
-        });
+    const auto done = followRules(graph, *look)
+                          .and_then([&] { return m_knowledge.shards.renewDue(*graph.database, recordedTo(*look)); })
+                          .and_then([&] { return followShards(graph, *look); })
+                          .and_then([&] { return mayHold ? m_blind.run(graph, *look) : Result<void>(); });
     const int held = m_knowledge.shards.heldCount();
     m_knowledge.metrics.setShards(held, m_knowledge.shards.highestEpoch());
     if (done && held < AlertGrid::shards) {
@@ -211,6 +211,10 @@ Result<void> AlertKeeper::endDeleted(EvaluationGraph &graph, AlertRuleState stat
                            {},
                            std::move(progress.transitions),
                            (*config)->version > state.configVersion};
+        const auto routes = AlertStatesStore(*graph.database).ownRoutes(state.orgId, state.ruleUid);
+        if (!routes)
+            return tl::unexpected(routes.error());
+        record.routes = ownRoutesIn(*routes);
         for (const auto &[hash, one] : progress.instances)
             record.instances.push_back(&one);
         const auto written = graph.recorder.record({shard, m_knowledge.shards.epochOf(shard)}, record, **config);

@@ -2,6 +2,7 @@
 
 #include "features/alerting/evaluation/alertbook.h"
 #include "features/alerting/evaluation/alertshards.h"
+#include "features/alerting/evaluation/blindsources.h"
 #include "features/alerting/evaluation/databasetime.h"
 #include "features/alerting/evaluation/evaluationgraph.h"
 #include "features/alerting/evaluation/evaluationmetrics.h"
@@ -47,6 +48,7 @@ private:
     Knowledge m_knowledge;
     const BootClock &m_clock;
     const SettleSoon m_settleSoon;
+    BlindSources m_blind{m_knowledge.share, m_knowledge.book, m_knowledge.shards};
     std::atomic<bool> m_areRulesOld{true};
     qint64 m_rulesChange = 0, m_configChange = 0;
     Millis m_lookedForDeletedAt{0};

@@ -52,7 +52,7 @@ Trouble causeOf(const PreparedRule &rule, const QueryResults &data, const Values
                 return {true, refId, sourceOf(rule, refId), "expression " + refId + ": " + value.error().detail.toStdString()};
         }
     }
-    return {true, rule.rule.condition, sourceOf(rule, rule.rule.condition), rule.rule.condition + ": " + error.detail.toStdString()};
+    return {true, rule.condition(), sourceOf(rule, rule.condition()), rule.condition() + ": " + error.detail.toStdString()};
 }
 
 Trouble withoutData(const PreparedRule &rule, const QueryResults &data)
@@ -108,6 +108,8 @@ public:
                 value = found.find(&none); // holds for all
             if (value == found.end() && found.size() == 1 && labels.empty())
                 value = found.begin();
+            if (value == found.end()) // what maths joins by fewer labels
+                value = findPart(found, labels);
             if (value != found.end())
                 all.push_back({refId, *value->first, value->second});
         }
@@ -120,6 +122,13 @@ private:
         bool operator()(const Labels *a, const Labels *b) const { return *a < *b; }
     };
     using Found = std::map<const Labels *, std::optional<double>, Less>;
+    [[nodiscard]] static Found::const_iterator findPart(const Found &found, Labels labels)
+    {
+        if (!found.empty())
+            std::erase_if(labels, [&](const auto &label) { return !found.begin()->first->contains(label.first); });
+        return found.find(&labels);
+    }
+
     std::vector<std::pair<std::string, Found>> m_byRefId;
 };
 
@@ -130,6 +139,47 @@ Verdict verdictOf(const std::optional<double> &value)
     return *value != 0 ? Verdict::Alerting : Verdict::Normal;
 }
 
+/// What made classic conditions hold, as `B0`, `B1`, …
+void addClassicMatches(AlertValues &values, const std::string &refId, const std::string &matches)
+{
+    constexpr std::size_t most = 100;
+    const auto document = JsonDocument::parse(matches);
+    const auto all = document ? document->root().elements() : std::vector<JsonValue>();
+    for (std::size_t i = 0; i < std::min(all.size(), most); ++i) {
+        bool isNumber = false;
+        const double value = all[i]["value"].text().toDouble(&isNumber);
+        values.push_back({refId + std::to_string(i), readLabels(all[i]["labels"].json()), isNumber ? std::optional(value) : std::nullopt});
+    }
+}
+
+/// @p recovered has an entry for each of @p set, or none.
+void judgeSeries(AlertOutcome &outcome, const PreparedRule &rule, const Values &values, const ValueSet &set, const ValueSet &recovered)
+{
+    const std::string &condition = rule.condition();
+    const ValuesByLabels byLabels(values);
+    std::set<std::string> known;
+    for (std::size_t i = 0; i < set.values.size(); ++i) {
+        const Labels &labels = labelsOf(set.values[i]);
+        const std::optional<double> value = lastOf(set.values[i]);
+        if (!value && labels.empty())
+            continue; // nothing, or the "no value" of classic conditions
+        AlertOutcome::Series series{.values = byLabels.of(labels), .verdict = verdictOf(value), .value = value};
+        if (i < recovered.values.size())
+            series.isRecovered = lastOf(recovered.values[i]) == 1.0;
+        if (!set.customJson.empty() && series.verdict == Verdict::Alerting)
+            addClassicMatches(series.values, condition, set.customJson);
+        series.labels = rule.labelsFor(labels, series.values);
+        series.labelsHash = labelsHashOf(series.labels);
+        if (!known.insert(series.labelsHash).second) {
+            outcome.series.clear();
+            outcome.trouble = Trouble{true, condition, sourceOf(rule, condition),
+                                      "condition " + condition + " gave two series with the labels " + writeLabels(series.labels)};
+            return;
+        }
+        outcome.series.push_back(std::move(series));
+    }
+}
+
 } // namespace
 
 AlertOutcome judge(const PreparedRule &rule, qint64 tick, const QueryResults &data)
@@ -137,8 +187,9 @@ AlertOutcome judge(const PreparedRule &rule, qint64 tick, const QueryResults &da
     AlertOutcome outcome{tick, {}, excess(rule, data)};
     if (outcome.trouble)
         return outcome;
-    const std::string &condition = rule.rule.condition;
+    const std::string &condition = rule.condition();
     Values values = rule.expressions.evaluate(data, Millis(tick));
+    const auto recovered = values.extract(std::string(PreparedRule::recoveryRefId));
     if (const auto asked = data.find(condition); asked != data.end() && !values.contains(condition))
         values.emplace(condition, asked->second.error ? tl::unexpected(*asked->second.error) : valuesOf(asked->second.frames, condition));
     const auto judged = values.find(condition);
@@ -153,25 +204,13 @@ AlertOutcome judge(const PreparedRule &rule, qint64 tick, const QueryResults &da
             Trouble{true, condition, sourceOf(rule, condition), "condition " + condition + " gave " + tooMany(set.values.size())};
         return outcome;
     }
-    const ValuesByLabels byLabels(values);
-    std::set<std::string> known;
-    for (const MathValue &value : set.values) {
-        const Labels &labels = labelsOf(value);
-        const Verdict verdict = verdictOf(lastOf(value));
-        if (verdict == Verdict::NoData && labels.empty())
-            continue; // nothing, or the "no value" of classic conditions
-        AlertOutcome::Series series{{}, {}, byLabels.of(labels), verdict};
-        series.labels = rule.labelsFor(labels, series.values);
-        series.labelsHash = labelsHashOf(series.labels);
-        if (!known.insert(series.labelsHash).second) {
-            outcome.series.clear();
-            outcome.trouble = Trouble{true, condition, sourceOf(rule, condition),
-                                      "condition " + condition + " gave two series with the labels " + writeLabels(series.labels)};
-            return outcome;
-        }
-        outcome.series.push_back(std::move(series));
+    if (recovered && !recovered.mapped()) {
+        outcome.trouble =
+            Trouble{true, condition, sourceOf(rule, condition), "unloadEvaluator: " + recovered.mapped().error().detail.toStdString()};
+        return outcome;
     }
-    if (outcome.series.empty())
+    judgeSeries(outcome, rule, values, set, recovered ? *recovered.mapped() : ValueSet());
+    if (outcome.series.empty() && !outcome.trouble)
         outcome.trouble = withoutData(rule, data);
     return outcome;
 }

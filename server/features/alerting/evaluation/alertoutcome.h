@@ -17,6 +17,8 @@ struct AlertOutcome
         Labels labels; // of the instance
         AlertValues values;
         Verdict verdict = Verdict::Normal;
+        std::optional<bool> isRecovered; // of a condition with a recovery value: this decides once the instance is pending or fires
+        std::optional<double> value; // of the condition
     };
     /// Why there are no series.
     struct Trouble
@@ -24,6 +26,7 @@ struct AlertOutcome
         bool isError = false; // else there was no data
         std::string refId, datasourceUid; // of the queries that are to blame
         std::string text; // a sentence for people; empty without data
+        bool isBlind = false; // the source answers nothing at all
     };
 
     qint64 tick = 0; // the evaluation's instant, ms of the database's clock

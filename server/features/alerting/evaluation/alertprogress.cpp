@@ -1,12 +1,12 @@
 #include "features/alerting/evaluation/alertprogress.h"
 
+#include "features/alerting/routing/policyroutes.h"
+
 namespace mdash {
 namespace {
 
 using Verdict = AlertOutcome::Verdict;
 using Trouble = AlertOutcome::Trouble;
-
-constexpr const char *noDataName = "DatasourceNoData", *errorName = "DatasourceError";
 
 AlertState next(const AlertInstance &instance, bool fires, const AlertRule &rule, qint64 tick)
 {
@@ -98,7 +98,9 @@ private:
             const Wish wish = wishOf(m_rule.rule, false);
             enter(one, wish == Wish::OwnState ? AlertState::NoData : wished(one, wish), "NoData", series.values);
         } else {
-            enter(one, next(one, series.verdict == Verdict::Alerting, m_rule.rule, m_tick), {}, series.values);
+            const bool isAbove = one.state == AlertState::Pending || one.state == AlertState::Alerting;
+            const bool fires = series.verdict == Verdict::Alerting || (isAbove && !series.isRecovered.value_or(true));
+            enter(one, next(one, fires, m_rule.rule, m_tick), {}, series.values);
         }
     }
 
@@ -112,6 +114,12 @@ private:
     {
         m_progress.health = trouble.isError ? "error" : "nodata";
         m_progress.error = trouble.text;
+        if (m_rule.settings.recording)
+            return;
+        if (trouble.isBlind) { // a source that returns has its usual patience to bring each series again
+            for (auto &[hash, one] : m_progress.instances)
+                one.lastTick = m_tick;
+        }
         const std::string reason = trouble.isError ? "Error" : "NoData";
         const Wish wish = wishOf(m_rule.rule, trouble.isError);
         if (wish != Wish::OwnState) {
@@ -125,13 +133,10 @@ private:
             if (m_isTold)
                 return;
         }
-        Labels labels = m_rule.labelsFor({}, {});
-        labels["datasource_uid"] = trouble.datasourceUid;
-        labels["ref_id"] = trouble.refId;
-        if (wish == Wish::OwnState) {
-            labels["rulename"] = labels["alertname"];
-            labels["alertname"] = trouble.isError ? errorName : noDataName;
-        }
+        const std::string_view name = wish != Wish::OwnState ? std::string_view() : trouble.isError ? errorAlertName : noDataAlertName;
+        Labels labels = m_rule.troubleLabels(trouble.datasourceUid, trouble.refId, name);
+        if (trouble.isBlind && wish == Wish::OwnState)
+            labels[blindLabel] = "true";
         AlertInstance &one = instance(labelsHashOf(labels), labels);
         enter(one, wish != Wish::OwnState ? wished(one, wish) : trouble.isError ? AlertState::Error : AlertState::NoData, reason, {});
         if (trouble.isError)
@@ -142,13 +147,14 @@ private:
     [[nodiscard]] static bool isOfSource(const AlertInstance &one)
     {
         const auto name = one.labels.find("alertname");
-        return one.labels.contains("rulename") && name != one.labels.end() && (name->second == noDataName || name->second == errorName);
+        return one.labels.contains("rulename") && name != one.labels.end() &&
+               (name->second == noDataAlertName || name->second == errorAlertName);
     }
 
-    /// Series that did not come twice are over; alerts that tell of a data source are when it answers.
+    /// Series that do not come any more are over; alerts that tell of a data source are when it answers.
     void endMissing()
     {
-        constexpr qint64 patience = 2; // intervals
+        const qint64 patience = m_rule.settings.missingEvaluations;
         for (auto place = m_progress.instances.begin(); place != m_progress.instances.end();) {
             AlertInstance &one = place->second;
             const bool isMissing = one.lastTick < m_tick && (isOfSource(one) || m_tick - one.lastTick >= patience * m_rule.grid.interval);
@@ -157,8 +163,8 @@ private:
                 m_progress.hasOtherNormal = true;
                 continue;
             }
-            if (isMissing)
-                enter(one, AlertState::Normal, isOfSource(one) ? "" : "MissingSeries", {});
+            if (isMissing) // a query that filters says by leaving a series out that it is well: "keep firing for" holds for that too
+                enter(one, next(one, false, m_rule.rule, m_tick), isOfSource(one) ? "" : "MissingSeries", {});
             ++place;
         }
     }

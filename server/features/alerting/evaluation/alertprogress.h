@@ -9,6 +9,9 @@ namespace mdash {
 
 // The state machine of alert rules: pure functions of what was the case and what an evaluation found.
 
+/// The label alertname of alerts that tell of a query, not of what it watches.
+inline constexpr std::string_view noDataAlertName = "DatasourceNoData", errorAlertName = "DatasourceError";
+
 /// Instances of a rule by the hash of their labels, Normal ones too.
 using AlertInstances = std::map<std::string, AlertInstance>;
 

@@ -1,5 +1,6 @@
 #include "features/alerting/evaluation/alertrecorder.h"
 
+#include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/evaluation/alertgrouping.h"
 #include "features/alerting/evaluation/severalrows.h"
 
@@ -59,19 +60,25 @@ Result<void> AlertRecorder::writeInstances(const AlertRecord &record)
 Result<void> AlertRecorder::writeTransitions(const AlertRecord &record)
 {
     std::vector<SqlValues> rows;
+    std::map<std::string_view, const Labels *> labels;
+    for (const AlertInstance *one : record.instances)
+        labels.emplace(one->labelsHash, &one->labels);
+    const SqlValue routes = SqlValue::text(ownRoutesText(record.routes));
     for (const AlertTransition &one : record.transitions) {
+        const Labels *known = labels[one.labelsHash];
         rows.push_back({record.orgId, record.ruleUid, SqlValue::text(one.labelsHash), record.tick, nameOf(one.from), nameOf(one.to),
-                        SqlValue::text(one.reason), SqlValue::text(one.value)});
+                        SqlValue::text(one.reason), SqlValue::text(one.value),
+                        known ? SqlValue::text(writeLabels(*known)) : SqlValue(std::nullopt), routes});
     }
     return writeRows(m_database, rows, [](const Dialect &dialect, qsizetype count) {
         return dialect.insertIfAbsent(u"alert_transition"_s, {u"org_id"_s, u"rule_uid"_s, u"labels_hash"_s, u"tick"_s},
-                                      {u"from_state"_s, u"to_state"_s, u"reason"_s, u"value"_s}, count);
+                                      {u"from_state"_s, u"to_state"_s, u"reason"_s, u"value"_s, u"labels"_s, u"routes"_s}, count);
     });
 }
 
 Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationConfig &config)
 {
-    AlertGrouping grouping(m_database, config);
+    AlertGrouping grouping(m_database, config, record.routes);
     std::set<std::string_view> concerned;
     for (const AlertTransition &transition : record.transitions) {
         if (touchesGroups(transition))
@@ -85,7 +92,8 @@ Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationC
     return regrouped.and_then([&] { return grouping.touch(record.tick); })
         .and_then([&] { return writeInstances(record); })
         .and_then([&] { return grouping.join(); })
-        .and_then([&] { return writeTransitions(record); });
+        .and_then([&] { return writeTransitions(record); })
+        .and_then([&] { return SilencesStore(m_database).followAcknowledged(record.orgId, record.ruleUid, record.instances); });
 }
 
 Result<bool> AlertRecorder::record(const ShardHold &hold, const AlertRecord &record, const NotificationConfig &config)

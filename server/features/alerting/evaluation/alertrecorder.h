@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/alerting/evaluation/alertprogress.h"
-#include "features/alerting/routing/notificationconfig.h"
+#include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/alertstatesstore.h"
 
 namespace mdash {
@@ -25,7 +25,8 @@ struct AlertRecord
     NormalInstances normal;
     std::vector<const AlertInstance *> instances; // whose rows change
     std::vector<AlertTransition> transitions;
-    bool isRegrouped = false; // the policies are newer than those that its instances are grouped by
+    bool isRegrouped = false; // the policies or the rule are newer than those that its instances are grouped by
+    OwnRoutes routes;
 };
 
 /// Writes states of rules, and wakes the groups that have to be told. One per thread that needs it.

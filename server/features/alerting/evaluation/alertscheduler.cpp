@@ -1,5 +1,7 @@
 #include "features/alerting/evaluation/alertscheduler.h"
 
+#include "features/alerting/evaluation/remotewrite.h"
+
 namespace mdash {
 
 namespace {
@@ -32,9 +34,10 @@ void AlertScheduler::run()
         return; // rules are due at whole seconds
     const qint64 before = std::exchange(m_lookedAt, *now);
     std::map<qint64, std::vector<EvaluationRun::Rule>> due; // by instant
-    for (const auto &tracked : *m_knowledge.book.rules()) {
+    const auto known = m_knowledge.book.rules(); // kept, since the keeper's thread may replace the list meanwhile
+    for (const auto &tracked : *known) {
         PreparedRulePtr rule = tracked->rule();
-        if (m_mode != EvaluationMode::All && m_knowledge.shards.epochOf(rule->grid.shard) == 0)
+        if ((m_mode != EvaluationMode::All || rule->settings.recording) && m_knowledge.shards.epochOf(rule->grid.shard) == 0)
             continue;
         const qint64 tick = rule->grid.newest(*now);
         const auto begun = tracked->begin(tick);
@@ -67,10 +70,64 @@ void AlertScheduler::judgeSoon(const EvaluationRun::Rule &rule, qint64 tick, Que
 {
     m_post([this, rule, tick, results = std::move(results)](EvaluationGraph &graph) {
         AlertOutcome outcome = judge(*rule.rule, tick, results);
-        m_knowledge.metrics.countEvaluation(outcome.trouble && outcome.trouble->isError);
-        rule.tracked->add(rule.rule, std::move(outcome));
-        settle(*rule.tracked, graph);
+        const auto blamed = outcome.trouble ? results.find(outcome.trouble->refId) : results.end();
+        const std::optional<Error> error = blamed == results.end() ? std::nullopt : blamed->second.error;
+        if (error && error->messageId == QLatin1StringView("database.unavailable")) // ours, which says nothing of the rule
+            rule.tracked->drop();
+        else if (error && isNoAnswer(*error))
+            inquire(rule, std::move(outcome));
+        else if (rule.rule->settings.recording && !outcome.trouble)
+            writeSamples(rule, std::move(outcome), graph);
+        else
+            finish(rule, std::move(outcome), graph);
     });
+}
+
+void AlertScheduler::inquire(const EvaluationRun::Rule &rule, AlertOutcome outcome)
+{
+    m_knowledge.share.watch.doubt({rule.rule->rule.orgId, outcome.trouble->datasourceUid}, outcome.tick,
+                                  [this, rule, outcome](SourceWatch::Blame blame) mutable {
+                                      outcome.trouble->isBlind = blame == SourceWatch::Blame::Source;
+                                      if (blame == SourceWatch::Blame::Node)
+                                          rule.tracked->drop();
+                                      else
+                                          finishSoon(rule, std::move(outcome));
+                                  });
+}
+
+void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationGraph &graph)
+{
+    const EvaluationShare &share = m_knowledge.share;
+    std::string target = rule.rule->settings.recording->targetUid;
+    if (target.empty())
+        target = share.recordingTarget.empty() && !rule.rule->queries.empty() ? rule.rule->queries.front().query.datasourceUid
+                                                                              : share.recordingTarget;
+    const auto end = [this, rule, target, tick = outcome.tick](const Result<EgressResponse> &answer) {
+        AlertOutcome written{tick, {}, {}};
+        if (const auto result = remoteWriteResult(answer); !result)
+            written.trouble = {true, rule.rule->condition(), target, "writing to " + target + ": " + result.error().detail.toStdString()};
+        finishSoon(rule, std::move(written));
+        return true;
+    };
+    auto request = graph.queries.source(rule.rule->rule.orgId, {{}, target}).and_then([&](const auto &source) {
+        return remoteWriteRequest(*source, outcome);
+    });
+    if (!request)
+        end(tl::unexpected(request.error()));
+    else if (share.egress)
+        thenOn(share.executor, share.egress->send(*std::move(request)), end);
+}
+
+void AlertScheduler::finishSoon(const EvaluationRun::Rule &rule, AlertOutcome outcome)
+{
+    m_post([this, rule, outcome = std::move(outcome)](EvaluationGraph &graph) { finish(rule, outcome, graph); });
+}
+
+void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationGraph &graph)
+{
+    m_knowledge.metrics.countEvaluation(outcome.trouble && outcome.trouble->isError);
+    rule.tracked->add(rule.rule, std::move(outcome));
+    settle(*rule.tracked, graph);
 }
 
 void AlertScheduler::settleSoon(std::shared_ptr<TrackedRule> rule)

@@ -25,6 +25,11 @@ public:
 private:
     void begin(qint64 tick, qint64 dueAt, std::vector<EvaluationRun::Rule> rules);
     void judgeSoon(const EvaluationRun::Rule &rule, qint64 tick, QueryResults results);
+    /// Has @p outcome, whose query got no answer, count once it is known who is to blame.
+    void inquire(const EvaluationRun::Rule &rule, AlertOutcome outcome);
+    void writeSamples(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationGraph &graph);
+    void finishSoon(const EvaluationRun::Rule &rule, AlertOutcome outcome);
+    void finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationGraph &graph);
     void settle(TrackedRule &rule, EvaluationGraph &graph);
 
     AlertKeeper::Knowledge m_knowledge;

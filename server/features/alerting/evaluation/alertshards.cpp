@@ -31,6 +31,32 @@ QString wantedHolder(int shard, const std::vector<QString> &evaluators, Evaluati
     return best;
 }
 
+/// The evaluators without those that cannot reach a source of @p shard which another of them reaches.
+std::vector<QString> fitHolders(int shard, const AlertClusterLook &look, EvaluationMode mode,
+                                const AlertShards::ShardsOfSources &shardsOfSources)
+{
+    std::vector<QString> fit = look.evaluators;
+    for (const auto &[source, shards] : shardsOfSources) {
+        const auto reach = look.sources.find(source);
+        if (reach == look.sources.end() || (mode != EvaluationMode::Single && !shards.contains(shard)))
+            continue;
+        if (std::ranges::any_of(fit, [&](const QString &node) { return reach->second.answered.contains(node); }))
+            std::erase_if(fit, [&](const QString &node) { return reach->second.failing.contains(node); });
+    }
+    return fit;
+}
+
+/// @p row has "owner source" as its text.
+void readReach(AlertClusterLook &look, const Row &row)
+{
+    const QString owner = row.text(2).section(u' ', 0, 0);
+    SourceReach &reach = look.sources[{row.id<OrgId>(1), row.text(2).section(u' ', 1).toStdString()}];
+    if (row.integer(3) > 0)
+        reach.failing[owner] = row.integer(3);
+    else
+        reach.answered.insert(owner);
+}
+
 SqlValues withShards(SqlValues values, const std::vector<int> &shards)
 {
     values.insert(values.end(), shards.begin(), shards.end());
@@ -51,7 +77,8 @@ Result<AlertClusterLook> lookAtAlertCluster(Database &database)
         .forEach(u"SELECT 0, shard, owner, epoch, lease_until, evaluated_to, DBNOW FROM alert_shard"
                  " UNION ALL SELECT 1, incarnation, node_id, 0, 0, 0, 0 FROM cluster_node"
                  " WHERE state = 'ready' AND heartbeat_at >= SCANNOW - ? AND release_no >= ? AND detail NOT LIKE '%\"evaluates\":false%'"
-                 " UNION ALL SELECT 2, last_no, kind, 0, 0, 0, 0 FROM alert_change"_s,
+                 " UNION ALL SELECT 2, last_no, kind, 0, 0, 0, 0 FROM alert_change"
+                 " UNION ALL SELECT 3, org_id, owner || ' ' || source_uid, failing_since, 0, 0, 0 FROM alert_source_reach"_s,
                  {static_cast<qint64>(NodeMembership::goneAfter.count()), firstRelease},
                  [&](const Row &row) {
                      if (row.integer(0) == 0) {
@@ -60,12 +87,19 @@ Result<AlertClusterLook> lookAtAlertCluster(Database &database)
                          look.now = row.integer(6);
                      } else if (row.integer(0) == 1) {
                          look.evaluators.push_back(u"%1/%2"_s.arg(row.text(2)).arg(row.integer(1)));
+                     } else if (row.integer(0) == 3) {
+                         readReach(look, row);
                      } else {
                          (row.text(2) == "rules"_L1 ? look.rulesChange : look.configChange) = row.integer(1);
                      }
                  })
         .map([&] {
             std::ranges::sort(look.evaluators);
+            const auto isGone = [&](const QString &node) { return !std::ranges::binary_search(look.evaluators, node); };
+            for (auto &[source, reach] : look.sources) {
+                std::erase_if(reach.answered, isGone);
+                std::erase_if(reach.failing, [&](const auto &each) { return isGone(each.first); });
+            }
             return std::move(look);
         });
 }
@@ -75,22 +109,28 @@ AlertShards::AlertShards(QString owner, EvaluationMode mode, const BootClock &cl
 {}
 
 /// Who let a lease run out, or gave a shard away, is not the one who should have it now.
-ShardPlan AlertShards::plan(const AlertClusterLook &look, const QString &owner, EvaluationMode mode, bool isSettled, bool takesOver)
+ShardPlan AlertShards::plan(const AlertClusterLook &look, const QString &owner, EvaluationMode mode, bool isSettled, bool takesOver,
+                            const ShardsOfSources &shardsOfSources)
 {
     ShardPlan plan;
     for (int number = 0; number < AlertGrid::shards; ++number) {
         const AlertClusterLook::Shard &shard = look.shards[static_cast<std::size_t>(number)];
         const bool isFree = shard.leaseUntil < look.now;
         const bool isOwnOlder = shard.owner != owner && nodeOf(shard.owner) == nodeOf(owner); // that process is dead, since this one lives
+        const std::vector<QString> fit = fitHolders(number, look, mode, shardsOfSources);
+        const bool isBlind = fit.size() < look.evaluators.size() && !std::ranges::binary_search(fit, owner);
         if (isOwnOlder && !isFree) { // where others evaluate too, they know the results that it has missed
             const bool othersKnow = mode == EvaluationMode::All && !wantedHolder(number, look.evaluators, mode, owner).isEmpty();
             (othersKnow ? plan.give : plan.take).push_back(number);
+        } else if (isBlind) {
+            if (shard.owner == owner && !isFree)
+                plan.give.push_back(number);
         } else if (isFree) {
             const bool isLate = look.now - shard.leaseUntil >= othersAfter;
-            if (takesOver && (isLate || wantedHolder(number, look.evaluators, mode, shard.owner) == owner))
+            if (takesOver && (isLate || wantedHolder(number, fit, mode, shard.owner) == owner))
                 plan.take.push_back(number);
         } else if (shard.owner == owner && isSettled && mode != EvaluationMode::Single && plan.give.size() < mostMoves) {
-            const QString wanted = wantedHolder(number, look.evaluators, mode, {});
+            const QString wanted = wantedHolder(number, fit, mode, {});
             if (!wanted.isEmpty() && wanted != owner)
                 plan.give.push_back(number);
         }
@@ -125,7 +165,7 @@ Result<AlertClusterLook> AlertShards::run(Database &database, bool mayHold)
     if (!mayHold)
         return heldCount() == 0 ? look : giveBack(database).and_then([&] { return Result<AlertClusterLook>(std::move(look)); });
     const bool mayMove = m_clock.now() - m_changedAt >= settled && m_clock.now() - m_movedAt >= renewEvery;
-    const ShardPlan planned = plan(*look, m_owner, m_mode, mayMove, takesOver(*look));
+    const ShardPlan planned = plan(*look, m_owner, m_mode, mayMove, takesOver(*look), m_shardsOfSources);
     if (!planned.give.empty()) {
         m_movedAt = m_clock.now();
         if (const auto done = give(database, planned.give); !done)

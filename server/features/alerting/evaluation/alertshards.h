@@ -5,6 +5,8 @@
 #include "platform/storage/database.h"
 
 #include <array>
+#include <map>
+#include <set>
 
 namespace mdash {
 
@@ -13,6 +15,15 @@ enum class EvaluationMode {
     All, // every node evaluates every rule
     Shard, // each node the rules of its shards
     Single, // one node holds all shards
+};
+
+using AlertSource = std::pair<OrgId, std::string>; // a data source by its uid
+
+/// What the nodes that evaluate say of a data source; those that have not tried it yet are in neither.
+struct SourceReach
+{
+    std::map<QString, qint64> failing; // since when
+    std::set<QString> answered;
 };
 
 /// What one statement tells a node of the others and of what has changed.
@@ -27,6 +38,7 @@ struct AlertClusterLook
     std::array<Shard, AlertGrid::shards> shards;
     std::vector<QString> evaluators; // ready nodes that may hold shards, as owners, sorted
     qint64 rulesChange = 0, configChange = 0; // numbers of the last writes
+    std::map<AlertSource, SourceReach> sources; // that some node cannot reach, or could not lately
 };
 [[nodiscard]] Result<AlertClusterLook> lookAtAlertCluster(Database &database);
 
@@ -57,13 +69,17 @@ public:
     /// A rule came from a shard with a higher epoch, which its state must not fall below.
     Result<void> raise(Database &database, int shard, qint64 epoch);
 
+    using ShardsOfSources = std::map<AlertSource, std::set<int>>;
+    /// Which shards have rules that ask the sources of the last look: they go to nodes that reach these.
+    void setShardsOfSources(ShardsOfSources shards) { m_shardsOfSources = std::move(shards); }
+
     /// Epoch of a shard that this node holds, else 0. Any thread.
     [[nodiscard]] qint64 epochOf(int shard) const { return m_epochs.at(static_cast<std::size_t>(shard)); }
     [[nodiscard]] int heldCount() const; // any thread
     [[nodiscard]] qint64 highestEpoch() const; // any thread
 
     [[nodiscard]] static ShardPlan plan(const AlertClusterLook &look, const QString &owner, EvaluationMode mode, bool isSettled,
-                                        bool takesOver);
+                                        bool takesOver, const ShardsOfSources &shardsOfSources = {});
 
 private:
     void note(const AlertClusterLook &look);
@@ -75,6 +91,7 @@ private:
     const BootClock &m_clock;
     std::array<std::atomic<qint64>, AlertGrid::shards> m_epochs{};
     std::vector<QString> m_evaluators;
+    ShardsOfSources m_shardsOfSources;
     std::optional<Millis> m_databaseLead; // of the database's clock before m_clock
     Millis m_changedAt{0}, m_movedAt{0}, m_renewedAt{0}, m_suspendedTo{0};
 };

@@ -31,6 +31,7 @@ EvaluationOptions evaluationOptions(const Settings &settings)
     options.limits.timeout = settings.duration(alertingSection, u"evaluation_timeout"_s);
     options.leastInterval = std::chrono::duration_cast<std::chrono::seconds>(settings.duration(alertingSection, u"min_interval"_s));
     options.limits.attempts = static_cast<int>(settings.integer(alertingSection, u"max_attempts"_s));
+    options.recordingTarget = settings.text(u"recording_rules"_s, u"default_datasource_uid"_s).toStdString();
     return options;
 }
 
@@ -80,7 +81,7 @@ void EvaluationNode::start()
         m_options, EvaluationSurroundings{m_node.database, m_node.leases->owner(), m_node.boot,
                                           [this] { return m_node.health.state() == NodeState::Ready; },
                                           [this](const Executor &executor) { return m_queries.backendsOn(executor); }, m_keys,
-                                          m_sourceSettings, *m_node.registry});
+                                          m_sourceSettings, *m_node.registry, m_queries.egress()});
     const std::lock_guard lock(m_mutex);
     m_evaluation = std::move(running);
 }

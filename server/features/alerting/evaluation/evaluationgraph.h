@@ -2,12 +2,15 @@
 
 #include "features/alerting/evaluation/alertrecorder.h"
 #include "features/alerting/evaluation/knownsources.h"
+#include "features/alerting/evaluation/sourcewatch.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/datasources/datasourcesservice.h"
 #include "features/queries/queryservice.h"
 #include "features/secrets/datakeysstore.h"
 
 namespace mdash {
+
+class Egress;
 
 /// Policies and contact points by organisation, as the node last read them. Thread-safe.
 class KnownConfigs
@@ -31,6 +34,9 @@ struct EvaluationShare
     DataSourceSettingsCache &sourceSettings;
     QueryBackends backends;
     Executor executor;
+    Egress *egress = nullptr; // for recording rules
+    std::string recordingTarget{}; // uid of the data source for those that name none
+    SourceWatch watch{};
     KnownSources sources{};
     KnownConfigs configs{};
 };

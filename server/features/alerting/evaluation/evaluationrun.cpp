@@ -1,6 +1,7 @@
 #include "features/alerting/evaluation/evaluationrun.h"
 
 #include "base/utf8.h"
+#include "features/alerting/evaluation/sourcewatch.h"
 
 #include <unordered_map>
 
@@ -17,9 +18,7 @@ EvaluationRun::EvaluationRun(qint64 tick, std::vector<Rule> rules, Limits limits
         for (const PreparedRule::Query &one : m_rules[number].rule->queries) {
             const auto [place, isNew] = known.try_emplace(one.key, m_asked.size());
             if (isNew) {
-                Asked &asked = m_asked.emplace_back(Asked{m_rules[number].rule->rule.orgId, one.query, {}});
-                asked.query.range.from += Millis(tick);
-                asked.query.range.to += Millis(tick);
+                Asked &asked = m_asked.emplace_back(Asked{m_rules[number].rule->rule.orgId, askedAt(one.query, tick), {}});
                 asked.query.isUnwanted = m_isUnwanted;
             }
             m_asked[place->second].rules.push_back(number);
@@ -72,8 +71,7 @@ void EvaluationRun::ask(QueryService &queries)
 /// What another server or the network is to blame for may go better the next time.
 bool EvaluationRun::isWorthRepeating(const Asked &asked, const Error &error) const
 {
-    const bool isPassing = error.code == ErrorCode::BadGateway || error.code == ErrorCode::Unavailable || error.code == ErrorCode::Timeout;
-    return isPassing && asked.attempts < m_limits.attempts;
+    return isNoAnswer(error) && asked.attempts < m_limits.attempts;
 }
 
 void EvaluationRun::answer(std::size_t number, int attempt, QueryResult result)

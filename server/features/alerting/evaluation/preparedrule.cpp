@@ -1,9 +1,7 @@
 #include "features/alerting/evaluation/preparedrule.h"
 
 namespace mdash {
-namespace {
-
-DataQuery queryOf(const AlertQuery &from)
+DataQuery dataQueryOf(const AlertQuery &from)
 {
     constexpr qint64 mostPoints = 43'200;
     const auto document = JsonDocument::parse(from.model);
@@ -22,6 +20,28 @@ DataQuery queryOf(const AlertQuery &from)
     return query;
 }
 
+DataQuery askedAt(DataQuery query, qint64 tick)
+{
+    query.range.from += Millis(tick);
+    query.range.to += Millis(tick);
+    return query;
+}
+
+namespace {
+
+/// The threshold @p condition with its recovery value in the place of its own; nullopt if it has none.
+std::optional<DataQuery> recoveryOf(DataQuery condition)
+{
+    const auto model = JsonDocument::parse(condition.model);
+    const auto conditions = model ? model->root()["conditions"].elements() : std::vector<JsonValue>();
+    if (conditions.empty() || model->root()["type"].string() != "threshold" || !conditions.front()["unloadEvaluator"].isObject())
+        return std::nullopt;
+    condition.refId = PreparedRule::recoveryRefId;
+    condition.model =
+        withMembersOfObject(condition.model, {{"conditions", R"([{"evaluator":)" + conditions.front()["unloadEvaluator"].json() + "}]"}});
+    return condition;
+}
+
 std::string keyOf(const AlertRule &rule, const AlertQuery &query)
 {
     std::string key = std::to_string(rule.orgId.value);
@@ -35,9 +55,12 @@ std::vector<DataQuery> expressionsOf(const AlertRule &rule)
 {
     std::vector<DataQuery> expressions;
     for (const AlertQuery &one : rule.data) {
-        DataQuery query = queryOf(one);
-        if (isExpression(query))
-            expressions.push_back(std::move(query));
+        DataQuery query = dataQueryOf(one);
+        if (!isExpression(query))
+            continue;
+        if (auto recovery = one.refId == rule.condition ? recoveryOf(query) : std::nullopt)
+            expressions.push_back(*std::move(recovery));
+        expressions.push_back(std::move(query));
     }
     return expressions;
 }
@@ -45,11 +68,11 @@ std::vector<DataQuery> expressionsOf(const AlertRule &rule)
 } // namespace
 
 PreparedRule::PreparedRule(AlertRule given)
-    : rule(std::move(given)), grid(AlertGrid::of(rule)), expressions(expressionsOf(rule)), m_labels(read(rule.labels, "label")),
-      m_annotations(read(rule.annotations, "annotation"))
+    : rule(std::move(given)), grid(AlertGrid::of(rule)), settings(settingsOf(rule).value_or(RuleSettings())),
+      expressions(expressionsOf(rule)), m_labels(read(rule.labels, "label")), m_annotations(read(rule.annotations, "annotation"))
 {
     for (const AlertQuery &one : rule.data) {
-        DataQuery query = queryOf(one);
+        DataQuery query = dataQueryOf(one);
         if (!isExpression(query))
             queries.push_back({std::move(query), keyOf(rule, one)});
     }
@@ -68,10 +91,28 @@ std::vector<PreparedRule::Text> PreparedRule::read(const Labels &texts, std::str
 
 Labels PreparedRule::labelsFor(const Labels &series, const AlertValues &values) const
 {
-    Labels labels{{"alertname", rule.title.toStdString()}, {"grafana_folder", rule.folderTitle.toStdString()}};
+    Labels labels;
+    if (settings.recording) {
+        labels = {{"__name__", settings.recording->metric}};
+    } else {
+        labels = {{"alertname", settings.alertName.empty() ? rule.title.toStdString() : settings.alertName},
+                  {"grafana_folder", rule.folderTitle.toStdString()}};
+    }
     for (const Text &label : m_labels)
         labels.emplace(label.name, label.text.expand(series, values));
     labels.insert(series.begin(), series.end());
+    return labels;
+}
+
+Labels PreparedRule::troubleLabels(const std::string &sourceUid, const std::string &refId, std::string_view alertName) const
+{
+    Labels labels = labelsFor({}, {});
+    labels["datasource_uid"] = sourceUid;
+    labels["ref_id"] = refId;
+    if (!alertName.empty()) {
+        labels["rulename"] = rule.title.toStdString();
+        labels["alertname"] = alertName;
+    }
     return labels;
 }
 

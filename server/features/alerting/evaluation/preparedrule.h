@@ -2,6 +2,7 @@
 
 #include "features/alerting/evaluation/alerttemplate.h"
 #include "features/alerting/rules/alertgrid.h"
+#include "features/alerting/rules/rulesettings.h"
 #include "features/queries/expressions/expressionengine.h"
 
 namespace mdash {
@@ -16,16 +17,24 @@ public:
         std::string key; // equal ones get the same answer at one instant
     };
 
+    /// The expression that says whether a series has reached the recovery value of the condition; only in rules that have one.
+    static constexpr std::string_view recoveryRefId = "(recovered)";
+
     explicit PreparedRule(AlertRule given);
 
     const AlertRule rule;
     const AlertGrid grid;
+    const RuleSettings settings;
     std::vector<Query> queries;
     const PreparedExpressions expressions;
     std::string note; // what of its labels and annotations cannot be read; else empty
 
+    /// The refId whose result counts.
+    [[nodiscard]] const std::string &condition() const { return settings.recording ? settings.recording->from : rule.condition; }
     /// Of an instance: alertname and grafana_folder, then the rule's, then those of its series.
     [[nodiscard]] Labels labelsFor(const Labels &series, const AlertValues &values) const;
+    /// Of the alert that says that query @p refId of a source failed, or had no data. Without @p alertName it has the rule's.
+    [[nodiscard]] Labels troubleLabels(const std::string &sourceUid, const std::string &refId, std::string_view alertName) const;
     [[nodiscard]] Labels annotationsFor(const Labels &instance, const AlertValues &values) const;
 
 private:
@@ -38,6 +47,11 @@ private:
 
     std::vector<Text> m_labels, m_annotations;
 };
+/// With its range relative to the evaluation's instant.
+[[nodiscard]] DataQuery dataQueryOf(const AlertQuery &from);
+/// @p query as it is asked at @p tick.
+[[nodiscard]] DataQuery askedAt(DataQuery query, qint64 tick);
+
 using PreparedRulePtr = std::shared_ptr<const PreparedRule>;
 
 } // namespace mdash

@@ -1,5 +1,7 @@
 #include "features/alerting/evaluation/trackedrule.h"
 
+#include "features/alerting/rules/alertruledefinition.h"
+
 namespace mdash {
 namespace {
 
@@ -14,6 +16,15 @@ NormalInstances normalOf(const AlertInstances &instances)
     return normal;
 }
 
+/// All that decides which instances a rule has, and when they fire.
+std::string meaningOf(const PreparedRule &prepared)
+{
+    AlertRule rule = prepared.rule;
+    rule.annotations = prepared.labelsFor({}, {});
+    rule.otherSettings = std::to_string(rule.id);
+    return definitionOf(rule);
+}
+
 } // namespace
 
 PreparedRulePtr TrackedRule::rule() const
@@ -25,6 +36,8 @@ PreparedRulePtr TrackedRule::rule() const
 void TrackedRule::change(PreparedRulePtr rule)
 {
     const std::lock_guard lock(m_mutex);
+    if (meaningOf(*rule) != meaningOf(*m_rule))
+        m_meansSameSince = rule->rule.version;
     m_rule = std::move(rule);
     m_results.clear();
     m_begunTick = 0;
@@ -114,6 +127,8 @@ std::optional<bool> TrackedRule::agrees(qint64 tick, const std::string &labelsHa
     if (result == m_results.end() || result->trouble)
         return std::nullopt;
     const auto series = std::ranges::find(result->series, labelsHash, &AlertOutcome::Series::labelsHash);
+    if (series != result->series.end() && series->isRecovered)
+        return std::nullopt; // depends on what was the case before
     const bool fires = series != result->series.end() && series->verdict == AlertOutcome::Verdict::Alerting;
     if (written == AlertState::Pending || written == AlertState::Alerting)
         return fires;
@@ -162,7 +177,9 @@ Result<bool> TrackedRule::apply(const Writing &writing, AlertProgress progress, 
                            normalOf(progress.instances),
                            {},
                            std::move(progress.transitions),
-                           held.state.version > 0 && writing.config.version > held.state.configVersion};
+                           held.state.version > 0 &&
+                               (writing.config.version > held.state.configVersion || rule.version != held.state.ruleVersion),
+                           writing.rule->settings.routes};
         for (const std::string &hash : held.unwritten) {
             if (const auto one = progress.instances.find(hash); one != progress.instances.end())
                 record.instances.push_back(&one->second);
@@ -210,7 +227,7 @@ TrackedRule::Settled TrackedRule::settle(const ShardHold &hold, AlertRecorder &r
         AlertProgress progress = endAll(m_held->instances, now, "Paused");
         return progress.transitions.empty() ? Settled::Done : ended(apply(writing, std::move(progress), now));
     }
-    const auto isChanged = [&] { return m_held->state.version > 0 && m_held->state.ruleVersion != writing.rule->rule.version; };
+    const auto isChanged = [&] { return m_held->state.version > 0 && m_held->state.ruleVersion < m_meansSameSince; };
     while (auto outcome = takeResult()) {
         if (outcome->tick <= m_appliedTo)
             continue;

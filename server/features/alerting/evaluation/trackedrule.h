@@ -15,7 +15,7 @@ public:
     static constexpr Millis resultsKeptFor{300'000}; // by a node that does not record, or cannot
     static constexpr Millis valuesWrittenEvery{60'000};
 
-    explicit TrackedRule(PreparedRulePtr rule) : m_rule(std::move(rule)) {}
+    explicit TrackedRule(PreparedRulePtr rule) : m_rule(std::move(rule)), m_meansSameSince(m_rule->rule.version) {}
 
     [[nodiscard]] PreparedRulePtr rule() const;
     /// The rule was changed, but for its shard: what the older one gave does not count any more.
@@ -80,6 +80,7 @@ private:
     std::optional<Held> m_held;
     std::atomic<bool> m_isHeld{false};
     std::atomic<qint64> m_appliedTo{0};
+    std::atomic<int> m_meansSameSince; // version since which only texts and receivers were edited: timers go on
 };
 
 } // namespace mdash

@@ -41,6 +41,20 @@ Result<void> checkPolicy(const NotificationDocument &document, const Notificatio
     return {};
 }
 
+Result<void> checkFallbackReceivers(const NotificationDocument &document)
+{
+    for (const StoredContactPoint &point : document.contactPoints) {
+        for (const StoredIntegration &each : point.integrations) {
+            const auto settings = JsonDocument::parse(each.settings);
+            const QString name = settings ? settings->root()["fallbackTo"].text() : QString();
+            if (!name.isEmpty() && (name == point.name || std::ranges::count(document.contactPoints, name, &StoredContactPoint::name) == 0))
+                return badNotifications(
+                    u"contact point \"%1\" has fallbackTo \"%2\": expected another one that exists"_s.arg(point.name, name));
+        }
+    }
+    return {};
+}
+
 template<class Named>
 Result<void> checkNames(const std::vector<Named> &all, const QString &what)
 {
@@ -76,6 +90,7 @@ Result<void> checkNotifications(const NotificationDocument &document)
     return checkNames(document.contactPoints, u"contact point"_s)
         .and_then([&] { return checkNames(document.muteTimings, u"mute timing"_s); })
         .and_then([&] { return checkNames(document.templates, u"template"_s); })
+        .and_then([&] { return checkFallbackReceivers(document); })
         .and_then([&] { return checkPolicy(document, document.policies, {}); });
 }
 

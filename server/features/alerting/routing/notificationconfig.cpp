@@ -68,20 +68,6 @@ Labels groupLabels(const NotificationRoute &route, const Labels &labels)
     return group;
 }
 
-AlertGroupKey groupOf(OrgId orgId, const NotificationRoute &route, const Labels &labels)
-{
-    AlertGroupKey key{.groupId = {}, .route = &route, .labels = groupLabels(route, labels)};
-    HashedText text;
-    text.add(std::to_string(orgId.value));
-    text.add(route.uid);
-    for (const auto &[name, value] : key.labels) {
-        text.add(name);
-        text.add(value);
-    }
-    key.groupId = text.hex(32);
-    return key;
-}
-
 /// The deepest routes below @p route that match, else @p route itself.
 void addRoutes(std::vector<const NotificationRoute *> &found, const NotificationRoute &route, const Labels &labels)
 {
@@ -113,6 +99,41 @@ std::pair<const ContactPoint *, const Integration *> findIntegration(const Notif
             return {&point, &*found};
     }
     return {};
+}
+
+std::vector<Recipient> recipientsOf(const NotificationConfig &config, const QString &receiver)
+{
+    std::vector<Recipient> all;
+    const auto add = [&](const QString &name, std::optional<std::size_t> standsBy) {
+        const ContactPoint *point = config.find(name);
+        if (!point || std::ranges::any_of(all, [point](const Recipient &each) { return &each.point == point; }))
+            return;
+        bool followsOne = false;
+        for (const Integration &integration : point->integrations) {
+            all.push_back({*point, integration, followsOne ? std::optional(all.size() - 1) : standsBy});
+            followsOne = integration.fallbackAfter && integration.fallbackTo.isEmpty();
+        }
+    };
+    add(receiver, std::nullopt);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (all[i].integration.fallbackAfter)
+            add(all[i].integration.fallbackTo, i);
+    }
+    return all;
+}
+
+AlertGroupKey groupOf(OrgId orgId, const NotificationRoute &route, const Labels &labels)
+{
+    AlertGroupKey key{.groupId = {}, .route = &route, .labels = groupLabels(route, labels)};
+    HashedText text;
+    text.add(std::to_string(orgId.value));
+    text.add(route.uid);
+    for (const auto &[name, value] : key.labels) {
+        text.add(name);
+        text.add(value);
+    }
+    key.groupId = text.hex(32);
+    return key;
 }
 
 std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels)

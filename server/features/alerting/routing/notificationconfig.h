@@ -46,6 +46,8 @@ struct Integration
     bool repeatsWhenUnsure = true; // delivery "at least once"; false: "at most once"
     QString provenance;
     bool isWithheld = false; // on trial: its messages are decided and not sent
+    std::optional<Millis> fallbackAfter; // when another one is told in its place, if it has not accepted a message
+    QString fallbackTo; // that contact point; empty: the next integration of its own
 };
 
 struct ContactPoint
@@ -66,6 +68,7 @@ struct NotificationRoute
     Millis groupWait{30'000}, groupInterval{300'000}, repeatInterval{14'400'000};
     std::vector<std::string> muteTimings, activeTimings; // names
     std::vector<NotificationRoute> routes;
+    std::string own; // of a route that stands in no tree: the policy that it was made of, as JSON
 };
 
 /// Gives each route below and including @p root its uid. Times, receivers and the order of unequal siblings do not matter to it.
@@ -103,13 +106,27 @@ using NotificationConfigPtr = std::shared_ptr<const NotificationConfig>;
 /// The integration with that uid and its contact point; nulls if there is none.
 [[nodiscard]] std::pair<const ContactPoint *, const Integration *> findIntegration(const NotificationConfig &config, const QString &uid);
 
+/// An integration that a route tells, or would in another's place.
+struct Recipient
+{
+    const ContactPoint &point;
+    const Integration &integration;
+    std::optional<std::size_t> standsBy; // for the one at this place of the list, which is before its own
+};
+
+/// The integrations of a contact point and their fallbacks, each once.
+[[nodiscard]] std::vector<Recipient> recipientsOf(const NotificationConfig &config, const QString &receiver);
+
 /// The group that an instance is told in.
 struct AlertGroupKey
 {
     std::string groupId; // 32 hex digits: hash of organisation, route and labels, equal on each node
-    const NotificationRoute *route = nullptr; // of the configuration it was made with
+    const NotificationRoute *route = nullptr; // of the configuration it was made with, or `own`
     Labels labels;
+    std::shared_ptr<const NotificationRoute> own;
 };
+
+[[nodiscard]] AlertGroupKey groupOf(OrgId orgId, const NotificationRoute &route, const Labels &labels);
 
 /// Every group that an instance with @p labels belongs to; at least one. Pure.
 [[nodiscard]] std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels);

@@ -1,7 +1,9 @@
 #include "features/alerting/routing/notificationconfigstore.h"
 
+#include "base/duration.h"
 #include "base/json.h"
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/rules/alertchange.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -21,34 +23,7 @@ SecretPlace placeOf(OrgId orgId, const QString &integrationUid, std::string_view
     return {orgId, u"alert_config"_s, integrationUid, QString::fromUtf8(setting.data(), static_cast<qsizetype>(setting.size()))};
 }
 
-/// @p policy with what it has from @p parent filled in.
-NotificationRoute routeOf(const NotificationPolicy &policy, const NotificationRoute &parent)
-{
-    NotificationRoute route;
-    route.receiver = policy.receiver.isEmpty() ? parent.receiver : policy.receiver;
-    route.groupBy = policy.groupBy.empty() ? parent.groupBy : policy.groupBy;
-    route.matchers = policy.matchers;
-    route.continues = policy.continues;
-    route.groupWait = policy.groupWait.value_or(parent.groupWait);
-    route.groupInterval = policy.groupInterval.value_or(parent.groupInterval);
-    route.repeatInterval = policy.repeatInterval.value_or(parent.repeatInterval);
-    route.muteTimings = policy.muteTimings;
-    route.activeTimings = policy.activeTimings;
-    for (const NotificationPolicy &child : policy.routes)
-        route.routes.push_back(routeOf(child, route));
-    return route;
-}
-
-} // namespace
-
-Result<qint64> NotificationConfigStore::version(OrgId orgId)
-{
-    return m_database
-        .selectOne(u"SELECT MAX(version) FROM alert_config WHERE org_id = ?"_s, {orgId}, [](const Row &row) { return row.integer(0); })
-        .map([](const std::optional<qint64> &version) { return version.value_or(0); });
-}
-
-Result<Integration> NotificationConfigStore::opened(OrgId orgId, const StoredIntegration &stored)
+Integration integrationWithoutSecrets(const StoredIntegration &stored)
 {
     Integration integration;
     integration.uid = stored.uid;
@@ -57,15 +32,47 @@ Result<Integration> NotificationConfigStore::opened(OrgId orgId, const StoredInt
     integration.tellsResolved = stored.tellsResolved;
     integration.provenance = stored.provenance;
     integration.isWithheld = stored.isWithheld;
-    const auto settings = JsonDocument::parse(stored.settings);
-    integration.repeatsWhenUnsure = !settings || settings->root()["delivery"].string() != "at_most_once";
-    for (const auto &[name, sealed] : stored.secrets) {
-        auto secret = open(orgId, stored.uid, name, sealed);
-        if (!secret)
-            return tl::unexpected(secret.error());
-        integration.secrets.emplace(name, *std::move(secret));
-    }
+    const auto document = JsonDocument::parse(stored.settings);
+    const JsonValue settings = document ? document->root() : JsonValue();
+    integration.repeatsWhenUnsure = settings["delivery"].string() != "at_most_once";
+    integration.fallbackTo = settings["fallbackTo"].text();
+    if (const std::string_view after = settings["fallbackAfter"].string(); !after.empty() || !integration.fallbackTo.isEmpty())
+        integration.fallbackAfter = parseDuration(after).value_or(std::chrono::minutes(5));
     return integration;
+}
+
+} // namespace
+
+NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored)
+{
+    NotificationConfig config;
+    config.orgId = orgId;
+    config.version = stored.version;
+    for (const StoredContactPoint &point : stored.contactPoints) {
+        ContactPoint &added = config.contactPoints.emplace_back(ContactPoint{point.name, {}});
+        std::ranges::transform(point.integrations, std::back_inserter(added.integrations), integrationWithoutSecrets);
+    }
+    for (const MuteTiming &timing : stored.muteTimings) {
+        const auto intervals = JsonDocument::parse(timing.intervals);
+        for (const JsonValue &each : intervals ? intervals->root().elements() : std::vector<JsonValue>()) {
+            if (auto interval = TimeInterval::readStored(each))
+                config.timings[timing.name.toStdString()].push_back(*std::move(interval));
+        }
+    }
+    const auto others = JsonDocument::parse(stored.otherSettings);
+    if (auto rules = others.and_then([](const JsonDocument &each) { return readInhibitRules(each.root()["inhibit_rules"]); }))
+        config.inhibitRules = *std::move(rules);
+    for (const MessageTemplate &each : stored.templates)
+        config.templates.emplace_back(each.name, each.text);
+    config.root = routeTreeOf(stored.policies);
+    return config;
+}
+
+Result<qint64> NotificationConfigStore::version(OrgId orgId)
+{
+    return m_database
+        .selectOne(u"SELECT MAX(version) FROM alert_config WHERE org_id = ?"_s, {orgId}, [](const Row &row) { return row.integer(0); })
+        .map([](const std::optional<qint64> &version) { return version.value_or(0); });
 }
 
 Result<NotificationConfigPtr> NotificationConfigStore::find(OrgId orgId)
@@ -73,32 +80,17 @@ Result<NotificationConfigPtr> NotificationConfigStore::find(OrgId orgId)
     const auto stored = document(orgId);
     if (!stored)
         return tl::unexpected(stored.error());
-    auto config = std::make_shared<NotificationConfig>();
-    config->orgId = orgId;
-    config->version = stored->version;
-    for (const StoredContactPoint &point : stored->contactPoints) {
-        ContactPoint &added = config->contactPoints.emplace_back(ContactPoint{point.name, {}});
-        for (const StoredIntegration &each : point.integrations) {
-            auto integration = opened(orgId, each);
-            if (!integration)
-                return tl::unexpected(integration.error());
-            added.integrations.push_back(*std::move(integration));
+    auto config = std::make_shared<NotificationConfig>(configOf(orgId, *stored));
+    for (std::size_t point = 0; point < stored->contactPoints.size(); ++point) {
+        for (std::size_t i = 0; Integration & integration : config->contactPoints[point].integrations) {
+            for (const auto &[name, sealed] : stored->contactPoints[point].integrations[i++].secrets) {
+                auto secret = open(orgId, integration.uid, name, sealed);
+                if (!secret)
+                    return tl::unexpected(secret.error());
+                integration.secrets.emplace(name, *std::move(secret));
+            }
         }
     }
-    for (const MuteTiming &timing : stored->muteTimings) {
-        const auto intervals = JsonDocument::parse(timing.intervals);
-        for (const JsonValue &each : intervals ? intervals->root().elements() : std::vector<JsonValue>()) {
-            if (auto interval = TimeInterval::read(each))
-                config->timings[timing.name.toStdString()].push_back(*std::move(interval));
-        }
-    }
-    const auto others = JsonDocument::parse(stored->otherSettings);
-    if (auto rules = others.and_then([](const JsonDocument &each) { return readInhibitRules(each.root()["inhibit_rules"]); }))
-        config->inhibitRules = *std::move(rules);
-    for (const MessageTemplate &each : stored->templates)
-        config->templates.emplace_back(each.name, each.text);
-    config->root = routeOf(stored->policies, {});
-    nameRoutes(config->root);
     return config;
 }
 
@@ -122,8 +114,11 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
         if (!document)
             return tl::unexpected(document.error());
         const std::string before = notificationsText(*document);
+        const std::string formerPolicies = policyText(document->policies); // what is stored stands in no other edit's way
         if (auto edited = edit(*document); !edited)
             return edited;
+        if (auto calm = checkGroupIntervals(document->policies); !calm && policyText(document->policies) != formerPolicies)
+            return calm;
         const std::string after = notificationsText(*document);
         if (after == before)
             return {};

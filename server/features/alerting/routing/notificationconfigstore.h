@@ -9,6 +9,9 @@
 
 namespace mdash {
 
+/// @p stored as decisions need it, without its secrets.
+[[nodiscard]] NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored);
+
 /// Rows of alert_config. One per thread that needs it.
 class NotificationConfigStore
 {
@@ -32,7 +35,6 @@ public:
     [[nodiscard]] Result<std::vector<OrgId>> organisations();
 
 private:
-    Result<Integration> opened(OrgId orgId, const StoredIntegration &stored);
     Database &m_database;
     SecretBox &m_secrets;
 };

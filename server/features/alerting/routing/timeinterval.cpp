@@ -73,6 +73,14 @@ Error unexpected(const char *member, const std::string &value, const QString &ex
 
 Result<TimeInterval> TimeInterval::read(JsonValue json)
 {
+    auto interval = readStored(json);
+    if (interval && std::ranges::any_of(interval->m_weekdays, [](const Range &each) { return each.first > each.last; }))
+        return tl::unexpected(unexpected("weekdays", json["weekdays"].json(), u"\"sunday\" by itself, since weeks begin with it"_s));
+    return interval;
+}
+
+Result<TimeInterval> TimeInterval::readStored(JsonValue json)
+{
     TimeInterval interval;
     const auto take = [](Result<Ranges> ranges, Ranges &into) -> Result<void> {
         if (!ranges)
@@ -113,7 +121,8 @@ Result<TimeInterval::Ranges> TimeInterval::readRanges(JsonValue json, const char
 {
     Ranges ranges;
     for (const JsonValue &each : json.elements()) {
-        const std::string_view text = each.string();
+        const std::string written = each.isNumber() ? each.json() : std::string(each.string()); // YAML has years and days as numbers
+        const std::string_view text = written;
         const std::size_t colon = text.find(':');
         const auto first = numberOf(trimmed(text.substr(0, colon)));
         const auto last = colon == std::string_view::npos ? first : numberOf(trimmed(text.substr(colon + 1)));

@@ -18,6 +18,8 @@ public:
     /// "months":["may:august"],"years":["2026:2027"],"location":"Europe/Berlin"}`, each member optional. Fails with InvalidInput that
     /// names member and value.
     [[nodiscard]] static Result<TimeInterval> read(JsonValue json);
+    /// Also takes "saturday:sunday", which the field refuses and older programs of ours have stored.
+    [[nodiscard]] static Result<TimeInterval> readStored(JsonValue json);
     [[nodiscard]] bool contains(TimePoint instant) const;
 
 private:

@@ -37,6 +37,23 @@ AlertState alertStateOf(QStringView name)
     return AlertState::Normal;
 }
 
+QString alertNameOf(const Labels &labels)
+{
+    const auto name = labels.find("alertname");
+    return name == labels.end() ? u"An alert"_s : QString::fromStdString(name->second);
+}
+
+Labels withoutInternal(Labels labels)
+{
+    std::erase_if(labels, [](const auto &label) { return label.first.starts_with("__"); });
+    return labels;
+}
+
+QString sourceRuleUid(const std::string &sourceUid)
+{
+    return QString::fromStdString("(source:" + labelsHashOf({{"datasource_uid", sourceUid}}) + ')');
+}
+
 std::string labelsHashOf(const Labels &labels)
 {
     constexpr qsizetype digits = 16;

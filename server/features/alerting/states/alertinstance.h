@@ -37,6 +37,13 @@ struct AlertInstance
 
 [[nodiscard]] QString nameOf(AlertState state); // "Normal", "Alerting", …: as stored and as the API says it
 [[nodiscard]] AlertState alertStateOf(QStringView name); // Normal for what is no name
+/// The label alertname, for sentences.
+[[nodiscard]] QString alertNameOf(const Labels &labels);
+/// Without those that begin with `__`, which are ours.
+[[nodiscard]] Labels withoutInternal(Labels labels);
+/// AlertInstance::ruleUid of the alert which says that a data source does not answer.
+[[nodiscard]] QString sourceRuleUid(const std::string &sourceUid);
+
 /// 16 hex digits, equal on each node. Made from all of @p labels.
 [[nodiscard]] std::string labelsHashOf(const Labels &labels);
 /// `{"alertname":"High load"}`: how labels and annotations are stored.

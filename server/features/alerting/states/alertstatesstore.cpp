@@ -125,6 +125,30 @@ Result<std::optional<AlertRuleState>> AlertStatesStore::find(OrgId orgId, const 
     });
 }
 
+Result<std::optional<AlertInstance>> AlertStatesStore::instance(OrgId orgId, const QString &ruleUid, const std::string &labelsHash)
+{
+    return m_database.selectOne(
+        u"SELECT %1 FROM alert_instance i WHERE org_id = ? AND rule_uid = ? AND labels_hash = ?"_s.arg(instanceColumns(u"i"_s)),
+        {orgId, ruleUid, SqlValue::text(labelsHash)}, [](const Row &row) { return readInstance(row); });
+}
+
+Result<std::vector<AlertInstance>> AlertStatesStore::firing(OrgId orgId)
+{
+    return m_database.select(u"SELECT %1 FROM alert_instance i WHERE org_id = ? AND state NOT IN ('Normal', 'Pending')"
+                             " ORDER BY rule_uid, labels_hash"_s.arg(instanceColumns(u"i"_s)),
+                             {orgId}, [](const Row &row) { return readInstance(row); });
+}
+
+Result<std::string> AlertStatesStore::ownRoutes(OrgId orgId, const QString &ruleUid)
+{
+    std::string routes;
+    return m_database
+        .forEach(u"SELECT DISTINCT g.own_route FROM alert_group_member m JOIN alert_group g ON g.group_id = m.group_id"
+                 " WHERE m.org_id = ? AND m.rule_uid = ? AND g.own_route <> ''"_s,
+                 {orgId, ruleUid}, [&](const Row &row) { routes += (routes.empty() ? '[' : ',') + row.utf8(0); })
+        .map([&] { return routes.empty() ? routes : routes + ']'; });
+}
+
 Result<std::vector<AlertStatesStore::Change>> AlertStatesStore::changes(qint64 after, qint64 to, qint64 most)
 {
     return m_database.select(
@@ -165,9 +189,10 @@ Result<qint64> AlertStatesStore::removeOld(qint64 most)
     constexpr qint64 historyKeptFor = 30 * 86'400'000LL, endedKeptFor = 900'000;
     const auto history = m_database.execute(
         u"DELETE FROM alert_transition WHERE (org_id, rule_uid, labels_hash, tick) IN (SELECT org_id, rule_uid, labels_hash,"
-        " tick FROM (SELECT org_id, rule_uid, labels_hash, tick FROM alert_transition WHERE tick < SCANNOW - ?"
-        " LIMIT ?) AS old)"_s,
-        {historyKeptFor, most});
+        " tick FROM (SELECT org_id, rule_uid, labels_hash, tick FROM alert_transition t WHERE tick < SCANNOW - ?"
+        " AND (to_state = 'Normal' OR EXISTS (SELECT 1 FROM alert_transition n WHERE n.org_id = t.org_id AND n.rule_uid = t.rule_uid"
+        " AND n.labels_hash = t.labels_hash AND n.tick > t.tick AND n.tick < SCANNOW - ?)) ORDER BY tick LIMIT ?) AS old)"_s,
+        {historyKeptFor, historyKeptFor, most});
     if (!history)
         return history;
     return m_database

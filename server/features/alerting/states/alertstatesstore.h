@@ -43,6 +43,12 @@ public:
     [[nodiscard]] Result<std::vector<AlertRuleState>> of(OrgId orgId);
     /// Nullopt while nothing was written of it.
     [[nodiscard]] Result<std::optional<AlertRuleState>> find(OrgId orgId, const QString &ruleUid);
+    [[nodiscard]] Result<std::optional<AlertInstance>> instance(OrgId orgId, const QString &ruleUid, const std::string &labelsHash);
+    /// Of all rules, and those that have none.
+    [[nodiscard]] Result<std::vector<AlertInstance>> firing(OrgId orgId);
+    /// For ownRoutesIn(): those by which instances are grouped whose rule is not at hand.
+    [[nodiscard]] Result<std::string> ownRoutes(OrgId orgId, const QString &ruleUid);
+
     struct Change
     {
         OrgId orgId;
@@ -57,8 +63,8 @@ public:
     [[nodiscard]] Result<std::vector<AlertRuleState>> withoutRule();
     /// Removes the state of a deleted rule, unless it went on from @p version. Its instances stay until they were told.
     Result<void> remove(OrgId orgId, const QString &ruleUid, qint64 version);
-    /// Deletes at most @p most rows of each kind: history older than 30 days, and what was over 15 minutes ago and is known to nobody.
-    /// Answers the highest number.
+    /// Deletes at most @p most rows of each kind: history that says nothing of the last 30 days, and what was over 15 minutes ago and
+    /// is known to nobody. Answers the highest number.
     Result<qint64> removeOld(qint64 most);
     /// By shard: its rules are evaluated up to this instant. A rule without changes was last evaluated at AlertGrid::newest() of it.
     [[nodiscard]] Result<std::array<qint64, 64>> evaluatedTo();

@@ -44,7 +44,8 @@ struct Scene
                        .silences = silences,
                        .firingLabels = firingLabels,
                        .gridFrom = begin,
-                       .instant = now});
+                       .instant = now,
+                       .slotAt = slotAt});
     }
     [[nodiscard]] IntegrationFlush decided() const { return flush().integrations.at(0); }
 
@@ -80,9 +81,9 @@ struct Scene
     NotificationConfig config;
     std::vector<AlertInstance> instances;
     ToldIntegration told;
-    std::vector<ActiveSilence> silences;
+    std::vector<Silence> silences;
     std::vector<Labels> firingLabels;
-    qint64 now = begin;
+    qint64 now = begin, slotAt = 0;
 };
 
 using Said = std::pair<QStringList, QStringList>;
@@ -308,6 +309,39 @@ private Q_SLOTS:
         scene.tell(MessageState::Queued);
         scene.config.contactPoints[0].integrations[0].uid = u"new"_s;
         QCOMPARE(scene.flush().removedIntegrations, QStringList{u"hook"_s});
+    }
+
+    void fallback_isLookedForBetweenSlotsAndNobodyElseIsToldThen()
+    {
+        Scene scene;
+        auto &integrations = scene.config.contactPoints[0].integrations;
+        integrations[0].fallbackAfter = Millis(60'000);
+        integrations.push_back({.uid = u"spare"_s, .type = "webhook"});
+        scene.fire("a");
+        QCOMPARE(scene.flush().integrations.at(1).reason, FlushReason::StandsBy);
+        QCOMPARE(scene.flush().fallbackLookAt, begin + flushAgainAfter);
+        scene.tell(MessageState::Queued);
+        scene.told.last->waitingSince = begin;
+        scene.slotAt = begin + interval;
+        scene.fire("b");
+        scene.now += 59'000;
+        QVERIFY(!scene.flush().integrations.at(1).message);
+        scene.now += 1'000;
+        QCOMPARE(scene.flush().integrations.at(1).inPlaceOf, u"team"_s);
+        QVERIFY(scene.flush().integrations.at(1).message && !scene.decided().message);
+        QCOMPARE(scene.flush().nextFlushAt, scene.slotAt);
+    }
+
+    void fallback_isToldAtOnceOfWhatIsDeadOrUnknown()
+    {
+        for (const MessageState state : {MessageState::Dead, MessageState::Unknown, MessageState::Sent}) {
+            Scene scene;
+            scene.config.contactPoints[0].integrations[0].fallbackAfter = Millis(repeat);
+            scene.config.contactPoints[0].integrations.push_back({.uid = u"spare"_s, .type = "webhook"});
+            scene.fire("a");
+            scene.tell(state);
+            QCOMPARE(scene.flush().integrations.at(1).message.has_value(), state != MessageState::Sent);
+        }
     }
 
     void slots_areAGridThatNobodysDelayMoves()

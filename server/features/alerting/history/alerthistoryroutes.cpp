@@ -1,0 +1,127 @@
+#include "api/alerthistory.h"
+#include "api/describedjson.h"
+#include "base/timerange.h"
+#include "base/utf8.h"
+#include "features/alerting/evaluation/alertvalues.h"
+#include "features/alerting/history/alerthistoryfeature.h"
+
+#include <QUrlQuery>
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+/// As the field's history has a change in its column `line`.
+std::string historyLine(const StateChange &change)
+{
+    return jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("schemaVersion", 1).member("previous", change.from);
+        json.member("current", change.reason.empty() ? change.to : u"%1 (%2)"_s.arg(change.to, fromUtf8(change.reason)));
+        json.member("ruleUID", change.ruleUid).member("ruleTitle", alertNameOf(change.labels)).member("fingerprint", change.fingerprint);
+        json.member("panelID", change.panelId).rawMember("labels", writeLabels(change.labels));
+        json.rawMember("values", jsonOf(readAlertValues(change.value))).endObject();
+    });
+}
+
+/// `labels_team=db`
+std::vector<LabelMatcher> labelsAskedFor(const Request &request)
+{
+    std::vector<LabelMatcher> matchers;
+    for (const auto &[name, value] : QUrlQuery(fromUtf8(request.rawQuery)).queryItems(QUrl::FullyDecoded)) {
+        if (name.startsWith(u"labels_"))
+            matchers.push_back({name.section(u'_', 1).toStdString(), LabelMatcher::Operator::Equal,
+                                request.query(name.toStdString()).value_or(value).toStdString()});
+    }
+    return matchers;
+}
+
+} // namespace
+
+Result<qint64> alertInstantOf(std::string_view name, const QString &text, qint64 now, qint64 otherwise)
+{
+    if (text.isEmpty())
+        return otherwise;
+    const auto time = parseTime(text.toStdString(), TimePoint(Millis(now)), QTimeZone::utc(), RoundTo::Start);
+    if (!time)
+        return fail(ErrorCode::InvalidInput, fromUtf8(name) + u": "_s + time.error().detail);
+    return time->time_since_epoch().count();
+}
+
+void AlertHistoryWorker::declare(Router &router)
+{
+    const auto read = Access::to("alert.rules:read");
+    router.add({Method::Get, "/api/alerting/history", read, 0, handler(this, &AlertHistoryWorker::history)});
+    router.add({Method::Get, "/api/v1/rules/history", read, 0, handler(this, &AlertHistoryWorker::historyFrame)});
+    router.add({Method::Get, "/api/alerting/explain", read, 0, handler(this, &AlertHistoryWorker::explain)});
+    router.add({Method::Get, "/api/alerting/as-of", read, 0, handler(this, &AlertHistoryWorker::asOf)});
+    router.add({Method::Post, "/api/alerting/acknowledge", Access::to("alert.instances:write"), 16_KiB,
+                handler(this, &AlertHistoryWorker::acknowledge)});
+}
+
+/// @p isOfField: parameters have the field's names, and times are seconds.
+Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, const Principal &caller, bool isOfField)
+{
+    constexpr qint64 usual = 1'000, most = 10'000;
+    const QString ruleUid = request.query(isOfField ? "ruleUID" : "rule").value_or(QString());
+    const QString dashboardUid = request.query(isOfField ? "dashboardUID" : "dashboardUid").value_or(QString());
+    const auto readable = m_alerting.states.readable(caller, ruleUid, {.dashboardUid = dashboardUid});
+    const auto now = readable.and_then([&](const auto &) { return m_alerting.silencesStore.now(); });
+    const auto timeOf = [&](std::string_view name, qint64 otherwise) {
+        const QString text = request.query(name).value_or(QString());
+        return alertInstantOf(name, isOfField && text.toLongLong() > 0 ? text + u"000"_s : text, *now, otherwise);
+    };
+    const auto from = now.and_then([&](qint64) { return timeOf("from", 0); });
+    const auto to = from.and_then([&](qint64) { return timeOf("to", *now); });
+    if (!to)
+        return tl::unexpected(to.error());
+    QStringList uids = ruleUid.isEmpty() ? QStringList() : QStringList{ruleUid};
+    if (!dashboardUid.isEmpty()) {
+        for (const auto &[uid, rule] : readable->rules)
+            uids.append(uid);
+        if (uids.isEmpty())
+            return StateChangeList();
+    }
+    const auto labels = labelsAskedFor(request);
+    const qint64 limit = std::clamp<qint64>(request.queryInteger("limit", usual), 1, most);
+    const bool isFiltered = !labels.empty() || (uids.isEmpty() && readable->uids);
+    return m_store.transitions(caller.orgId, uids, *from - 1, *to, isFiltered ? most : limit)
+        .map([&](const std::vector<PastInstance> &found) {
+            StateChangeList list;
+            for (const auto &[one, before, routes] : found) {
+                if (!readable->has(one.ruleUid) || !matchesAll(labels, one.labels) || std::ssize(list.transitions) == limit)
+                    continue;
+                const auto rule = readable->rules.find(one.ruleUid);
+                list.transitions.push_back({one.ruleUid, one.labelsHash, withoutInternal(one.labels), one.since, nameOf(before),
+                                            nameOf(one.state), one.reason, one.value,
+                                            rule == readable->rules.end() ? 0 : rule->second.panelId});
+            }
+            return list;
+        });
+}
+
+Result<Response> AlertHistoryWorker::history(const Request &request, const Principal &caller)
+{
+    return changes(request, caller, false).map([](const StateChangeList &list) { return Response::json(jsonOf(list)); });
+}
+
+Result<Response> AlertHistoryWorker::historyFrame(const Request &request, const Principal &caller)
+{
+    return changes(request, caller, true).map([](StateChangeList list) {
+        std::ranges::reverse(list.transitions);
+        std::vector<qint64> times;
+        std::vector<RawJson> lines, labels;
+        for (const StateChange &change : list.transitions) {
+            times.push_back(change.at);
+            lines.push_back({historyLine(change)});
+            labels.push_back({R"({"from":"state-history"})"});
+        }
+        return Response::json(R"({"schema":{"name":"states","fields":[{"name":"time","type":"time","typeInfo":{"frame":"time.Time"}},)"
+                              R"({"name":"line","type":"other","typeInfo":{"frame":"json.RawMessage"}},)"
+                              R"({"name":"labels","type":"other","typeInfo":{"frame":"json.RawMessage"}}]},"data":{"values":[)" +
+                              jsonOf(times) + ',' + jsonOf(lines) + ',' + jsonOf(labels) + "]}}");
+    });
+}
+
+} // namespace mdash

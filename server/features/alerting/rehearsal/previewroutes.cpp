@@ -1,0 +1,207 @@
+#include "features/alerting/rehearsal/previewroutes.h"
+
+#include "api/alertrehearsal.h"
+#include "api/describedjson.h"
+#include "api/framejson.h"
+#include "base/timestamp.h"
+#include "features/alerting/evaluation/alertprogress.h"
+#include "features/alerting/history/alerthistoryfeature.h"
+#include "features/alerting/routing/notificationcheck.h"
+#include "features/alerting/routing/policyjson.h"
+#include "features/alerting/rules/alertrulecheck.h"
+#include "features/queries/queryjson.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+RulePreview rulePreviewOf(const PreparedRule &rule, const AlertOutcome &outcome)
+{
+    using enum AlertOutcome::Verdict;
+    if (outcome.trouble)
+        return {outcome.trouble->isError ? "error" : "nodata", outcome.trouble->text, {}};
+    RulePreview preview{"ok", rule.note, {}};
+    for (const AlertOutcome::Series &each : outcome.series) {
+        preview.instances.push_back({each.labels, rule.annotationsFor(each.labels, each.values),
+                                     each.verdict == Alerting ? "Alerting"
+                                     : each.verdict == Normal ? "Normal"
+                                                              : "NoData",
+                                     writeAlertValues(each.values)});
+    }
+    return preview;
+}
+
+/// `{"instances":[frame]}` with a column for each label of the series, then State and Info.
+std::string previewedStates(RulePreview preview)
+{
+    if (preview.instances.empty())
+        preview.instances.push_back({{}, {}, preview.health == "error" ? "Error" : "NoData", preview.error});
+    std::map<std::string, std::vector<std::string>> labels;
+    std::vector<std::string> states, infos;
+    for (const PreviewedInstance &each : preview.instances) {
+        for (const auto &[name, value] : each.labels) {
+            if (name != "alertname" && name != "grafana_folder")
+                labels.try_emplace(name, preview.instances.size()).first->second[states.size()] = value;
+        }
+        states.push_back(each.state);
+        infos.push_back(each.value);
+    }
+    Frame frame{.name = "evaluation results"};
+    for (auto &[name, values] : labels)
+        frame.fields.push_back(plainField(name, Column::strings(std::move(values))));
+    frame.fields.push_back(plainField("State", Column::strings(std::move(states))));
+    frame.fields.push_back(plainField("Info", Column::strings(std::move(infos))));
+    return jsonBody([&](JsonWriter &json) {
+        writeFrame(json.beginObject().key("instances").beginArray(), frame);
+        json.endArray().endObject();
+    });
+}
+
+/// As they would be posted to an Alertmanager.
+std::string previewedAlerts(const RulePreview &preview, qint64 now)
+{
+    return jsonBody([&](JsonWriter &json) {
+        json.beginArray();
+        for (const PreviewedInstance &each : preview.instances) {
+            json.beginObject().rawMember("labels", jsonOf(each.labels)).rawMember("annotations", jsonOf(each.annotations));
+            json.member("startsAt", formatTimestamp(now)).member("endsAt", formatTimestamp(each.state == "Normal" ? now : 0)).endObject();
+        }
+        json.endArray();
+    });
+}
+
+/// The rule in the field's newer test request, `{rule: {labels, annotations, grafana_alert}, folderUid}`, as the provisioning API has one.
+std::string testedRulerRule(const JsonValue &body)
+{
+    const JsonValue rule = body["rule"];
+    return withMembersOfObject(
+        rule["grafana_alert"].json(),
+        {{"labels", rule["labels"].json()}, {"annotations", rule["annotations"].json()}, {"folderUID", body["folderUid"].json()}});
+}
+
+bool findRoutePath(const NotificationRoute &route, const NotificationRoute *wanted, std::vector<qint64> &path)
+{
+    for (std::size_t i = 0; i < route.routes.size(); ++i) {
+        path.push_back(static_cast<qint64>(i));
+        if (findRoutePath(route.routes[i], wanted, path))
+            return true;
+        path.pop_back();
+    }
+    return &route == wanted;
+}
+
+} // namespace
+
+void PreviewRoutes::declare(Router &router)
+{
+    for (const auto &each : {std::pair("/api/v1/eval", Form::Results),
+                             {"/api/v1/rule/test/grafana", Form::States},
+                             {"/api/alerting/preview", Form::Preview}}) {
+        router.add(
+            {Method::Post, each.first, Access::to("datasources:query"), 2_MiB,
+             [this, form = each.second](const Request &request, const Principal &caller) { return evaluate(request, caller, form); }});
+    }
+    router.add(
+        {Method::Post, "/api/alerting/routes", Access::to("alert.notifications:read"), 1_MiB, handler(this, &PreviewRoutes::routes)});
+}
+
+Result<AlertRule> PreviewRoutes::draft(const JsonValue &json, const Principal &caller)
+{
+    auto rule = readProvisionedRule(json);
+    if (!rule)
+        return rule;
+    rule->orgId = caller.orgId;
+    for (QString *name : {&rule->title, &rule->group}) {
+        if (name->isEmpty())
+            *name = u"(unnamed)"_s;
+    }
+    if (rule->condition.empty() && !rule->data.empty())
+        rule->condition = rule->data.back().refId;
+    if (!rule->folderUid.isEmpty()) {
+        const auto folder = m_alerting.folders.find(caller, rule->folderUid, Right::View);
+        if (!folder)
+            return tl::unexpected(folder.error());
+        rule->folderUid = folder->uid;
+        rule->folderTitle = folder->title;
+    }
+    return checkAlertRule(*rule).map([&] { return *std::move(rule); });
+}
+
+Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, Form form)
+{
+    auto body = request.json();
+    if (body && form == Form::States && body->root()["rule"]["grafana_alert"].isObject()) {
+        form = Form::Alerts;
+        body = JsonDocument::parse(testedRulerRule(body->root()));
+    }
+    if (!body)
+        return Result<Response>(tl::unexpected(body.error()));
+    const JsonValue json = form == Form::Preview  ? body->root()["rule"]
+                           : form == Form::States ? body->root()["grafana_condition"]
+                                                  : body->root();
+    const auto drafted = draft(json, caller);
+    const auto tick = drafted.and_then([&](const auto &) { return m_alerting.silencesStore.now(); }).and_then([&](qint64 now) {
+        return alertInstantOf("now", json["now"].text().startsWith(u"0001") ? QString() : json["now"].text(), now, now);
+    });
+    if (!tick)
+        return Result<Response>(tl::unexpected(tick.error()));
+    std::vector<DataQuery> queries;
+    for (const AlertQuery &each : drafted->data) {
+        DataQuery query = askedAt(dataQueryOf(each), *tick);
+        query.isUnwanted = request.isUnwanted;
+        if (form == Form::Results || !isExpression(query))
+            queries.push_back(std::move(query));
+    }
+    return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries)),
+                  [rule = *drafted, form, now = *tick](const QueryResults &results) -> Result<Response> {
+                      if (form == Form::Results)
+                          return Response::json(writeQueryResults(results));
+                      const PreparedRule prepared(rule);
+                      const RulePreview preview = rulePreviewOf(prepared, judge(prepared, now, results));
+                      if (form == Form::Alerts && preview.health == "error")
+                          return fail(ErrorCode::InvalidInput, QString::fromStdString(preview.error));
+                      return Response::json(form == Form::Preview  ? jsonOf(preview)
+                                            : form == Form::States ? previewedStates(preview)
+                                                                   : previewedAlerts(preview, now));
+                  });
+}
+
+Result<NotificationConfig> PreviewRoutes::configWith(const JsonValue &policies, const Principal &caller)
+{
+    auto document = m_alerting.configs.document(caller.orgId);
+    if (!document || policies.isNull())
+        return document.map([&](const NotificationDocument &stored) { return configOf(caller.orgId, stored); });
+    return readPolicy(policies, u"policies"_s)
+        .and_then([&](const NotificationPolicy &edited) { return checkGroupIntervals(document->policies = edited); })
+        .and_then([&] { return checkNotifications(*document); })
+        .map([&] { return configOf(caller.orgId, *document); });
+}
+
+Result<Response> PreviewRoutes::routes(const Request &request, const Principal &caller)
+{
+    const auto body = request.json();
+    const auto labels = body.and_then([](const JsonDocument &json) { return readBody<Labels>(json.root()["labels"]); });
+    const auto own = labels.and_then([&](const auto &) { return settingsOf({.otherSettings = body->root().json()}); });
+    const auto config = own.and_then([&](const auto &) { return configWith(body->root()["policies"], caller); });
+    if (!config)
+        return tl::unexpected(config.error());
+    RoutePreview preview;
+    for (const AlertGroupKey &group : groupsOf(*config, *labels, own->routes)) {
+        const NotificationRoute &route = *group.route;
+        preview.routes.push_back({{},
+                                  group.own != nullptr,
+                                  route.receiver,
+                                  group.labels,
+                                  route.groupWait.count(),
+                                  route.groupInterval.count(),
+                                  route.repeatInterval.count(),
+                                  route.muteTimings,
+                                  route.activeTimings});
+        findRoutePath(config->root, &route, preview.routes.back().path);
+    }
+    return Response::json(jsonOf(preview));
+}
+
+} // namespace mdash

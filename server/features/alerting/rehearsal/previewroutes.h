@@ -1,0 +1,33 @@
+#pragma once
+
+#include "features/alerting/alertingfeature.h"
+#include "features/queries/queryservice.h"
+
+namespace mdash {
+
+/// What a rule that is not saved finds now, and who would be told. One per worker.
+class PreviewRoutes
+{
+public:
+    PreviewRoutes(AlertingWorker &alerting, QueryService &queries, Executor executor)
+        : m_alerting(alerting), m_queries(queries), m_executor(std::move(executor))
+    {}
+    void declare(Router &router);
+
+    /// @p json, a rule of the provisioning API that may still lack name and place, as it would be stored.
+    [[nodiscard]] Result<AlertRule> draft(const JsonValue &json, const Principal &caller);
+    /// The organisation's, with @p policies if they exist.
+    [[nodiscard]] Result<NotificationConfig> configWith(const JsonValue &policies, const Principal &caller);
+
+private:
+    enum class Form { Results, States, Alerts, Preview };
+
+    Reply evaluate(const Request &request, const Principal &caller, Form form);
+    Result<Response> routes(const Request &request, const Principal &caller);
+
+    AlertingWorker &m_alerting;
+    QueryService &m_queries;
+    const Executor m_executor;
+};
+
+} // namespace mdash

@@ -1,0 +1,128 @@
+#pragma once
+
+#include "api/alertnotifications.h"
+
+// /api/alerting/history, explain, as-of and acknowledge. Times are epoch ms of the database's clock.
+
+namespace mdash {
+
+struct StateChange
+{
+    QString ruleUid;
+    std::string fingerprint;
+    std::map<std::string, std::string> labels;
+    qint64 at = 0;
+    QString from, to;
+    std::string reason, value;
+    qint64 panelId = 0;
+};
+template<>
+inline constexpr auto members<StateChange> =
+    std::tuple{member("ruleUid", &StateChange::ruleUid), member("fingerprint", &StateChange::fingerprint),
+               member("labels", &StateChange::labels),   member("at", &StateChange::at),
+               member("from", &StateChange::from),       member("to", &StateChange::to),
+               member("reason", &StateChange::reason),   member("value", &StateChange::value),
+               sparse("panelId", &StateChange::panelId)};
+
+struct StateChangeList
+{
+    std::vector<StateChange> transitions; // newest first
+};
+template<>
+inline constexpr auto members<StateChangeList> = std::tuple{member("transitions", &StateChangeList::transitions)};
+
+/// Why one integration knew of an alert, or did not.
+struct ExplainedReceiver
+{
+    QString receiver, integration; // empty where no route leads anywhere
+    std::string type;
+    bool isTold = false;
+    QString reason, sentence; // docs/notifications.md lists the reasons
+    std::optional<QString> nkey;
+};
+template<>
+inline constexpr auto members<ExplainedReceiver> =
+    std::tuple{member("receiver", &ExplainedReceiver::receiver), member("integration", &ExplainedReceiver::integration),
+               member("type", &ExplainedReceiver::type),         member("told", &ExplainedReceiver::isTold),
+               member("reason", &ExplainedReceiver::reason),     member("sentence", &ExplainedReceiver::sentence),
+               member("nkey", &ExplainedReceiver::nkey)};
+
+struct ExplainedAlert
+{
+    QString ruleUid;
+    std::string fingerprint;
+    std::map<std::string, std::string> labels;
+    QString state;
+    qint64 since = 0;
+    std::vector<ExplainedReceiver> receivers;
+};
+template<>
+inline constexpr auto members<ExplainedAlert> =
+    std::tuple{member("ruleUid", &ExplainedAlert::ruleUid), member("fingerprint", &ExplainedAlert::fingerprint),
+               member("labels", &ExplainedAlert::labels),   member("state", &ExplainedAlert::state),
+               member("since", &ExplainedAlert::since),     member("receivers", &ExplainedAlert::receivers)};
+
+struct AlertExplanation
+{
+    qint64 at = 0;
+    std::vector<ExplainedAlert> alerts;
+    bool isTruncated = false;
+};
+template<>
+inline constexpr auto members<AlertExplanation> = std::tuple{
+    member("at", &AlertExplanation::at), member("alerts", &AlertExplanation::alerts), sparse("truncated", &AlertExplanation::isTruncated)};
+
+struct PolicyAsOf
+{
+    qint64 version = 0, updatedAt = 0; // 0: the default held
+    QString updatedBy;
+    RawJson route;
+};
+template<>
+inline constexpr auto members<PolicyAsOf> = std::tuple{member("version", &PolicyAsOf::version), member("updatedAt", &PolicyAsOf::updatedAt),
+                                                       member("updatedBy", &PolicyAsOf::updatedBy), member("route", &PolicyAsOf::route)};
+
+struct SilenceAsOf
+{
+    QString id;
+    std::vector<std::string> matchers;
+    QString createdBy, comment;
+    qint64 startsAt = 0, endsAt = 0;
+};
+template<>
+inline constexpr auto members<SilenceAsOf> = std::tuple{
+    member("id", &SilenceAsOf::id),           member("matchers", &SilenceAsOf::matchers), member("createdBy", &SilenceAsOf::createdBy),
+    member("comment", &SilenceAsOf::comment), member("startsAt", &SilenceAsOf::startsAt), member("endsAt", &SilenceAsOf::endsAt)};
+
+struct AlertingAsOf
+{
+    qint64 at = 0;
+    PolicyAsOf policy;
+    std::vector<ExplainedAlert> alerts; // that fired or were pending
+    std::vector<SilenceAsOf> silences; // that held
+    std::vector<NotificationEntry> notifications; // of the day before, newest first
+    bool isTruncated = false;
+};
+template<>
+inline constexpr auto members<AlertingAsOf> = std::tuple{member("at", &AlertingAsOf::at),
+                                                         member("policy", &AlertingAsOf::policy),
+                                                         member("alerts", &AlertingAsOf::alerts),
+                                                         member("silences", &AlertingAsOf::silences),
+                                                         member("notifications", &AlertingAsOf::notifications),
+                                                         sparse("truncated", &AlertingAsOf::isTruncated)};
+
+struct AcknowledgeRequest
+{
+    QString ruleUid;
+    std::string fingerprint;
+    QString comment;
+    double worseByPercent = 10;
+    double idleMinutes = 10;
+};
+template<>
+inline constexpr auto members<AcknowledgeRequest> =
+    std::tuple{member("ruleUid", &AcknowledgeRequest::ruleUid), member("fingerprint", &AcknowledgeRequest::fingerprint),
+               sparse("comment", &AcknowledgeRequest::comment), sparse("worseByPercent", &AcknowledgeRequest::worseByPercent),
+               sparse("idleMinutes", &AcknowledgeRequest::idleMinutes)};
+
+} // namespace mdash

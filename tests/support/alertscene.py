@@ -1,0 +1,54 @@
+"""Rules on a ScriptedPrometheus and webhooks at one Receiver, made through the API of a node."""
+from ports import wait_until
+
+PROVISIONING = "/api/v1/provisioning"
+ALERTMANAGER = "/api/alertmanager/grafana"
+
+
+def threshold_rule(name, source="prom", above=5, recovery=None, **more):
+    """Fires while the expression of its own name is above a value."""
+    condition = {"evaluator": {"type": "gt", "params": [above]}}
+    if recovery is not None:
+        condition["unloadEvaluator"] = {"type": "lt", "params": [recovery]}
+    steps = [("A", source, {"expr": name, "instant": True}), ("B", "__expr__", {"type": "reduce", "expression": "A", "reducer": "last"}),
+             ("C", "__expr__", {"type": "threshold", "expression": "B", "conditions": [condition]})]
+    data = [{"refId": ref, "datasourceUid": uid, "relativeTimeRange": {"from": 600, "to": 0}, "model": model} for ref, uid, model in steps]
+    return {"uid": name, "title": name, "folderUID": "ops", "ruleGroup": "all", "condition": "C", "for": "0s", "data": data, **more}
+
+
+class AlertScene:
+    def __init__(self, node, receiver, **sources):
+        """`sources` are addresses by uid."""
+        self.node, self.api, self.receiver = node, node.api(), receiver
+        self.call("POST", "/api/folders", {"uid": "ops", "title": "Ops"})
+        for uid, url in sources.items():
+            self.call("POST", "/api/datasources", {"name": uid.upper(), "uid": uid, "type": "prometheus", "access": "proxy", "url": url})
+
+    def call(self, method, path, body=None, **params):
+        answer = self.api(method, path, json=body, params=params)
+        assert answer.ok, f"{path}: {answer.text}"
+        return answer.json() if answer.text else None
+
+    def configure(self, points, routes=(), **more):
+        """`points` has the settings of webhooks by contact point; the first takes what no route does."""
+        receivers = [{"name": name, "grafana_managed_receiver_configs": [
+            {"uid": f"{name}-{place}", "type": "webhook", "settings": {"url": self.receiver.url, **settings}}
+            for place, settings in enumerate(hooks)]} for name, hooks in points.items()]
+        self.policies = {"receiver": next(iter(points)), "group_by": ["alertname"], "group_wait": "0s", "group_interval": "2s",
+                         "routes": list(routes)}
+        self.call("POST", f"{ALERTMANAGER}/config/api/v1/alerts",
+                  {"alertmanager_config": {"route": self.policies, "receivers": receivers, **more}})
+
+    def put_rules(self, rules, group="all"):
+        self.call("PUT", f"{PROVISIONING}/folder/ops/rule-groups/{group}", {"interval": 10, "rules": rules})
+
+    def told(self, name, count=0, seconds=45, **labels):
+        """The messages about alerts of that name, once there are `count`."""
+        def messages():
+            bodies = [each["body"] for each in self.receiver.requests()]
+            return [each for each in bodies if {"alertname": name, **labels}.items() <= each["commonLabels"].items()]
+        wait_until(lambda: len(messages()) >= count, seconds, f"{count} messages of {name}", 0.2)
+        return messages()
+
+    def why(self, rule, **params):
+        return self.call("GET", "/api/alerting/explain", rule=rule, **params)["alerts"][0]["receivers"]

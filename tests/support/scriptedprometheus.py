@@ -1,0 +1,55 @@
+"""A Prometheus whose expressions have the values that a test gives them, and which remembers what they were at any time."""
+import http.server
+import json
+import threading
+import time
+import urllib.parse
+
+
+class ScriptedPrometheus:
+    """Use as a context manager. An expression that begins with "broken" gets status 500."""
+
+    def __init__(self):
+        self.expressions = {}  # to a function of the time in seconds; None: no series
+        source = self
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
+                is_broken = form["query"].startswith("broken")
+                body = b"" if is_broken else json.dumps({"status": "success", "data": source.answer(form)}).encode()
+                self.send_response(500 if is_broken else 200)
+                self.send_header("Content-Length", str(len(body)))
+                self.end_headers()
+                self.wfile.write(body)
+
+            def log_message(self, *_):
+                pass
+
+        self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+        self.server.socket.listen(128)
+        self.port = self.server.server_port
+        self.url = f"http://127.0.0.1:{self.port}"
+
+    def __enter__(self):
+        threading.Thread(target=self.server.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True).start()
+        return self
+
+    def __exit__(self, *_):
+        self.server.shutdown()
+        self.server.server_close()
+
+    def set(self, **values):
+        """From now on; the first value of an expression has always been."""
+        now = time.time()
+        for name, value in values.items():
+            before = self.expressions.get(name)
+            self.expressions[name] = lambda at, value=value, before=before: before(at) if before and at < now else value
+
+    def answer(self, form):
+        value_at = self.expressions.get(form["query"], lambda _: None)
+        is_range = "step" in form
+        times = range(int(form["start"]), int(form["end"]) + 1, int(form["step"])) if is_range else [float(form.get("time", time.time()))]
+        points = [[at, str(value)] for at in times if (value := value_at(at)) is not None]
+        series = [{"metric": {"host": "a"}, **({"values": points} if is_range else {"value": points[0]})}] if points else []
+        return {"resultType": "matrix" if is_range else "vector", "result": series}
