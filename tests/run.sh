@@ -108,12 +108,14 @@ step "packages"
 # shellcheck disable=SC2046
 install_packages $(packages_of resources/packages.build resources/packages.console resources/packages.test) $(npm_package)
 
+WITH_NODES= # process ids
 if wants http; then
     step "bounds of memory and time in the optimised build"
     build_preset release-tests metrics-dashboard-server metrics-dashboard-server-next metrics-dashboard-licence unit-tests
     run bounds count_qt ctest --preset release-tests -V -L bounds
     step "a real node over HTTP (goes on beside the builds)"
     beside http count_line with_databases $PYTHON tests/http/run.py
+    WITH_NODES=$!
 fi
 if wants web; then
     step "browser UI: types, lint, unit tests"
@@ -123,6 +125,11 @@ fi
 if wants browser || wants console; then
     step "build of the node"
     build_preset release-tests metrics-dashboard-server
+fi
+if wants browser; then
+    step "a real browser (goes on beside the builds)"
+    beside browser count_line sh tests/web/browser.sh
+    WITH_NODES="$WITH_NODES $!"
 fi
 if wants unit || wants lint; then
     step "build with address and undefined sanitizers"
@@ -142,15 +149,11 @@ if wants install; then
     run install count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider tests/install
 fi
 if wants lint; then
-    step "formatters and linters"
+    step "formatters and linters (go on beside the unit tests)"
     { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
-    run lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
+    beside lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
 fi
-wait
-if wants browser; then
-    step "a real browser (goes on beside the other parts)"
-    beside browser count_line sh tests/web/browser.sh
-fi
+for part in $WITH_NODES; do wait "$part"; done # unit tests that measure time would suffer beside them
 if wants unit; then
     step "unit tests"
     run unit count_qt with_databases ctest --preset asan -V -LE web -j "$(nproc)"

@@ -36,5 +36,5 @@ def wait_until(condition, seconds, what, interval=0.02):
     begin = time.monotonic()
     while not condition():
         assert time.monotonic() - begin < seconds, f"{what}: not within {seconds} s"
-        time.sleep(interval)
+        time.sleep(max(interval, min(0.4, (time.monotonic() - begin) / 15)))  # asking costs the processor time that builds wait for
     return time.monotonic() - begin
