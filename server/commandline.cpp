@@ -24,6 +24,8 @@ const std::vector<Verb> &verbs()
         {u"config defaults"_s, Kind::ConfigDefaults, u"print defaults.ini, to copy from"_s},
         {u"config docs"_s, Kind::ConfigDocs, u"print the table of settings as Markdown"_s},
         {u"migrate"_s, Kind::Migrate, u"bring the database's schema to this release; --dry-run only lists the steps"_s},
+        {u"import-alerts"_s, Kind::ImportAlerts,
+         u"take over Prometheus rules, alertmanager.yml, templates and Grafana exports from files, folders or - (standard input)"_s},
         {u"admin reset-password"_s, Kind::ResetPassword, u"read a new password from standard input and end the user's sessions"_s},
         {u"admin sign-in-code"_s, Kind::SignInCode,
          u"print a code that signs a user in once, at any node, within 90 seconds: for the console, or a browser at /login?code=CODE"_s},
@@ -44,7 +46,9 @@ QString helpText(const QString &words)
 {
     const auto asked = std::ranges::find(verbs(), words, &Verb::words);
     const bool isOne = asked != verbs().end();
-    QString text = u"Usage: metrics-dashboard-server %1 [options] [cfg:section.key=value …]\n\n"_s.arg(isOne ? words : u"[command]"_s);
+    const bool isImport = isOne && asked->kind == Command::Kind::ImportAlerts;
+    QString text = u"Usage: metrics-dashboard-server %1 [options] [cfg:section.key=value …]%2\n\n"_s.arg(
+        isOne ? words : u"[command]"_s, isImport ? u" FILE …"_s : QString());
     if (isOne) {
         text += u"%1: %2\n"_s.arg(words, asked->sentence);
     } else {
@@ -56,8 +60,12 @@ QString helpText(const QString &words)
             "  --config FILE          settings; default: conf/metrics-dashboard.ini or metrics-dashboard.ini under the home\n"
             "                         folder, else etc/metrics-dashboard/metrics-dashboard.ini under the program's prefix or /\n"
             "  --homepath FOLDER      what relative paths count from; default: the working folder\n"_s;
-    if (!isOne || asked->kind == Command::Kind::Migrate)
-        text += u"  --dry-run              migrate: list the steps, change nothing\n"_s;
+    if (!isOne || isImport || asked->kind == Command::Kind::Migrate)
+        text += u"  --dry-run              migrate, import-alerts: say what would be done, change nothing\n"_s;
+    if (!isOne || isImport)
+        text += u"  --datasource UID       import-alerts: what the rules ask, also by name; default: the only or the default Prometheus\n"
+                "  --folder UID           import-alerts: where they go, also by title; default: the one they name, else Imported\n"
+                "  --org ID               import-alerts: the organisation; default: 1\n"_s;
     if (!isOne || takesUser(asked->kind))
         text += u"  --user NAME, --login NAME\n"
                 "                         admin reset-password, sign-in-code: whose; default: the first server administrator\n"_s;
@@ -83,11 +91,30 @@ Result<Command::Kind> kindOf(const QStringList &words)
 /// An option that means nothing to a command is a mistake of who typed it.
 Result<void> optionsFit(Command::Kind kind, bool isDryRun, bool hasLogin)
 {
-    if (isDryRun && kind != Command::Kind::Migrate)
-        return fail(ErrorCode::InvalidInput, u"--dry-run belongs to migrate"_s);
+    if (isDryRun && kind != Command::Kind::Migrate && kind != Command::Kind::ImportAlerts)
+        return fail(ErrorCode::InvalidInput, u"--dry-run belongs to migrate and import-alerts"_s);
     if (hasLogin && !takesUser(kind))
         return fail(ErrorCode::InvalidInput, u"--login belongs to admin reset-password and admin sign-in-code"_s);
     return {};
+}
+
+const QStringList importOptions{u"datasource"_s, u"folder"_s, u"org"_s};
+
+Result<Command> withImportOptions(Command command, const QCommandLineParser &parser)
+{
+    const bool isImport = command.kind == Command::Kind::ImportAlerts;
+    for (const QString &option : importOptions) {
+        if (!isImport && parser.isSet(option))
+            return fail(ErrorCode::InvalidInput, u"--%1 belongs to import-alerts"_s.arg(option));
+    }
+    if (isImport && command.files.isEmpty())
+        return fail(ErrorCode::InvalidInput, u"import-alerts: expected files or folders, got none. See --help."_s);
+    command.dataSource = parser.value(u"datasource"_s);
+    command.folder = parser.value(u"folder"_s);
+    command.orgId = parser.isSet(u"org"_s) ? parser.value(u"org"_s).toLongLong() : 1;
+    if (command.orgId <= 0)
+        return fail(ErrorCode::InvalidInput, u"--org: expected the id of an organisation, got \"%1\""_s.arg(parser.value(u"org"_s)));
+    return command;
 }
 
 } // namespace
@@ -102,6 +129,8 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     const QCommandLineOption help(QStringList{u"h"_s, u"help"_s});
     const QCommandLineOption version(QStringList{u"v"_s, u"version"_s});
     parser.addOptions({config, home, dryRun, login, help, version});
+    for (const QString &option : importOptions)
+        parser.addOption({option, {}, u"VALUE"_s});
     if (!parser.parse(QStringList{u"metrics-dashboard-server"_s} + arguments))
         return fail(ErrorCode::InvalidInput, parser.errorText() + u" See --help."_s);
 
@@ -111,6 +140,8 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
         words.append(u"version"_s);
     for (const QString &argument : parser.positionalArguments())
         (argument.startsWith("cfg:"_L1) ? command.sources.overrides : words).append(argument);
+    if (words.value(0) == "import-alerts"_L1)
+        command.files = std::exchange(words, words.first(1)).mid(1);
     if (parser.isSet(help)) {
         command.kind = Command::Kind::Help;
         command.helpText = helpText(words.join(u' '));
@@ -127,7 +158,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     command.sources.environment = environment;
     command.isDryRun = parser.isSet(dryRun);
     command.login = parser.value(login);
-    return command;
+    return withImportOptions(std::move(command), parser);
 }
 
 } // namespace mdash

@@ -15,6 +15,7 @@ struct Command
         ConfigDefaults,
         ConfigDocs,
         Migrate,
+        ImportAlerts,
         ResetPassword,
         SignInCode,
         ChangeSecretKey,
@@ -24,7 +25,10 @@ struct Command
 
     Kind kind = Kind::Serve;
     SettingSources sources;
-    bool isDryRun = false; // migrate --dry-run
+    bool isDryRun = false; // migrate and import-alerts
+    QStringList files; // import-alerts, as the next three
+    QString dataSource, folder;
+    qint64 orgId = 1;
     QString login; // admin reset-password and sign-in-code; empty: the first server administrator
     QString helpText;
 };

@@ -1,11 +1,13 @@
 // metrics-dashboard-server: parses the command line, wires, waits.
 #include "base/failpoint.h"
 #include "commandline.h"
+#include "features/alerting/import/alertimportservice.h"
 #include "features/secrets/changesecretkey.h"
 #include "features/sessions/makesignincode.h"
 #include "features/users/resetpassword.h"
 #include "platform/feature/buildinfo.h"
 #include "runtime/administration.h"
+#include "runtime/importalerts.h"
 #include "runtime/log.h"
 #include "runtime/secretkey.h"
 #include "runtime/serverruntime.h"
@@ -145,7 +147,8 @@ int resetPassword(const mdash::Command &command, const mdash::NodeOptions &optio
     if (!database)
         return reportFatal(database.error());
     const auto login = mdash::resetPassword(**database, command.login, readSecret(u"New password"_s));
-    return login ? print(u"the password of %1 is changed, and the sessions of that user have ended"_s.arg(*login)) : reportFatal(login.error());
+    return login ? print(u"the password of %1 is changed, and the sessions of that user have ended"_s.arg(*login))
+                 : reportFatal(login.error());
 }
 
 int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &options)
@@ -169,8 +172,19 @@ int changeSecretKey(const mdash::NodeOptions &options)
     });
     if (!changed)
         return reportFatal(changed.error());
-    return print(isLost ? u"the configured secret key is the cluster's now; passwords of data sources are lost and have to be entered again"_s
-                        : u"the configured secret key is the cluster's now; everybody signs in again"_s);
+    return print(isLost
+                     ? u"the configured secret key is the cluster's now; passwords of data sources are lost and have to be entered again"_s
+                     : u"the configured secret key is the cluster's now; everybody signs in again"_s);
+}
+
+int importAlerts(const mdash::Command &command, const mdash::NodeOptions &options)
+{
+    const auto report =
+        mdash::importAlerts(options, command.orgId, command.files, {{}, command.dataSource, command.folder, command.isDryRun});
+    if (!report)
+        return reportFatal(report.error());
+    print(mdash::importReportText(*report, command.isDryRun));
+    return std::ranges::all_of(report->files, &QString::isEmpty, &mdash::AlertImportFileReport::error) ? 0 : 1;
 }
 
 int run(const mdash::Command &command, mdash::StopSignals &signals)
@@ -181,8 +195,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     if (command.kind == Kind::Help)
         return print(command.helpText);
     if (command.kind == Kind::Version)
-        return print(u"Metrics Dashboard %1 (%2)"_s.arg(QString::fromUtf8(mdash::productVersion),
-                                                        QString::fromUtf8(mdash::productCommit)));
+        return print(u"Metrics Dashboard %1 (%2)"_s.arg(QString::fromUtf8(mdash::productVersion), QString::fromUtf8(mdash::productCommit)));
     if (command.kind == Kind::ConfigDefaults)
         return print(mdash::SettingKeys::embeddedDefaults());
     if (command.kind == Kind::ConfigDocs) {
@@ -202,6 +215,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     switch (command.kind) {
     case Kind::CheckConfig: return checkConfig(*options);
     case Kind::Migrate: return migrate(command, *options);
+    case Kind::ImportAlerts: return importAlerts(command, *options);
     case Kind::ResetPassword: return resetPassword(command, *options);
     case Kind::SignInCode: return printSignInCode(command, *options);
     case Kind::ChangeSecretKey: return changeSecretKey(*options);

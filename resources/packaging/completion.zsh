@@ -1,9 +1,11 @@
 #compdef metrics-dashboard-server
 local state line context
 _arguments '--config[settings]:file:_files' '--homepath[what relative paths count from]:folder:_directories' \
-    '--dry-run[list the steps of migrate]' {--user,--login}'[whose password or code]:name:' --help --version \
-    '1:command:(serve check-config config migrate admin version)' '2: :->second' && return
+    '--dry-run[change nothing]' {--user,--login}'[whose password or code]:name:' --help --version \
+    '--datasource[what imported rules ask]:uid:' '--folder[where they go]:uid:' '--org[organisation]:id:' \
+    '1:command:(serve check-config config migrate import-alerts admin version)' '*: :->second' && return
 case $line[1] in
 config) compadd show defaults docs ;;
+import-alerts) _files ;;
 admin) compadd reset-password sign-in-code change-secret-key ;;
 esac

@@ -8,6 +8,7 @@
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/rehearsal/rehearsalfeature.h"
 #include "features/alerting/rules/ruleeditorfeature.h"
+#include "features/alerting/trial/alerttrialfeature.h"
 #include "features/correlations/correlationsfeature.h"
 #include "features/frontend/frontendfeature.h"
 #include "features/health/healthfeature.h"
@@ -28,7 +29,7 @@ namespace mdash {
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, UsersNode, SessionsNode, ContentNode, DashboardsNode, DataSourcesNode,
                QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, AlertDeliveryNode, RehearsalNode, AdministrationNode, HealthNode,
-               ProvisioningNode, PanelsNode, LiveNode, RuleEditorNode, LicenceNode, FrontendNode>
+               ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode>
 {
     using PartList::PartList;
 };
@@ -40,7 +41,8 @@ struct WorkerFeatureParts final
                ContentWorker, FoldersWorker, DashboardsWorker, SearchWorker, AccessControlWorker, StarsWorker, ShortUrlsWorker,
                DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker,
                AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker,
-               RehearsalWorker, PanelsWorker, LiveWorker, RuleEditorWorker, LicenceWorker, FrontendWorker>
+               RehearsalWorker, PanelsWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertTrialWorker,
+               LicenceWorker, FrontendWorker>
 {
     using PartList::PartList;
 };

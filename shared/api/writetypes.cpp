@@ -1,5 +1,6 @@
 // Writes the types of the HTTP API as TypeScript to the file that it is told.
 #include "api/alerthistory.h"
+#include "api/alertimport.h"
 #include "api/alertnotifications.h"
 #include "api/alertrehearsal.h"
 #include "api/alertrules.h"
@@ -24,6 +25,7 @@ int main(int count, char *arguments[])
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();
+    types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList>();
     types.add<NotificationList, NotificationDetails, NotificationSettlement, NotificationGroupList>();
     types.add<view::ViewRequest, view::DashboardLine, view::VariableLine, view::PanelLine, view::AnnotationsLine, view::MovedLine,

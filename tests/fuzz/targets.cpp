@@ -94,6 +94,8 @@ void yaml(std::string_view bytes)
         ignore = value.json();
         ignore = value["datasources"].list();
     }
+    for (const YamlValue &each : YamlValue::parseSent(std::string(bytes)).value_or(std::vector<YamlValue>()))
+        ignore = each.unescaped().textual().json();
 }
 
 void json(std::string_view text)

@@ -124,3 +124,29 @@ def test_what_is_exported_makes_the_same_on_another_node(node, make_node, form):
         return rules, call("GET", POLICIES).json(), [(one["uid"], one["settings"]) for one in call("GET", POINTS).json()]
 
     assert seen(other.start().api()) == seen(api)
+
+
+def test_json_files_several_documents_and_deletions(node):
+    place = node.folder / "provisioning/alerting"
+    (place / "more.json").write_text('{"templates": [{"name": "fire", "template": "{{ define \\"fire\\" }}\\ud83d\\udd25{{ end }}"}]}')
+    (place / "all.yaml").write_text(ALERTS + """---
+contactPoints: [{name: bare, receivers: [{type: webhook, settings: {url: "http://127.0.0.1:9/"}}]}]
+groups:
+  - name: more
+    folder: From files
+    rules:
+      - {uid: 7, title: Own, condition: A, keepFiringFor: 2m, notification_settings: {receiver: bare},
+         data: &data [{refId: A, datasourceUid: $SOURCE, model: {expr: up}}]}
+      - {uid: sum, title: Sum, record: {metric: up_sum, from: A, targetDatasourceUid: $SOURCE}, data: *data}
+""")
+    api = node.start().api()
+    own, recording = (api("GET", f"{RULES}/{uid}").json() for uid in ("7", "sum"))
+    assert (own["keep_firing_for"], own["notification_settings"]) == ("2m", {"receiver": "bare"})
+    assert recording["record"]["target_datasource_uid"] == "prometheus-1"
+    assert "🔥" in api("GET", "/api/v1/provisioning/templates/fire").json()["template"]
+
+    (place / "more.json").write_text('{"deleteTemplates": [{"name": "fire"}], "deleteMuteTimes": [{"name": "weekends"}]}')
+    (place / "all.yaml").write_text("resetPolicies: [1]\ndeleteContactPoints: [{uid: hook-1}]\ndeleteRules: [{uid: sum}]\n")
+    assert api("POST", "/api/admin/provisioning/alerting/reload").ok
+    gone = ("templates/fire", "mute-timings/weekends", "alert-rules/sum")
+    assert [api("GET", f"/api/v1/provisioning/{path}").status_code for path in gone] == [404] * 3 and "hook-1" not in api("GET", POINTS).text

@@ -16,7 +16,10 @@ namespace {
 QStringList yamlFilesIn(const QString &folder)
 {
     QStringList paths;
-    for (const QString &name : QDir(folder).entryList({u"*.yaml"_s, u"*.yml"_s}, QDir::Files, QDir::Name))
+    QStringList patterns{u"*.yaml"_s, u"*.yml"_s};
+    if (!folder.endsWith("/dashboards"_L1) && !folder.endsWith("/datasources"_L1)) // dashboards often lie beside their providers
+        patterns.append(u"*.json"_s);
+    for (const QString &name : QDir(folder).entryList(patterns, QDir::Files, QDir::Name))
         paths.append(QDir(folder).absoluteFilePath(name));
     return paths;
 }
@@ -130,7 +133,8 @@ Result<std::vector<DataSourcesFile>> readDataSourceFiles(const QString &root, co
 {
     std::vector<DataSourcesFile> files;
     for (const QString &path : yamlFilesIn(root + u"/datasources"_s)) {
-        auto file = YamlValue::parseFile(path, environment).and_then([&](const YamlValue &document) { return readDataSources(document, path); });
+        auto file =
+            YamlValue::parseFile(path, environment).and_then([&](const YamlValue &document) { return readDataSources(document, path); });
         if (!file)
             return tl::unexpected(file.error());
         files.push_back(std::move(*file));
@@ -172,12 +176,17 @@ Result<std::vector<ProvisioningFile>> readProvisioningFiles(const QString &folde
 {
     std::vector<ProvisioningFile> files;
     for (const QString &path : yamlFilesIn(folder)) {
-        auto document = YamlValue::parseFile(path, environment);
-        if (!document)
-            return tl::unexpected(document.error());
-        if (auto good = checkKeys(*document, path, keys); !good)
-            return tl::unexpected(good.error());
-        files.push_back({path, *std::move(document)});
+        const auto documents = YamlValue::parseDocuments(path, environment);
+        if (!documents)
+            return tl::unexpected(documents.error());
+        for (const YamlValue &document : *documents) {
+            if (const auto good = checkKeys(document, path, keys); good)
+                files.push_back({path, document});
+            else if (path.endsWith(".json"_L1)) // people keep answers of the API beside their files
+                qWarning().noquote() << "left out:" << good.error().detail;
+            else
+                return tl::unexpected(good.error());
+        }
     }
     return files;
 }

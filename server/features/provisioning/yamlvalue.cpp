@@ -6,6 +6,7 @@
 
 #include <QRegularExpression>
 
+#include <set>
 #include <yaml-cpp/yaml.h>
 
 using namespace Qt::Literals::StringLiterals;
@@ -45,39 +46,133 @@ std::optional<YAML::Node> yamlMember(const YAML::Node &node, const char *key, in
     return std::nullopt;
 }
 
+using YamlMembers = std::vector<std::pair<std::string, YAML::Node>>;
+
+/// Adds the members of @p node, a mapping or a list of them, whose names are not @p taken, and then what they merge in.
+void addYamlMembers(YamlMembers &members, std::set<std::string> &taken, const YAML::Node &node, int &visits)
+{
+    if (--visits < 0)
+        return;
+    if (node.IsSequence()) {
+        for (const YAML::Node &each : node)
+            addYamlMembers(members, taken, each, visits);
+        return;
+    }
+    const std::size_t first = members.size();
+    std::vector<YAML::Node> merged;
+    for (const auto &each : node) {
+        const std::string key = each.first.IsScalar() ? each.first.Scalar() : std::string();
+        if (key == "<<" && !each.second.IsScalar())
+            merged.push_back(each.second);
+        else if (!taken.contains(key))
+            members.emplace_back(key, each.second);
+    }
+    for (std::size_t i = first; i < members.size(); ++i)
+        taken.insert(members[i].first);
+    for (const YAML::Node &each : merged)
+        addYamlMembers(members, taken, each, visits);
+}
+
+/// Takes the size of @p node, with its aliases written out, from @p room.
+bool fitsWrittenOut(const YAML::Node &node, int levels, qint64 &room)
+{
+    constexpr qint64 perValue = 16;
+    room -= perValue + (node.IsScalar() ? std::ssize(node.Scalar()) : 0);
+    if (room < 0 || levels < 0)
+        return false;
+    return std::all_of(node.begin(), node.end(), [&](const auto &each) {
+        return node.IsMap() ? fitsWrittenOut(each.first, levels - 1, room) && fitsWrittenOut(each.second, levels - 1, room)
+                            : fitsWrittenOut(each, levels - 1, room);
+    });
+}
+
+/// Where the document ends that begins at @p begin. YAML::LoadAll() would never end on some texts.
+std::size_t endOfYamlDocument(const std::string &text, std::size_t begin)
+{
+    constexpr std::string_view mark = "\n---";
+    for (std::size_t at = text.find(mark, begin); at != std::string::npos; at = text.find(mark, at + 1)) {
+        if (static_cast<unsigned char>(text[at + mark.size()]) <= ' ')
+            return at + 1;
+    }
+    return text.size();
+}
+
 } // namespace
 
 struct YamlValue::Document
 {
-    QString path;
+    enum class Dollars { Expanded, Unescaped, Verbatim };
+
+    QString path; // empty: it was sent
     QMap<QString, QString> environment;
-    bool isVerbatim = false;
+    Dollars dollars = Dollars::Expanded;
+    bool isTextual = false;
 };
 
 YamlValue::YamlValue(std::shared_ptr<const Document> document, const YAML::Node &node, QString field)
     : m_document(std::move(document)), m_node(std::make_shared<const YAML::Node>(node)), m_field(std::move(field))
-{
-}
+{}
 
 Result<YamlValue> YamlValue::parseFile(const QString &path, const QMap<QString, QString> &environment)
 {
-    const auto text = readTextFile(path, 4, "#");
-    if (!text)
-        return tl::unexpected(text.error());
-    try {
-        const YAML::Node node = YAML::Load(*text);
-        return YamlValue(std::make_shared<const Document>(Document{path, environment, false}), node, {});
-    } catch (const YAML::Exception &error) {
-        return fail(ErrorCode::InvalidInput,
-                    u"%1 line %2: %3"_s.arg(path).arg(error.mark.line + 1).arg(QString::fromStdString(error.msg) + likelyCause(*text)));
+    return parseDocuments(path, environment).map([&](const std::vector<YamlValue> &all) {
+        return all.empty() ? YamlValue(std::make_shared<const Document>(Document{path, environment}), YAML::Node(), {}) : all.front();
+    });
+}
+
+Result<std::vector<YamlValue>> YamlValue::parseDocuments(const QString &path, const QMap<QString, QString> &environment)
+{
+    return readTextFile(path, 4, "#").and_then([&](const std::string &text) { return parseAll(text, {path, environment}); });
+}
+
+Result<std::vector<YamlValue>> YamlValue::parseSent(const std::string &text)
+{
+    constexpr int levels = 64;
+    qint64 room = 10 * std::ssize(text) + (4 << 20);
+    auto all = parseAll(text, {{}, {}, Document::Dollars::Verbatim});
+    if (all && !std::ranges::all_of(*all, [&](const YamlValue &each) { return fitsWrittenOut(*each.m_node, levels, room); }))
+        return fail(ErrorCode::InvalidInput, u"expected at most 64 levels, and aliases that make the file at most ten times as large"_s);
+    return all;
+}
+
+Result<std::vector<YamlValue>> YamlValue::parseAll(const std::string &text, const Document &document)
+{
+    const auto shared = std::make_shared<const Document>(document);
+    std::vector<YamlValue> all;
+    for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end) {
+        end = endOfYamlDocument(text, begin);
+        const std::string part = text.substr(begin, end - begin);
+        try {
+            const auto json = JsonDocument::parse(part); // the YAML parser refuses JSON's escaped surrogate pairs
+            if (const YAML::Node node = YAML::Load(json ? json->root().json() : part); !node.IsNull())
+                all.push_back({shared, node, {}});
+        } catch (const YAML::Exception &error) {
+            const auto line = std::ranges::count(std::string_view(text).substr(0, begin), '\n') + error.mark.line + 1;
+            const QString why = QString::fromStdString(error.msg) + likelyCause(text);
+            return fail(ErrorCode::InvalidInput, u"%1 line %2: %3"_s.arg(document.path, QString::number(line), why).trimmed());
+        }
     }
+    return all;
+}
+
+bool YamlValue::isMapping() const
+{
+    return m_node->IsMap();
+}
+
+bool YamlValue::isList() const
+{
+    return m_node->IsSequence();
 }
 
 tl::unexpected<Error> YamlValue::failExpecting(const QString &what) const
 {
-    const QString got = m_node->IsScalar() ? u"\"%1\""_s.arg(QString::fromStdString(m_node->Scalar())) : m_node->IsMap() ? u"a mapping"_s
-        : m_node->IsSequence() ? u"a list"_s : u"nothing"_s;
-    return fail(ErrorCode::InvalidInput, u"%1: %2: expected %3, got %4"_s.arg(m_document->path, m_field.isEmpty() ? u"the file"_s : m_field, what, got));
+    const QString got = m_node->IsScalar()     ? u"\"%1\""_s.arg(QString::fromStdString(m_node->Scalar()))
+                        : m_node->IsMap()      ? u"a mapping"_s
+                        : m_node->IsSequence() ? u"a list"_s
+                                               : u"nothing"_s;
+    const QString file = m_document->path.isEmpty() ? QString() : m_document->path + u": "_s;
+    return fail(ErrorCode::InvalidInput, u"%1%2: expected %3, got %4"_s.arg(file, m_field.isEmpty() ? u"the file"_s : m_field, what, got));
 }
 
 bool YamlValue::exists() const
@@ -95,7 +190,21 @@ YamlValue YamlValue::operator[](const char *key) const
 YamlValue YamlValue::verbatim() const
 {
     Document document = *m_document;
-    document.isVerbatim = true;
+    document.dollars = Document::Dollars::Verbatim;
+    return {std::make_shared<const Document>(std::move(document)), *m_node, m_field};
+}
+
+YamlValue YamlValue::unescaped() const
+{
+    Document document = *m_document;
+    document.dollars = Document::Dollars::Unescaped;
+    return {std::make_shared<const Document>(std::move(document)), *m_node, m_field};
+}
+
+YamlValue YamlValue::textual() const
+{
+    Document document = *m_document;
+    document.isTextual = true;
     return {std::make_shared<const Document>(std::move(document)), *m_node, m_field};
 }
 
@@ -114,9 +223,13 @@ std::vector<std::pair<QString, YamlValue>> YamlValue::members() const
     std::vector<std::pair<QString, YamlValue>> values;
     if (!m_node->IsMap())
         return values;
-    for (const auto &each : *m_node) {
-        const QString key = QString::fromStdString(each.first.IsScalar() ? each.first.Scalar() : std::string());
-        values.emplace_back(key, YamlValue{m_document, each.second, m_field + u'.' + key});
+    YamlMembers all;
+    std::set<std::string> taken;
+    int visits = 64;
+    addYamlMembers(all, taken, *m_node, visits);
+    for (const auto &[name, node] : all) {
+        const QString key = QString::fromStdString(name);
+        values.emplace_back(key, YamlValue{m_document, node, (m_field.isEmpty() ? QString() : m_field + u'.') + key.left(200)});
     }
     return values;
 }
@@ -137,7 +250,9 @@ Result<std::vector<std::pair<QString, YamlValue>>> YamlValue::mapping() const
 
 Result<std::string> YamlValue::scalar() const
 {
-    if (m_document->isVerbatim)
+    if (m_document->dollars == Document::Dollars::Unescaped)
+        return QByteArray::fromStdString(m_node->Scalar()).replace("$$", "$").toStdString();
+    if (m_document->dollars == Document::Dollars::Verbatim)
         return m_node->Scalar();
     auto expanded = withReferences(QString::fromStdString(m_node->Scalar()), m_document->environment);
     if (!expanded)
@@ -194,7 +309,7 @@ Result<void> YamlValue::writeScalar(std::string &out) const
     const QString text = QString::fromStdString(*value);
     static const QRegularExpression jsonNumber(u"^-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?$"_s);
     static const QStringList truths{u"true"_s, u"True"_s, u"TRUE"_s, u"false"_s, u"False"_s, u"FALSE"_s};
-    const bool isQuoted = m_node->Tag() == "!";
+    const bool isQuoted = m_document->isTextual || m_node->Tag() == "!";
     if (!isQuoted && jsonNumber.match(text).hasMatch())
         out += *value; // as it stands: long ids keep all their digits
     else if (!isQuoted && truths.contains(text))
@@ -218,9 +333,7 @@ Result<void> YamlValue::writeJson(std::string &out, int depth) const
         const bool isMap = m_node->IsMap();
         out += isMap ? '{' : '[';
         bool first = true;
-        const auto next = [&](const YamlValue &value) {
-            return value.writeJson(out, depth + 1);
-        };
+        const auto next = [&](const YamlValue &value) { return value.writeJson(out, depth + 1); };
         for (const auto &[key, value] : members()) {
             out += first ? "" : ",";
             first = false;

@@ -1,7 +1,7 @@
 #include "features/alerting/files/alertrulefiles.h"
 
 #include "base/duration.h"
-#include "features/alerting/rules/alertrulecheck.h"
+#include "features/alerting/files/alertingyaml.h"
 #include "features/provisioning/provisionedkind.h"
 #include "features/provisioning/yamlfields.h"
 
@@ -12,47 +12,13 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// The rule as the API has it. What holds templates or queries keeps its dollar signs, which elsewhere name environment variables.
-Result<std::string> ruleJson(const YamlValue &rule)
-{
-    std::vector<std::pair<std::string, std::string>> members;
-    YamlFields fields(rule);
-    for (const char *name : {"annotations", "labels"}) {
-        if (rule[name].exists())
-            members.emplace_back(name, fields.take(rule[name].verbatim().json(), std::string("{}")));
-    }
-    std::string queries = "[";
-    for (const YamlValue &query : fields.list("data")) {
-        const std::string json = fields.take(query.json(), std::string("{}")),
-                          model = fields.take(query["model"].verbatim().json(), std::string("{}"));
-        queries += (queries.size() > 1 ? "," : "") + withMembersOfObject(json, {{"model", model}});
-    }
-    members.emplace_back("data", queries + ']');
-    const std::string whole = fields.take(rule.json(), std::string("{}"));
-    return fields.finish(withMembersOfObject(whole, members));
-}
-
 Result<AlertRule> readFileRule(const YamlValue &yaml, const QString &path, const QString &group)
 {
-    const auto named = [&](const Error &error) { return fail(ErrorCode::InvalidInput, path + u": "_s + error.detail); };
-    const auto json = ruleJson(yaml);
-    const auto document = json.and_then([](const std::string &text) { return JsonDocument::parse(text); });
-    if (!document)
-        return named(document.error());
-    auto rule = readProvisionedRule(document->root());
-    if (!rule)
-        return named(rule.error());
-    if (rule->uid.isEmpty())
-        return named(yaml["uid"].failExpecting(u"text by which the rule is known"_s).value());
-    rule->group = group;
-    if (const auto good = checkAlertRule(*rule); !good)
-        return named(good.error());
-    if (const QString dashboard = document->root()["dashboardUid"].text(); !dashboard.isEmpty()) {
-        rule->dashboardUid = dashboard;
-        rule->panelId = document->root()["panelId"].integer();
-        rule->annotations.emplace("__dashboardUid__", dashboard.toStdString());
-        rule->annotations.emplace("__panelId__", std::to_string(rule->panelId));
-    }
+    auto rule = readYamlRule(yaml, group);
+    if (!rule && !rule.error().detail.startsWith(path))
+        return fail(ErrorCode::InvalidInput, u"%1: %2: %3"_s.arg(path, yaml.field(), rule.error().detail));
+    if (rule && rule->uid.isEmpty())
+        return yaml["uid"].failExpecting(u"text by which the rule is known"_s);
     return rule;
 }
 

@@ -1,10 +1,11 @@
 #include "features/alerting/files/exportroutes.h"
 
 #include "base/duration.h"
+#include "features/alerting/files/hcltext.h"
 #include "features/alerting/files/yamltext.h"
-#include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/policyjson.h"
 
+#include <algorithm>
 #include <set>
 
 using namespace Qt::Literals::StringLiterals;
@@ -12,52 +13,93 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Dollar signs doubled, since files name environment variables by them.
-std::string escapedDollars(std::string json)
+/// `{"apiVersion":1, member: […]}` while it is written, for the form that a request asks for: by `format`, else by the first type it
+/// accepts, else YAML.
+class ExportedFile
 {
-    for (std::size_t place = json.find('$'); place != std::string::npos; place = json.find('$', place + 2))
-        json.insert(place, 1, '$');
-    return json;
-}
+public:
+    ExportedFile(const Request &request, std::string_view member)
+        : m_request(request),
+          m_format(request.query("format").value_or(request.header("accept").starts_with("application/json") ? u"json"_s : u"yaml"_s))
+    {
+        m_json.beginObject().member("apiVersion", 1).key(member).beginArray();
+    }
+
+    [[nodiscard]] bool isHcl() const { return m_format == "hcl"_L1; }
+    JsonWriter &json() { return m_json; }
+    /// Dollar signs doubled, since provisioning files name environment variables by them.
+    [[nodiscard]] std::string escaped(const std::string &text) const
+    {
+        return isHcl() ? text : QByteArray::fromStdString(text).replace('$', "$$").toStdString();
+    }
+    JsonWriter &beginNamed(OrgId orgId, const QString &name)
+    {
+        return m_json.beginObject().member("orgId", orgId.value).member("name", escaped(name.toStdString()));
+    }
+
+    Result<Response> finish()
+    {
+        if (m_format != "json"_L1 && m_format != "yaml"_L1 && !isHcl())
+            return fail(ErrorCode::InvalidInput, u"format: expected json, yaml or hcl, got \"%1\""_s.arg(m_format));
+        m_json.endArray().endObject();
+        Response response = Response::json(m_text);
+        if (m_format != "json"_L1) {
+            const auto document = JsonDocument::parse(m_text, {.bytes = m_text.size()});
+            if (!document)
+                return tl::unexpected(document.error());
+            response = Response::text(isHcl() ? hclText(document->root()) : yamlText(document->root()));
+            response.contentType = isHcl() ? "text/hcl" : "application/yaml";
+        }
+        if (m_request.queryBoolean("download"))
+            response.header("Content-Disposition", "attachment; filename=\"export." + (isHcl() ? "tf" : m_format.toStdString()) + '"');
+        return response;
+    }
+
+private:
+    const Request &m_request;
+    const QString m_format;
+    std::string m_text;
+    JsonWriter m_json{m_text};
+};
 
 /// Without what a file says elsewhere or not at all.
-void writeFileRule(JsonWriter &json, const AlertRule &rule)
+void writeFileRule(ExportedFile &file, const AlertRule &rule)
 {
     static const std::set<std::string_view> left{"id", "orgID", "folderUID", "ruleGroup", "updated", "provenance"};
     static const std::set<std::string_view> verbatim{"annotations", "labels", "data"};
     const auto document = JsonDocument::parse(jsonBody([&](JsonWriter &whole) { writeProvisionedRule(whole, rule); }));
-    json.beginObject();
+    JsonWriter &json = file.json().beginObject();
     for (const JsonMember &each : document ? document->root().members() : std::vector<JsonMember>()) {
         if (!left.contains(each.key))
-            json.rawMember(each.key, verbatim.contains(each.key) ? each.value.json() : escapedDollars(each.value.json()));
+            json.rawMember(each.key, verbatim.contains(each.key) ? each.value.json() : file.escaped(each.value.json()));
+        if (each.key == "keep_firing_for" && !file.isHcl()) // as Grafana's files spell it
+            json.rawMember("keepFiringFor", each.value.json());
     }
+    if (!rule.dashboardUid.isEmpty() && rule.panelId > 0 && !file.isHcl())
+        json.member("dashboardUid", rule.dashboardUid).member("panelId", rule.panelId);
     json.endObject();
 }
 
-/// `{"apiVersion":1, member: …}` in the form that the request asks for: by `format`, else by the first type it accepts, else as YAML.
-template<class Write>
-Result<Response> exported(const Request &request, std::string_view member, Write write)
+void writeFileGroup(ExportedFile &file, OrgId orgId, const AlertRuleGroup &group)
 {
-    const QString format =
-        request.query("format").value_or(request.header("accept").starts_with("application/json") ? u"json"_s : u"yaml"_s);
-    if (format != "json"_L1 && format != "yaml"_L1)
-        return fail(ErrorCode::InvalidInput, u"format: expected json or yaml, got \"%1\""_s.arg(format));
-    const std::string json = jsonBody([&](JsonWriter &writer) {
-        writer.beginObject().member("apiVersion", 1).key(member).beginArray();
-        write(writer);
-        writer.endArray().endObject();
-    });
-    Response response = Response::json(json);
-    if (format == "yaml"_L1) {
-        const auto document = JsonDocument::parse(json);
-        if (!document)
-            return tl::unexpected(document.error());
-        response = Response::text(yamlText(document->root()));
-        response.contentType = "application/yaml";
-    }
-    if (request.queryBoolean("download"))
-        response.header("Content-Disposition", "attachment; filename=\"export." + format.toStdString() + '"');
-    return response;
+    JsonWriter &json = file.beginNamed(orgId, group.name);
+    if (file.isHcl())
+        json.member("folderUid", group.folderUid).member("intervalSeconds", qint64{group.interval.count()});
+    else
+        json.member("folder", file.escaped(group.folderTitle.toStdString())).member("interval", formatDuration(group.interval));
+    json.key("rules").beginArray();
+    for (const AlertRule &rule : group.rules)
+        writeFileRule(file, rule);
+    json.endArray().endObject();
+}
+
+/// @p name may be `outer.inner`.
+std::string withExportedSecret(std::string_view settings, const std::string &name, const std::string &json)
+{
+    const std::string outer = name.substr(0, name.find('.'));
+    const std::string_view object = settings.starts_with('{') ? settings : "{}";
+    return withMembersOfObject(
+        object, {{outer, outer == name ? json : withExportedSecret(rawMember(object, outer), name.substr(outer.size() + 1), json)}});
 }
 
 } // namespace
@@ -69,18 +111,21 @@ void ExportRoutes::declare(Router &router)
     router.add({Method::Get, base + "/alert-rules/export", read, 1_KiB, handler(this, &ExportRoutes::rules)});
     router.add({Method::Get, base + "/alert-rules/:uid/export", read, 1_KiB, handler(this, &ExportRoutes::rules)});
     router.add({Method::Get, base + "/folder/:folderUid/rule-groups/:group/export", read, 1_KiB, handler(this, &ExportRoutes::rules)});
-    router.add({Method::Get, base + "/contact-points/export", read, 1_KiB, handler(this, &ExportRoutes::contactPoints)});
     router.add({Method::Get, base + "/policies/export", read, 1_KiB, handler(this, &ExportRoutes::policies)});
     router.add({Method::Get, base + "/mute-timings/export", read, 1_KiB, handler(this, &ExportRoutes::muteTimings)});
+    router.add({Method::Get, base + "/mute-timings/:name/export", read, 1_KiB, handler(this, &ExportRoutes::muteTimings)});
+    router.add({Method::Get, "/api/ruler/grafana/api/v1/export/rules", Access::to("alert.rules:read"), 1_KiB,
+                handler(this, &ExportRoutes::rules)});
 }
 
 Result<Response> ExportRoutes::rules(const Request &request, const Principal &caller)
 {
-    const QString uid = request.param("uid");
+    const QString uid = request.query("ruleUid").value_or(request.param("uid")),
+                  name = request.query("group").value_or(request.param("group"));
     QStringList folders;
     for (const QString &each : request.queryAll("folderUid"))
         folders += each.split(u',', Qt::SkipEmptyParts);
-    auto groups = m_groups.list(caller, {.folderUid = request.param("folderUid"), .group = request.param("group")});
+    auto groups = m_groups.list(caller, {.folderUid = request.param("folderUid"), .group = name});
     if (!groups)
         return tl::unexpected(groups.error());
     for (AlertRuleGroup &group : *groups)
@@ -88,63 +133,78 @@ Result<Response> ExportRoutes::rules(const Request &request, const Principal &ca
     std::erase_if(*groups, [&](const AlertRuleGroup &each) {
         return each.rules.empty() || (!folders.isEmpty() && !folders.contains(each.folderUid));
     });
-    if (groups->empty() && (!uid.isEmpty() || !request.param("group").isEmpty()))
+    if (groups->empty() && (!uid.isEmpty() || !name.isEmpty()))
         return fail(ErrorCode::NotFound, u"there is no such alert rule"_s);
-    return exported(request, "groups", [&](JsonWriter &json) {
-        for (const AlertRuleGroup &group : *groups) {
-            json.beginObject().member("orgId", caller.orgId.value).member("name", group.name).member("folder", group.folderTitle);
-            json.member("interval", formatDuration(group.interval)).key("rules").beginArray();
-            for (const AlertRule &rule : group.rules)
-                writeFileRule(json, rule);
-            json.endArray().endObject();
-        }
-    });
-}
-
-Result<Response> ExportRoutes::contactPoints(const Request &request, const Principal &caller)
-{
-    const QString wanted = request.query("name").value_or(QString());
-    return m_notifications.document(caller.orgId).and_then([&](const NotificationDocument &document) {
-        return exported(request, "contactPoints", [&](JsonWriter &json) {
-            for (const StoredContactPoint &point : document.contactPoints) {
-                if (!wanted.isEmpty() && point.name != wanted)
-                    continue;
-                json.beginObject().member("orgId", caller.orgId.value).member("name", point.name).key("receivers").beginArray();
-                for (const StoredIntegration &each : point.integrations) {
-                    json.beginObject()
-                        .member("uid", each.uid)
-                        .member("type", each.type)
-                        .rawMember("settings", escapedDollars(redactedSettings(each)));
-                    json.member("disableResolveMessage", !each.tellsResolved).endObject();
-                }
-                json.endArray().endObject();
-            }
-        });
-    });
+    ExportedFile file(request, "groups");
+    for (const AlertRuleGroup &group : *groups)
+        writeFileGroup(file, caller.orgId, group);
+    return file.finish();
 }
 
 Result<Response> ExportRoutes::policies(const Request &request, const Principal &caller)
 {
     return m_notifications.document(caller.orgId).and_then([&](const NotificationDocument &document) {
-        return exported(request, "policies", [&](JsonWriter &json) {
-            const std::string policies = jsonBody([&](JsonWriter &tree) { writePolicy(tree, document.policies); });
-            json.raw(withMembersOfObject(escapedDollars(policies), {{"orgId", std::to_string(caller.orgId.value)}}));
-        });
+        ExportedFile file(request, "policies");
+        const std::string policies = jsonBody([&](JsonWriter &tree) { writePolicy(tree, document.policies); });
+        file.json().raw(withMembersOfObject(file.escaped(policies), {{"orgId", std::to_string(caller.orgId.value)}}));
+        return file.finish();
     });
 }
 
 Result<Response> ExportRoutes::muteTimings(const Request &request, const Principal &caller)
 {
-    return m_notifications.document(caller.orgId).and_then([&](const NotificationDocument &document) {
-        return exported(request, "muteTimes", [&](JsonWriter &json) {
-            for (const MuteTiming &timing : document.muteTimings)
-                json.beginObject()
-                    .member("orgId", caller.orgId.value)
-                    .member("name", timing.name)
-                    .rawMember("time_intervals", timing.intervals)
-                    .endObject();
-        });
+    const QString wanted = request.param("name");
+    return m_notifications.document(caller.orgId).and_then([&](const NotificationDocument &document) -> Result<Response> {
+        if (!wanted.isEmpty() && std::ranges::count(document.muteTimings, wanted, &MuteTiming::name) == 0)
+            return fail(ErrorCode::NotFound, u"there is no mute timing \"%1\""_s.arg(wanted));
+        ExportedFile file(request, "muteTimes");
+        for (const MuteTiming &timing : document.muteTimings) {
+            if (wanted.isEmpty() || timing.name == wanted)
+                file.beginNamed(caller.orgId, timing.name).rawMember("time_intervals", timing.intervals).endObject();
+        }
+        return file.finish();
     });
+}
+
+void ContactPointExportRoutes::declare(Router &router)
+{
+    router.add({Method::Get, "/api/v1/provisioning/contact-points/export", Access::to("alert.provisioning.secrets:read"), 1_KiB,
+                handler(this, &ContactPointExportRoutes::contactPoints)});
+}
+
+Result<std::string> ContactPointExportRoutes::openedSettings(OrgId orgId, const StoredIntegration &integration)
+{
+    std::string settings = integration.settings;
+    for (const auto &[name, sealed] : integration.secrets) {
+        const auto secret = m_configs.open(orgId, integration.uid, name, sealed);
+        if (!secret)
+            return tl::unexpected(secret.error());
+        settings = withExportedSecret(settings, name, jsonBody([&](JsonWriter &json) { json.value(secret->reveal().toStdString()); }));
+    }
+    return settings;
+}
+
+Result<Response> ContactPointExportRoutes::contactPoints(const Request &request, const Principal &caller)
+{
+    const QString wanted = request.query("name").value_or(QString());
+    const auto document = m_configs.document(caller.orgId);
+    if (!document)
+        return tl::unexpected(document.error());
+    ExportedFile file(request, "contactPoints");
+    for (const StoredContactPoint &point : document->contactPoints) {
+        if (!wanted.isEmpty() && point.name != wanted)
+            continue;
+        JsonWriter &json = file.beginNamed(caller.orgId, point.name).key("receivers").beginArray();
+        for (const StoredIntegration &each : point.integrations) {
+            const auto settings = request.queryBoolean("decrypt") ? openedSettings(caller.orgId, each) : redactedSettings(each);
+            if (!settings)
+                return tl::unexpected(settings.error());
+            json.beginObject().member("uid", each.uid).member("type", each.type).rawMember("settings", file.escaped(*settings));
+            json.member("disableResolveMessage", !each.tellsResolved).endObject();
+        }
+        json.endArray().endObject();
+    }
+    return file.finish();
 }
 
 } // namespace mdash

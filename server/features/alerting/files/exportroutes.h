@@ -15,12 +15,25 @@ public:
 
 private:
     Result<Response> rules(const Request &request, const Principal &caller);
-    Result<Response> contactPoints(const Request &request, const Principal &caller);
     Result<Response> policies(const Request &request, const Principal &caller);
     Result<Response> muteTimings(const Request &request, const Principal &caller);
 
     AlertGroupsService &m_groups;
     NotificationsService &m_notifications;
+};
+
+/// The same for contact points, whose secrets it can open. One per worker.
+class ContactPointExportRoutes
+{
+public:
+    explicit ContactPointExportRoutes(NotificationConfigStore &configs) : m_configs(configs) {}
+    void declare(Router &router);
+
+private:
+    Result<Response> contactPoints(const Request &request, const Principal &caller);
+    Result<std::string> openedSettings(OrgId orgId, const StoredIntegration &integration);
+
+    NotificationConfigStore &m_configs;
 };
 
 } // namespace mdash

@@ -1,7 +1,7 @@
 #include "features/alerting/files/notificationfiles.h"
 
-#include "features/alerting/routing/alertmanagerconfigjson.h"
-#include "features/alerting/routing/policyjson.h"
+#include "features/alerting/files/alertingyaml.h"
+#include "features/alerting/import/alertorigin.h"
 #include "features/provisioning/provisionedkind.h"
 #include "features/provisioning/yamlfields.h"
 
@@ -32,79 +32,62 @@ public:
 
     Result<bool> read()
     {
-        each("contactPoints", [&](FileNotifications &into, const YamlValue &, const JsonValue &point) { readContactPoint(into, point); });
-        each("policies", [&](FileNotifications &into, const YamlValue &, const JsonValue &policy) {
-            take(readPolicy(policy), [&](auto read) { into.policies = read; });
-        });
-        each("muteTimes", [&](FileNotifications &into, const YamlValue &, const JsonValue &timing) {
-            take(readMuteTiming(timing), [&](auto read) { into.muteTimings.push_back(read); });
-        });
-        each("templates", [&](FileNotifications &into, const YamlValue &yaml, const JsonValue &) {
-            YamlFields fields(yaml);
-            into.templates.push_back(
-                {fields.required("name"), fields.take(yaml["template"].verbatim().text(), QString()).toStdString(), {}});
-            take(fields.finish(true), [](bool) {});
-        });
-        each("deleteContactPoints", [&](FileNotifications &into, const YamlValue &, const JsonValue &gone) {
-            into.deletedIntegrations.append(gone["uid"].text());
-        });
-        each("deleteMuteTimes", [&](FileNotifications &into, const YamlValue &, const JsonValue &gone) {
-            into.deletedMuteTimings.append(gone["name"].text());
-        });
-        each("deleteTemplates",
-             [&](FileNotifications &into, const YamlValue &, const JsonValue &gone) { into.deletedTemplates.append(gone["name"].text()); });
+        for (const YamlValue &yaml : m_root.list("contactPoints"))
+            readContactPoint(yaml);
+        for (const YamlValue &yaml : m_root.list("policies"))
+            of(yaml).policies = take(yaml, readYamlPolicy(yaml));
+        for (const YamlValue &yaml : m_root.list("muteTimes"))
+            of(yaml).muteTimings.push_back(take(yaml, readYamlTiming(yaml)));
+        for (const YamlValue &yaml : m_root.list("templates"))
+            of(yaml).templates.push_back(take(yaml, readYamlTemplate(yaml)));
+        for (const YamlValue &yaml : m_root.list("deleteContactPoints"))
+            of(yaml).deletedIntegrations.append(take(yaml, yaml["uid"].text()));
+        for (const YamlValue &yaml : m_root.list("deleteMuteTimes"))
+            of(yaml).deletedMuteTimings.append(take(yaml, yaml["name"].text()));
+        for (const YamlValue &yaml : m_root.list("deleteTemplates"))
+            of(yaml).deletedTemplates.append(take(yaml, yaml["name"].text()));
         for (const YamlValue &orgId : m_root.list("resetPolicies"))
-            m_all[OrgId{m_root.take(orgId.integer(1), qint64{1})}].resetsPolicies = true;
-        if (!m_problem.isEmpty())
-            return fail(ErrorCode::InvalidInput, m_file.path + u": "_s + m_problem);
+            m_all[OrgId{take(orgId, orgId.integer(1))}].resetsPolicies = true;
         return m_root.finish(true);
     }
 
 private:
-    /// Calls @p readOne with each element of the list @p key, also as JSON.
-    template<class Read>
-    void each(const char *key, Read readOne)
+    FileNotifications &of(const YamlValue &yaml) { return m_all[OrgId{std::max<qint64>(1, yaml["orgId"].integer(1).value_or(1))}]; }
+
+    template<class T>
+    T take(const YamlValue &yaml, Result<T> read)
     {
-        for (const YamlValue &yaml : m_root.list(key)) {
-            const auto document = yaml.json().and_then([](const std::string &text) { return JsonDocument::parse(text); });
-            if (document)
-                readOne(m_all[OrgId{document->root()["orgId"].integer(1)}], yaml, document->root());
-            else
-                note(document.error().detail);
-        }
+        if (!read && !read.error().detail.startsWith(m_file.path))
+            read.error().detail.prepend(u"%1: %2: "_s.arg(m_file.path, yaml.field()));
+        return m_root.take(std::move(read), T());
     }
-    template<class T, class Use>
-    void take(const Result<T> &read, Use use)
+
+    void readContactPoint(const YamlValue &point)
     {
-        if (read)
-            use(*read);
-        else
-            note(read.error().detail);
-    }
-    void readContactPoint(FileNotifications &into, const JsonValue &point)
-    {
-        const QString name = point["name"].text();
-        for (const JsonValue &receiver : point["receivers"].elements()) {
-            BodyReader body(receiver, u"contact point \"%1\""_s.arg(name));
-            IntegrationDraft draft = readIntegrationDraft(body, false);
+        const QString name = take(point, point["name"].text());
+        for (int place = 0; const YamlValue &receiver : take(point, point["receivers"].list())) {
+            IntegrationDraft draft = take(receiver, readYamlIntegration(receiver));
             if (draft.integration.uid.isEmpty())
-                body.refuse("uid", u"text by which the receiver is known"_s);
-            if (!body.problem().isEmpty())
-                note(body.problem());
-            into.integrations.emplace_back(name, std::move(draft));
+                draft.integration.uid = uidMadeOf({name, QString::number(place++)});
+            of(point).integrations.emplace_back(name, std::move(draft));
         }
-    }
-    void note(const QString &problem)
-    {
-        if (m_problem.isEmpty())
-            m_problem = problem;
     }
 
     const ProvisioningFile &m_file;
     AllNotifications &m_all;
     YamlFields m_root;
-    QString m_problem;
 };
+
+/// Sets the tree of the files, or resets it if they have none. Imported trees stay before it: a trial must not begin to send.
+Result<void> applyFilePolicies(NotificationsService &notifications, const Principal &caller,
+                               const std::optional<NotificationPolicy> &wanted)
+{
+    return notifications.document(caller.orgId).and_then([&](const NotificationDocument &present) {
+        const NotificationPolicy tree = withBranchesOf(present.policies, wanted.value_or(defaultNotifications().policies));
+        return wanted || !tree.routes.empty() ? notifications.setPolicies(caller, tree, ChangedBy::File)
+                                              : notifications.resetPolicies(caller, ChangedBy::File);
+    });
+}
 
 } // namespace
 
@@ -149,10 +132,8 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
             marks.integrations.append(draft.integration.uid);
             note(u"contact point "_s + name, m_notifications.putIntegration(caller, name, draft, file));
         }
-        if (wanted.policies)
-            note(u"policies"_s, m_notifications.setPolicies(caller, *wanted.policies, file));
-        else if (wanted.resetsPolicies)
-            note(u"resetPolicies"_s, m_notifications.resetPolicies(caller, file));
+        if (wanted.policies || wanted.resetsPolicies)
+            note(u"policies"_s, applyFilePolicies(m_notifications, caller, wanted.policies));
         for (const QString &uid : wanted.deletedIntegrations)
             note(uid, marks.integrations.contains(uid) ? Result<void>() : m_notifications.removeIntegration(caller, uid, file));
         for (const QString &name : wanted.deletedMuteTimings)

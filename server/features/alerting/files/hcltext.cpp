@@ -1,0 +1,153 @@
+#include "features/alerting/files/hcltext.h"
+
+#include "base/asciitext.h"
+#include "base/utf8.h"
+#include "features/alerting/files/alertingyaml.h"
+
+#include <algorithm>
+#include <map>
+
+namespace mdash {
+namespace {
+
+/// The provider's name for the member @p name of a @p block.
+std::string hclName(const std::string &block, std::string_view name)
+{
+    static const std::map<std::string, std::string> irregular{{"rules", "rule"},
+                                                              {"rule.title", "name"},
+                                                              {"receiver", "contact_point"},
+                                                              {"routes", "policy"},
+                                                              {"mute_time_intervals", "mute_timings"},
+                                                              {"active_time_intervals", "active_timings"},
+                                                              {"time_intervals", "intervals"},
+                                                              {"start_time", "start"},
+                                                              {"end_time", "end"},
+                                                              {"webhook.username", "basic_auth_user"},
+                                                              {"webhook.password", "basic_auth_password"},
+                                                              {"bottoken", "token"},
+                                                              {"chatid", "chat_id"},
+                                                              {"sectiontitle", "section_title"},
+                                                              {"opsgenie.apiUrl", "url"},
+                                                              {"prometheus-alertmanager", "alertmanager"}};
+    for (const std::string &key : {block + '.' + std::string(name), std::string(name)}) {
+        if (const auto found = irregular.find(key); found != irregular.end())
+            return found->second;
+    }
+    std::string words;
+    for (const char c : name) {
+        if (c >= 'A' && c <= 'Z' && !words.empty() && words.back() >= 'a')
+            words += '_';
+        words += isWord(c) ? c : '_';
+    }
+    return lowered(words);
+}
+
+class HclWriter
+{
+public:
+    std::string text;
+
+    /// @p head is what stands before the brace, if that is more than @p name.
+    void block(const std::string &name, const JsonValue &object, const std::string &head = {})
+    {
+        open(head.empty() ? name : head);
+        members(name, object);
+        close();
+    }
+
+private:
+    void line(const std::string &content) { text += std::string(2 * m_depth, ' ') + content + '\n'; }
+    void open(const std::string &head)
+    {
+        line(head + " {");
+        ++m_depth;
+    }
+    void close()
+    {
+        --m_depth;
+        line("}");
+    }
+
+    /// JSON is HCL, but for what would begin a template in a text.
+    void attribute(const std::string &name, const std::string &json)
+    {
+        line(name + " = " + QByteArray::fromStdString(json).replace("${", "$${").replace("%{", "%%{").toStdString());
+    }
+
+    void members(const std::string &owner, const JsonValue &object)
+    {
+        static const std::set<std::string_view> maps{"labels", "annotations", "details", "headers", "vars"};
+        for (const auto &[key, value] : object.members()) {
+            const std::string name = hclName(owner, key);
+            const std::vector<JsonValue> elements = value.elements();
+            if (value.isNull() || key == "metadata")
+                continue;
+            if (key == "alert_name" || key == "notification_routes")
+                attribute("# unknown to the provider: " + name, value.json());
+            else if (key == "model")
+                attribute(name, "jsonencode(" + value.json() + ')');
+            else if (key == "addresses" && value.isString())
+                addresses(value.text());
+            else if (key == "object_matchers")
+                std::ranges::for_each(elements, [&](const JsonValue &each) { matcher(each.elements()); });
+            else if (key == "receivers")
+                std::ranges::for_each(elements, [&](const JsonValue &each) { integration(each); });
+            else if (value.isArray() && std::ranges::all_of(elements, &JsonValue::isObject))
+                std::ranges::for_each(elements, [&](const JsonValue &each) { block(name, each); });
+            else if (value.isObject() && !maps.contains(key))
+                block(name, value);
+            else
+                attribute(name, value.json());
+        }
+        if (owner == "notification_policy" && !object["group_by"].exists())
+            attribute("group_by", "[]");
+    }
+
+    void addresses(QString all)
+    {
+        std::string list;
+        JsonWriter json(list);
+        json.beginArray();
+        for (const QString &each : all.replace(u',', u';').replace(u'\n', u';').split(u';', Qt::SkipEmptyParts))
+            json.value(each.trimmed());
+        json.endArray();
+        attribute("addresses", list);
+    }
+
+    void matcher(const std::vector<JsonValue> &parts)
+    {
+        open("matcher");
+        for (std::size_t i = 0; const char *name : {"label", "match", "value"})
+            attribute(name, i < parts.size() ? parts[i++].json() : "null");
+        close();
+    }
+
+    void integration(const JsonValue &object)
+    {
+        const std::string type = hclName({}, object["type"].string());
+        open(type);
+        members(type, object["settings"]);
+        attribute("disable_resolve_message", object["disableResolveMessage"].json());
+        close();
+    }
+
+    std::size_t m_depth = 0;
+};
+
+} // namespace
+
+std::string hclText(const JsonValue &file)
+{
+    const std::pair<const char *, std::string> kinds[] = {
+        {"groups", "rule_group"}, {"contactPoints", "contact_point"}, {"policies", "notification_policy"}, {"muteTimes", "mute_timing"}};
+    HclWriter writer;
+    for (const auto &[member, kind] : kinds) {
+        for (const JsonValue &each : file[member].elements()) {
+            const std::string label = kind + '_' + uidMadeOf({each["folderUid"].text(), each["name"].text()}).first(16).toStdString();
+            writer.block(kind, each, "resource \"grafana_" + kind + "\" \"" + label + '"');
+        }
+    }
+    return writer.text;
+}
+
+} // namespace mdash

@@ -1,0 +1,26 @@
+#include "features/alerting/import/alertimportroutes.h"
+
+#include "api/alertimport.h"
+#include "api/describedjson.h"
+
+namespace mdash {
+
+void AlertImportRoutes::declare(Router &router)
+{
+    router.add(
+        {Method::Post, "/api/alerting/import", Access::to("alert.provisioning:write"), bodyLimit, handler(this, &AlertImportRoutes::post)});
+}
+
+Result<AlertImportRequest> AlertImportRoutes::read(const Request &request)
+{
+    return request.json().and_then([](const JsonDocument &body) { return readBody<AlertImportRequest>(body.root()); });
+}
+
+Result<Response> AlertImportRoutes::post(const Request &request, const Principal &caller)
+{
+    return read(request)
+        .and_then([&](const AlertImportRequest &wanted) { return m_service.import(caller, wanted); })
+        .map([](const AlertImportReport &report) { return Response::json(jsonOf(report)); });
+}
+
+} // namespace mdash

@@ -1,0 +1,14 @@
+#pragma once
+
+#include "features/alerting/import/importedalerting.h"
+
+namespace mdash {
+
+/// Reads an alertmanager.yml, whose receivers may be Grafana's. False if @p root is none.
+[[nodiscard]] bool readAlertmanagerDocument(const ImportReading &reading, const YamlValue &root);
+/// A tree is taken whole or not at all: without one of its routes it would tell the wrong people.
+void readImportedTree(const ImportReading &reading, const YamlValue &route);
+/// Adds an integration in Grafana's form.
+void readImportedIntegration(const ImportReading &reading, ImportedContactPoint &point, const YamlValue &yaml);
+
+} // namespace mdash

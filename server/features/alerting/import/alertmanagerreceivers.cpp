@@ -1,0 +1,217 @@
+#include "features/alerting/import/alertmanagerreceivers.h"
+
+#include "api/describedjson.h"
+#include "features/alerting/routing/integrationtypes.h"
+#include "features/provisioning/yamlfields.h"
+
+#include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+struct ReceiverKind
+{
+    const char *theirs, *ours;
+    const char *settings; // `theirs:ours`, or the name that both have; ~ stands for `http_config.`
+    bool tellsResolved = true; // unless send_resolved says it
+};
+
+// A global setting `slack_api_url` holds where a slack receiver has no `api_url`.
+constexpr ReceiverKind receiverKinds[] = {
+    {"discord", "discord", "webhook_url:url title message avatar_url"},
+    {"email", "email", "to:addresses text:message html headers.subject:subject", false},
+    {"msteams", "teams", "webhook_url:url title text:message"},
+    {"msteamsv2", "teams", "webhook_url:url title text:message"},
+    {"opsgenie", "opsgenie", "api_key:apiKey api_url:apiUrl message description priority responders"},
+    {"pagerduty", "pagerduty",
+     "service_key:integrationKey routing_key:integrationKey url description:summary severity class component group source client"
+     " client_url details"},
+    {"pushover", "pushover", "token:apiToken user_key:userKey title message device sound priority retry expire"},
+    {"slack", "slack",
+     "api_url:url app_url:endpointUrl app_token:token ~bearer_token:token ~authorization.credentials:token channel:recipient title text"
+     " color username icon_emoji icon_url update_message:editInPlace",
+     false},
+    {"telegram", "telegram", "bot_token:bottoken chat_id:chatid api_url:apiUrl message parse_mode disable_notifications message_thread_id"},
+    {"victorops", "victorops",
+     "api_url:url api_key routing_key message_type:messageType entity_display_name:title state_message:description"},
+    {"webhook", "webhook",
+     "url max_alerts:maxAlerts ~basic_auth.username:username ~basic_auth.password:password ~bearer_token:authorization_credentials"
+     " ~authorization.type:authorization_scheme ~authorization.credentials:authorization_credentials"
+     " ~tls_config.insecure_skip_verify:tlsConfig.insecureSkipVerify ~tls_config.ca:tlsConfig.caCertificate"
+     " ~tls_config.cert:tlsConfig.clientCertificate ~tls_config.key:tlsConfig.clientKey"},
+};
+
+using ReceiverLeaves = std::map<QString, YamlValue>; // by path in small letters
+using ReceiverSettings = QMap<QString, QString>;
+
+ReceiverSettings ourSettingNames(const ReceiverKind &kind)
+{
+    ReceiverSettings names;
+    for (const QString &pair : QString::fromLatin1(kind.settings).replace(u'~', "http_config."_L1).split(u' '))
+        names.insert(pair.section(u':', 0, 0), pair.section(u':', -1));
+    return names;
+}
+
+void addReceiverLeaves(ReceiverLeaves &leaves, const YamlValue &yaml, const QString &prefix)
+{
+    for (const auto &[name, value] : yaml.members()) {
+        if (value.isMapping() && name != "details"_L1 && prefix.count(u'.') < 2)
+            addReceiverLeaves(leaves, value, prefix + name.left(100).toLower() + u'.');
+        else if (value.exists())
+            leaves.insert_or_assign(prefix + name.toLower(), value);
+    }
+}
+
+QString globalPathOf(const ReceiverKind &kind, const QString &path)
+{
+    return path.startsWith("http_config."_L1) ? path : QString::fromLatin1(kind.theirs) + u'_' + path;
+}
+
+QString whyReceiverSettingIsLeft(const QString &path)
+{
+    const bool isOfMailServer =
+        path.startsWith("smtp_"_L1) || path.startsWith("auth_"_L1) || u"from smarthost hello require_tls"_s.split(u' ').contains(path);
+    if (isOfMailServer)
+        return u"e-mail leaves as the section [smtp] of the settings says"_s;
+    if (path.endsWith("_file"_L1))
+        return u"files of the old machine are not read: expected the value itself in %1"_s.arg(path.chopped(5));
+    return u"there is no such setting here"_s;
+}
+
+QString addressWithPath(const QString &base, const QString &path)
+{
+    return base + (base.endsWith(u'/') ? ""_L1 : "/"_L1) + path;
+}
+
+/// Where the two programs mean different things by a setting.
+Result<void> adaptReceiverSettings(std::string_view type, ReceiverSettings &settings)
+{
+    if (type == "slack" && settings.contains(u"token"_s) && settings.value(u"url"_s).endsWith("chat.postMessage"_L1))
+        settings.insert(u"endpointUrl"_s, settings.take(u"url"_s));
+    if (type == "slack" && settings.contains(u"url"_s))
+        settings.remove(u"token"_s);
+    if (type == "opsgenie" && settings.contains(u"apiUrl"_s))
+        settings.insert(u"apiUrl"_s, addressWithPath(settings.value(u"apiUrl"_s), u"v2/alerts"_s));
+    if (type == "opsgenie")
+        settings.insert(u"sendTagsAs"_s, u"details"_s);
+    if (type == "pagerduty")
+        settings.insert(u"severity"_s, settings.value(u"severity"_s, u"error"_s));
+    if (type == "telegram" && settings.value(u"parse_mode"_s, u"HTML"_s).isEmpty())
+        settings.insert(u"parse_mode"_s, u"None"_s);
+    if (type == "pushover") {
+        settings.insert(u"okPriority"_s, settings.value(u"priority"_s, u"0"_s));
+        settings.insert(u"priority"_s, settings.value(u"priority"_s, u"2"_s));
+    }
+    if (type == "victorops") {
+        const QString key = settings.take(u"api_key"_s), routing = settings.take(u"routing_key"_s);
+        if (key.isEmpty() || routing.isEmpty() || routing.contains("{{"_L1))
+            return fail(ErrorCode::InvalidInput, u"expected an api_key and a routing_key that is no template"_s);
+        const QString base = settings.value(u"url"_s, u"https://alert.victorops.com/integrations/generic/20131114/alert"_s);
+        settings.insert(u"url"_s, addressWithPath(base, key + u'/' + routing));
+    }
+    return {};
+}
+
+/// The settings of an integration while they are collected.
+struct MappedReceiver
+{
+    const IntegrationType &type;
+    ReceiverSettings texts{};
+    RawMembers others{};
+
+    Result<void> set(const QString &name, const YamlValue &value)
+    {
+        const IntegrationOption *option = type.option(name.toStdString());
+        const auto setJson = [&](const std::string &json) { others.emplace_back(name.toStdString(), json); };
+        if (option && option->kind == IntegrationOption::Kind::Switch)
+            return value.boolean(false).map(jsonOf<bool>).map(setJson);
+        if (option && option->kind == IntegrationOption::Kind::TemplatePairs)
+            return value.textual().json().map(setJson);
+        if (name == "retry"_L1 || name == "expire"_L1)
+            return readYamlDuration(value, {}).map([&](Millis time) { setJson(std::to_string(time.count() / 1'000)); });
+        return value.text().map([&](const QString &text) { texts.insert(name, text); });
+    }
+
+    [[nodiscard]] std::string json() const
+    {
+        RawMembers all = others;
+        for (auto each = texts.begin(); each != texts.end(); ++each)
+            all.emplace_back(each.key().toStdString(), jsonOf(each.value()));
+        constexpr std::string_view nested = "tlsConfig.";
+        RawMembers top, tls;
+        for (const auto &[name, value] : all) {
+            if (name.starts_with(nested))
+                tls.emplace_back(name.substr(nested.size()), value);
+            else
+                top.emplace_back(name, value);
+        }
+        if (!tls.empty())
+            top.emplace_back("tlsConfig", withMembersOfObject("{}", tls));
+        return withMembersOfObject("{}", top);
+    }
+};
+
+} // namespace
+
+AlertmanagerReceivers::AlertmanagerReceivers(const ImportReading &reading, const YamlValue &global) : m_reading(reading)
+{
+    constexpr std::size_t longest = 16u << 10; // each integration gets a copy
+    std::set<QString> known{u"resolve_timeout"_s};
+    for (const ReceiverKind &kind : receiverKinds) {
+        for (const QString &path : ourSettingNames(kind).keys())
+            known.insert(globalPathOf(kind, path));
+    }
+    ReceiverLeaves leaves;
+    addReceiverLeaves(leaves, global, {});
+    for (const auto &[path, value] : leaves) {
+        if (!known.contains(path))
+            reading.leaveOut(value, whyReceiverSettingIsLeft(path));
+        else if (const auto json = value.json(); !json || json->size() > longest)
+            reading.leaveOut(value, u"expected at most 16 KiB"_s);
+        else
+            m_global.emplace(path, value);
+    }
+}
+
+Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, const YamlValue &config) const
+{
+    const auto kind = std::ranges::find_if(
+        receiverKinds, [&](const ReceiverKind &each) { return member == QString::fromLatin1(each.theirs) + "_configs"_L1; });
+    const IntegrationType *type = kind == std::end(receiverKinds) ? nullptr : findIntegrationType(kind->ours);
+    if (!type)
+        return fail(ErrorCode::InvalidInput, u"there is no integration for %1 here"_s.arg(member));
+    if (++m_reading.all.integrations > mostImportedNames)
+        return fail(ErrorCode::InvalidInput, u"expected at most %1 integrations"_s.arg(mostImportedNames));
+    const ReceiverSettings names = ourSettingNames(*kind);
+    ReceiverLeaves leaves;
+    addReceiverLeaves(leaves, config, {});
+    for (const QString &path : names.keys()) {
+        const bool isOwn = leaves.contains(path + "_file"_L1) || (path.startsWith("http_config."_L1) && config["http_config"].exists());
+        if (const auto global = m_global.find(globalPathOf(*kind, path)); global != m_global.end() && !isOwn)
+            leaves.emplace(path, global->second);
+    }
+    MappedReceiver mapped{*type};
+    for (const auto &[path, value] : leaves) {
+        if (path == "send_resolved"_L1 || (path == "http_config.authorization.type"_L1 && type->type == "slack"))
+            continue;
+        const auto done =
+            names.contains(path) ? mapped.set(names[path], value) : fail(ErrorCode::InvalidInput, whyReceiverSettingIsLeft(path));
+        if (done)
+            m_reading.noteVariables(value);
+        else
+            m_reading.leaveOut(value, done.error().detail);
+    }
+    return adaptReceiverSettings(type->type, mapped.texts)
+        .and_then([&] { return config["send_resolved"].boolean(kind->tellsResolved); })
+        .and_then([&](bool tellsResolved) {
+            std::string text;
+            JsonWriter json(text);
+            json.beginObject().member("type", type->type).member("disableResolveMessage", !tellsResolved);
+            json.rawMember("settings", mapped.json()).endObject();
+            return readIntegrationText(text);
+        });
+}
+
+} // namespace mdash

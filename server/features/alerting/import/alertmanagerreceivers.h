@@ -1,0 +1,20 @@
+#pragma once
+
+#include "features/alerting/import/importedalerting.h"
+
+namespace mdash {
+
+/// Makes integrations of what the receivers of one alertmanager.yml have, and notes the settings that have no place in them.
+class AlertmanagerReceivers
+{
+public:
+    AlertmanagerReceivers(const ImportReading &reading, const YamlValue &global);
+    /// @p config is an element of a receiver's list @p member, such as slack_configs.
+    [[nodiscard]] Result<IntegrationDraft> read(const QString &member, const YamlValue &config) const;
+
+private:
+    const ImportReading &m_reading;
+    std::map<QString, YamlValue> m_global; // by path
+};
+
+} // namespace mdash

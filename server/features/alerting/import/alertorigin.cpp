@@ -1,0 +1,77 @@
+#include "features/alerting/import/alertorigin.h"
+
+#include "features/alerting/files/alertingyaml.h"
+
+#include <algorithm>
+
+namespace mdash {
+
+bool hasOrigin(const Labels &labels, const QString &origin)
+{
+    const auto found = labels.find(originLabel);
+    return found != labels.end() && found->second == origin.toStdString();
+}
+
+QString originOfBranch(const NotificationPolicy &policy)
+{
+    for (const LabelMatcher &each : policy.matchers) {
+        if (each.label == originLabel && each.op == LabelMatcher::Operator::Equal)
+            return QString::fromStdString(each.value);
+    }
+    return {};
+}
+
+NotificationPolicy withBranchesOf(const NotificationPolicy &present, NotificationPolicy tree)
+{
+    std::ptrdiff_t place = 0;
+    for (const NotificationPolicy &each : present.routes) {
+        const QString origin = originOfBranch(each);
+        if (!origin.isEmpty() && std::ranges::count(tree.routes, origin, originOfBranch) == 0)
+            tree.routes.insert(tree.routes.begin() + place++, each);
+    }
+    return tree;
+}
+
+QString ImportOrigin::uidOf(const QStringList &parts) const
+{
+    return m_name + u'-' + uidMadeOf(parts);
+}
+
+bool ImportOrigin::wrote(const QStringList &thing) const
+{
+    return m_marks.contains(uidMadeOf(QStringList(m_name) + thing));
+}
+
+void ImportOrigin::writes(const QStringList &thing)
+{
+    if (const auto [mark, isNew] = m_marks.insert(uidMadeOf(QStringList(m_name) + thing)); isNew)
+        m_newMarks.append(*mark);
+}
+
+Labels AlertTwins::add(Labels ours)
+{
+    std::erase_if(ours,
+                  [](const auto &each) { return each.first.starts_with("__") || each.first == "grafana_folder" || each.second.empty(); });
+    std::vector<std::string> names;
+    for (const auto &each : ours)
+        names.push_back(each.first);
+    m_byNames[names].insert(ours);
+    return ours;
+}
+
+std::optional<Labels> AlertTwins::of(const Labels &theirs) const
+{
+    std::optional<Labels> best;
+    for (const auto &[names, ours] : m_byNames) {
+        if (!std::ranges::all_of(names, [&](const std::string &name) { return theirs.contains(name); }))
+            continue;
+        Labels shared;
+        for (const std::string &name : names)
+            shared.emplace(name, theirs.at(name));
+        if (ours.contains(shared) && (!best || best->size() < shared.size()))
+            best = std::move(shared);
+    }
+    return best;
+}
+
+} // namespace mdash

@@ -1,0 +1,347 @@
+#include "features/alerting/import/notificationsmerge.h"
+
+#include "api/describedjson.h"
+#include "base/duration.h"
+#include "base/utf8.h"
+#include "features/alerting/import/inhibitionmerge.h"
+#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/routing/notificationcheck.h"
+#include "features/alerting/routing/policyjson.h"
+#include "features/alerting/rules/rulesettings.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+const QString changedSinceImport = u"it was changed here since it was imported"_s;
+
+std::string mergedPolicyJson(const NotificationPolicy &policy)
+{
+    std::string text;
+    JsonWriter json(text);
+    writePolicy(json, policy);
+    return text;
+}
+
+// Kind, name and content, for ImportOrigin.
+QStringList importedThing(const MuteTiming &timing)
+{
+    return {u"timing"_s, timing.name, fromUtf8(timing.intervals), timing.provenance};
+}
+
+QStringList importedThing(const MessageTemplate &text)
+{
+    return {u"template"_s, text.name, fromUtf8(text.text), text.provenance};
+}
+
+QStringList importedThing(const StoredContactPoint &point)
+{
+    QStringList thing{u"contact point"_s, point.name};
+    for (const StoredIntegration &each : point.integrations) {
+        thing << each.uid << fromUtf8(each.type) << fromUtf8(each.settings) << QString::number(each.tellsResolved) << each.provenance;
+        for (const auto &[name, sealed] : each.secrets)
+            thing << fromUtf8(name) << QString::fromLatin1(sealed.toBase64());
+    }
+    return thing;
+}
+
+QStringList importedThing(NotificationPolicy tree)
+{
+    std::erase_if(tree.routes, [](const NotificationPolicy &each) { return !originOfBranch(each).isEmpty(); });
+    return {u"tree"_s, originOfBranch(tree), fromUtf8(mergedPolicyJson(tree))};
+}
+
+bool isUntouchedDefault(const QStringList &thing)
+{
+    const NotificationDocument standard = defaultNotifications();
+    return thing == importedThing(standard.policies) || thing == importedThing(standard.contactPoints.at(0));
+}
+
+qint64 policiesInTree(const NotificationPolicy &policy)
+{
+    qint64 count = 1;
+    for (const NotificationPolicy &each : policy.routes)
+        count += policiesInTree(each);
+    return count;
+}
+
+QStringList namesDefinedIn(const MessageTemplate &text)
+{
+    static const QRegularExpression definition(uR"(\{\{-?\s*(?:define|block)\s+["`]([^"`]+))"_s);
+    QStringList names;
+    const QString whole = fromUtf8(text.text);
+    for (const QRegularExpressionMatch &match : definition.globalMatch(whole))
+        names.append(match.captured(1));
+    return names;
+}
+
+} // namespace
+
+template<class Named>
+bool NotificationsMerge::isOurs(const Named &present) const
+{
+    const QStringList thing = importedThing(present);
+    return m_origin.wrote(thing) || (!m_origin.isTrial() && isUntouchedDefault(thing));
+}
+
+/// What the thing that the files call @p name is called here.
+template<class Named>
+QString NotificationsMerge::nameFor(const std::vector<Named> &present, const QString &name) const
+{
+    const auto known = std::ranges::find(present, name, &Named::name);
+    const bool isPeoples = known != present.end() && !isOurs(*known) && !m_origin.wrote(importedThing(*known).first(2));
+    const QString other = name + m_origin.suffix();
+    return isPeoples || std::ranges::count(present, other, &Named::name) > 0 ? other : name;
+}
+
+/// True if @p wanted is there afterwards.
+template<class Named>
+bool NotificationsMerge::put(std::vector<Named> &present, Named wanted, const ImportPlace &place)
+{
+    constexpr qsizetype longestName = 170; // leaves room for a suffix
+    const QString name = wanted.name;
+    if (name.isEmpty() || name.size() > longestName || !m_put.insert(importedThing(wanted).first(2)).second) {
+        m_all.leaveOut(place,
+                       u"name: expected 1 to %1 characters that the files give to no other, got \"%2\""_s.arg(longestName).arg(name));
+        return false;
+    }
+    wanted.name = nameFor(present, name);
+    const QStringList thing = importedThing(wanted);
+    if (wanted.name != name)
+        m_all.note(place, u"is called \"%1\" here, since its name is taken"_s.arg(wanted.name));
+    const auto known = std::ranges::find(present, wanted.name, &Named::name);
+    if (known == present.end()) {
+        present.push_back(std::move(wanted));
+    } else if (isOurs(*known) || importedThing(*known) == thing) {
+        *known = std::move(wanted);
+    } else {
+        m_all.leaveOut(place, changedSinceImport);
+        return false;
+    }
+    m_origin.writes(thing);
+    m_origin.writes(thing.first(2));
+    return true;
+}
+
+/// @p number counts those of its type in the contact point.
+Result<void> NotificationsMerge::addIntegration(StoredContactPoint &point, const Imported<IntegrationDraft> &from, int number)
+{
+    IntegrationDraft draft = from.value;
+    QString &uid = draft.integration.uid;
+    const QString name = nameFor(m_document.contactPoints, point.name), type = fromUtf8(draft.integration.type);
+    const auto isTaken = [&] {
+        const StoredContactPoint *owner = m_document.integration(uid).first;
+        return (owner && owner->name != name) || std::ranges::count(point.integrations, uid, &StoredIntegration::uid) > 0;
+    };
+    if (uid.isEmpty() || m_origin.isTrial())
+        uid = m_origin.uidOf({point.name, type, QString::number(number)});
+    while (isTaken())
+        uid = m_origin.uidOf({point.name, uid, QString::number(number)});
+    draft.integration.isWithheld = m_isWithheld;
+    const StoredIntegration *stored = m_document.integration(uid).second;
+    if (auto sealed = m_seal(draft, stored); !sealed)
+        return sealed;
+    if (auto integration = completed(draft, stored, true))
+        point.integrations.push_back(*std::move(integration));
+    else
+        m_all.leaveOut(from.place, integration.error().detail);
+    if (const IntegrationType *known = findIntegrationType(draft.integration.type); known && !known->isDeliverable)
+        m_all.note(from.place, u"integrations of type %1 are stored, but send nothing"_s.arg(type));
+    return {};
+}
+
+Result<void> NotificationsMerge::addContactPoint(const Imported<ImportedContactPoint> &point)
+{
+    StoredContactPoint wanted{point.value.name, {}};
+    std::map<std::string, int> byType;
+    for (const auto &each : point.value.integrations) {
+        if (auto added = addIntegration(wanted, each, byType[each.value.integration.type]++); !added)
+            return added;
+    }
+    m_all.report.contactPoints += put(m_document.contactPoints, std::move(wanted), point.place) ? 1 : 0;
+    return {};
+}
+
+/// All templates of an organisation share their definitions, so one that is imported could change people's messages.
+void NotificationsMerge::addTemplates()
+{
+    std::map<QString, QString> peoples; // definition, template
+    for (const MessageTemplate &each : m_document.templates) {
+        for (const QString &name : isOurs(each) ? QStringList() : namesDefinedIn(each))
+            peoples.emplace(name, each.name);
+    }
+    for (const auto &[place, text] : m_all.templates) {
+        const QStringList names = namesDefinedIn(text);
+        const auto taken = std::ranges::find_if(names, [&](const QString &name) { return peoples.contains(name); });
+        if (std::ranges::count(m_document.templates, text.text, &MessageTemplate::text) > 0)
+            ++m_all.report.templates;
+        else if (taken != names.end())
+            m_all.leaveOut(place, u"\"%1\" is defined by the template \"%2\" already"_s.arg(*taken, peoples[*taken]));
+        else if (put(m_document.templates, text, place))
+            ++m_all.report.templates;
+    }
+}
+
+void NotificationsMerge::addResolveTimeout()
+{
+    const auto others = JsonDocument::parse(m_document.otherSettings);
+    if (!m_all.resolveTimeout || !others)
+        return;
+    const JsonValue global = others->root()["global"];
+    const QString present = global["resolve_timeout"].text(), wanted = fromUtf8(formatDuration(m_all.resolveTimeout->value));
+    if (present == wanted)
+        return;
+    if (!present.isEmpty() && !m_origin.wrote({u"timeout"_s, present}))
+        return m_all.leaveOut(m_all.resolveTimeout->place, u"it is set to %1 here"_s.arg(present));
+    const std::string changed = withMembersOfObject(global.isObject() ? global.json() : "{}", {{"resolve_timeout", jsonOf(wanted)}});
+    m_document.otherSettings = withMembersOfObject(m_document.otherSettings, {{"global", changed}});
+    m_origin.writes({u"timeout"_s, wanted});
+}
+
+/// Has @p policy and those below it name what is there.
+void NotificationsMerge::link(NotificationPolicy &policy, const ImportPlace &place)
+{
+    const QString name = nameFor(m_document.contactPoints, policy.receiver);
+    if (m_document.contactPoint(name)) {
+        policy.receiver = name;
+    } else if (!name.isEmpty() && (m_isWithheld || !m_document.contactPoint(policy.receiver))) { // a trial uses nobody else's
+        m_all.note(place, u"the files have no receiver \"%1\": it tells nobody until it is imported or filled in"_s.arg(policy.receiver));
+        if (m_document.contactPoints.size() < 2 * mostImportedNames)
+            put(m_document.contactPoints, {policy.receiver, {}}, place);
+        policy.receiver = name;
+    }
+    const auto exists = [&](const QString &timing) { return std::ranges::count(m_document.muteTimings, timing, &MuteTiming::name) > 0; };
+    for (std::vector<std::string> *timings : {&policy.muteTimings, &policy.activeTimings}) {
+        for (const std::string &each : std::exchange(*timings, {})) {
+            const QString timing = fromUtf8(each), renamed = timing + m_origin.suffix();
+            if (exists(renamed) || exists(timing))
+                timings->push_back(exists(renamed) ? renamed.toStdString() : each);
+            else
+                m_all.leaveOut(place, u"the use of the timing \"%1\", which is neither here nor in the files"_s.arg(timing));
+        }
+    }
+    for (int i = 0; NotificationPolicy & each : policy.routes)
+        link(each, {place.file, place.field + u".routes[%1]"_s.arg(i++)});
+}
+
+void NotificationsMerge::linkRule(Imported<AlertRule> &rule)
+{
+    auto settings = settingsOf(rule.value);
+    if (!settings || !settings->routes)
+        return;
+    std::vector<RawJson> routes;
+    for (NotificationPolicy &route : *settings->routes) {
+        link(route, rule.place);
+        routes.push_back({mergedPolicyJson(route)});
+    }
+    std::string &others = rule.value.otherSettings;
+    if (!rawMember(others, "notification_settings").empty() && !routes.empty()) { // settingsOf() has it last
+        others = withMembersOfObject(others, {{"notification_settings", routes.back().text}});
+        routes.pop_back();
+    }
+    if (!routes.empty())
+        others = withMembersOfObject(others, {{"notification_routes", jsonOf(routes)}});
+}
+
+bool NotificationsMerge::replaceRoot(const NotificationPolicy &tree, const ImportPlace &place)
+{
+    const QStringList before = importedThing(m_document.policies), after = importedThing(tree);
+    if (before != after && (!isOurs(m_document.policies) || !m_document.policiesProvenance.isEmpty())) {
+        m_all.leaveOut(place, changedSinceImport);
+        return false;
+    }
+    if (before != after && !isUntouchedDefault(before))
+        m_all.note(place, u"replaces the tree of an earlier import"_s);
+    m_document.policies = withBranchesOf(m_document.policies, tree);
+    m_origin.writes(after);
+    return true;
+}
+
+bool NotificationsMerge::putBranch(NotificationPolicy tree, const ImportPlace &place)
+{
+    const NotificationRoute standard; // it inherits nothing from people's root
+    tree.matchers = {{originLabel, LabelMatcher::Operator::Equal, m_origin.name().toStdString()}};
+    tree.groupWait = tree.groupWait.value_or(standard.groupWait);
+    tree.groupInterval = tree.groupInterval.value_or(standard.groupInterval);
+    tree.repeatInterval = tree.repeatInterval.value_or(standard.repeatInterval);
+    if (tree.groupBy.empty())
+        tree.groupBy = {originLabel};
+    auto &routes = m_document.policies.routes;
+    const auto known = std::ranges::find(routes, m_origin.name(), originOfBranch);
+    const QStringList thing = importedThing(tree);
+    if (known != routes.end() && !isOurs(*known) && importedThing(*known) != thing) {
+        m_all.leaveOut(place, changedSinceImport);
+        return false;
+    }
+    routes.insert(known == routes.end() ? routes.begin() : routes.erase(known), std::move(tree));
+    m_origin.writes(thing);
+    if (!m_origin.isTrial())
+        m_all.note(place, u"stands beside the policies that were made here, and takes imported and received alerts"_s);
+    if (m_document.policiesProvenance == "api"_L1)
+        m_all.note(place,
+                   u"a tool writes the policies by the provisioning API: it has to keep the route with %1"_s.arg(fromUtf8(originLabel)));
+    return true;
+}
+
+void NotificationsMerge::addTree(NotificationPolicy tree, const ImportPlace &place)
+{
+    link(tree, place);
+    NotificationDocument probe = m_document;
+    probe.policies = tree;
+    if (const auto good = checkNotifications(probe); !good)
+        return m_all.leaveOut(place, good.error().detail);
+    const bool hasBranch = std::ranges::count(m_document.policies.routes, m_origin.name(), originOfBranch) > 0;
+    const bool isRootFree = m_document.policiesProvenance.isEmpty() && isOurs(m_document.policies);
+    const bool isBeside = hasBranch || !(isRootFree || m_origin.wrote(importedThing(tree)));
+    if (isBeside ? putBranch(tree, place) : replaceRoot(tree, place))
+        m_all.report.policies = policiesInTree(tree);
+}
+
+Result<void> NotificationsMerge::run()
+{
+    for (const auto &point : m_all.contactPoints) {
+        if (auto added = addContactPoint(point); !added)
+            return added;
+    }
+    for (const auto &[place, timing] : m_all.timings)
+        m_all.report.timings += put(m_document.muteTimings, timing, place) ? 1 : 0;
+    addTemplates();
+    addResolveTimeout();
+    if (m_all.tree)
+        addTree(m_all.tree->value, m_all.tree->place);
+    if (m_all.report.policies > 0 || !m_all.inhibitRules.empty()) {
+        const bool isRoot =
+            !m_origin.isTrial() && m_all.tree && std::ranges::count(m_document.policies.routes, m_origin.name(), originOfBranch) == 0;
+        mergeInhibitRules(m_document, m_origin, m_all.inhibitRules, !isRoot);
+        m_all.report.inhibitRules = std::ssize(m_all.inhibitRules);
+    }
+    if (m_isWithheld)
+        shieldInhibitRules(m_document, m_origin.name(), true);
+    for (auto &group : m_all.groups) {
+        for (Imported<AlertRule> &rule : group.value.rules)
+            linkRule(rule);
+    }
+    return {};
+}
+
+void removeImportedNotifications(NotificationDocument &document, ImportOrigin &origin)
+{
+    std::erase_if(document.policies.routes, [&](const NotificationPolicy &each) { return originOfBranch(each) == origin.name(); });
+    for (StoredContactPoint &point : document.contactPoints)
+        std::erase_if(point.integrations, [&](const StoredIntegration &each) { return origin.madeUid(each.uid); });
+    std::erase_if(document.contactPoints, [&](const StoredContactPoint &each) {
+        return each.integrations.empty() && origin.wrote(importedThing(each)) && !usesContactPoint(document.policies, each.name);
+    });
+    std::erase_if(document.muteTimings,
+                  [&](const MuteTiming &each) { return origin.wrote(importedThing(each)) && !usesTiming(document.policies, each.name); });
+    std::erase_if(document.templates, [&](const MessageTemplate &each) { return origin.wrote(importedThing(each)); });
+    mergeInhibitRules(document, origin, {}, true);
+    shieldInhibitRules(document, origin.name(), false);
+}
+
+} // namespace mdash

@@ -1,0 +1,101 @@
+#include "features/alerting/received/receivedalertsstore.h"
+
+#include "features/alerting/evaluation/severalrows.h"
+#include "features/alerting/states/alertinstance.h"
+
+#include <bit>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Calls @p use with conditions and their values that together name the rows of @p alerts.
+Result<void> inReceivedBatches(OrgId orgId, const ReceivedAlerts &alerts,
+                               const std::function<Result<void>(const QString &, const SqlValues &)> &use)
+{
+    constexpr std::size_t batch = 128;
+    for (auto next = alerts.begin(); next != alerts.end();) {
+        SqlValues values{orgId};
+        for (; next != alerts.end() && values.size() <= batch; ++next)
+            values.push_back(SqlValue::text(next->first));
+        values.resize(std::bit_ceil(values.size() - 1) + 1, QString()); // few statements to prepare
+        if (auto done = use(u"org_id = ? AND labels_hash IN (?%1)"_s.arg(u", ?"_s.repeated(std::ssize(values) - 2)), values); !done)
+            return done;
+    }
+    return {};
+}
+
+} // namespace
+
+Result<void> ReceivedAlertsStore::read(ReceivedAlerts &into, const QString &condition, const SqlValues &values)
+{
+    const QString select = u"SELECT labels_hash, labels, annotations, starts_at, ends_at, held_until FROM alert_received WHERE "_s;
+    return m_database.forEach(select + condition, values, [&](const Row &row) {
+        into[row.utf8(0)] = {readLabels(row.utf8(1)), readLabels(row.utf8(2)), row.integer(3), row.integer(4), row.integer(5)};
+    });
+}
+
+Result<ReceivedAlerts> ReceivedAlertsStore::find(OrgId orgId, const ReceivedAlerts &wanted)
+{
+    ReceivedAlerts found;
+    return inReceivedBatches(orgId, wanted,
+                             [&](const QString &condition, const SqlValues &values) { return read(found, condition, values); })
+        .map([&] { return std::move(found); });
+}
+
+Result<ReceivedAlerts> ReceivedAlertsStore::due(OrgId orgId, qint64 from, qint64 to, qint64 most)
+{
+    ReceivedAlerts found;
+    return read(found, u"org_id = ? AND look_at >= ? AND look_at <= ? ORDER BY look_at LIMIT ?"_s, {orgId, from, to, most}).map([&] {
+        return std::move(found);
+    });
+}
+
+Result<qint64> ReceivedAlertsStore::count(OrgId orgId)
+{
+    return m_database
+        .selectOne(u"SELECT COUNT(*) FROM alert_received WHERE org_id = ?"_s, {orgId}, [](const Row &row) { return row.integer(0); })
+        .map([](const std::optional<qint64> &number) { return number.value_or(0); });
+}
+
+Result<void> ReceivedAlertsStore::put(OrgId orgId, const ReceivedAlerts &alerts)
+{
+    std::vector<SqlValues> rows;
+    for (const auto &[hash, one] : alerts) {
+        rows.push_back({orgId, SqlValue::text(hash), SqlValue::text(writeLabels(one.labels)), SqlValue::text(writeLabels(one.annotations)),
+                        one.startsAt, one.endsAt, one.heldUntil, one.heldUntil > 0 ? std::min(one.heldUntil, one.endsAt) : one.endsAt});
+    }
+    return writeRows(m_database, rows, [](const Dialect &dialect, qsizetype number) {
+        return dialect.upsert(u"alert_received"_s, {u"org_id"_s, u"labels_hash"_s},
+                              {u"labels"_s, u"annotations"_s, u"starts_at"_s, u"ends_at"_s, u"held_until"_s, u"look_at"_s}, number);
+    });
+}
+
+Result<void> ReceivedAlertsStore::remove(OrgId orgId, const ReceivedAlerts &alerts)
+{
+    return inReceivedBatches(orgId, alerts, [&](const QString &condition, const SqlValues &values) {
+        return m_database.execute(u"DELETE FROM alert_received WHERE "_s + condition, values).map([](qint64) {});
+    });
+}
+
+Result<std::vector<Labels>> ReceivedAlertsStore::activeOfRule(OrgId orgId, const QString &ruleUid, qint64 since)
+{
+    return m_database.select(
+        u"SELECT labels FROM alert_instance WHERE org_id = ? AND rule_uid = ? AND (state <> 'Normal' OR resolved_at > ?)"_s,
+        {orgId, ruleUid, since}, [](const Row &row) { return readLabels(row.utf8(0)); });
+}
+
+Result<std::vector<ReceivedAlertsStore::Receiving>> ReceivedAlertsStore::organisations(qint64 dueFrom)
+{
+    return m_database.select(
+        u"SELECT o.org_id, o.config_version, (SELECT MAX(version) FROM alert_config c WHERE c.org_id = o.org_id),"
+        " (SELECT MIN(look_at) FROM alert_received r WHERE r.org_id = o.org_id AND r.look_at >= ?), SCANNOW FROM alert_origin o"
+        " WHERE EXISTS (SELECT 1 FROM alert_received r WHERE r.org_id = o.org_id)"
+        " OR EXISTS (SELECT 1 FROM alert_group_member m WHERE m.org_id = o.org_id AND m.rule_uid = ?)"_s,
+        {dueFrom, QString(receivedRuleUid)}, [](const Row &row) {
+            return Receiving{row.id<OrgId>(0), row.integer(1) != row.integer(2) || (!row.isNull(3) && row.integer(3) <= row.integer(4))};
+        });
+}
+
+} // namespace mdash

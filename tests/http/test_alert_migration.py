@@ -1,0 +1,286 @@
+"""Coming from another system: its files are imported, its alerts received, and a trial runs beside it."""
+import base64
+import concurrent.futures
+import datetime
+import json
+import subprocess
+import uuid
+
+import pytest
+import requests
+
+from node import PASSWORD
+from ports import free_port, wait_until
+from processes import Process
+from receiver import Receiver
+
+PROVISIONING = "/api/v1/provisioning"
+CONFIG = "/api/alertmanager/grafana/config/api/v1/alerts"
+ALERTS = "/api/alertmanager/grafana/api/v2/alerts"
+TRIAL = "/api/alerting/trial"
+
+RULES = """
+groups:
+  - name: disks
+    interval: 15s
+    limit: 10
+    rules:
+      - &full
+        alert: DiskFull
+        expr: disk_used > 80
+        for: 5m
+        labels: {severity: warning, release: 1.10}
+        annotations: {summary: "{{ $labels.host }} ist überfüllt"}
+      - <<: *full
+        expr: disk_used > 95
+      - alert: WithoutExpression
+---
+kind: PrometheusRule
+spec:
+  groups:
+    - name: sums
+      rules: [{record: "disk:sum", expr: sum(disk_used)}]
+"""
+ALERTMANAGER = """
+global: {slack_api_url: "http://127.0.0.1:9/not-to-be-shown", smtp_from: old@example.org}
+route:
+  receiver: ops
+  routes:
+    - {match: {code: 500}, match_re: {team: a|b}, matchers: ['env != "dev"'], continue: yes, mute_time_intervals: [past]}
+receivers:
+  - name: ops
+    slack_configs: [{channel: "#ops", footer: bye}]
+    opsgenie_configs: [{api_key: not-to-be-shown, api_url: "http://127.0.0.1:9/"}]
+    sns_configs: [{topic_arn: topic}]
+time_intervals: [{name: past, time_intervals: [{years: [2020]}]}]
+inhibit_rules: [{source_match: {severity: critical}, target_matchers: ['path =~ "a\\\\.b"'], equal: [host]}]
+"""
+FILES = {"rules.yml": RULES, "alertmanager.yml": ALERTMANAGER, "ops.tmpl": '{{ define "ops" }}{{ .Status }}{{ end }}'}
+COUNTS = {"rules": 2, "recordingRules": 1, "contactPoints": 1, "policies": 2, "timings": 1, "templates": 1, "inhibitRules": 1}
+
+
+class Organisation:
+    """A new one, with a Prometheus as its data source."""
+
+    def __init__(self, node, source="http://127.0.0.1:9"):
+        self.api = node.api()
+        self.id = self.api("POST", "/api/orgs", json={"name": uuid.uuid4().hex}).json()["orgId"]
+        self("POST", "/api/datasources", {"uid": "old", "name": "Old", "type": "prometheus", "access": "proxy", "url": source})
+
+    def answer(self, method, path, body=None):
+        return self.api(method, path, json=body, headers={"X-Grafana-Org-Id": str(self.id), "X-Disable-Provenance": "true"})
+
+    def __call__(self, method, path, body=None):
+        answer = self.answer(method, path, body)
+        assert answer.ok, answer.text
+        return answer.json()
+
+    def take(self, files, path="/api/alerting/import", **options):
+        return self("POST", path, {"files": [{"name": name, "content": text} for name, text in files.items()], **options})
+
+    def rules(self):
+        return {rule["title"]: rule for rule in self("GET", f"{PROVISIONING}/alert-rules")}
+
+    def everything(self):
+        return self.rules(), self("GET", CONFIG)
+
+
+@pytest.fixture
+def org(node):
+    return Organisation(node)
+
+
+@pytest.fixture(scope="module")
+def receiver(tmp_path_factory):
+    with Receiver(tmp_path_factory.mktemp("receiver")) as one:
+        yield one
+
+
+def counts(report):
+    return {name: report[name] for name in COUNTS}
+
+
+def notes(report):
+    return {note["place"]: note["text"] for file in report["files"] for note in file["notes"]}
+
+
+def telling(*urls, group_by="alertname"):
+    return json.dumps({"route": {"receiver": "ops", "group_by": [group_by], "group_wait": "0s", "group_interval": "1s"},
+                       "receivers": [{"name": "ops", "webhook_configs": [{"url": url} for url in urls]}]})
+
+
+def told(receiver, path):
+    return sorted((alert["labels"]["alertname"], alert["status"])
+                  for request in receiver.requests() if request["path"].endswith(path) for alert in request["body"]["alerts"])
+
+
+def alert(name, seconds=600):
+    end = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=seconds)
+    return {"labels": {"alertname": name}, "endsAt": end.isoformat()}
+
+
+def test_an_import_takes_over_what_it_can_and_names_the_rest(org):
+    report = org.take(FILES)
+    assert counts(report) == COUNTS
+    assert set(notes(report)) == {"document 1: groups[0]", "document 1: groups[0].limit", "document 1: groups[0].rules[2]",
+                                  "global.smtp_from", "receivers[0].slack_configs[0].footer", "receivers[0].sns_configs[0]"}
+    rules, config = org.everything()
+    second = rules["DiskFull (2)"]
+    assert (second["alert_name"], second["for"], second["labels"]["release"], second["noDataState"]) == ("DiskFull", "5m", "1.10", "OK")
+    assert (second["data"][0]["datasourceUid"], second["data"][0]["model"]["expr"]) == ("old", "disk_used > 95")
+    assert rules["disk:sum"]["record"] == {"metric": "disk:sum", "from": "query"}
+    [child] = config["alertmanager_config"]["route"]["routes"]
+    assert child["object_matchers"] == [["code", "=", "500"], ["env", "!=", "dev"], ["team", "=~", "a|b"]] and child["continue"]
+    points = {one["type"]: one for one in org("GET", f"{PROVISIONING}/contact-points?name=ops")}
+    assert points["slack"]["settings"] == {"recipient": "#ops", "url": "[REDACTED]"} and points["slack"]["disableResolveMessage"]
+    assert points["opsgenie"]["settings"]["apiUrl"] == "http://127.0.0.1:9/v2/alerts"
+    assert "not-to-be-shown" not in json.dumps([report, config])
+
+
+def test_neither_a_dry_run_nor_the_same_import_again_changes_anything(org):
+    before = org.everything()
+    foreseen = org.take(FILES, dryRun=True)
+    assert org.everything() == before and org("GET", "/api/folders") == []
+    assert org.take(FILES) == foreseen
+    once = org.everything()
+    assert org.take(FILES) == foreseen and org.everything() == once
+
+
+def test_what_people_made_or_changed_stays(org):
+    own = org("POST", f"{PROVISIONING}/contact-points", {"name": "ops", "type": "webhook", "settings": {"url": "http://127.0.0.1:9/"}})
+    org("PUT", f"{PROVISIONING}/policies", {"receiver": "ops", "routes": [{"object_matchers": [["a", "=", "b"]]}]})
+    org.take(FILES)
+    changed = {**org.rules()["DiskFull"], "for": "1h"}
+    org("PUT", f"{PROVISIONING}/alert-rules/{changed['uid']}", changed)
+    report = org.take({**FILES, "rules.yml": RULES.replace("5m", "7m")})
+    assert "changed here" in notes(report)["document 1: groups[0].rules[0]"]
+    assert [org.rules()[title]["for"] for title in ("DiskFull", "DiskFull (2)")] == ["1h", "7m"]
+    tree = org("GET", f"{PROVISIONING}/policies")
+    assert [tree["receiver"], *(each.get("receiver") for each in tree["routes"])] == ["ops", "ops (import)", None]
+    assert [each["uid"] for each in org("GET", f"{PROVISIONING}/contact-points?name=ops")] == [own["uid"]]
+
+
+def test_a_wrong_file_is_named_and_the_others_are_read(org):
+    wrong = {"line 3": "a: 1\n---\ngroups: }", "got none": "", "Deployment": "kind: Deployment", "64 levels": "&a [*a, *a]"}
+    packed = json.dumps({"kind": "Secret", "data": {"rules.yml": base64.b64encode(RULES.encode("utf-16")).decode()}})
+    report = org.take({**wrong, "secret.json": packed})
+    assert [file for file in report["files"][:-1] if file["name"] not in file["error"]] == []
+    assert org.rules()["DiskFull"]["annotations"]["summary"].endswith("überfüllt")
+
+
+@pytest.mark.parametrize("path, options, word", [
+    ("/api/alerting/import", {"datasourceUid": "nowhere"}, "datasourceUid"),
+    ("/api/alerting/import", {"folderUid": "nowhere"}, "folderUid"),
+    (TRIAL, {}, "alertmanager.yml"),
+])
+def test_a_wrong_request_writes_nothing(org, path, options, word):
+    answer = org.answer("POST", path, {"files": [{"name": "rules.yml", "content": RULES}], **options})
+    assert answer.status_code == 400 and word in answer.text and org.rules() == {}
+
+
+def test_what_is_exported_can_be_imported(node, org):
+    def exports(of):
+        return {what: of.answer("GET", f"{PROVISIONING}/{what}/export?decrypt=true").text.replace(f"orgId: {of.id}", "orgId: 1")
+                for what in ("alert-rules", "contact-points", "policies", "mute-timings")}
+
+    org.take({**FILES, "alertmanager.yml": ALERTMANAGER.replace("#ops", "$ops")})
+    other = Organisation(node)
+    assert notes(other.take(exports(org))) == {}
+    assert "not-to-be-shown" in exports(other)["contact-points"]
+    assert [sorted(text.split()) for text in exports(other).values()] == [sorted(text.split()) for text in exports(org).values()]
+
+
+def test_exports_for_terraform(org):
+    org.take({**FILES, "rules.yml": RULES.replace("ist", "${ist}")})
+    for what, parts in {"alert-rules": ['resource "grafana_rule_group"', "interval_seconds = 10", "model = jsonencode({", "$${ist}"],
+                        "contact-points": ["opsgenie {", 'api_key = "[REDACTED]"'],
+                        "policies": ['contact_point = "ops"', "matcher {", 'mute_timings = ["past"]'],
+                        "mute-timings/past": ["intervals {", 'years = ["2020"]']}.items():
+        text = org.answer("GET", f"{PROVISIONING}/{what}/export?format=hcl").text
+        assert [part for part in parts if part not in text] == [], text
+
+
+def test_the_command_imports_a_folder_beside_a_running_node(node, org, tmp_path):
+    for name, text in FILES.items():
+        (tmp_path / name).write_text(text)
+    words = ["import-alerts", "--org", str(org.id), "--datasource", "Old", str(tmp_path)]
+    assert "would be taken over: rules 2" in node.run(*words, "--dry-run").stdout and org.rules() == {}
+    done = node.run(*words)
+    assert done.returncode == 0 and "sns_configs[0]: not taken over" in done.stdout and len(org.rules()) == 3, done.stderr
+    assert "not-to-be-shown" in org.answer("GET", f"{PROVISIONING}/contact-points/export?decrypt=true").text
+
+
+def test_posted_alerts_are_told_once_follow_new_policies_and_end(node, org, receiver):
+    org.take({"alertmanager.yml": telling(receiver.url + "/posted")})
+    with concurrent.futures.ThreadPoolExecutor(6) as pool:
+        list(pool.map(lambda _: org("POST", ALERTS, [alert("Often")]), range(6)))
+    wait_until(lambda: told(receiver, "/posted"), 10, "it is told")
+    org.take({"alertmanager.yml": telling(receiver.url + "/posted", group_by="...")})
+    partly = org.answer("POST", ALERTS, [alert("Often", 1), {"labels": {"a": "b"}, "endsAt": "soon"}])
+    assert partly.status_code == 400 and "[1].endsAt" in partly.text
+    org("POST", f"/api/user/using/{org.id}")
+    url = node.url.replace("//", f"//admin:{PASSWORD}@") + "/api/alertmanager/grafana"
+    subprocess.run(["amtool", f"--alertmanager.url={url}", "alert", "add", "ByHand"], check=True, timeout=10)
+    wait_until(lambda: len(told(receiver, "/posted")) >= 3, 10, "its end is told")
+    assert told(receiver, "/posted") == [("ByHand", "firing"), ("Often", "firing"), ("Often", "resolved")]
+
+
+def test_a_trial_that_is_given_up_leaves_nothing(org):
+    before = org("GET", CONFIG)["alertmanager_config"]
+    trial = org.take(FILES, TRIAL)
+    assert counts(trial["report"]) == COUNTS and org.rules()["disk:sum"]["isPaused"]
+    assert requests.post(trial["alertsUrl"], json=[alert("Tried")], timeout=10).ok
+    org("DELETE", TRIAL)
+    assert org.rules() == {} and org("GET", CONFIG)["alertmanager_config"] == {**before, "inhibit_rules": []}
+    assert org("GET", TRIAL)["state"] == "none" and org("GET", ALERTS) == []
+    assert requests.post(trial["alertsUrl"], json=[alert("Tried")], timeout=10).status_code == 401
+
+
+@pytest.fixture
+def old_system(tmp_path):
+    """Starts Prometheus at a port and its Alertmanager, both with what a trial asks to add to their files."""
+    running = []
+
+    def start(port, rules, url, trial):
+        manager = f"127.0.0.1:{free_port()}"
+        (tmp_path / "rules.yml").write_text(rules)
+        (tmp_path / "alertmanager.yml").write_text(telling(url, trial["webhookUrl"]))
+        (tmp_path / "prometheus.yml").write_text(
+            "global: {evaluation_interval: 1s, external_labels: {site: eu}}\nrule_files: [rules.yml]\n"
+            f"{trial['prometheusSnippet']}    - static_configs: [{{targets: ['{manager}']}}]\n")
+        for command in (["prometheus-alertmanager", "--config.file=alertmanager.yml", f"--web.listen-address={manager}",
+                         "--storage.path=told", "--cluster.listen-address="],
+                        ["prometheus", "--config.file=prometheus.yml", f"--web.listen-address=127.0.0.1:{port}",
+                         "--storage.tsdb.path=series", "--rules.alert.resend-delay=1s"]):
+            running.append(Process(command, tmp_path / "log", tmp_path).start())
+
+    yield start
+    for process in running:
+        process.kill()
+
+
+def test_a_trial_beside_prometheus_and_alertmanager(node, receiver, old_system):
+    def send(name):
+        assert requests.post(trial["alertsUrl"], json=[alert(name)], timeout=10).ok
+
+    def compared():
+        state = org("GET", TRIAL)
+        return state["paired"], state["waiting"], *([one["labels"]["alertname"] for one in state[side]] for side in ("onlyOurs", "onlyTheirs"))
+
+    port = free_port()
+    org = Organisation(node, f"http://127.0.0.1:{port}")
+    rules = "groups:\n- name: old\n  interval: 1s\n  rules:\n  - {alert: Imported, expr: vector(0)}\n"
+    trial = org.take({"rules.yml": rules, "alertmanager.yml": telling(receiver.url + "/new")}, TRIAL)
+    old_system(port, rules + "  - {alert: Posted, expr: vector(1)}\n", receiver.url + "/old", trial)
+    send("Ours")
+    assert requests.post(trial["webhookUrl"], json={"receiver": "ops", "status": "firing", "alerts": [alert("Theirs")]}, timeout=10).ok
+    wait_until(lambda: compared() == (2, 0, ["Ours"], ["Theirs"]), 40, "what both told is paired", interval=0.5)
+    assert told(receiver, "/old") == [("Imported", "firing"), ("Posted", "firing")] and told(receiver, "/new") == []
+
+    org("POST", f"{TRIAL}/promote")
+    send("Real")
+    wait_until(lambda: told(receiver, "/new"), 10, "it sends")
+    org("POST", f"{TRIAL}/revert")
+    send("TakenBack")
+    wait_until(lambda: compared()[1] == 1, 10, "it withholds again", interval=0.2)
+    assert told(receiver, "/new") == [("Real", "firing")]
