@@ -55,7 +55,7 @@ receivers:
 time_intervals: [{name: past, time_intervals: [{years: [2020]}]}]
 inhibit_rules: [{source_match: {severity: critical}, target_matchers: ['path =~ "a\\\\.b"'], equal: [host]}]
 """
-FILES = {"rules.yml": RULES, "alertmanager.yml": ALERTMANAGER, "ops.tmpl": '{{ define "ops" }}{{ .Status }}{{ end }}'}
+FILES = {"rules.yml": RULES, "alertmanager.yml": ALERTMANAGER, "ops.tmpl": '{{ define "slack.default.text" }}{{ .Status }}{{ end }}'}
 COUNTS = {"rules": 2, "recordingRules": 1, "contactPoints": 1, "policies": 2, "timings": 1, "templates": 1, "inhibitRules": 1}
 
 
@@ -132,7 +132,8 @@ def test_an_import_takes_over_what_it_can_and_names_the_rest(org):
     [child] = config["alertmanager_config"]["route"]["routes"]
     assert child["object_matchers"] == [["code", "=", "500"], ["env", "!=", "dev"], ["team", "=~", "a|b"]] and child["continue"]
     points = {one["type"]: one for one in org("GET", f"{PROVISIONING}/contact-points?name=ops")}
-    assert points["slack"]["settings"] == {"recipient": "#ops", "url": "[REDACTED]"} and points["slack"]["disableResolveMessage"]
+    assert points["slack"]["settings"] == {"recipient": "#ops", "url": "[REDACTED]", "text": '{{ template "slack.default.text" . }}'}
+    assert points["slack"]["disableResolveMessage"]
     assert points["opsgenie"]["settings"]["apiUrl"] == "http://127.0.0.1:9/v2/alerts"
     assert "not-to-be-shown" not in json.dumps([report, config])
 
@@ -214,7 +215,7 @@ def test_posted_alerts_are_told_once_follow_new_policies_and_end(node, org, rece
     org.take({"alertmanager.yml": telling(receiver.url + "/posted")})
     with concurrent.futures.ThreadPoolExecutor(6) as pool:
         list(pool.map(lambda _: org("POST", ALERTS, [alert("Often")]), range(6)))
-    wait_until(lambda: told(receiver, "/posted"), 10, "it is told")
+    wait_until(lambda: '"sent"' in org.answer("GET", "/api/alerting/notifications").text, 10, "it is told", interval=0.1)
     org.take({"alertmanager.yml": telling(receiver.url + "/posted", group_by="...")})
     partly = org.answer("POST", ALERTS, [alert("Often", 1), {"labels": {"a": "b"}, "endsAt": "soon"}])
     assert partly.status_code == 400 and "[1].endsAt" in partly.text

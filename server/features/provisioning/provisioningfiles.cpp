@@ -172,7 +172,7 @@ QStringList dashboardFilesOf(const DashboardProvider &provider)
 }
 
 Result<std::vector<ProvisioningFile>> readProvisioningFiles(const QString &folder, const QStringList &keys,
-                                                            const QMap<QString, QString> &environment)
+                                                            const QMap<QString, QString> &environment, const ProvisioningRules &rules)
 {
     std::vector<ProvisioningFile> files;
     for (const QString &path : yamlFilesIn(folder)) {
@@ -183,7 +183,7 @@ Result<std::vector<ProvisioningFile>> readProvisioningFiles(const QString &folde
             if (const auto good = checkKeys(document, path, keys); good)
                 files.push_back({path, document});
             else if (path.endsWith(".json"_L1)) // people keep answers of the API beside their files
-                qWarning().noquote() << "left out:" << good.error().detail;
+                rules.tell(u"a file is left out: "_s + good.error().detail);
             else
                 return tl::unexpected(good.error());
         }

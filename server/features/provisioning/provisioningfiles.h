@@ -43,7 +43,7 @@ struct DashboardProvider
     QString name;
     OrgId orgId{1};
     QString folder, folderUid; // where the dashboards go; both empty: General
-    QString path;              // of the folder with JSON files, absolute
+    QString path; // of the folder with JSON files, absolute
     bool disablesDeletion = false;
     bool allowsUiUpdates = false;
     bool hasFoldersFromFiles = false; // sub-folders of the path become folders
@@ -69,6 +69,7 @@ struct DashboardProvider
 
 /// Every YAML file of @p folder, sorted by name. Fails as those above, also for a file that has none of @p keys.
 [[nodiscard]] Result<std::vector<ProvisioningFile>> readProvisioningFiles(const QString &folder, const QStringList &keys,
-                                                                          const QMap<QString, QString> &environment);
+                                                                          const QMap<QString, QString> &environment,
+                                                                          const ProvisioningRules &rules = {});
 
 } // namespace mdash

@@ -55,8 +55,10 @@ Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, c
                 auto read = readFileRule(rule, file.path, group.group.name);
                 if (!read)
                     return tl::unexpected(read.error());
-                provided.emplace(group.orgId, read->uid);
-                group.group.rules.push_back(*std::move(read));
+                if (provided.emplace(group.orgId, read->uid).second)
+                    group.group.rules.push_back(*std::move(read));
+                else
+                    rules.tell(u"%1: %2 was not applied: an earlier rule has its uid %3"_s.arg(file.path, rule.field(), read->uid));
             }
             if (const auto read = fields.finish(true); !read)
                 return read;

@@ -16,6 +16,7 @@ namespace {
 struct FileNotifications
 {
     std::vector<std::pair<QString, IntegrationDraft>> integrations; // with the names of their contact points
+    QStringList emptyContactPoints; // they tell nobody
     std::optional<NotificationPolicy> policies;
     bool resetsPolicies = false;
     std::vector<MuteTiming> muteTimings;
@@ -65,6 +66,8 @@ private:
     void readContactPoint(const YamlValue &point)
     {
         const QString name = take(point, point["name"].text());
+        if (point["receivers"].elements().empty())
+            of(point).emptyContactPoints.append(name);
         for (int place = 0; const YamlValue &receiver : take(point, point["receivers"].list())) {
             IntegrationDraft draft = take(receiver, readYamlIntegration(receiver));
             if (draft.integration.uid.isEmpty())
@@ -78,12 +81,22 @@ private:
     YamlFields m_root;
 };
 
+Result<void> addEmptyContactPoint(NotificationsService &notifications, const Principal &caller, const QString &name)
+{
+    return notifications.change(caller, [&](NotificationDocument &document) {
+        if (!document.contactPoint(name))
+            document.contactPoints.push_back({name, {}});
+        return Result<void>();
+    });
+}
+
 /// Sets the tree of the files, or resets it if they have none. Imported trees stay before it: a trial must not begin to send.
 Result<void> applyFilePolicies(NotificationsService &notifications, const Principal &caller,
                                const std::optional<NotificationPolicy> &wanted)
 {
     return notifications.document(caller.orgId).and_then([&](const NotificationDocument &present) {
-        const NotificationPolicy tree = withBranchesOf(present.policies, wanted.value_or(defaultNotifications().policies));
+        NotificationPolicy tree = withBranchesOf(present.policies, wanted.value_or(defaultNotifications().policies));
+        tree.matchers.clear(); // files often have some at the root, which takes every alert
         return wanted || !tree.routes.empty() ? notifications.setPolicies(caller, tree, ChangedBy::File)
                                               : notifications.resetPolicies(caller, ChangedBy::File);
     });
@@ -128,10 +141,14 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
             marks.templates.append(text.name);
             note(u"template "_s + text.name, m_notifications.setTemplate(caller, text, file));
         }
+        for (const QString &name : wanted.emptyContactPoints)
+            note(u"contact point "_s + name, addEmptyContactPoint(m_notifications, caller, name));
         for (const auto &[name, draft] : wanted.integrations) {
             marks.integrations.append(draft.integration.uid);
             note(u"contact point "_s + name, m_notifications.putIntegration(caller, name, draft, file));
         }
+        if (wanted.policies && !wanted.policies->matchers.empty())
+            rules.tell(u"policies: the matchers of the root are left out, since it takes every alert"_s);
         if (wanted.policies || wanted.resetsPolicies)
             note(u"policies"_s, applyFilePolicies(m_notifications, caller, wanted.policies));
         for (const QString &uid : wanted.deletedIntegrations)

@@ -214,4 +214,29 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
         });
 }
 
+void useRedefinedDefaults(ImportedAlerting &all)
+{
+    QStringList defined;
+    for (const auto &each : all.templates)
+        defined += namesDefinedIn(each.value);
+    std::map<std::string, RawMembers> byType;
+    for (const ReceiverKind &kind : receiverKinds) {
+        const ReceiverSettings names = ourSettingNames(kind);
+        for (const QString &path : names.keys()) {
+            const QString name = QString::fromLatin1(kind.theirs) + ".default."_L1 + path.section(u'.', -1).replace("icon_"_L1, "icon"_L1);
+            if (defined.contains(name))
+                byType[kind.ours].emplace_back(names[path].toStdString(), jsonOf(u"{{ template \"%1\" . }}"_s.arg(name)));
+        }
+    }
+    for (auto &point : all.contactPoints) {
+        for (auto &each : point.value.integrations) {
+            StoredIntegration &integration = each.value.integration;
+            for (const auto &setting : byType[integration.type]) {
+                if (integration.uid.isEmpty() && rawMember(integration.settings, setting.first).empty()) // Grafana's have uids
+                    integration.settings = withMembersOfObject(integration.settings, {setting});
+            }
+        }
+    }
+}
+
 } // namespace mdash

@@ -17,4 +17,7 @@ private:
     std::map<QString, YamlValue> m_global; // by path
 };
 
+/// When all files are read: a setting that a receiver leaves open calls the template `slack.default.text`, or its like, if they define it.
+void useRedefinedDefaults(ImportedAlerting &all);
+
 } // namespace mdash

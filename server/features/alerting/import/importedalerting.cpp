@@ -17,6 +17,16 @@ Value readOrLeftOut(const ImportReading &reading, const YamlValue &yaml, Result<
 
 } // namespace
 
+QStringList namesDefinedIn(const MessageTemplate &text)
+{
+    static const QRegularExpression definition(uR"(\{\{-?\s*(?:define|block)\s+["`]([^"`]+))"_s);
+    QStringList names;
+    const QString whole = QString::fromStdString(text.text);
+    for (const QRegularExpressionMatch &match : definition.globalMatch(whole))
+        names.append(match.captured(1));
+    return names;
+}
+
 void ImportedAlerting::note(const ImportPlace &place, const QString &text)
 {
     constexpr std::size_t mostNotes = 2'000;

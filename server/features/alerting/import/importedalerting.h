@@ -55,6 +55,8 @@ struct ImportedAlerting
     void leaveOut(const ImportPlace &place, QString why);
 };
 
+[[nodiscard]] QStringList namesDefinedIn(const MessageTemplate &text);
+
 /// One document of a file while it is read.
 struct ImportReading
 {

@@ -3,6 +3,7 @@
 #include "base/textfile.h"
 #include "base/utf8.h"
 #include "features/alerting/import/alertmanagerfile.h"
+#include "features/alerting/import/alertmanagerreceivers.h"
 #include "features/alerting/import/grafanafile.h"
 #include "features/alerting/import/prometheusfile.h"
 
@@ -120,6 +121,7 @@ ImportedAlerting readImportFiles(const std::vector<AlertImportFile> &files)
             all.leaveOut(place, u"expected the files %1 among those of the import"_s.arg(pattern));
     }
     addExternalLabels(all);
+    useRedefinedDefaults(all);
     return all;
 }
 

@@ -9,8 +9,6 @@
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/rules/rulesettings.h"
 
-#include <QRegularExpression>
-
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
@@ -70,14 +68,10 @@ qint64 policiesInTree(const NotificationPolicy &policy)
     return count;
 }
 
-QStringList namesDefinedIn(const MessageTemplate &text)
+/// Whether messages without a text of their own are made with the definition of that name.
+bool shapesDefaultMessages(const QString &name)
 {
-    static const QRegularExpression definition(uR"(\{\{-?\s*(?:define|block)\s+["`]([^"`]+))"_s);
-    QStringList names;
-    const QString whole = fromUtf8(text.text);
-    for (const QRegularExpressionMatch &match : definition.globalMatch(whole))
-        names.append(match.captured(1));
-    return names;
+    return name == "default.title"_L1 || name == "default.message"_L1 || name == "__subject"_L1 || name.startsWith("__text_"_L1);
 }
 
 } // namespace
@@ -175,6 +169,9 @@ void NotificationsMerge::addTemplates()
         for (const QString &name : isOurs(each) ? QStringList() : namesDefinedIn(each))
             peoples.emplace(name, each.name);
     }
+    const bool tellsOthers = std::ranges::any_of(m_document.contactPoints, [&](const StoredContactPoint &each) {
+        return !isOurs(each) && !isUntouchedDefault(importedThing(each));
+    });
     for (const auto &[place, text] : m_all.templates) {
         const QStringList names = namesDefinedIn(text);
         const auto taken = std::ranges::find_if(names, [&](const QString &name) { return peoples.contains(name); });
@@ -182,6 +179,8 @@ void NotificationsMerge::addTemplates()
             ++m_all.report.templates;
         else if (taken != names.end())
             m_all.leaveOut(place, u"\"%1\" is defined by the template \"%2\" already"_s.arg(*taken, peoples[*taken]));
+        else if (m_isWithheld && tellsOthers && std::ranges::any_of(names, shapesDefaultMessages))
+            m_all.leaveOut(place, u"it would change the messages of all contact points: import it again when the trial is real"_s);
         else if (put(m_document.templates, text, place))
             ++m_all.report.templates;
     }
