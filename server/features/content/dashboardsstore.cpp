@@ -29,6 +29,7 @@ DashboardRecord readRecord(const Row &row)
     record.externalId = row.text(11);
     record.allowsChanges = !record.isProvisioned || row.truth(12);
     record.hasOwnGrants = row.truth(13);
+    record.hasAlerts = row.truth(18);
     if (!row.isNull(14)) {
         record.folder = FolderEntry{.id = row.id<FolderId>(14), .uid = row.text(15), .parentUid = row.text(16), .title = row.text(17)};
     }
@@ -37,20 +38,28 @@ DashboardRecord readRecord(const Row &row)
 
 DashboardVersion readVersion(const Row &row)
 {
-    return {row.integer(0), row.id<DashboardId>(1), static_cast<int>(row.integer(2)), static_cast<int>(row.integer(3)),
-            static_cast<int>(row.integer(4)), row.integer(5), row.id<UserId>(6), row.text(7), row.text(8)};
+    return {row.integer(0),
+            row.id<DashboardId>(1),
+            static_cast<int>(row.integer(2)),
+            static_cast<int>(row.integer(3)),
+            static_cast<int>(row.integer(4)),
+            row.integer(5),
+            row.id<UserId>(6),
+            row.text(7),
+            row.text(8)};
 }
 
 const QString entryColumns =
     u"d.id, d.uid, d.folder_uid, d.title, d.tags, d.version, d.created_at, d.updated_at, d.created_by, d.updated_by"_s;
 
-const QString recordSelect = u"SELECT "_s + entryColumns
-    + u", s.user_id, p.external_id, p.allows_changes,"
-      " (SELECT COUNT(*) FROM object_grant g WHERE g.org_id = d.org_id AND g.kind = 'dashboard' AND g.object_id = d.id),"
-      " f.id, f.uid, f.parent_uid, f.title FROM dashboard d"
-      " LEFT JOIN folder f ON f.org_id = d.org_id AND f.uid = d.folder_uid"
-      " LEFT JOIN star s ON s.user_id = ? AND s.org_id = d.org_id AND s.dashboard_id = d.id"
-      " LEFT JOIN dashboard_provisioning p ON p.dashboard_id = d.id WHERE d.org_id = ?"_s;
+const QString recordSelect =
+    u"SELECT "_s + entryColumns +
+    u", s.user_id, p.external_id, p.allows_changes,"
+    " (SELECT COUNT(*) FROM object_grant g WHERE g.org_id = d.org_id AND g.kind = 'dashboard' AND g.object_id = d.id),"
+    " f.id, f.uid, f.parent_uid, f.title, (SELECT COUNT(*) FROM dashboard_alert a WHERE a.dashboard_id = d.id) FROM dashboard d"
+    " LEFT JOIN folder f ON f.org_id = d.org_id AND f.uid = d.folder_uid"
+    " LEFT JOIN star s ON s.user_id = ? AND s.org_id = d.org_id AND s.dashboard_id = d.id"
+    " LEFT JOIN dashboard_provisioning p ON p.dashboard_id = d.id WHERE d.org_id = ?"_s;
 
 const QString versionSelect =
     u"SELECT v.id, v.dashboard_id, v.version, v.parent_version, v.restored_from, v.created_at, v.created_by, u.login, v.message"
@@ -106,13 +115,15 @@ Result<void> DashboardsStore::update(OrgId orgId, const DashboardEntry &dashboar
 Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq)
 {
     return m_database
-        .execute(u"UPDATE dashboard SET folder_uid = ?, changed_seq = ? WHERE org_id = ? AND folder_uid = ?"_s, {uid, seq, orgId, formerUid})
+        .execute(u"UPDATE dashboard SET folder_uid = ?, changed_seq = ? WHERE org_id = ? AND folder_uid = ?"_s,
+                 {uid, seq, orgId, formerUid})
         .map([](qint64) {});
 }
 
 Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
 {
-    for (const QString &sql : {u"DELETE FROM dashboard_version WHERE dashboard_id = ?"_s, u"DELETE FROM dashboard_provisioning WHERE dashboard_id = ?"_s}) {
+    for (const QString &sql :
+         {u"DELETE FROM dashboard_version WHERE dashboard_id = ?"_s, u"DELETE FROM dashboard_provisioning WHERE dashboard_id = ?"_s}) {
         if (auto done = m_database.execute(sql, {id}); !done)
             return tl::unexpected(done.error());
     }
@@ -130,8 +141,8 @@ Result<void> DashboardsStore::insertVersion(const DashboardVersion &version, con
     return m_database
         .execute(u"INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by,"
                  " message, data) VALUES (?, ?, ?, ?, DBNOW, ?, ?, ?)"_s,
-                 {version.dashboardId, version.version, version.parentVersion, version.restoredFrom, version.createdById,
-                  version.message, SqlValue::text(data)})
+                 {version.dashboardId, version.version, version.parentVersion, version.restoredFrom, version.createdById, version.message,
+                  SqlValue::text(data)})
         .map([](qint64) {});
 }
 
@@ -180,12 +191,15 @@ Result<std::vector<DashboardsStore::Provisioned>> DashboardsStore::provisionedBy
 
 Result<std::vector<DashboardsStore::Provider>> DashboardsStore::providers()
 {
-    return m_database.select(u"SELECT DISTINCT d.org_id, p.provider FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id"_s, {},
-                             [](const Row &row) { return Provider{row.id<OrgId>(0), row.text(1)}; });
+    return m_database.select(
+        u"SELECT DISTINCT d.org_id, p.provider FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id"_s, {},
+        [](const Row &row) {
+            return Provider{row.id<OrgId>(0), row.text(1)};
+        });
 }
 
-Result<void> DashboardsStore::setProvisioned(DashboardId id, const QString &provider, const QString &externalId,
-                                             const QString &checksum, bool allowsChanges)
+Result<void> DashboardsStore::setProvisioned(DashboardId id, const QString &provider, const QString &externalId, const QString &checksum,
+                                             bool allowsChanges)
 {
     return clearProvisioned(id)
         .and_then([&] {

@@ -10,11 +10,12 @@ struct DashboardRecord
 {
     DashboardEntry entry;
     std::optional<FolderEntry> folder; // that holds it
-    bool isStarred = false;       // by the one who asks
+    bool isStarred = false; // by the one who asks
     bool isProvisioned = false;
-    bool hasOwnGrants = false;    // rights of its own, beside what folder and role give
-    bool allowsChanges = true;    // false: provisioned by a provider that forbids them
-    QString externalId;           // file it was provisioned from
+    bool hasOwnGrants = false; // rights of its own, beside what folder and role give
+    bool allowsChanges = true; // false: provisioned by a provider that forbids them
+    QString externalId; // file it was provisioned from
+    bool hasAlerts = false; // rules were made of `alert` blocks of its panels
 };
 
 struct DashboardVersion
@@ -66,7 +67,8 @@ public:
         QString uid, externalId, checksum;
     };
     [[nodiscard]] Result<std::vector<Provisioned>> provisionedBy(OrgId orgId, const QString &provider);
-    Result<void> setProvisioned(DashboardId id, const QString &provider, const QString &externalId, const QString &checksum, bool allowsChanges);
+    Result<void> setProvisioned(DashboardId id, const QString &provider, const QString &externalId, const QString &checksum,
+                                bool allowsChanges);
     Result<void> clearProvisioned(DashboardId id);
 
     struct Provider

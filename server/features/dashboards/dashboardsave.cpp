@@ -15,13 +15,14 @@ namespace mdash {
 struct DashboardsService::Draft
 {
     QString title, uid;
+    bool hasAlerts = false;
     QStringList tags;
-    std::optional<qint64> id, version;        // as sent
-    std::string refresh;                      // JSON text of a raised refresh; empty: as it is
-    std::optional<DashboardRecord> existing;  // that the save changes
+    std::optional<qint64> id, version; // as sent
+    std::string refresh; // JSON text of a raised refresh; empty: as it is
+    std::optional<DashboardRecord> existing; // that the save changes
     QString folderUid;
-    std::vector<FolderEntry> folders;         // that hold it, root first
-    DashboardEntry entry;                     // as written
+    std::vector<FolderEntry> folders; // that hold it, root first
+    DashboardEntry entry; // as written
 };
 
 namespace {
@@ -100,11 +101,13 @@ Result<SavedDashboard> DashboardsService::save(const Principal &caller, const Sa
     draft.id = idOf(model);
     draft.version = model["version"].isNumber() ? std::optional(model["version"].integer()) : std::nullopt;
     draft.tags = tagsOf(model);
+    draft.hasAlerts = hasPanelAlerts(model);
     draft.refresh = raisedRefresh(model, m_settings.minRefreshInterval);
     if (draft.title.isEmpty())
         return dashboardTitleEmpty();
     if (draft.title.size() > longestTitle)
-        return fail(ErrorCode::InvalidInput, u"dashboard title has %1 characters: at most %2 are accepted"_s.arg(draft.title.size()).arg(longestTitle));
+        return fail(ErrorCode::InvalidInput,
+                    u"dashboard title has %1 characters: at most %2 are accepted"_s.arg(draft.title.size()).arg(longestTitle));
     if (const auto problem = problemWithUid(draft.uid))
         return fail(ErrorCode::InvalidInput, *problem);
     auto saved = m_database.transact([&](Transaction &transaction) {
@@ -120,7 +123,8 @@ Result<SavedDashboard> DashboardsService::save(const Principal &caller, const Sa
     return saved;
 }
 
-Result<SavedDashboard> DashboardsService::saveInTransaction(const Principal &caller, const SaveDashboard &command, Draft &draft, Transaction &transaction)
+Result<SavedDashboard> DashboardsService::saveInTransaction(const Principal &caller, const SaveDashboard &command, Draft &draft,
+                                                            Transaction &transaction)
 {
     const auto seq = m_content.nextSequence(caller.orgId);
     if (!seq)
@@ -130,6 +134,8 @@ Result<SavedDashboard> DashboardsService::saveInTransaction(const Principal &cal
                     .and_then([&] { return resolveTitle(caller, command, draft); })
                     .and_then([&] { return command.isProvisioning ? Result<void>() : requireSave(caller, draft); })
                     .and_then([&] { return write(caller, command, draft, *seq); });
+    if (done && m_alerts && (draft.hasAlerts || (draft.existing && draft.existing->hasAlerts)))
+        done = m_alerts->follow(transaction, caller.orgId, draft.entry, command.model, caller.login);
     if (!done)
         return tl::unexpected(done.error());
     transaction.publish(u"dashboard"_s, draft.entry.uid);
@@ -278,13 +284,15 @@ Result<void> DashboardsService::writeRow(const Principal &caller, const SaveDash
     if (!id)
         return tl::unexpected(id.error());
     entry.id = *id;
-    return draft.folders.empty() && !command.isProvisioning ? m_permissions.grantCreator(caller, SecuredObject::dashboard(*id)) : Result<void>();
+    return draft.folders.empty() && !command.isProvisioning ? m_permissions.grantCreator(caller, SecuredObject::dashboard(*id))
+                                                            : Result<void>();
 }
 
 Result<void> DashboardsService::writeVersion(const Principal &caller, const SaveDashboard &command, const Draft &draft)
 {
     const DashboardEntry &entry = draft.entry;
-    std::vector<std::pair<std::string, std::string>> members{{"id", std::to_string(entry.id.value)}, {"uid", {}}, {"version", std::to_string(entry.version)}};
+    std::vector<std::pair<std::string, std::string>> members{
+        {"id", std::to_string(entry.id.value)}, {"uid", {}}, {"version", std::to_string(entry.version)}};
     JsonWriter(members[1].second).value(entry.uid);
     if (!draft.refresh.empty())
         members.emplace_back("refresh", draft.refresh);

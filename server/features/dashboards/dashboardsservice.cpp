@@ -8,10 +8,9 @@ namespace mdash {
 
 DashboardsService::DashboardsService(Database &database, DashboardsStore &dashboards, FoldersStore &folders, ContentStore &content,
                                      PermissionsService &permissions, DashboardMemory &memory, DashboardSettings settings)
-    : m_database(database), m_dashboards(dashboards), m_folders(folders), m_content(content), m_permissions(permissions),
-      m_memory(memory), m_settings(settings)
-{
-}
+    : m_database(database), m_dashboards(dashboards), m_folders(folders), m_content(content), m_permissions(permissions), m_memory(memory),
+      m_settings(settings)
+{}
 
 SecuredObject DashboardsService::secured(const DashboardView &view)
 {
@@ -108,11 +107,14 @@ Result<DashboardView> DashboardsService::getById(const Principal &caller, Dashbo
     });
 }
 
-Result<void> DashboardsService::removeRow(OrgId orgId, const DashboardEntry &entry, qint64 seq)
+Result<void> DashboardsService::removeRow(Transaction &transaction, OrgId orgId, const DashboardEntry &entry, qint64 seq, const QString &by)
 {
     return m_dashboards.remove(orgId, entry.id)
+        .and_then([&] { return m_alerts ? m_alerts->remove(transaction, orgId, entry.id, by) : Result<void>(); })
         .and_then([&] { return m_permissions.forget(orgId, SecuredObject::Kind::Dashboard, entry.id.value); })
-        .and_then([&] { return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Dashboard, entry.uid}); });
+        .and_then([&] {
+            return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Dashboard, entry.uid});
+        });
 }
 
 Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const QString &uid)
@@ -126,7 +128,9 @@ Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const 
         return fail(ErrorCode::InvalidInput, u"provisioned dashboard cannot be deleted"_s);
     const auto done = m_database.transact([&](Transaction &transaction) {
         transaction.publish(u"dashboard"_s, uid + u' ' + QString::number(caller.userId.value)); // nothing else says who it was
-        return m_content.nextSequence(caller.orgId).and_then([&](qint64 seq) { return removeRow(caller.orgId, dashboard->record.entry, seq); });
+        return m_content.nextSequence(caller.orgId).and_then([&](qint64 seq) {
+            return removeRow(transaction, caller.orgId, dashboard->record.entry, seq, caller.login);
+        });
     });
     if (!done)
         return tl::unexpected(done.error());
@@ -143,7 +147,7 @@ Result<void> DashboardsService::removeProvisioned(OrgId orgId, const QString &ui
         const auto record = m_dashboards.find(orgId, uid, UserId{});
         if (!record)
             return tl::unexpected(record.error());
-        return *record ? removeRow(orgId, (*record)->entry, *seq) : Result<void>();
+        return *record ? removeRow(transaction, orgId, (*record)->entry, *seq, {}) : Result<void>();
     });
 }
 
@@ -155,14 +159,16 @@ Result<void> DashboardsService::releaseProvisioned(DashboardId id, const QString
     });
 }
 
-Result<std::vector<DashboardVersion>> DashboardsService::versions(const Principal &caller, const DashboardView &dashboard, qint64 limit, qint64 start)
+Result<std::vector<DashboardVersion>> DashboardsService::versions(const Principal &caller, const DashboardView &dashboard, qint64 limit,
+                                                                  qint64 start)
 {
     return require(caller, dashboard, Right::Edit, u"dashboards:write"_s).and_then([&] {
         return m_dashboards.versions(dashboard.record.entry.id, limit, start);
     });
 }
 
-Result<std::pair<DashboardVersion, std::string>> DashboardsService::version(const Principal &caller, const DashboardView &dashboard, int number)
+Result<std::pair<DashboardVersion, std::string>> DashboardsService::version(const Principal &caller, const DashboardView &dashboard,
+                                                                            int number)
 {
     if (auto allowed = require(caller, dashboard, Right::Edit, u"dashboards:write"_s); !allowed)
         return tl::unexpected(allowed.error());
@@ -186,7 +192,8 @@ Result<SavedDashboard> DashboardsService::restore(const Principal &caller, const
     const DashboardEntry &entry = dashboard.record.entry;
     std::string uid; // it may have had another then
     JsonWriter(uid).value(entry.uid);
-    auto model = withTopLevelMembers(old->second, {{"id", std::to_string(entry.id.value)}, {"uid", uid}, {"version", std::to_string(entry.version)}});
+    auto model = withTopLevelMembers(old->second,
+                                     {{"id", std::to_string(entry.id.value)}, {"uid", uid}, {"version", std::to_string(entry.version)}});
     if (!model)
         return tl::unexpected(model.error());
     SaveDashboard command;

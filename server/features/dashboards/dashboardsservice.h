@@ -3,6 +3,7 @@
 #include "features/content/contentcatalogue.h"
 #include "features/content/dashboardsstore.h"
 #include "features/content/foldersstore.h"
+#include "features/dashboards/dashboardalerts.h"
 #include "features/dashboards/dashboardmemory.h"
 #include "features/people/loginnamesstore.h"
 #include "features/permissions/permissionsservice.h"
@@ -50,6 +51,7 @@ class DashboardsService
 public:
     DashboardsService(Database &database, DashboardsStore &dashboards, FoldersStore &folders, ContentStore &content,
                       PermissionsService &permissions, DashboardMemory &memory, DashboardSettings settings);
+    void add(DashboardAlerts &alerts) { m_alerts = &alerts; }
 
     /// While the database does not answer, callers whose session was checked just before get what they last saw here.
     [[nodiscard]] Result<DashboardView> get(const Principal &caller, const QString &uid);
@@ -63,8 +65,10 @@ public:
     Result<void> releaseProvisioned(DashboardId id, const QString &uid);
 
     /// Newest first. Needs Edit, as all about versions.
-    [[nodiscard]] Result<std::vector<DashboardVersion>> versions(const Principal &caller, const DashboardView &dashboard, qint64 limit, qint64 start);
-    [[nodiscard]] Result<std::pair<DashboardVersion, std::string>> version(const Principal &caller, const DashboardView &dashboard, int number);
+    [[nodiscard]] Result<std::vector<DashboardVersion>> versions(const Principal &caller, const DashboardView &dashboard, qint64 limit,
+                                                                 qint64 start);
+    [[nodiscard]] Result<std::pair<DashboardVersion, std::string>> version(const Principal &caller, const DashboardView &dashboard,
+                                                                           int number);
     [[nodiscard]] Result<SavedDashboard> restore(const Principal &caller, const DashboardView &dashboard, int number);
 
     [[nodiscard]] static SecuredObject secured(const DashboardView &view);
@@ -85,7 +89,7 @@ private:
     Result<void> write(const Principal &caller, const SaveDashboard &command, Draft &draft, qint64 seq);
     Result<void> writeRow(const Principal &caller, const SaveDashboard &command, Draft &draft, qint64 seq);
     Result<void> writeVersion(const Principal &caller, const SaveDashboard &command, const Draft &draft);
-    Result<void> removeRow(OrgId orgId, const DashboardEntry &entry, qint64 seq);
+    Result<void> removeRow(Transaction &transaction, OrgId orgId, const DashboardEntry &entry, qint64 seq, const QString &by);
 
     Database &m_database;
     DashboardsStore &m_dashboards;
@@ -95,6 +99,7 @@ private:
     DashboardMemory &m_memory;
     LoginNamesStore m_logins{m_database};
     DashboardSettings m_settings;
+    DashboardAlerts *m_alerts = nullptr;
 };
 
 } // namespace mdash

@@ -6,6 +6,7 @@
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/alertrulejson.h"
 #include "features/alerting/rules/rulereceivers.h"
+#include "features/alerting/rules/rulerows.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -143,11 +144,12 @@ void writeRuleState(JsonWriter &json, const AlertRuleStanding &standing, const R
     json.key("annotations");
     writeLabels(json, rule.annotations);
     json.key("labels");
-    writeLabels(json, rule.labels);
+    writeLabels(json, format.hasInternalLabels ? rule.labels : shownLabels(rule.labels, rule, format));
     json.key("alerts").beginArray();
     writeAlertsOf(json, standing, format);
     json.endArray().member("health", healthOf(standing));
-    writeText(json, "lastError", standing.state.lastError);
+    const QString problem = problemOfPanelAlert(rule);
+    writeText(json, "lastError", problem.isEmpty() ? standing.state.lastError : problem.toStdString());
     if (const std::string_view settings = rawMember(rule.otherSettings, "notification_settings"); !settings.empty())
         json.rawMember("notificationSettings", settings);
     json.member("type", isRecordingRule(rule) ? "recording" : "alerting");

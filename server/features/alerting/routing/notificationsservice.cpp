@@ -1,7 +1,7 @@
 #include "features/alerting/routing/notificationsservice.h"
 
 #include "features/alerting/routing/notificationcheck.h"
-#include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/rules/rulereceivers.h"
 #include "platform/crypto/random.h"
 
@@ -76,13 +76,7 @@ Result<void> removeNamed(std::vector<Named> &all, const QString &name, ChangedBy
 /// Whether people's @p after leaves alone what files and the provisioning API made in @p before.
 Result<void> checkMarked(const NotificationDocument &before, NotificationDocument &after)
 {
-    const auto asText = [](const NotificationPolicy &policies) {
-        std::string text;
-        JsonWriter json(text);
-        writePolicy(json, policies);
-        return text;
-    };
-    if (asText(before.policies) != asText(after.policies)) {
+    if (policyText(before.policies) != policyText(after.policies)) {
         if (auto allowed = checkProvenance(before.policiesProvenance, ChangedBy::People, u"the tree of notification policies"_s); !allowed)
             return allowed;
     }

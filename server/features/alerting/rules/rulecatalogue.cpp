@@ -1,6 +1,7 @@
 #include "features/alerting/rules/rulecatalogue.h"
 
 #include "features/alerting/rules/rulereceivers.h"
+#include "features/alerting/rules/rulerows.h"
 
 #include <algorithm>
 #include <unordered_set>
@@ -38,12 +39,13 @@ Result<RuleCatalogue::Edition> editionAfter(const RuleCatalogue::Edition &known,
 } // namespace
 
 CataloguedRule::CataloguedRule(AlertRule whole)
-    : rule(std::move(whole)), receivers(ownReceiversOf(rule)), isRecording(isRecordingRule(rule))
+    : rule(std::move(whole)), receivers(ownReceiversOf(rule)), isRecording(isRecordingRule(rule)), problem(problemOfPanelAlert(rule))
 {
     for (const AlertQuery &query : std::exchange(rule.data, {})) {
         if (query.datasourceUid != "__expr__")
             sources.append(QString::fromStdString(query.datasourceUid));
     }
+    std::erase_if(rule.labels, [](const auto &label) { return label.first.starts_with("__"); });
     rule.annotations.clear();
     rule.otherSettings = "{}";
 }

@@ -16,6 +16,7 @@ struct CataloguedRule
     AlertRule rule; // without queries, annotations and settings
     QStringList sources, receivers;
     bool isRecording = false;
+    QString problem; // of a panel's alert
 };
 
 /// The rules of each organisation that somebody has listed on this node. Never older than the database: each read compares the number

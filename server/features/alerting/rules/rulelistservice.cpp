@@ -44,7 +44,7 @@ RuleListEntry listEntryOf(const CataloguedRule &listed, const RuleTally &tally)
             .group = rule.group,
             .intervalSeconds = rule.interval.count(),
             .state = listedStateOf(listed, tally),
-            .lastError = tally.lastError,
+            .lastError = listed.problem.isEmpty() ? tally.lastError : listed.problem,
             .labels = rule.labels,
             .firing = tally.firing,
             .pending = tally.pending,

@@ -1,8 +1,7 @@
 #include "features/alerting/rules/rulereceivers.h"
 
-#include "base/duration.h"
 #include "base/utf8.h"
-#include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/rules/alertchange.h"
 #include "features/alerting/rules/rulesettings.h"
 
@@ -43,9 +42,6 @@ std::optional<QString> problemWithOwnRoute(const NotificationPolicy &route, cons
                 return u"%1_time_intervals: there is no mute timing \"%2\""_s.arg(name, fromUtf8(timing));
         }
     }
-    if (route.groupInterval && *route.groupInterval < std::chrono::seconds(1))
-        return u"group_interval: %1 would make a storm of messages, expected at least 1s"_s.arg(
-            fromUtf8(formatDuration(*route.groupInterval)));
     return std::nullopt;
 }
 
@@ -110,10 +106,7 @@ struct NameSuccessors
             if (!renamed)
                 return renamed;
             isChanged = isChanged || *renamed;
-            std::string text;
-            JsonWriter json(text);
-            writePolicy(json, route);
-            texts.append(QByteArray::fromStdString(text));
+            texts.append(QByteArray::fromStdString(policyText(route)));
         }
         if (!isChanged)
             return false;
@@ -155,6 +148,8 @@ Result<void> RuleReceivers::check(OrgId orgId, const std::vector<AlertRule> &rul
         for (const NotificationPolicy &route : routesNamedBy(rule)) {
             if (const auto problem = problemWithOwnRoute(route, defined))
                 return fail(ErrorCode::InvalidInput, u"invalid alert rule: \"%1\": notification_settings.%2"_s.arg(rule.title, *problem));
+            if (auto calm = checkGroupIntervals(route, u"alert rule \"%1\": notification_settings."_s.arg(rule.title)); !calm)
+                return calm;
         }
     }
     return {};

@@ -6,6 +6,13 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
+QString problemOfPanelAlert(const AlertRule &rule)
+{
+    const auto problem = rule.annotations.find(panelAlertProblem);
+    return rule.provenance == dashboardProvenance && problem != rule.annotations.end() ? QString::fromStdString(problem->second)
+                                                                                       : QString();
+}
+
 QString selectRuleRows(const QString &more)
 {
     return u"SELECT r.id, r.org_id, r.uid, r.folder_uid, COALESCE(f.title, ''), r.rule_group, r.group_index, r.interval_s, r.title,"

@@ -1,0 +1,110 @@
+#include "features/alerting/legacy/alertchannelsroutes.h"
+
+#include "base/duration.h"
+#include "base/timestamp.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+void writeAlertChannel(JsonWriter &json, const AlertChannel &channel, bool isWhole)
+{
+    const StoredIntegration &integration = channel.integration;
+    json.beginObject().member("id", channel.id).member("uid", integration.uid).member("name", channel.name);
+    json.member("type", integration.type).member("isDefault", channel.isDefault);
+    if (isWhole) {
+        const bool reminds = channel.reminder > Millis(0);
+        json.member("sendReminder", reminds).member("frequency", reminds ? formatDuration(channel.reminder) : std::string());
+        json.member("disableResolveMessage", !integration.tellsResolved).rawMember("settings", integration.settings);
+        json.member("created", formatTimestamp(channel.createdAt)).member("updated", formatTimestamp(channel.updatedAt));
+        json.key("secureFields").beginObject();
+        for (const auto &[name, sealed] : integration.secrets)
+            json.member(name, true);
+        json.endObject();
+    }
+    json.endObject();
+}
+
+Response alertChannelAnswer(const AlertChannel &channel)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) { writeAlertChannel(json, channel, true); }));
+}
+
+} // namespace
+
+void AlertChannelsRoutes::declare(Router &router)
+{
+    const auto edits = Access::to("alert.notifications:write");
+    const std::string channels = "/api/alert-notifications";
+    router.add(
+        {Method::Get, channels + "/lookup", Access::to("alert.notifications:read"), 1_KiB, handler(this, &AlertChannelsRoutes::list)});
+    router.add({Method::Get, channels, edits, 1_KiB, handler(this, &AlertChannelsRoutes::list)});
+    router.add({Method::Post, channels, edits, 1_MiB, handler(this, &AlertChannelsRoutes::create)});
+    for (const std::string &one : {channels + "/:id", channels + "/uid/:uid"}) {
+        router.add({Method::Get, one, edits, 1_KiB, handler(this, &AlertChannelsRoutes::get)});
+        router.add({Method::Put, one, edits, 1_MiB, handler(this, &AlertChannelsRoutes::update)});
+        router.add({Method::Delete, one, edits, 1_KiB, handler(this, &AlertChannelsRoutes::remove)});
+    }
+}
+
+Result<AlertChannel> AlertChannelsRoutes::meant(const Request &request, const Principal &caller)
+{
+    if (const QString uid = request.param("uid"); !uid.isEmpty())
+        return m_channels.find(caller.orgId, uid);
+    return request.idParam("id").and_then([&](qint64 id) { return m_channels.find(caller.orgId, {}, id); });
+}
+
+Result<Response> AlertChannelsRoutes::list(const Request &request, const Principal &caller)
+{
+    return m_channels.list(caller.orgId).map([&](const std::vector<AlertChannel> &channels) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginArray();
+            for (const AlertChannel &each : channels)
+                writeAlertChannel(json, each, !request.path.ends_with("/lookup"));
+            json.endArray();
+        }));
+    });
+}
+
+Result<Response> AlertChannelsRoutes::get(const Request &request, const Principal &caller)
+{
+    return meant(request, caller).map(alertChannelAnswer);
+}
+
+Result<Response> AlertChannelsRoutes::save(const Request &request, const Principal &caller, const AlertChannel *former)
+{
+    const auto document = request.json();
+    if (!document)
+        return tl::unexpected(document.error());
+    BodyReader body(document->root());
+    ChannelDraft draft{body.requiredText("name"), body.boolean("isDefault"), Millis(0), readIntegrationDraft(body, true)};
+    if (body.boolean("sendReminder")) {
+        draft.reminder = parseDuration(body.text("frequency").toStdString()).value_or(Millis(0));
+        if (draft.reminder < std::chrono::seconds(1))
+            body.refuse("frequency", u"the time between reminders, such as 15m"_s);
+    }
+    return body.done().and_then([&] { return m_channels.save(caller, std::move(draft), former); }).map(alertChannelAnswer);
+}
+
+Result<Response> AlertChannelsRoutes::create(const Request &request, const Principal &caller)
+{
+    return save(request, caller, nullptr);
+}
+
+Result<Response> AlertChannelsRoutes::update(const Request &request, const Principal &caller)
+{
+    return meant(request, caller).and_then([&](const AlertChannel &former) { return save(request, caller, &former); });
+}
+
+Result<Response> AlertChannelsRoutes::remove(const Request &request, const Principal &caller)
+{
+    const auto channel = meant(request, caller);
+    if (!channel)
+        return tl::unexpected(channel.error());
+    return m_channels.remove(caller, *channel).map([&] {
+        return Response::json(R"({"message":"Notification deleted","id":)" + std::to_string(channel->id) + '}');
+    });
+}
+
+} // namespace mdash

@@ -1,0 +1,67 @@
+#include "features/alerting/legacy/alertchannelsstore.h"
+
+#include "platform/crypto/digest.h"
+
+#include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+constexpr qint64 firstDerivedChannelId = 1'000'000'000;
+
+/// Below 2^53, so that every client of JSON keeps it.
+qint64 derivedChannelId(const QString &uid)
+{
+    return firstDerivedChannelId + sha256Hex(uid.toUtf8()).left(12).toLongLong(nullptr, 16);
+}
+
+} // namespace
+
+Result<std::vector<AlertChannel>> AlertChannelsStore::of(OrgId orgId, const NotificationDocument &document)
+{
+    std::map<QString, AlertChannel> rows;
+    const auto done =
+        m_database.forEach(u"SELECT uid, channel_no, is_default, reminder_ms, created_at, updated_at FROM alert_channel WHERE org_id = ?"_s,
+                           {orgId}, [&](const Row &row) {
+                               rows[row.text(0)] = {row.integer(1), row.truth(2), Millis(row.integer(3)), row.integer(4), row.integer(5)};
+                           });
+    if (!done)
+        return tl::unexpected(done.error());
+    const StoredIntegration builtIn = defaultNotifications().contactPoints.at(0).integrations.at(0);
+    std::vector<AlertChannel> channels;
+    for (const StoredContactPoint &point : document.contactPoints) {
+        for (const StoredIntegration &each : point.integrations) {
+            if (each == builtIn && !rows.contains(each.uid))
+                continue;
+            AlertChannel &channel = channels.emplace_back(rows[each.uid]);
+            channel.id = channel.id != 0 ? channel.id : derivedChannelId(each.uid);
+            channel.name = point.name;
+            channel.integration = each;
+        }
+    }
+    std::ranges::sort(channels, {}, &AlertChannel::id);
+    return channels;
+}
+
+Result<void> AlertChannelsStore::put(OrgId orgId, const AlertChannel &channel)
+{
+    SqlValues values{channel.isDefault, static_cast<qint64>(channel.reminder.count()), orgId, channel.integration.uid};
+    const auto found = m_database.execute(
+        u"UPDATE alert_channel SET is_default = ?, reminder_ms = ?, updated_at = DBNOW WHERE org_id = ? AND uid = ?"_s, values);
+    if (!found || *found > 0)
+        return found.map([](qint64) {});
+    const auto last = m_database.selectOne(u"SELECT MAX(channel_no) FROM alert_channel WHERE org_id = ? AND channel_no < ?"_s,
+                                           {orgId, firstDerivedChannelId}, [](const Row &row) { return row.integer(0); });
+    if (!last)
+        return tl::unexpected(last.error());
+    values.emplace_back(channel.id != 0 ? channel.id : last->value_or(0) + 1);
+    return m_database
+        .execute(u"INSERT INTO alert_channel (is_default, reminder_ms, org_id, uid, channel_no, created_at, updated_at)"
+                 " VALUES (?, ?, ?, ?, ?, DBNOW, DBNOW)"_s,
+                 values)
+        .map([](qint64) {});
+}
+
+} // namespace mdash

@@ -1,0 +1,192 @@
+#include "features/alerting/legacy/legacyalertsroutes.h"
+
+#include "api/alertrules.h"
+#include "api/describedjson.h"
+#include "base/timestamp.h"
+#include "features/alerting/evaluation/alertvalues.h"
+#include "features/alerting/rules/rulerows.h"
+#include "features/content/slug.h"
+
+#include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+void keepAskedLegacyAlerts(std::vector<LegacyAlert> &alerts, const Request &request)
+{
+    const auto all = [&](std::string_view name) {
+        QStringList values = request.queryAll(name);
+        values.removeAll(QString());
+        return values;
+    };
+    const QStringList dashboards = all("dashboardId"), folders = all("folderId"), panels = all("panelId");
+    const QStringList states = all("state"), tags = all("dashboardTag");
+    const QString inName = all("query").value(0), inDashboard = all("dashboardQuery").value(0);
+    const auto isAmong = [](const QStringList &ids, qint64 id) { return ids.isEmpty() || ids.contains(QString::number(id)); };
+    std::erase_if(alerts, [&](const LegacyAlert &each) {
+        const auto isIn = [&](const QString &state) {
+            return state.toLower() == "all"_L1 || (state.startsWith("not_"_L1) ? state.mid(4) != each.state : state == each.state);
+        };
+        const auto hasTag = [&](const QString &tag) { return each.dashboard.tags.contains(tag); };
+        const bool isAsked = isAmong(dashboards, each.dashboard.id.value) && isAmong(folders, each.folderId.value) &&
+                             isAmong(panels, each.standing.rule.panelId) && (states.isEmpty() || std::ranges::any_of(states, isIn)) &&
+                             std::ranges::all_of(tags, hasTag) && each.name.contains(inName, Qt::CaseInsensitive) &&
+                             each.dashboard.title.contains(inDashboard, Qt::CaseInsensitive);
+        return !isAsked;
+    });
+    if (const qint64 limit = request.queryInteger("limit", 0); limit > 0 && limit < std::ssize(alerts))
+        alerts.erase(alerts.begin() + limit, alerts.end());
+}
+
+void writeLegacyState(JsonWriter &json, const LegacyAlert &alert)
+{
+    json.member("id", alert.standing.rule.id).member("dashboardId", alert.dashboard.id.value);
+    json.member("panelId", alert.standing.rule.panelId).member("state", alert.state).member("newStateDate", formatTimestamp(alert.since));
+}
+
+void writeLegacyAlert(JsonWriter &json, const LegacyAlert &alert, const QString &subUrl)
+{
+    const QString problem = problemOfPanelAlert(alert.standing.rule);
+    writeLegacyState(json, alert);
+    json.member("name", alert.name).member("ruleUid", alert.standing.rule.uid).member("dashboardUid", alert.dashboard.uid);
+    json.member("dashboardSlug", alert.dashboard.slug).member("url", dashboardUrl(subUrl, alert.dashboard.uid, alert.dashboard.title));
+    json.member("executionError", problem.isEmpty() ? alert.standing.state.lastError : problem.toStdString());
+    json.member("evalDate", formatTimestamp(alert.standing.lastEvaluation)).key("evalData").beginObject();
+    if (alert.standing.state.health == "nodata")
+        json.member("noData", true);
+    json.key("evalMatches").beginArray();
+    for (const auto &[name, value] : readAlertValues(alert.values))
+        json.beginObject().member("metric", name).member("value", value).endObject();
+    json.endArray().endObject();
+}
+
+/// A single alert is known to clients with capital names by the field's OpenAPI, and with small ones by its manual.
+Result<Response> inBothSpellings(const std::string &object)
+{
+    return JsonDocument::parse(object).map([&](const JsonDocument &document) {
+        std::vector<std::pair<std::string, std::string>> capital;
+        for (const JsonMember &each : document.root().members())
+            capital.emplace_back(static_cast<char>(std::toupper(each.key.front())) + std::string(each.key.substr(1)), each.value.json());
+        return Response::json(withMembersOfObject(object, capital));
+    });
+}
+
+Result<bool> asksForPause(const Request &request)
+{
+    const auto document = request.json();
+    if (!document)
+        return tl::unexpected(document.error());
+    BodyReader body(document->root());
+    const bool isPaused = body.boolean("paused");
+    return body.done().map([&] { return isPaused; });
+}
+
+Response legacyAlertsAnswer(const std::vector<LegacyAlert> &alerts, const std::function<void(JsonWriter &, const LegacyAlert &)> &write)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginArray();
+        for (const LegacyAlert &each : alerts) {
+            write(json.beginObject(), each);
+            json.endObject();
+        }
+        json.endArray();
+    }));
+}
+
+} // namespace
+
+void LegacyAlertsRoutes::declare(Router &router)
+{
+    const auto read = Access::to("alert.rules:read"), write = Access::to("alert.rules:write");
+    router.add({Method::Get, "/api/alerts", read, 1_KiB, handler(this, &LegacyAlertsRoutes::list)});
+    router.add({Method::Get, "/api/alerts/states-for-dashboard", read, 1_KiB, handler(this, &LegacyAlertsRoutes::states)});
+    router.add({Method::Get, "/api/alerts/:alertId", read, 1_KiB, handler(this, &LegacyAlertsRoutes::get)});
+    router.add({Method::Post, "/api/alerts/:alertId/pause", write, 1_KiB, handler(this, &LegacyAlertsRoutes::pause)});
+    router.add({Method::Post, "/api/admin/pause-all-alerts", Access::serverAdmin(), 1_KiB, handler(this, &LegacyAlertsRoutes::pauseAll)});
+    router.add({Method::Post, "/api/alerting/legacy/import", write, 1_KiB, handler(this, &LegacyAlertsRoutes::release)});
+}
+
+Result<Response> LegacyAlertsRoutes::list(const Request &request, const Principal &caller)
+{
+    const DashboardId only{request.queryAll("dashboardId").size() == 1 ? request.queryInteger("dashboardId", 0) : 0};
+    return m_alerts.list(caller, only).map([&](std::vector<LegacyAlert> alerts) {
+        keepAskedLegacyAlerts(alerts, request);
+        return legacyAlertsAnswer(alerts, [&](JsonWriter &json, const LegacyAlert &each) { writeLegacyAlert(json, each, m_subUrl); });
+    });
+}
+
+Result<Response> LegacyAlertsRoutes::states(const Request &request, const Principal &caller)
+{
+    const qint64 id = request.queryInteger("dashboardId", 0);
+    if (id <= 0)
+        return fail(ErrorCode::InvalidInput, u"Missing query parameter dashboardId"_s);
+    return m_alerts.list(caller, DashboardId{id}).map([](const std::vector<LegacyAlert> &alerts) {
+        return legacyAlertsAnswer(alerts, writeLegacyState);
+    });
+}
+
+Result<Response> LegacyAlertsRoutes::get(const Request &request, const Principal &caller)
+{
+    const auto alert = request.idParam("alertId").and_then([&](qint64 id) { return m_alerts.find(caller, id); });
+    if (!alert)
+        return tl::unexpected(alert.error());
+    const AlertRule &rule = alert->standing.rule;
+    const auto block = m_alerts.blockOf(rule).and_then([](const std::string &text) { return JsonDocument::parse(text); });
+    if (!block)
+        return tl::unexpected(block.error());
+    return inBothSpellings(jsonBody([&](JsonWriter &json) {
+        constexpr Millis longest = std::chrono::duration_cast<Millis>(std::chrono::nanoseconds::max());
+        writeLegacyAlert(json.beginObject(), *alert, m_subUrl);
+        json.member("version", rule.version).member("orgId", rule.orgId.value).member("message", block->root()["message"].string());
+        json.member("frequency", static_cast<qint64>(rule.interval.count()));
+        json.member("for", static_cast<qint64>(std::chrono::nanoseconds(std::min(rule.pendingFor, longest)).count()));
+        json.member("handler", 1).member("severity", "").member("silenced", false).rawMember("settings", block->root().json());
+        json.member("created", formatTimestamp(alert->dashboard.createdAt)).member("updated", formatTimestamp(rule.updatedAt)).endObject();
+    }));
+}
+
+Result<Response> LegacyAlertsRoutes::pause(const Request &request, const Principal &caller)
+{
+    const auto isPaused = asksForPause(request);
+    const auto alert = request.idParam("alertId").and_then([&](qint64 id) { return m_alerts.find(caller, id); });
+    if (!isPaused || !alert)
+        return tl::unexpected(isPaused ? alert.error() : isPaused.error());
+    const AlertRule &rule = alert->standing.rule;
+    const bool isSame = rule.isPaused == *isPaused;
+    const QString state = *isPaused ? u"paused"_s : isSame ? alert->state : u"unknown"_s;
+    const std::string message = std::string(isSame ? "Alert is already " : "Alert ") + (*isPaused ? "paused" : "un-paused");
+    return m_alerts.pause(caller, rule, *isPaused).map([&] {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginObject().member("alertId", rule.id).member("state", state).member("message", message).endObject();
+        }));
+    });
+}
+
+Result<Response> LegacyAlertsRoutes::pauseAll(const Request &request, const Principal &caller)
+{
+    const auto isPaused = asksForPause(request);
+    if (!isPaused)
+        return tl::unexpected(isPaused.error());
+    return m_alerts.pauseAll(caller, *isPaused).map([&](qint64 changed) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginObject().member("state", *isPaused ? "paused" : "pending").member("alertsAffected", changed);
+            json.member("message", *isPaused ? "alerts paused" : "alerts un-paused").endObject();
+        }));
+    });
+}
+
+Result<Response> LegacyAlertsRoutes::release(const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    if (!document)
+        return tl::unexpected(document.error());
+    BodyReader body(document->root());
+    const QString uid = body.text("dashboardUid");
+    return body.done().and_then([&] { return m_alerts.release(caller, uid); }).map([](const QStringList &uids) {
+        return Response::json(jsonOf(LegacyImportOutcome{uids}));
+    });
+}
+
+} // namespace mdash
