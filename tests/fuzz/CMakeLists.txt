@@ -8,7 +8,8 @@ set(parsers
     platform/http/clientaddress.cpp platform/http/uri.cpp platform/net/mailmessage.cpp
     platform/storage/databaseurl.cpp platform/storage/hostaddress.cpp)
 list(TRANSFORM parsers PREPEND ${PROJECT_SOURCE_DIR}/server/)
-add_executable(mdash-fuzz targets.cpp ${parsers})
+file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/server/features/alerting/templates/*.cpp)
+add_executable(mdash-fuzz targets.cpp ${parsers} ${templates})
 set_target_properties(mdash-fuzz PROPERTIES UNITY_BUILD OFF)
 target_precompile_headers(mdash-fuzz REUSE_FROM mdash_base)
 target_link_libraries(mdash-fuzz PRIVATE mdash_config mdash_panels yaml-cpp)

@@ -66,7 +66,7 @@ void expressions(std::string_view text)
 
 void templates(std::string_view text)
 {
-    ignore = AlertTemplate(text).expand({{"instance", "a"}}, {});
+    ignore = AlertTemplate(text).expand({{"instance", "a"}}, {{"B", {{"host", "a"}}, 1234.5}});
 }
 
 void lines(std::string_view text)

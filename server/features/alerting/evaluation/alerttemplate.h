@@ -2,39 +2,32 @@
 
 #include "features/alerting/evaluation/alertvalues.h"
 
+#include <memory>
+
 namespace mdash {
 
+namespace tmpl {
+struct Template;
+}
+
 /// A label or annotation of a rule, with what it inserts: `{{ $labels.host }} is at {{ $values.B | humanize }}`. Read once, immutable.
-///
-/// Inserted are `$labels.name`, `$values.B` (or `.Value`), `$values.B.Labels.name` and `$value`, which is all values; also as `.Labels`,
-/// `.Values` and `.Value`. They may pass `printf "%.2f"`, humanize, humanize1024, humanizePercentage, humanizeDuration, toUpper, toLower.
-/// What cannot be read stays as it was written.
+/// Where the whole cannot be read or fails, each `{{ … }}` that works by itself is expanded, and the others stay as they were written.
 class AlertTemplate
 {
 public:
     explicit AlertTemplate(std::string_view text);
 
     [[nodiscard]] std::string expand(const Labels &labels, const AlertValues &values) const;
-    /// The first thing that cannot be read; empty if all can.
+    /// The first thing that cannot be read, or that never ends; empty if there is none.
     [[nodiscard]] const std::string &unreadable() const { return m_unreadable; }
 
-private:
-    struct Call
-    {
-        std::string function, argument;
-    };
-    struct Part
-    {
-        enum class Kind { Text, Label, Value, LabelOfValue, AllValues } kind = Kind::Text;
-        std::string text; // or the refId
-        std::string label;
-        std::vector<Call> calls;
-    };
-    [[nodiscard]] static std::optional<Part> readInsertion(std::string_view text);
-    [[nodiscard]] static std::string insert(const Part &part, const Labels &labels, const AlertValues &values);
+    /// What `$externalURL` is in this process. Call it before threads expand anything.
+    static void setRootUrl(std::string url);
 
-    std::vector<Part> m_parts;
-    std::string m_unreadable;
+private:
+    std::string m_text, m_unreadable;
+    std::shared_ptr<const tmpl::Template> m_template; // null for plain text, and for what cannot be read
+    bool m_wantsValues = false, m_wantsValueText = false, m_wantsDot = false; // else these are not made
 };
 
 } // namespace mdash

@@ -125,10 +125,28 @@ private Q_SLOTS:
         QCOMPARE(expanded("{{ $labels.host | toUpper }}"), "A");
     }
 
+    void templates_haveTheWholeLanguage()
+    {
+        QCOMPARE(expanded("{{ $labels }}"), "host=a, job=node");
+        QCOMPARE(expanded("{{ range $id, $v := $values }}{{ if gt $v.Value 1 }}{{ $id }}: {{ printf `%.0f` $v }}{{ end }}{{ end }}"),
+                 "B: 1234");
+        QCOMPARE(expanded("{{ removeLabelsRe $labels `^j` }} {{ mergeLabelValues $values }}"), "host=a host=a");
+        QCOMPARE(AlertTemplate("{{ $labels.a.b }} {{ $labels.c-d }}").expand({{"a.b", "1"}, {"c-d", "2"}}, {}), "1 2");
+    }
+
+    void templates_ofPrometheusRules_printAsPrometheus()
+    {
+        const AlertTemplate text("{{ $values.query }} {{ $labels }}{{ $labels.none }}{{ $externalLabels.none }}");
+        const AlertValues imported{{"query", {}, 1'234'567}, {"prometheus_math", {}, 1}};
+        QCOMPARE(text.expand({{"a", "b"}}, imported), "1.234567e+06 map[a:b]");
+        QCOMPARE(text.expand({{"a", "b"}}, {imported.front()}), "1234567 a=b[no value]");
+        QCOMPARE(AlertTemplate("{{ $value | humanize }}").expand({}, imported), "1.235M");
+    }
+
     void templates_leaveWhatTheyCannotReadAndSaySo()
     {
-        for (const char *text : {"{{ if $labels.host }}x", "{{ $labels }}", "{{ }}", "{{ $values.B | nope }}",
-                                 "{{ printf \"%s%s\" $values.B }}", "{{ $values.B.Size }}", "a {{ b"}) {
+        QCOMPARE(expanded("{{ $labels.host }} {{ $values.B.Size }}"), "a {{ $values.B.Size }}");
+        for (const char *text : {"{{ if $labels.host }}x", "{{ }}", "{{ $values.B | nope }}", "{{ range 999999999 }}{{ end }}", "a {{ b"}) {
             QCOMPARE(expanded(text), text);
             QVERIFY2(!AlertTemplate(text).unreadable().empty(), text);
         }

@@ -1,0 +1,82 @@
+#include "features/alerting/templates/builtintemplates.h"
+
+#include "features/alerting/templates/templateparser.h"
+
+namespace mdash::tmpl {
+
+namespace {
+
+constexpr std::string_view builtInTexts = R"go(
+{{ define "__alertmanager" }}Metrics Dashboard{{ end }}
+{{ define "__alertmanagerURL" }}{{ externalURL }}alerting/list{{ end }}
+{{ define "__description" }}{{ end }}
+
+{{ define "__subject" -}}
+  [{{ with len .Alerts.Firing }}FIRING:{{ . }}{{ with len $.Alerts.Resolved }}, RESOLVED:{{ . }}{{ end }}{{ else }}RESOLVED{{ end }}]
+  {{- range .GroupLabels }} {{ . }}{{ end }}
+  {{- $before := " (" }}
+  {{- with .CommonLabels.Remove .GroupLabels.Names }}{{ range . }}{{ $before }}{{ . }}{{ $before = " " }}{{ end }}){{ end }}
+{{- end }}
+
+{{ define "__text_values_list" }}
+  {{- $before := "" }}{{ range $name, $number := .Values }}{{ $before }}{{ $name }}={{ $number }}{{ $before = ", " }}{{ end }}
+{{- end }}
+
+{{ define "__text_pairs" }}{{ range $name, $text := . }} - {{ $name }} = {{ $text }}
+{{ end }}{{ end }}
+
+{{ define "__text_alert_list" }}{{ range . }}{{ with .ValueString }}Value: {{ . }}
+{{ end }}Labels:
+{{ template "__text_pairs" .Labels }}{{ with .Annotations }}Annotations:
+{{ template "__text_pairs" . }}{{ end }}{{ with .GeneratorURL }}Source: {{ . }}
+{{ end }}{{ if eq .Status "firing" }}Silence: {{ .SilenceURL }}
+{{ end }}{{ with .DashboardURL }}Dashboard: {{ . }}
+{{ end }}{{ with .PanelURL }}Panel: {{ . }}
+{{ end }}
+{{ end }}{{ end }}
+
+{{ define "default.message" }}{{ with .Alerts.Firing }}**Firing**
+
+{{ template "__text_alert_list" . }}{{ end }}{{ with .Alerts.Resolved }}**Resolved**
+
+{{ template "__text_alert_list" . }}{{ end }}{{ end }}
+
+{{ define "email.default.html" }}{{ safeHtml "<pre>" }}{{ template "default.message" . }}{{ safeHtml "</pre>" }}{{ end }}
+{{ define "webhook.default.payload.state" }}{{ if .Alerts.Firing }}alerting{{ else }}ok{{ end }}{{ end }}
+{{ define "webhook.default.payload" }}{{ dict "receiver" .Receiver "status" .Status "alerts" .Alerts "groupLabels" .GroupLabels
+  "commonLabels" .CommonLabels "commonAnnotations" .CommonAnnotations "externalURL" .ExternalURL "version" "1" "orgId" .OrgID
+  "truncatedAlerts" .TruncatedAlerts "groupKey" .GroupKey "state" (tmpl "webhook.default.payload.state" .)
+  "title" (tmpl "default.title" .) "message" (tmpl "default.message" .) | toJson }}{{ end }}
+)go";
+
+/// A template, and the names of those that only call it.
+constexpr std::pair<const char *, const char *> builtInAliases[] = {
+    {"__subject", "default.title slack.default.title slack.default.fallback pagerduty.default.description opsgenie.default.message"
+                  " victorops.default.entity_display_name pushover.default.title discord.default.title email.default.subject"
+                  " msteams.default.title msteams.default.summary msteamsv2.default.title sns.default.subject"},
+    {"default.message", "slack.default.text opsgenie.default.description victorops.default.state_message pushover.default.message"
+                        " telegram.default.message discord.default.message teams.default.message msteams.default.text"
+                        " msteamsv2.default.text webex.default.message wechat.default.message sns.default.message"},
+    {"__text_alert_list", "pagerduty.default.instances __text_alert_list_markdown __teams_text_alert_list"},
+    {"__alertmanager", "slack.default.username pagerduty.default.client victorops.default.monitoring_tool"},
+    {"__alertmanagerURL", "slack.default.titlelink pagerduty.default.clientURL opsgenie.default.source pushover.default.url"},
+    {"__description", "slack.default.pretext slack.default.iconemoji slack.default.iconurl slack.default.footer slack.default.color"
+                      " slack.default.callbackid discord.default.content"},
+};
+
+} // namespace
+
+const Definitions &builtInDefinitions()
+{
+    static const Definitions all = [] {
+        std::string text(builtInTexts);
+        for (const auto &[called, names] : builtInAliases) {
+            for (const QByteArray &name : QByteArray(names).split(' '))
+                text += "{{ define `" + name.toStdString() + "` }}{{ template `" + called + "` . }}{{ end }}";
+        }
+        return parse(text, {.file = "built-in templates", .isBuiltIn = true}).value().definitions;
+    }();
+    return all;
+}
+
+} // namespace mdash::tmpl

@@ -1,0 +1,10 @@
+#pragma once
+
+#include "features/alerting/templates/templatetree.h"
+
+namespace mdash::tmpl {
+
+/// The templates that configurations of the field name without defining them: `default.title`, `__subject`, `slack.default.text`, …
+[[nodiscard]] const Definitions &builtInDefinitions();
+
+} // namespace mdash::tmpl

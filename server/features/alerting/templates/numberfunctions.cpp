@@ -1,0 +1,136 @@
+#include "features/alerting/templates/templatefunctions.h"
+
+#include "base/duration.h"
+
+#include <cmath>
+
+namespace mdash::tmpl {
+
+namespace {
+
+std::string fourDigits(double number)
+{
+    return numberText(number, 'g', 4);
+}
+
+std::string withPrefix(double number, double step, std::string_view ending)
+{
+    constexpr std::string_view larger = "kMGTPEZY";
+    std::size_t steps = 0;
+    for (; steps < larger.size() && std::abs(number) >= step; ++steps)
+        number /= step;
+    return steps == 0 ? fourDigits(number) : fourDigits(number) + larger[steps - 1] + std::string(ending);
+}
+
+std::string inDecimalUnits(double number)
+{
+    constexpr std::string_view smaller = "munpfazy";
+    std::size_t steps = 0;
+    for (; steps < smaller.size() && number != 0 && std::abs(number) < 1; ++steps)
+        number *= 1'000;
+    return steps == 0 ? withPrefix(number, 1'000, "") : fourDigits(number) + smaller[steps - 1];
+}
+
+std::string inBinaryUnits(double number)
+{
+    return withPrefix(number, 1'024, "i");
+}
+
+std::string inPercent(double share)
+{
+    return fourDigits(share * 100) + '%';
+}
+
+std::string inTimeUnits(double seconds)
+{
+    if (std::abs(seconds) < 60)
+        return inDecimalUnits(seconds) + 's';
+    const qint64 whole = wholeOf(std::abs(seconds));
+    std::string text = seconds < 0 ? "-" : "";
+    if (whole >= 86'400)
+        text += std::to_string(whole / 86'400) + "d ";
+    if (whole >= 3'600)
+        text += std::to_string(whole / 3'600 % 24) + "h ";
+    return text + std::to_string(whole / 60 % 60) + "m " + std::to_string(whole % 60) + 's';
+}
+
+Value timeAt(double seconds)
+{
+    constexpr double year10000 = 253'402'300'800;
+    return {Time{wholeOf(std::round(std::clamp(seconds, -year10000, year10000) * 1'000))}};
+}
+
+std::string asInstant(double seconds)
+{
+    return printed(timeAt(seconds), {});
+}
+
+/// What is no finite number stays as it is.
+template<std::string (*write)(double)>
+Value humanized(const Call &call)
+{
+    const auto number = call.at(0).numberInText();
+    if (!number || !std::isfinite(*number))
+        return {call.text(0)};
+    return {write(call.at(0).as<Duration>() ? *number / 1e9 : *number)};
+}
+
+double secondsIn(const Call &call)
+{
+    const std::string text = call.text(0);
+    const bool isNegative = text.starts_with('-');
+    const auto duration = parseDuration(std::string_view(text).substr(isNegative ? 1 : 0));
+    if (!duration)
+        call.refuse("a duration such as 1h30m", '"' + text + '"');
+    return static_cast<double>(duration->count()) / (isNegative ? -1e3 : 1e3);
+}
+
+qint64 presentMillis()
+{
+    return SystemClock().now().time_since_epoch().count();
+}
+
+Value present(const Call &call)
+{
+    return call.name == "now" && call.run.options().isOfRule ? Value{static_cast<double>(presentMillis()) / 1e3}
+                                                             : Value{Time{presentMillis()}};
+}
+
+Value timeSince(const Call &call)
+{
+    return {Duration{wholeOf(static_cast<double>(presentMillis() - call.time(0).millis) * 1e6)}};
+}
+
+Value timeInZone(const Call &call)
+{
+    const auto time = inZone(call.time(1), call.text(0));
+    if (!time)
+        call.refuse("a time zone such as Europe/Berlin", '"' + call.text(0) + '"');
+    return {*time};
+}
+
+constexpr Function numberTable[] = {
+    {"humanize", 1, 1, humanized<inDecimalUnits>},
+    {"humanize1024", 1, 1, humanized<inBinaryUnits>},
+    {"humanizePercentage", 1, 1, humanized<inPercent>},
+    {"humanizeDuration", 1, 1, humanized<inTimeUnits>},
+    {"humanizeTimestamp", 1, 1, humanized<asInstant>},
+    {"toTime", 1, 1, [](const Call &call) { return timeAt(call.number(0)); }},
+    {"toDuration", 1, 1, [](const Call &call) { return Value{Duration{wholeOf(call.number(0) * 1e9)}}; }},
+    {"parseDuration", 1, 1, [](const Call &call) { return Value{secondsIn(call)}; }},
+    {"parseDurationTime", 1, 1, [](const Call &call) { return Value{Duration{wholeOf(secondsIn(call) * 1e9)}}; }},
+    {"now", 0, 0, present},
+    {"time.Now", 0, 0, present},
+    {"since", 1, 1, timeSince},
+    {"date", 2, 2, [](const Call &call) { return Value{formatTime(call.time(1), call.text(0))}; }},
+    {"tz", 2, 2, timeInZone},
+};
+
+} // namespace
+
+std::span<const Function> numberFunctions()
+{
+    return numberTable;
+}
+
+} // namespace mdash::tmpl

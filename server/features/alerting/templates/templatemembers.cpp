@@ -1,0 +1,193 @@
+#include "features/alerting/templates/templatemembers.h"
+
+#include "features/alerting/templates/templatefunctions.h"
+
+#include <cmath>
+#include <set>
+
+namespace mdash::tmpl {
+
+namespace {
+
+using Member = std::optional<Value>;
+
+/// @p count to a multiple of @p unit, by Round or Truncate.
+qint64 inMultiples(const Call &call, qint64 count, qint64 unit)
+{
+    if (unit <= 0)
+        return count;
+    const qint64 rest = count % unit;
+    const bool goesAway = call.name == "Round" && std::abs(rest) >= unit - std::abs(rest);
+    return wholeOf(static_cast<double>(count - rest) + (goesAway ? std::copysign(unit, count) : 0));
+}
+
+Member calendarPart(const Time &time, std::string_view name)
+{
+    static const std::map<std::string_view, std::string_view> layouts{{"Year", "2006"},      {"Month", "January"}, {"Day", "2"},
+                                                                      {"Weekday", "Monday"}, {"YearDay", "002"},   {"Hour", "15"},
+                                                                      {"Minute", "4"},       {"Second", "5"},      {"Location", "MST"}};
+    const auto layout = layouts.find(name);
+    if (layout == layouts.end())
+        return std::nullopt;
+    const Value text{formatTime(time, layout->second)};
+    const auto number = text.numberInText();
+    return number ? Value{wholeOf(*number)} : text;
+}
+
+Member methodOfTime(const Time &time, const Call &call)
+{
+    const std::string_view name = call.name;
+    const auto at = [&](qint64 millis) { return Value{Time{std::clamp(millis, Time::unset, -4 * Time::unset), time.offset, time.zone}}; };
+    if (name == "Format")
+        return Value{formatTime(time, call.text(0))};
+    if (name == "Unix" || name == "UnixMilli")
+        return Value{name == "Unix" ? time.millis / 1'000 : time.millis};
+    if (name == "UnixMicro" || name == "UnixNano") // wraps around as in Go
+        return Value{static_cast<qint64>(static_cast<quint64>(time.millis) * (name == "UnixNano" ? 1'000'000 : 1'000))};
+    if (name == "UTC" || name == "Local")
+        return Value{inZone(time, std::string(name)).value_or(time)};
+    if (name == "IsZero")
+        return Value{time.millis == Time::unset};
+    if (name == "Add")
+        return at(time.millis + wholeOf(call.number(0) / 1e6));
+    if (name == "Round" || name == "Truncate")
+        return at(inMultiples(call, time.millis, wholeOf(call.number(0) / 1e6)));
+    if (name != "Sub" && name != "Before" && name != "After" && name != "Equal")
+        return calendarPart(time, name);
+    const qint64 later = time.millis - call.time(0).millis;
+    if (name == "Sub")
+        return Value{Duration{wholeOf(static_cast<double>(later) * 1e6)}};
+    return Value{name == "Before" ? later < 0 : name == "After" ? later > 0 : later == 0};
+}
+
+Member methodOfDuration(Duration duration, const Call &call)
+{
+    const std::string_view name = call.name;
+    if (name == "Hours" || name == "Minutes" || name == "Seconds")
+        return Value{static_cast<double>(duration.nanos) / (name == "Hours" ? 3.6e12 : name == "Minutes" ? 6e10 : 1e9)};
+    if (name == "Milliseconds" || name == "Microseconds" || name == "Nanoseconds")
+        return Value{duration.nanos / (name == "Milliseconds" ? 1'000'000 : name == "Microseconds" ? 1'000 : 1)};
+    if (name == "Round" || name == "Truncate")
+        return Value{Duration{inMultiples(call, duration.nanos, wholeOf(call.number(0)))}};
+    return name == "Abs" ? Member(Value{Duration{std::abs(duration.nanos)}}) : std::nullopt;
+}
+
+Member methodOfPairs(const std::vector<Value> &pairs, const Call &call)
+{
+    if (call.name != "Names" && call.name != "Values")
+        return std::nullopt;
+    std::vector<Value> items;
+    for (const Value &each : pairs) {
+        call.run.spendBytes(each.weight());
+        if (const Collection *pair = each.collection())
+            items.push_back(call.name == "Names" ? pair->items.front() : pair->items.back());
+    }
+    return listOf(std::move(items));
+}
+
+Member methodOfLabels(const Collection &labels, const Call &call)
+{
+    if (call.name != "Remove" && call.name != "SortedPairs" && call.name != "Names" && call.name != "Values")
+        return std::nullopt;
+    call.run.spendBytes(labels.weight);
+    if (call.name == "Remove") {
+        std::set<std::string> names;
+        for (const Value &name : call.collection(0).items)
+            names.insert(call.textOf(name));
+        return entriesWhere(labels, [&](const std::string &key) { return !names.contains(key); });
+    }
+    std::vector<Value> pairs;
+    for (std::size_t i = 0; i < labels.keys.size(); ++i) {
+        pairs.insert(labels.keys[i] == "alertname" ? pairs.begin() : pairs.end(),
+                     recordOf({{"Name", {labels.keys[i]}}, {"Value", labels.items[i]}}));
+    }
+    return call.name == "SortedPairs" ? listOf(std::move(pairs), Collection::Kind::Pairs) : methodOfPairs(pairs, call);
+}
+
+Member methodOfAlerts(const Collection &alerts, const Call &call)
+{
+    const bool wantsFiring = call.name == "Firing";
+    if (!wantsFiring && call.name != "Resolved")
+        return std::nullopt;
+    if (!alerts.firing.isMissing())
+        return wantsFiring ? alerts.firing : alerts.resolved;
+    const std::string status[] = {"Status"};
+    std::vector<Value> items;
+    std::ranges::copy_if(alerts.items, std::back_inserter(items), [&](const Value &alert) {
+        return (call.textOf(memberAt(call.run, alert, status, {})) == "firing") == wantsFiring;
+    });
+    return listOf(std::move(items), Collection::Kind::Alerts);
+}
+
+Member memberOfCollection(const Collection &all, const Call &call)
+{
+    using enum Collection::Kind;
+    if (all.isList())
+        return all.kind == Alerts ? methodOfAlerts(all, call) : all.kind == Pairs ? methodOfPairs(all.items, call) : std::nullopt;
+    const Value *found = all.find(call.name);
+    if (Member result = !found && (all.kind == Texts || all.kind == RuleLabels) ? methodOfLabels(all, call) : std::nullopt)
+        return result;
+    if (!call.values.empty())
+        call.refuse("no arguments", std::to_string(call.values.size()));
+    if (found)
+        return *found;
+    if (all.isRecord())
+        return std::nullopt;
+    return all.kind == Texts ? Value{std::string()} : Value();
+}
+
+Value memberOf(const Value &value, const Call &call)
+{
+    Member member;
+    if (const Collection *all = value.collection())
+        member = memberOfCollection(*all, call);
+    else if (const auto *time = value.as<Time>())
+        member = methodOfTime(*time, call);
+    else if (const auto *duration = value.as<Duration>())
+        member = methodOfDuration(*duration, call);
+    if (member)
+        return *std::move(member);
+    if (call.name == "String")
+        return {call.textOf(value)};
+    throw Failure{"there is no ." + std::string(call.name) + " in " + value.kindName() + " at this place"};
+}
+
+/// The label `service.name` for the path service, name; null if there is none.
+const Value *labelWithDots(const Value &value, std::span<const std::string> path)
+{
+    constexpr std::size_t mostParts = 16;
+    const Collection *labels = value.collection();
+    if (path.size() < 2 || path.size() > mostParts || !labels || labels->kind != Collection::Kind::RuleLabels)
+        return nullptr;
+    std::string name = path.front();
+    for (const std::string &part : path.subspan(1))
+        name += '.' + part;
+    return labels->find(name);
+}
+
+} // namespace
+
+Value memberAt(Run &run, Value value, std::span<const std::string> path, std::span<const Value> arguments)
+{
+    for (; !path.empty() && !value.isMissing(); path = path.subspan(1)) {
+        run.spend(1);
+        if (const Value *label = labelWithDots(value, path))
+            return *label;
+        value = memberOf(value, {run, path.front(), path.size() == 1 ? arguments : std::span<const Value>()});
+    }
+    return value;
+}
+
+Value entriesWhere(const Collection &all, const std::function<bool(const std::string &)> &isWanted)
+{
+    Collection kept{all.isMap() ? all.kind : Collection::Kind::Map};
+    for (std::size_t i = 0; all.isMap() && i < all.keys.size(); ++i) {
+        if (isWanted(all.keys[i])) {
+            kept.keys.push_back(all.keys[i]);
+            kept.items.push_back(all.items[i]);
+        }
+    }
+    return valueOf(std::move(kept));
+}
+
+} // namespace mdash::tmpl

@@ -1,0 +1,69 @@
+#include "features/alerting/templates/templatepattern.h"
+
+#include "base/asciitext.h"
+#include "base/utf8.h"
+
+namespace mdash::tmpl {
+
+namespace {
+
+Regex searchFor(const Call &call, const std::string &pattern)
+{
+    // Regex bounds the steps from each starting place. Here there is one such place, so the bound holds for the whole search.
+    auto regex = Regex::compile("\\G(?s:.*?)\\K(?:" + pattern + ')');
+    if (!regex)
+        call.refuse("a regular expression", '"' + pattern + '"');
+    return *std::move(regex);
+}
+
+} // namespace
+
+Pattern::Pattern(const Call &call, std::size_t place) : m_call(call), m_regex(searchFor(call, call.text(place))) {}
+
+std::optional<RegexMatch> Pattern::find(std::string_view subject, std::size_t from) const
+{
+    constexpr std::size_t longestSubject = 64u << 10, stepsOfSearch = 10;
+    if (subject.size() > longestSubject)
+        m_call.refuse("a text of at most 64 KiB", std::to_string(subject.size()) + " bytes");
+    m_call.run.spend(stepsOfSearch);
+    m_call.run.checkTime();
+    return m_regex.match(subject, from);
+}
+
+void Pattern::appendReplacement(std::string &out, std::string_view replacement, const RegexMatch &match) const
+{
+    for (std::size_t at = 0; (at = replacement.find('$')) != std::string_view::npos; checkLength(out)) {
+        out += replacement.substr(0, at);
+        replacement.remove_prefix(at + 1);
+        const bool hasBraces = replacement.starts_with('{');
+        const std::string_view after = replacement.substr(hasBraces ? 1 : 0), name(after.begin(), std::ranges::find_if_not(after, isWord));
+        if (name.empty() || (hasBraces && !after.substr(name.size()).starts_with('}'))) {
+            out += '$';
+            replacement.remove_prefix(replacement.starts_with('$') ? 1 : 0);
+            continue;
+        }
+        bool isNumber = false;
+        const std::size_t number = fromUtf8(name).toUInt(&isNumber);
+        out += match.group(isNumber ? number : m_regex.groupNamed(name).value_or(match.groups.size()));
+        replacement.remove_prefix(name.size() + (hasBraces ? 2 : 0));
+    }
+    checkLength(out += replacement);
+}
+
+std::string Pattern::replaced(std::string_view subject, std::string_view replacement) const
+{
+    std::string out;
+    std::size_t copied = 0, from = 0;
+    while (const auto match = find(subject, from)) {
+        out += subject.substr(copied, match->begin - copied);
+        if (match->end > copied || match->begin == 0) // not for an empty match right after another
+            appendReplacement(out, replacement, *match);
+        copied = match->end;
+        from = std::max(match->end, from + 1);
+        while (from < subject.size() && (static_cast<unsigned char>(subject[from]) & 0xc0u) == 0x80u)
+            ++from;
+    }
+    return out.append(subject.substr(copied));
+}
+
+} // namespace mdash::tmpl

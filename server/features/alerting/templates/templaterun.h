@@ -1,0 +1,74 @@
+#pragma once
+
+#include "base/error.h"
+#include "features/alerting/templates/templateprint.h"
+#include "features/alerting/templates/templatetree.h"
+
+namespace mdash::tmpl {
+
+using Escape = std::string (*)(std::string_view);
+
+struct RunOptions
+{
+    qint64 steps = 0; // each statement, call and round of a loop is one, and so are 64 bytes that are handled
+    std::size_t longestOutput = 0; // what is longer is cut
+    Printing printing;
+    const Definitions *definitions = nullptr; // besides the template's own
+    Escape escape = nullptr; // for all that built-in templates write, which is plain text
+    bool escapesValues = false; // also for what other templates insert
+    std::string_view rootUrl;
+    bool isOfRule = false; // where `now` is a number
+};
+
+/// Carries out templates within one budget of steps, depth, processor time and output.
+class Run
+{
+public:
+    explicit Run(const RunOptions &options) : m_options(options) {}
+
+    /// Valid UTF-8. @p variables are the values of ParseOptions::variables.
+    [[nodiscard]] tl::expected<std::string, Failure> expand(const Template &source, const Value &dot,
+                                                            std::span<const Value> variables = {});
+    [[nodiscard]] bool isCut() const { return m_isCut; }
+    [[nodiscard]] qint64 steps() const { return m_steps; }
+
+    // For functions; these throw Failure.
+    [[nodiscard]] const RunOptions &options() const { return m_options; }
+    void spend(std::size_t steps);
+    void spendBytes(std::size_t bytes) { spend(1 + bytes / 64); }
+    /// For work whose cost steps do not tell.
+    void checkTime();
+    [[nodiscard]] const Definition &definition(std::string_view name) const;
+    [[nodiscard]] std::string textOf(const Definition &definition, const Value &dot);
+
+private:
+    enum class Flow { Next, Break, Continue };
+    struct Frame
+    {
+        const Definition &definition;
+        std::vector<Value> variables;
+    };
+
+    void descend();
+    void enter(const Definition &definition, const Value &dot, std::span<const Value> variables = {});
+    Flow walk(const std::vector<Statement> &statements, const Value &dot, Frame &frame);
+    Flow perform(const Statement &statement, const Value &dot, Frame &frame);
+    Flow choose(const Statement &choice, const Value &dot, Frame &frame);
+    bool loop(const Statement &range, const Value &over, Frame &frame);
+    void write(std::string_view text, bool isEscaped);
+    Value evaluate(const Term &term, const Value &dot, Frame &frame);
+    Value subjectOf(const Term &term, const Value &dot, Frame &frame);
+    Value call(const Function &function, std::span<const Term> arguments, const Value &dot, Frame &frame);
+    std::vector<Value> evaluateAll(std::span<const Term> terms, const Value &dot, Frame &frame);
+
+    const RunOptions m_options;
+    const Definitions *m_own = nullptr;
+    std::string m_out;
+    bool m_isCut = false;
+    qint64 m_steps = 0, m_timeCheckedAt = 0;
+    std::optional<qint64> m_deadline; // µs of this thread's processor time; short runs never ask for it
+    int m_depth = 0, m_line = 0;
+    std::string m_file;
+};
+
+} // namespace mdash::tmpl
