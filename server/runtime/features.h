@@ -6,6 +6,7 @@
 #include "features/alerting/delivery/alertdeliveryfeature.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
 #include "features/alerting/history/alerthistoryfeature.h"
+#include "features/alerting/integrations/integrationsfeature.h"
 #include "features/alerting/rehearsal/rehearsalfeature.h"
 #include "features/alerting/rules/ruleeditorfeature.h"
 #include "features/alerting/trial/alerttrialfeature.h"
@@ -28,8 +29,9 @@ namespace mdash {
 /// What the features have once a node: thread-safe, outlives the workers. Each stands after those that it needs.
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, UsersNode, SessionsNode, ContentNode, DashboardsNode, DataSourcesNode,
-               QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, AlertDeliveryNode, RehearsalNode, AdministrationNode, HealthNode,
-               ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode>
+               QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, AlertDeliveryNode, IntegrationsNode, RehearsalNode,
+               AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode,
+               FrontendNode>
 {
     using PartList::PartList;
 };
@@ -42,7 +44,7 @@ struct WorkerFeatureParts final
                DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker,
                AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker,
                RehearsalWorker, PanelsWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertTrialWorker,
-               LicenceWorker, FrontendWorker>
+               IntegrationsWorker, LicenceWorker, FrontendWorker>
 {
     using PartList::PartList;
 };

@@ -61,6 +61,7 @@ const QStringList contentTables{
     u"dashboard_alert"_s,
     u"dashboard_alert_search"_s,
     u"alert_config"_s,
+    u"alert_forwarding"_s,
     u"alert_silence"_s,
     u"alert_source_reach"_s,
     u"alert_origin"_s,

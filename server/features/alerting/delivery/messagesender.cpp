@@ -1,8 +1,10 @@
 #include "features/alerting/delivery/messagesender.h"
 
 #include "base/failpoint.h"
-#include "features/alerting/delivery/alertmail.h"
-#include "features/alerting/delivery/webhook.h"
+#include "features/alerting/integrations/alertmail.h"
+#include "features/alerting/integrations/forwardingstore.h"
+#include "features/alerting/integrations/receiptsstore.h"
+#include "features/alerting/integrations/serviceexchange.h"
 
 #include <QLoggingCategory>
 
@@ -21,9 +23,24 @@ constexpr Millis shortestPatience = 30s, longestPatience = 120s;
 constexpr int mostOpen = 50, mostOfOneReceiver = 8, mostMails = 4;
 constexpr Millis storesAgainAfter = 1s;
 constexpr Millis grace = 5s; // for messages under way when the node stops
-const QString placeholderAddress = u"example@email.com"_s;
 
 } // namespace
+
+/// A message under way. Its network thread and the noting one hand it to each other.
+struct MessageSender::Sending
+{
+    Sending(const ClaimedMessage &claim, const Integration &integration, Millis now) : outgoing(claim, integration), startedAt(now) {}
+
+    OutgoingMessage outgoing;
+    const ClaimedMessage &message = outgoing.claim;
+    const Millis startedAt; // by the boot clock
+    Millis patience{}; // from the first byte of the body to the answer
+    bool hasBegun = false, isWithheld = false;
+    std::atomic<qint64> armedAt{0}; // by the database's clock; 0: the body was not let go
+    std::shared_ptr<BodyGate> gate; // of a request
+    std::promise<bool> mayBegin; // of a mail
+    std::string receipt; // that this try leaves
+};
 
 MessageSender::MessageSender(SenderMeans means)
     : m_means(std::move(means)), m_journal(m_means.dataFolder, m_means.clock), m_egress(m_means.egress), m_thread([this] { run(); })
@@ -38,22 +55,7 @@ MessageSender::~MessageSender()
 
 QString MessageSender::whyUnsendable(const Integration &integration) const
 {
-    if (integration.type == "webhook") {
-        const auto request = webhookRequest({}, integration);
-        return request ? QString() : request.error().detail;
-    }
-    if (integration.type != "email")
-        return u"messages of the type \"%1\" cannot be sent by this version"_s.arg(QString::fromStdString(integration.type));
-    const QStringList addresses = mailAddresses(integration);
-    if (addresses == QStringList{placeholderAddress})
-        return u"the contact point still has its placeholder address: set a real one"_s;
-    if (!m_means.mailer.isOn())
-        return u"no e-mail can be sent: set up [smtp] in the configuration"_s;
-    for (const QString &address : addresses) {
-        if (const auto checked = mailAddressOf(address); !checked)
-            return checked.error().detail;
-    }
-    return addresses.isEmpty() ? u"addresses: expected at least one e-mail address"_s : QString();
+    return whyIntegrationFails(integration, m_means.mailer.isOn());
 }
 
 bool MessageSender::hasRoomFor(const Receiver &receiver, bool isMail) const
@@ -91,10 +93,7 @@ QStringList MessageSender::busyIntegrations() const
 
 void MessageSender::send(const ClaimedMessage &message, const Integration &integration)
 {
-    const auto sending = std::make_shared<Sending>();
-    sending->message = message;
-    sending->type = integration.type;
-    sending->startedAt = m_means.boot.now();
+    const auto sending = std::make_shared<Sending>(message, integration, m_means.boot.now());
     {
         const std::lock_guard lock(m_mutex);
         Receiver &receiver = m_receivers[integration.uid];
@@ -105,46 +104,79 @@ void MessageSender::send(const ClaimedMessage &message, const Integration &integ
     }
     static_cast<void>(failPoint(FailPoint::NotifyClaimed));
     if (m_journal.has(message.nkey))
-        end(sending, {.result = DeliveryResult::Delivered, .detail = u"it had arrived before"_s});
+        end(sending, {{.result = DeliveryResult::Delivered, .detail = u"it had arrived before"_s}});
     else if (const QString problem = whyUnsendable(integration); !problem.isEmpty())
-        end(sending, {.result = DeliveryResult::Rejected, .detail = problem});
-    else if (integration.type == "email")
-        sendMail(sending, integration);
+        end(sending, {{.result = DeliveryResult::Rejected, .detail = problem}});
     else
-        sendWebhook(sending, integration);
+        post({sending, std::nullopt});
 }
 
 void MessageSender::giveUp(const ClaimedMessage &message, const QString &reason)
 {
-    const auto sending = std::make_shared<Sending>();
-    sending->message = message;
-    sending->startedAt = m_means.boot.now();
+    const auto sending = std::make_shared<Sending>(message, Integration(), m_means.boot.now());
     post({sending, DeliveryReport{.result = DeliveryResult::Rejected, .detail = reason}});
 }
 
-void MessageSender::sendWebhook(const SendingPtr &sending, const Integration &integration)
+bool MessageSender::isLeftToOthers(Database &database, OrgId orgId)
 {
-    auto request = webhookRequest(sending->message, integration);
-    if (!request)
-        return end(sending, webhookReport(tl::unexpected(request.error()), false));
-    request->connectTimeout = connectTime;
-    request->timeout = connectTime + sending->patience;
+    if (const Millis now = m_means.boot.now(); now >= m_leftToOthersUntil) {
+        m_leftToOthersUntil = now + 2s;
+        m_leftToOthers.clear();
+        for (const AlertmanagerSource &source : ForwardingStore(database).sources().value_or(std::vector<AlertmanagerSource>())) {
+            if (source.getsThemAlone())
+                m_leftToOthers.insert(source.orgId);
+        }
+    }
+    return m_leftToOthers.contains(orgId);
+}
+
+/// On the noting thread, since what is sent may depend on what the database knows.
+void MessageSender::begin(const SendingPtr &sending)
+{
+    sending->hasBegun = true;
+    OutgoingMessage &outgoing = sending->outgoing;
+    Database *database = connection();
+    if (!database)
+        return end(sending, {{.detail = u"the database is away"_s}});
+    sending->isWithheld = isLeftToOthers(*database, outgoing.claim.orgId);
+    if (sending->isWithheld)
+        return end(sending, {});
+    auto receipt =
+        ReceiptsStore(*database).find(outgoing.claim, outgoing.settings.type().type == "slack" && outgoing.settings.isOn("editInPlace"));
+    if (!receipt)
+        return end(sending, {{.detail = receipt.error().detail}});
+    outgoing.receipt = *std::move(receipt);
+    if (outgoing.settings.type().type == "email")
+        sendMail(sending);
+    else
+        sendRequests(sending);
+}
+
+void MessageSender::sendRequests(const SendingPtr &sending)
+{
+    ServiceRequests requests = serviceRequests(sending->outgoing);
+    if (requests.empty())
+        return end(sending, {{.result = DeliveryResult::Delivered, .detail = u"by its settings there was nothing to send"_s}});
     sending->gate = std::make_shared<BodyGate>([this, weak = std::weak_ptr(sending)] {
         if (auto still = weak.lock())
             post({std::move(still), std::nullopt});
     });
-    request->gate = sending->gate;
-    request->isUnwanted = m_isEnding;
-    m_egress.send(*std::move(request)).then([this, sending](const Result<EgressResponse> &answer) {
-        end(sending, webhookReport(answer, sending->armedAt > 0));
-    });
+    requests.front().gate = sending->gate;
+    for (EgressRequest &request : requests) {
+        const bool counts = request.gate != nullptr;
+        request.connectTimeout = connectTime;
+        request.timeout = connectTime + sending->patience;
+        request.isUnwanted = m_isEnding;
+        auto answered = m_egress.send(std::move(request));
+        if (counts)
+            answered.then([this, sending](const Result<EgressResponse> &answer) {
+                end(sending, serviceOutcome(sending->outgoing, answer, sending->armedAt > 0));
+            });
+    }
 }
 
-void MessageSender::sendMail(const SendingPtr &sending, const Integration &integration)
+void MessageSender::sendMail(const SendingPtr &sending)
 {
-    const auto mail = alertMail(sending->message, integration);
-    if (!mail)
-        return end(sending, {.result = DeliveryResult::Rejected, .detail = mail.error().detail});
     const auto withSender = [link = m_link](const std::function<void(MessageSender &)> &job) {
         const std::lock_guard lock(link->mutex);
         if (link->sender)
@@ -154,8 +186,8 @@ void MessageSender::sendMail(const SendingPtr &sending, const Integration &integ
     const auto mayBegin = [withSender, sending] {
         return withSender([&](MessageSender &sender) { sender.post({sending, std::nullopt}); }) && sending->mayBegin.get_future().get();
     };
-    m_means.mailer.send(*mail, mayBegin).then([withSender, sending](const Result<void> &sent) {
-        withSender([&](MessageSender &sender) { sender.end(sending, mailReport(sent)); });
+    sendAlertMails(m_means.mailer, sending->outgoing, mayBegin, [withSender, sending](const SendOutcome &outcome) {
+        withSender([&](MessageSender &sender) { sender.end(sending, outcome); });
     });
 }
 
@@ -168,16 +200,18 @@ void MessageSender::post(Event event)
     m_changed.notify_all();
 }
 
-/// On a network's thread, or that of send().
-void MessageSender::end(const SendingPtr &sending, DeliveryReport report)
+/// On any thread.
+void MessageSender::end(const SendingPtr &sending, SendOutcome outcome)
 {
+    DeliveryReport &report = outcome.report;
+    sending->receipt = std::move(outcome.receipt);
     report.armedAt = sending->armedAt;
     report.endedAt = databaseTime(*sending);
     {
         const std::lock_guard lock(m_mutex);
         Receiver &receiver = m_receivers[sending->message.integrationUid];
         const bool hasArrived = report.result == DeliveryResult::Delivered;
-        receiver.isTroubled = !hasArrived;
+        receiver.isTroubled = !hasArrived && !sending->isWithheld;
         if (report.isTimeout && report.armedAt > 0)
             receiver.patience = std::min(receiver.patience * 2, longestPatience);
         else if (hasArrived && Millis(report.endedAt - report.armedAt) < shortestPatience / 2)
@@ -211,8 +245,10 @@ void MessageSender::run()
         for (const Event &event : events) {
             if (event.report)
                 note(event.sending, *event.report);
-            else
+            else if (event.sending->hasBegun)
                 arm(*event.sending);
+            else
+                begin(event.sending);
         }
         std::deque<Event> unstored;
         unstored.swap(m_unstored);
@@ -286,6 +322,15 @@ Result<void> MessageSender::store(const Sending &sending, const DeliveryReport &
 {
     if (!connection())
         return fail(ErrorCode::Unavailable, u"the database is away"_s);
+    Result<void> noted;
+    if (sending.isWithheld)
+        noted = ForwardingStore(*m_database).withhold(sending.message);
+    else if (!sending.receipt.empty()) // first, for the next message may follow at once
+        noted = ReceiptsStore(*m_database).write(sending.message, sending.receipt);
+    if (!noted && noted.error().code == ErrorCode::Unavailable)
+        return noted;
+    if (sending.isWithheld)
+        return {};
     const auto isOurs = m_outbox->finish(sending.message, report);
     if (!isOurs && isOurs.error().code == ErrorCode::Unavailable)
         return tl::unexpected(isOurs.error());

@@ -11,9 +11,12 @@
 #include <deque>
 #include <future>
 #include <mutex>
+#include <set>
 #include <thread>
 
 namespace mdash {
+
+struct SendOutcome;
 
 /// What a node sends with. All of it outlives the sender.
 struct SenderMeans
@@ -56,22 +59,12 @@ public:
     void stop();
 
 private:
-    /// A message under way. Its network thread and the noting one hand it to each other.
-    struct Sending
-    {
-        ClaimedMessage message;
-        std::string type;
-        Millis patience{}; // from the first byte of the body to the answer
-        Millis startedAt{}; // by the boot clock
-        std::atomic<qint64> armedAt{0}; // by the database's clock; 0: the body was not let go
-        std::shared_ptr<BodyGate> gate; // of a webhook
-        std::promise<bool> mayBegin; // of a mail
-    };
+    struct Sending;
     using SendingPtr = std::shared_ptr<Sending>;
     struct Event
     {
         SendingPtr sending;
-        std::optional<DeliveryReport> report; // none: its body is about to leave
+        std::optional<DeliveryReport> report; // none: it is to begin, or has, and its body is about to leave
     };
     /// What is known of an integration's receiver.
     struct Receiver
@@ -84,10 +77,12 @@ private:
 
     [[nodiscard]] int openMails() const; // with m_mutex
 
-    void sendWebhook(const SendingPtr &sending, const Integration &integration);
-    void sendMail(const SendingPtr &sending, const Integration &integration);
+    void begin(const SendingPtr &sending);
+    [[nodiscard]] bool isLeftToOthers(Database &database, OrgId orgId);
+    void sendRequests(const SendingPtr &sending);
+    void sendMail(const SendingPtr &sending);
     void post(Event event);
-    void end(const SendingPtr &sending, DeliveryReport report);
+    void end(const SendingPtr &sending, SendOutcome outcome);
     [[nodiscard]] bool hasRoomFor(const Receiver &receiver, bool isMail) const; // with m_mutex
 
     void run();
@@ -114,7 +109,8 @@ private:
     std::unique_ptr<Database> m_database;
     std::unique_ptr<OutboxStore> m_outbox;
     std::deque<Event> m_unstored; // results that the database has not taken yet
-    Millis m_triedAt{0};
+    std::set<OrgId> m_leftToOthers; // their alerts go to external Alertmanagers only
+    Millis m_leftToOthersUntil{0};
 
     mutable std::mutex m_mutex; // guards what follows
     std::condition_variable m_changed;

@@ -1,7 +1,7 @@
 #include "features/alerting/routing/integrationdraft.h"
 
 #include "base/utf8.h"
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/routing/integrationsettings.h"
 #include "features/content/slug.h"
 
 #include <QUrl>
@@ -32,38 +32,64 @@ void takeSecret(IntegrationDraft &draft, std::string_view name, std::string_view
         draft.secrets.emplace(name, Secret(QByteArray(value.data(), static_cast<qsizetype>(value.size()))));
 }
 
+/// Writes @p object without its secrets, which go to @p draft. Names of options begin with @p prefix in it.
+void takeSettings(IntegrationDraft &draft, const IntegrationType &type, JsonWriter &json, const JsonValue &object,
+                  const std::string &prefix)
+{
+    json.beginObject();
+    for (const auto &[key, value] : object.members()) {
+        const std::string name = prefix + std::string(key);
+        if (isSecretOption(type, name) && (value.isString() || value.isNumber()))
+            takeSecret(draft, name, value.isString() ? std::string(value.string()) : value.json());
+        else if (value.isObject() && prefix.empty())
+            takeSettings(draft, type, json.key(key), value, name + '.');
+        else
+            json.rawMember(key, value.json());
+    }
+    json.endObject();
+}
+
 tl::unexpected<Error> badIntegration(const StoredIntegration &integration, const QString &problem)
 {
     return fail(ErrorCode::InvalidInput, u"invalid object specification: %1 integration: %2"_s.arg(fromUtf8(integration.type), problem));
 }
 
-/// Where messages go, as far as a setting says it.
-std::string addressesIn(const JsonValue &settings)
+IntegrationSettings settingsOfStored(const StoredIntegration &integration)
 {
-    std::string addresses;
-    for (const std::string_view name : {"url", "apiUrl", "api_url", "endpointUrl", "kafkaRestProxy"})
-        addresses += std::string(settings[name].string()) + '\n';
-    return addresses;
+    return IntegrationSettings({.type = integration.type, .settings = integration.settings});
 }
 
-Result<void> checkSettings(const StoredIntegration &integration, const IntegrationType &type, const JsonValue &settings)
+/// Whether messages of @p draft go where those of @p stored went.
+bool goesToSamePlace(const IntegrationDraft &draft, const StoredIntegration &stored)
 {
-    const auto isGiven = [&](const std::string &name) {
-        const JsonValue value = settings[name];
-        return integration.secrets.contains(name) || !(value.isNull() || (value.isString() && value.string().empty()));
-    };
-    for (const IntegrationOption &option : type.options) {
+    constexpr std::string_view addresses[] = {"url", "apiUrl", "api_url", "endpointUrl", "kafkaRestProxy"};
+    const IntegrationSettings now = settingsOfStored(draft.integration), before = settingsOfStored(stored);
+    const bool keepsSecretAddress =
+        draft.kept.contains("url") || draft.integration.secrets.contains("url") || !stored.secrets.contains("url");
+    return draft.integration.type == stored.type && keepsSecretAddress && !draft.secrets.contains("url") &&
+           std::ranges::all_of(addresses, [&](std::string_view name) { return now.text(name) == before.text(name); });
+}
+
+Result<void> checkSettings(const StoredIntegration &integration, const StoredIntegration *stored)
+{
+    const IntegrationSettings settings = settingsOfStored(integration);
+    const auto isGiven = [&](const std::string &name) { return integration.secrets.contains(name) || settings.isSet(name); };
+    if (settings.type().options.empty())
+        return badIntegration(integration, u"no such type is known"_s);
+    for (const IntegrationOption &option : settings.type().options) {
         if (option.isRequired && !isGiven(option.name))
             return badIntegration(integration, u"%1: expected a value, got none"_s.arg(fromUtf8(option.name)));
     }
     if (integration.type == "slack" && !isGiven("url") && !isGiven("token"))
         return badIntegration(integration, u"expected the url of a Slack webhook, or a token and a recipient"_s);
-    const QUrl url(settings["url"].text(), QUrl::StrictMode);
-    const bool isAddress = url.isValid() && !url.host().isEmpty() && (url.scheme() == "http"_L1 || url.scheme() == "https"_L1);
-    if (integration.type == "webhook" && !isAddress)
-        return badIntegration(integration,
-                              u"url: expected an address such as https://example.org/hook, got \"%1\""_s.arg(settings["url"].text()));
-    return {};
+    if (stored && stored->type == integration.type && stored->settings == integration.settings)
+        return {}; // what an earlier release took must not stand in the way of other changes
+    if (integration.type == "slack" && settings.isOn("editInPlace") && !isGiven("token"))
+        return badIntegration(integration, u"editInPlace: expected a token, since a webhook cannot edit its messages"_s);
+    const QString url = fromUtf8(settings.text("url"));
+    if (integration.type == "webhook" && !(isWebAddress(settings.text("url")) && QUrl(url, QUrl::StrictMode).isValid()))
+        return badIntegration(integration, u"url: expected an address such as https://example.org/hook, got \"%1\""_s.arg(url));
+    return checkSettingValues(settings).map_error([&](const Error &error) { return badIntegration(integration, error.detail).value(); });
 }
 
 } // namespace
@@ -86,14 +112,7 @@ IntegrationDraft readIntegrationDraft(BodyReader &body, bool keepsWhatIsUnsaid)
     }
     integration.settings.clear();
     JsonWriter settings(integration.settings);
-    settings.beginObject();
-    for (const JsonMember &each : body.object("settings").members()) {
-        if (isSecretOption(*type, each.key) && each.value.isString())
-            takeSecret(draft, each.key, each.value.string());
-        else
-            settings.rawMember(each.key, each.value.json());
-    }
-    settings.endObject();
+    takeSettings(draft, *type, settings, body.object("settings"), {});
     const JsonValue secure = body.object("secureSettings"), fields = body.object("secureFields");
     for (const JsonMember &each : secure.members())
         takeSecret(draft, each.key, each.value.string());
@@ -137,29 +156,29 @@ Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredI
 {
     StoredIntegration integration = draft.integration;
     integration.isWithheld = integration.isWithheld || (stored && stored->isWithheld);
-    const auto settings = JsonDocument::parse(integration.settings);
-    const auto former = JsonDocument::parse(stored ? stored->settings : "{}");
-    if (!settings || !former)
-        return tl::unexpected(settings ? former.error() : settings.error());
     for (const std::string &name : draft.kept) {
         const auto secret = stored ? stored->secrets.find(name) : std::map<std::string, QByteArray>::const_iterator();
         if (!stored || secret == stored->secrets.end())
             continue;
-        if (!mayMoveSecrets && addressesIn(settings->root()) != addressesIn(former->root()))
+        if (!mayMoveSecrets && !goesToSamePlace(draft, *stored))
             return badIntegration(integration, u"%1: expected it anew, since the address has changed"_s.arg(fromUtf8(name)));
         integration.secrets.insert(*secret);
     }
-    const IntegrationType *type = findIntegrationType(integration.type);
-    return type ? checkSettings(integration, *type, settings->root()).map([&] { return integration; })
-                : Result<StoredIntegration>(badIntegration(integration, u"no such type is known"_s));
+    return checkSettings(integration, stored).map([&] { return integration; });
 }
 
 std::string redactedSettings(const StoredIntegration &integration)
 {
-    std::vector<std::pair<std::string, std::string>> hidden;
-    for (const auto &[name, sealed] : integration.secrets)
-        hidden.emplace_back(name, '"' + std::string(redacted) + '"');
-    return withMembersOfObject(integration.settings, hidden);
+    const std::string hidden = '"' + std::string(redacted) + '"';
+    std::string settings = integration.settings;
+    for (const auto &[name, sealed] : integration.secrets) {
+        const std::string outer = name.substr(0, name.find('.'));
+        const std::string_view inner = rawMember(settings, outer);
+        const std::string value =
+            outer == name ? hidden : withMembersOfObject(inner.starts_with('{') ? inner : "{}", {{name.substr(outer.size() + 1), hidden}});
+        settings = withMembersOfObject(settings, {{outer, value}});
+    }
+    return settings;
 }
 
 } // namespace mdash

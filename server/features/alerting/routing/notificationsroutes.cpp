@@ -5,6 +5,8 @@
 #include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/rules/provisionedrulesroutes.h"
+#include "features/alerting/templates/templatelibrary.h"
+#include "platform/crypto/digest.h"
 
 #include <algorithm>
 
@@ -27,9 +29,34 @@ void writeContactPoint(JsonWriter &json, const QString &pointName, const StoredI
     json.endObject();
 }
 
+/// By which a client says what it has read.
+QString contentVersion(const std::string &content)
+{
+    return QString::fromLatin1(sha256Hex(content).first(16));
+}
+
+/// Fails with Conflict if @p request names a version, in its body or query, and what it names among @p all has another one.
+template<class Named>
+Result<void> checkContentVersion(const Request &request, const std::vector<Named> &all, std::string Named::*content)
+{
+    const auto body = request.json();
+    const QString sent = request.query("version").value_or(body ? body->root().member("version").text() : QString());
+    const auto found = std::ranges::find(all, request.param("name"), &Named::name);
+    if (sent.isEmpty() || found == all.end() || sent == contentVersion((*found).*content))
+        return {};
+    return fail(ErrorCode::Conflict, u"version: expected %1, got \"%2\": somebody has changed \"%3\" meanwhile"_s.arg(
+                                         contentVersion((*found).*content), sent.left(100), found->name));
+}
+
+void writeVersionedTiming(JsonWriter &json, const MuteTiming &timing)
+{
+    const std::string plain = jsonBody([&](JsonWriter &writer) { writeMuteTiming(writer, timing); });
+    json.raw(withMembersOfObject(plain, {{"version", '"' + contentVersion(timing.intervals).toStdString() + '"'}}));
+}
+
 void writeTemplate(JsonWriter &json, const MessageTemplate &each)
 {
-    json.beginObject().member("name", each.name).member("template", each.text);
+    json.beginObject().member("name", each.name).member("template", each.text).member("version", contentVersion(each.text));
     writeText(json, "provenance", each.provenance.toStdString());
     json.endObject();
 }
@@ -73,26 +100,14 @@ Result<Response> namedAnswer(const std::vector<Named> &all, const QString &name,
     return Response::json(jsonBody([&](JsonWriter &json) { write(json, *found); }), status);
 }
 
-/// @p text as a definition of the template @p name, unless it defines some itself.
-std::string definedTemplate(const QString &name, const std::string &text)
+Result<void> checkTimingVersion(const Request &request, const Result<NotificationDocument> &document)
 {
-    if (text.find("define") != std::string::npos)
-        return text;
-    std::string quoted;
-    JsonWriter(quoted).value(name);
-    return "{{ define " + quoted + " }}\n  " + text + "\n{{ end }}";
+    return document ? checkContentVersion(request, document->muteTimings, &MuteTiming::intervals) : tl::unexpected(document.error());
 }
 
-/// Whether each `{{` has its `}}`.
-bool hasClosedInsertions(std::string_view text)
+Result<void> checkTemplateVersion(const Request &request, const Result<NotificationDocument> &document)
 {
-    for (std::size_t open = text.find("{{"); open != std::string_view::npos; open = text.find("{{", open)) {
-        const std::size_t close = text.find("}}", open), next = text.find("{{", open + 2);
-        if (close == std::string_view::npos || next < close)
-            return false;
-        open = close;
-    }
-    return true;
+    return document ? checkContentVersion(request, document->templates, &MessageTemplate::text) : tl::unexpected(document.error());
 }
 
 Response policiesAnswer(const NotificationDocument &document, int status)
@@ -238,14 +253,14 @@ Result<Response> NotificationsRoutes::resetPolicies(const Request &request, cons
 Result<Response> NotificationsRoutes::listMuteTimings(const Request &, const Principal &caller)
 {
     return m_notifications.document(caller.orgId).map([](const NotificationDocument &document) {
-        return listAnswer(document.muteTimings, writeMuteTiming);
+        return listAnswer(document.muteTimings, writeVersionedTiming);
     });
 }
 
 Result<Response> NotificationsRoutes::getMuteTiming(const Request &request, const Principal &caller)
 {
     return m_notifications.document(caller.orgId).and_then([&](const NotificationDocument &document) {
-        return namedAnswer(document.muteTimings, request.param("name"), writeMuteTiming);
+        return namedAnswer(document.muteTimings, request.param("name"), writeVersionedTiming);
     });
 }
 
@@ -256,8 +271,9 @@ Result<Response> NotificationsRoutes::addMuteTiming(const Request &request, cons
         return tl::unexpected(timing.error());
     return m_notifications.setMuteTiming(caller, *timing, Presence::New, provisioningWay(request))
         .and_then([&] { return m_notifications.document(caller.orgId); })
-        .and_then(
-            [&](const NotificationDocument &document) { return namedAnswer(document.muteTimings, timing->name, writeMuteTiming, 201); });
+        .and_then([&](const NotificationDocument &document) {
+            return namedAnswer(document.muteTimings, timing->name, writeVersionedTiming, 201);
+        });
 }
 
 Result<Response> NotificationsRoutes::replaceMuteTiming(const Request &request, const Principal &caller)
@@ -266,15 +282,19 @@ Result<Response> NotificationsRoutes::replaceMuteTiming(const Request &request, 
     if (!timing)
         return tl::unexpected(timing.error());
     timing->name = request.param("name");
-    return m_notifications.setMuteTiming(caller, *timing, Presence::Known, provisioningWay(request))
+    return checkTimingVersion(request, m_notifications.document(caller.orgId))
+        .and_then([&] { return m_notifications.setMuteTiming(caller, *timing, Presence::Known, provisioningWay(request)); })
         .and_then([&] { return m_notifications.document(caller.orgId); })
-        .and_then(
-            [&](const NotificationDocument &document) { return namedAnswer(document.muteTimings, timing->name, writeMuteTiming, 202); });
+        .and_then([&](const NotificationDocument &document) {
+            return namedAnswer(document.muteTimings, timing->name, writeVersionedTiming, 202);
+        });
 }
 
 Result<Response> NotificationsRoutes::removeMuteTiming(const Request &request, const Principal &caller)
 {
-    return m_notifications.removeMuteTiming(caller, request.param("name"), provisioningWay(request)).map([] { return Response::empty(); });
+    return checkTimingVersion(request, m_notifications.document(caller.orgId))
+        .and_then([&] { return m_notifications.removeMuteTiming(caller, request.param("name"), provisioningWay(request)); })
+        .map([] { return Response::empty(); });
 }
 
 Result<Response> NotificationsRoutes::listTemplates(const Request &, const Principal &caller)
@@ -298,19 +318,22 @@ Result<Response> NotificationsRoutes::setTemplate(const Request &request, const 
         return tl::unexpected(document.error());
     BodyReader body(document->root());
     MessageTemplate sent{request.param("name"), body.requiredText("template").toStdString(), {}};
-    if (!hasClosedInsertions(sent.text))
-        body.refuse("template", u"text in which each {{ has its }}"_s);
-    sent.text = definedTemplate(sent.name, sent.text);
+    if (const auto readable = checkTemplate({}, body.value("template").string()); !readable)
+        body.note("template", readable.error().detail);
+    sent.text = withDefinition(sent.name, sent.text);
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, u"invalid object specification: "_s + body.problem());
-    return m_notifications.setTemplate(caller, sent, provisioningWay(request))
+    return checkTemplateVersion(request, m_notifications.document(caller.orgId))
+        .and_then([&] { return m_notifications.setTemplate(caller, sent, provisioningWay(request)); })
         .and_then([&] { return m_notifications.document(caller.orgId); })
         .and_then([&](const NotificationDocument &stored) { return namedAnswer(stored.templates, sent.name, writeTemplate, 202); });
 }
 
 Result<Response> NotificationsRoutes::removeTemplate(const Request &request, const Principal &caller)
 {
-    return m_notifications.removeTemplate(caller, request.param("name"), provisioningWay(request)).map([] { return Response::empty(); });
+    return checkTemplateVersion(request, m_notifications.document(caller.orgId))
+        .and_then([&] { return m_notifications.removeTemplate(caller, request.param("name"), provisioningWay(request)); })
+        .map([] { return Response::empty(); });
 }
 
 } // namespace mdash

@@ -1,0 +1,94 @@
+#include "features/alerting/integrations/forwardingroutes.h"
+
+#include "api/bodyreader.h"
+#include "api/jsonmembers.h"
+#include "base/utf8.h"
+
+#include <QUrl>
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+void ForwardingRoutes::declare(Router &router)
+{
+    const auto read = Access::to("alert.provisioning:read"), write = Access::to("alert.provisioning:write");
+    const std::string config = "/api/v1/ngalert/admin_config";
+    router.add({Method::Get, "/api/v1/ngalert", Access::to("alert.instances:read"), 1_KiB, handler(this, &ForwardingRoutes::status)});
+    router.add({Method::Get, "/api/v1/ngalert/alertmanagers", read, 1_KiB, handler(this, &ForwardingRoutes::alertmanagers)});
+    router.add({Method::Get, config, read, 1_KiB, handler(this, &ForwardingRoutes::getChoice)});
+    router.add({Method::Post, config, write, 16_KiB, handler(this, &ForwardingRoutes::setChoice)});
+    router.add({Method::Delete, config, write, 1_KiB, handler(this, &ForwardingRoutes::removeChoice)});
+}
+
+Result<std::vector<AlertmanagerSource>> ForwardingRoutes::sourcesOf(OrgId orgId)
+{
+    auto sources = m_store.sources();
+    if (sources)
+        std::erase_if(*sources, [&](const AlertmanagerSource &each) { return each.orgId != orgId; });
+    return sources;
+}
+
+Result<Response> ForwardingRoutes::status(const Request &, const Principal &caller)
+{
+    const auto sources = sourcesOf(caller.orgId);
+    const auto choice = sources ? m_store.choice(caller.orgId) : tl::unexpected(sources.error());
+    if (!choice)
+        return tl::unexpected(choice.error());
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("alertmanagersChoice", sources->empty() ? choice->value_or(u"internal"_s) : sources->front().choice);
+        json.member("numExternalAlertmanagers", sources->size()).endObject();
+    }));
+}
+
+Result<Response> ForwardingRoutes::alertmanagers(const Request &, const Principal &caller)
+{
+    auto sources = sourcesOf(caller.orgId);
+    if (!sources)
+        return tl::unexpected(sources.error());
+    std::erase_if(*sources, std::not_fn(&AlertmanagerSource::getsAlerts));
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("status", "success").key("data").beginObject();
+        writeArray(json, "activeAlertManagers", *sources, [](JsonWriter &writer, const AlertmanagerSource &source) {
+            const QUrl url(fromUtf8(std::string(trimmed(source.url, "/")) + '/' + source.path));
+            writer.beginObject().member("url", url.toString(QUrl::RemoveUserInfo)).endObject();
+        });
+        json.rawMember("droppedAlertManagers", "[]").endObject().endObject();
+    }));
+}
+
+Result<Response> ForwardingRoutes::getChoice(const Request &, const Principal &caller)
+{
+    return m_store.choice(caller.orgId).and_then([](const std::optional<QString> &choice) -> Result<Response> {
+        if (!choice)
+            return fail(ErrorCode::NotFound, u"no admin configuration available"_s);
+        return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("alertmanagersChoice", *choice).endObject(); }));
+    });
+}
+
+Result<Response> ForwardingRoutes::setChoice(const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    const auto sources = document ? sourcesOf(caller.orgId) : tl::unexpected(document.error());
+    if (!sources)
+        return tl::unexpected(sources.error());
+    BodyReader body(document->root());
+    const QString choice = body.text("alertmanagersChoice");
+    const QString needed = u"a data source of the type alertmanager with handleGrafanaManagedAlerts"_s;
+    if (choice != "all"_L1 && choice != "internal"_L1 && choice != "external"_L1)
+        body.refuse("alertmanagersChoice", u"all, internal or external"_s);
+    if (!body.elements("alertmanagers").empty())
+        body.note("alertmanagers", u"expected none here: make each "_s + needed);
+    if (choice == "external"_L1 && sources->empty())
+        body.note("alertmanagersChoice", u"\"external\" needs "_s + needed);
+    if (!body.problem().isEmpty())
+        return fail(ErrorCode::InvalidInput, body.problem());
+    return m_store.setChoice(caller.orgId, choice).map([] { return Response::json(R"({"message":"admin configuration updated"})", 201); });
+}
+
+Result<Response> ForwardingRoutes::removeChoice(const Request &, const Principal &caller)
+{
+    return m_store.setChoice(caller.orgId, std::nullopt).map([] { return Response::message("admin configuration deleted"); });
+}
+
+} // namespace mdash

@@ -1,0 +1,87 @@
+#include "features/alerting/integrations/forwardingstore.h"
+
+#include "base/json.h"
+#include "features/alerting/delivery/flush.h"
+#include "features/alerting/states/alertstatesstore.h"
+#include "platform/storage/dialect.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+Result<std::optional<QString>> ForwardingStore::choice(OrgId orgId)
+{
+    return m_database.selectOne(u"SELECT choice FROM alert_forwarding WHERE org_id = ?"_s, {orgId},
+                                [](const Row &row) { return row.text(0); });
+}
+
+Result<void> ForwardingStore::setChoice(OrgId orgId, const std::optional<QString> &choice)
+{
+    const auto done =
+        choice ? m_database.execute(m_database.dialect().upsert(u"alert_forwarding"_s, {u"org_id"_s}, {u"choice"_s}), {orgId, *choice})
+               : m_database.execute(u"DELETE FROM alert_forwarding WHERE org_id = ?"_s, {orgId});
+    return done.map([](qint64) {});
+}
+
+Result<std::vector<AlertmanagerSource>> ForwardingStore::sources()
+{
+    std::vector<AlertmanagerSource> found;
+    const auto add = [&](const Row &row) {
+        const auto settings = JsonDocument::parse(row.utf8(3));
+        if (!settings || !settings->root()["handleGrafanaManagedAlerts"].boolean())
+            return;
+        const std::string url = row.utf8(2);
+        const std::string_view kind = settings->root()["implementation"].string();
+        const bool hasPrefix = (kind == "mimir" || kind == "cortex") && !url.ends_with("/alertmanager") && !url.ends_with("/alertmanager/");
+        found.push_back({row.id<OrgId>(0), row.utf8(1), url, hasPrefix ? "alertmanager/api/v2/alerts" : "api/v2/alerts",
+                         row.isNull(4) ? u"all"_s : row.text(4)});
+    };
+    return m_database
+        .forEach(u"SELECT d.org_id, d.uid, d.url, d.json_data, f.choice FROM data_source d"
+                 " LEFT JOIN alert_forwarding f ON f.org_id = d.org_id WHERE d.type = 'alertmanager' AND d.url <> '' ORDER BY d.id"_s,
+                 {}, add)
+        .map([&] { return std::move(found); });
+}
+
+Result<std::vector<OrgId>> ForwardingStore::organisationsWithIntegration()
+{
+    return m_database.select(u"SELECT c.org_id FROM (SELECT org_id, MAX(version) AS newest FROM alert_config GROUP BY org_id) AS n"
+                             " JOIN alert_config c ON c.org_id = n.org_id AND c.version = n.newest WHERE c.config LIKE ?"_s,
+                             {u"%\"prometheus-alertmanager\"%"_s}, [](const Row &row) { return row.id<OrgId>(0); });
+}
+
+Result<std::vector<AlertInstance>> ForwardingStore::instances(OrgId orgId, qint64 since)
+{
+    return m_database.select(u"SELECT %1 FROM alert_instance i WHERE i.org_id = ? AND i.since > ?"
+                             " AND (i.state NOT IN ('Normal', 'Pending') OR i.resolved_at IS NOT NULL)"_s.arg(instanceColumns(u"i"_s)),
+                             {orgId, since}, [](const Row &row) { return readInstance(row); });
+}
+
+Result<std::set<quint64>> ForwardingStore::held(OrgId orgId, const QString &integrationUid)
+{
+    std::set<quint64> all;
+    const auto add = [&](const Row &row) {
+        ToldIntegration told{.told = ToldSet::fromBytes(row.bytes(0))};
+        if (!row.isNull(1))
+            told.last = LastMessage{.state = messageStateOf(row.text(1)), .tells = ToldSet::fromBytes(row.bytes(2))};
+        const ToldSet ofGroup = told.held();
+        for (const auto &[instance, isSure] : ofGroup.entries())
+            all.insert(instance);
+    };
+    return m_database
+        .forEach(u"SELECT t.told, o.state, o.tells FROM alert_told t JOIN alert_group g ON g.group_id = t.group_id"
+                 " LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey WHERE g.org_id = ? AND t.integration_uid = ?"_s,
+                 {orgId, integrationUid}, add)
+        .map([&] { return std::move(all); });
+}
+
+Result<void> ForwardingStore::withhold(const ClaimedMessage &message)
+{
+    return m_database
+        .execute(u"UPDATE alert_outbox SET state = 'withheld', finished_at = DBNOW, last_error = ?"
+                 " WHERE nkey = ? AND fence = ? AND state = 'claimed'"_s,
+                 {u"alerts go to external Alertmanagers only"_s, SqlValue::text(message.nkey), message.fence})
+        .map([](qint64) {});
+}
+
+} // namespace mdash

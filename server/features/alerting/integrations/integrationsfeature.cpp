@@ -1,0 +1,62 @@
+#include "features/alerting/integrations/integrationsfeature.h"
+
+#include "features/alerting/evaluation/alerttemplate.h"
+#include "platform/cluster/eventbus.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+IntegrationsNode::IntegrationsNode(NodeBase &node, Needs needs)
+    : m_node(node), m_isEnabled(node.settings->boolean(u"unified_alerting"_s, u"enabled"_s)),
+      m_egress({.ownPorts = {static_cast<int>(node.settings->integer(u"server"_s, u"http_port"_s))}, .timeout = std::chrono::seconds(15)}),
+      m_forwarder(node, m_egress, needs.get<QueriesNode>().egress())
+{
+    AlertTemplate::setRootUrl(node.rootUrl.toString(QUrl::FullyEncoded).toStdString());
+}
+
+void IntegrationsNode::follow(EventBus &bus)
+{
+    for (const QString &topic : {u"datasource"_s, u"alert_config"_s})
+        bus.subscribe(topic, [this](const ReceivedEvent &) { m_forwarder.wake(); });
+}
+
+void IntegrationsNode::attach(PostTo<Worker> post)
+{
+    const std::lock_guard lock(m_workers->mutex);
+    m_workers->post = std::move(post);
+}
+
+bool IntegrationsNode::Workers::run(std::function<void(Worker &)> job)
+{
+    const std::lock_guard lock(mutex);
+    return post && post(std::move(job));
+}
+
+void IntegrationsNode::tick()
+{
+    if (m_isEnabled && m_node.health.state() == NodeState::Ready && m_forwarder.isDue())
+        m_workers->run([this](Worker &worker) { m_forwarder.run(worker.means); });
+}
+
+ReceiverTests::WithDatabase IntegrationsNode::withDatabase() const
+{
+    return [workers = m_workers](const std::function<void(Database &)> &job) {
+        return workers->run([job](Worker &worker) { job(worker.means.database); });
+    };
+}
+
+IntegrationsWorker::IntegrationsWorker(WorkerBase &worker, Needs needs)
+    : configs(worker.database, needs.get<SecretsWorker>().box), means{worker.database, configs, needs.get<DataSourcesWorker>().service},
+      tests(configs, worker.node, needs.get<IntegrationsNode>().egress(), needs.get<IntegrationsNode>().withDatabase()),
+      m_receivers(tests, worker.node), m_templates(configs, worker.node), m_forwarding(worker.database)
+{}
+
+void IntegrationsWorker::declare(Router &router)
+{
+    m_receivers.declare(router);
+    m_templates.declare(router);
+    m_forwarding.declare(router);
+}
+
+} // namespace mdash

@@ -1,0 +1,114 @@
+#include "features/alerting/integrations/messagedata.h"
+
+#include "base/percentencoding.h"
+#include "features/alerting/evaluation/alertvalues.h"
+
+namespace mdash {
+
+namespace {
+
+Labels withoutOwnLabels(Labels all)
+{
+    std::erase_if(all, [](const auto &each) { return each.first.starts_with("__"); });
+    return all;
+}
+
+std::string annotationOf(const AlertInstance &instance, const std::string &name)
+{
+    const auto found = instance.annotations.find(name);
+    return found == instance.annotations.end() ? std::string() : found->second;
+}
+
+Labels commonOnes(const std::vector<ToldAlert> &alerts, Labels ToldAlert::*member)
+{
+    Labels common = alerts.empty() ? Labels() : alerts.front().*member;
+    for (const ToldAlert &alert : alerts)
+        std::erase_if(common, [&](const auto &entry) {
+            const auto found = (alert.*member).find(entry.first);
+            return found == (alert.*member).end() || found->second != entry.second;
+        });
+    return common;
+}
+
+tmpl::Value recordOfAlert(const ToldAlert &alert, OrgId orgId)
+{
+    std::map<std::string, tmpl::Value> values;
+    for (const auto &[refId, number] : readAlertValues(alert.instance.value))
+        values[refId] = {number};
+    return tmpl::recordOf({
+        {"Status", {std::string(alert.isFiring ? "firing" : "resolved")}},
+        {"Labels", tmpl::mapOf(alert.labels)},
+        {"Annotations", tmpl::mapOf(alert.annotations)},
+        {"StartsAt", {tmpl::Time{alert.instance.startsAt}}},
+        {"EndsAt", {tmpl::Time{alert.isFiring ? tmpl::Time::unset : alert.endsAt()}}},
+        {"GeneratorURL", {alert.generatorUrl}},
+        {"Fingerprint", {alert.instance.labelsHash}},
+        {"SilenceURL", {alert.silenceUrl}},
+        {"DashboardURL", {alert.dashboardUrl}},
+        {"PanelURL", {alert.panelUrl}},
+        {"Values", tmpl::mapOf(values)},
+        {"ValueString", {alert.instance.value}},
+        {"ImageURL", {std::string()}},
+        {"EmbeddedImage", {std::string()}},
+        {"RuleUID", {alert.instance.ruleUid.toStdString()}},
+        {"OrgID", {qint64{orgId.value}}},
+    });
+}
+
+} // namespace
+
+ToldAlert::ToldAlert(const AlertInstance &of, bool fires, OrgId orgId, const std::string &rootUrl)
+    : instance(of), isFiring(fires), labels(withoutOwnLabels(of.labels)), annotations(withoutOwnLabels(of.annotations))
+{
+    const std::string org = "?orgId=" + std::to_string(orgId.value);
+    generatorUrl = of.ruleUid.startsWith(u'(') ? annotationOf(of, "__generatorURL__")
+                                               : rootUrl + "alerting/grafana/" + percentEncode(of.ruleUid.toStdString()) + "/view" + org;
+    silenceUrl = rootUrl + "alerting/silence/new" + org + "&alertmanager=grafana";
+    for (const auto &[name, value] : labels)
+        silenceUrl += "&matcher=" + percentEncode(name + '=' + value);
+    const std::string dashboard = annotationOf(of, "__dashboardUid__"), panel = annotationOf(of, "__panelId__");
+    if (!dashboard.empty())
+        dashboardUrl = rootUrl + "d/" + percentEncode(dashboard) + org;
+    if (!dashboard.empty() && !panel.empty())
+        panelUrl = dashboardUrl + "&viewPanel=" + percentEncode(panel);
+}
+
+MessageData::MessageData(const MessageSubject &about, const std::vector<AlertInstance> &instances, const MessageContent &content)
+    : subject(about), status(content.isResolved() ? "resolved" : "firing"), groupLabels(withoutOwnLabels(about.groupLabels))
+{
+    alerts.reserve(content.firing.size() + content.resolved.size());
+    for (const bool isFiring : {true, false}) {
+        for (const std::size_t i : isFiring ? content.firing : content.resolved)
+            alerts.emplace_back(instances[i], isFiring, about.orgId, about.rootUrl);
+    }
+    commonLabels = commonOnes(alerts, &ToldAlert::labels);
+    commonAnnotations = commonOnes(alerts, &ToldAlert::annotations);
+}
+
+tmpl::Value MessageData::dot(std::size_t count, const Labels &variables) const
+{
+    tmpl::Collection all{tmpl::Collection::Kind::Alerts};
+    std::vector<tmpl::Value> firing, resolved, notes;
+    for (std::size_t i = 0; i < count; ++i)
+        (alerts[i].isFiring ? firing : resolved).push_back(all.items.emplace_back(recordOfAlert(alerts[i], subject.orgId)));
+    all.firing = tmpl::listOf(std::move(firing), all.kind);
+    all.resolved = tmpl::listOf(std::move(resolved), all.kind);
+    for (const QString &note : subject.notes)
+        notes.push_back({note.toStdString()});
+    return tmpl::recordOf({
+        {"Receiver", {subject.receiver.toStdString()}},
+        {"Status", {status}},
+        {"Alerts", tmpl::valueOf(std::move(all))},
+        {"GroupLabels", tmpl::mapOf(groupLabels)},
+        {"CommonLabels", tmpl::mapOf(commonLabels)},
+        {"CommonAnnotations", tmpl::mapOf(commonAnnotations)},
+        {"ExternalURL", {subject.rootUrl}},
+        {"GroupKey", {subject.groupKey}},
+        {"OrgID", {qint64{subject.orgId.value}}},
+        {"TruncatedAlerts", {static_cast<qint64>(alerts.size() - count)}},
+        {"Notes", tmpl::listOf(std::move(notes))},
+        {"Vars", tmpl::mapOf(variables)},
+    });
+}
+
+} // namespace mdash

@@ -1,0 +1,89 @@
+#include "features/alerting/integrations/servicerequests.h"
+
+#include "api/jsonmembers.h"
+#include "base/asciitext.h"
+#include "base/utf8.h"
+#include "features/alerting/integrations/servicetext.h"
+
+#include <QUrl>
+
+namespace mdash {
+
+namespace {
+
+void writeOpsgenieLabels(JsonWriter &json, const OutgoingMessage &message)
+{
+    constexpr std::size_t mostTags = 20, mostOfDetails = 8'000;
+    constexpr qsizetype mostOfTag = 50;
+    const std::string way = message.settings.text("sendTagsAs");
+    const std::vector<JsonMember> labels = message.payload()["commonLabels"].members();
+    json.key("tags").beginArray();
+    for (std::size_t i = 0; way != "details" && i < std::min(labels.size(), mostTags); ++i)
+        json.value(cutToLength(std::string(labels[i].key) + ':' + std::string(labels[i].value.string()), mostOfTag));
+    json.endArray().key("details").beginObject().member("url", message.link());
+    std::size_t used = ("url" + message.link()).size();
+    for (const auto &[name, value] : labels) {
+        const std::size_t size = name.size() + value.string().size();
+        if (way == "tags" || name == "url" || used + size > mostOfDetails)
+            continue;
+        json.member(name, value.string());
+        used += size;
+    }
+    json.endObject();
+}
+
+void writeOpsgenieResponders(JsonWriter &json, const OutgoingMessage &message)
+{
+    int room = 50;
+    json.key("responders").beginArray();
+    for (const auto &[kind, names] : message.renderedPairs("responders")) {
+        const std::string type = lowered(kind.substr(0, kind.find(' ')));
+        const char *member = kind.ends_with(" id") ? "id" : type == "user" ? "username" : "name";
+        for (const std::string &name : commaSeparated(names)) {
+            if (room-- > 0)
+                json.beginObject().member("type", type == "teams" ? "team" : type).member(member, name).endObject();
+        }
+    }
+    json.endArray();
+}
+
+/// Empty if none is named.
+std::string opsgeniePriority(const OutgoingMessage &message)
+{
+    const std::string_view ofLabel =
+        message.settings.isOn("overridePriority") ? message.payload()["commonLabels"]["og_priority"].string() : "";
+    for (const std::string_view priority : {ofLabel, message.rendered("priority")}) {
+        if (priority.size() == 2 && priority >= "P1" && priority <= "P5")
+            return std::string(priority);
+    }
+    return {};
+}
+
+} // namespace
+
+ServiceRequests opsgenieRequests(const OutgoingMessage &message)
+{
+    constexpr qsizetype mostOfMessage = 130, mostOfDescription = 15'000;
+    if (!message.isFiring() && !message.settings.isOn("autoClose"))
+        return {};
+    EgressRequest request = jsonPost(std::string(trimmed(message.settings.text("apiUrl"), "/")), {});
+    if (QUrl(fromUtf8(request.url)).path().isEmpty())
+        request.url += "/v2/alerts";
+    request.headers.emplace_back("Authorization", "GenieKey " + message.settings.text("apiKey"));
+    JsonWriter json(request.body);
+    json.beginObject().member("source", senderName);
+    if (message.isFiring()) {
+        json.member("alias", message.claim.groupId).member("message", cutToLength(message.title(), mostOfMessage));
+        json.member("description", cutToLength(message.text(), mostOfDescription));
+        writeText(json, "priority", opsgeniePriority(message));
+        writeOpsgenieLabels(json, message);
+        writeOpsgenieResponders(json, message);
+    } else {
+        request.url += '/' + message.claim.groupId + "/close?identifierType=alias";
+        writeText(json, "note", cutToLength(message.notes(), mostOfDescription));
+    }
+    json.endObject();
+    return {std::move(request)};
+}
+
+} // namespace mdash

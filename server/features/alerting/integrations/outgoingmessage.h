@@ -1,0 +1,50 @@
+#pragma once
+
+#include "features/alerting/delivery/outboxstore.h"
+#include "features/alerting/routing/integrationsettings.h"
+#include "platform/net/egress.h"
+
+namespace mdash {
+
+/// A message on its way: the texts that were frozen when it was decided, with the address and secrets of now.
+class OutgoingMessage
+{
+public:
+    OutgoingMessage(ClaimedMessage message, const Integration &integration);
+
+    [[nodiscard]] JsonValue payload() const { return m_payload ? m_payload->root() : JsonValue(); }
+    [[nodiscard]] bool isFiring() const { return payload()["status"].string() == "firing"; }
+    [[nodiscard]] std::string_view title() const { return payload()["title"].string(); }
+    [[nodiscard]] std::string_view text() const { return payload()["message"].string(); }
+    /// What the template of a setting gave.
+    [[nodiscard]] std::string_view rendered(std::string_view setting) const { return payload()["rendered"][setting].string(); }
+    [[nodiscard]] SettingPairs renderedPairs(std::string_view setting) const;
+    /// In one line; text() begins with them already.
+    [[nodiscard]] std::string notes() const;
+    /// Where people see what fires.
+    [[nodiscard]] std::string link() const;
+    /// Red or green, as #rrggbb.
+    [[nodiscard]] std::string_view colour() const { return isFiring() ? "#D63232" : "#36a64f"; }
+
+    const ClaimedMessage claim;
+    const IntegrationSettings settings;
+    std::string receipt; // SendOutcome::receipt of an earlier try, or of the message that this one edits
+
+private:
+    const Result<JsonDocument> m_payload;
+};
+
+struct SendOutcome
+{
+    DeliveryReport report;
+    std::string receipt; // what the next try or message needs to know, on whichever node; in a form of the service's own
+};
+
+/// The answer to the first one counts; the others are copies. None: the service is not to hear of this message.
+using ServiceRequests = std::vector<EgressRequest>;
+
+inline constexpr std::string_view senderName = "Metrics Dashboard";
+
+[[nodiscard]] EgressRequest jsonPost(std::string url, std::string body);
+
+} // namespace mdash

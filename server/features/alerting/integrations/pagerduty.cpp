@@ -1,0 +1,41 @@
+#include "features/alerting/integrations/servicerequests.h"
+
+#include "base/asciitext.h"
+#include "features/alerting/integrations/servicetext.h"
+
+namespace mdash {
+
+namespace {
+
+void writePagerDutyPayload(JsonWriter &json, const OutgoingMessage &message)
+{
+    constexpr qsizetype mostOfSummary = 1'024, mostOfName = 255;
+    constexpr std::size_t bytesOfDetails = 400'000; // of 512 KB for all
+    const std::string notes = message.notes(), severity = lowered(message.rendered("severity"));
+    const std::string lead = notes.empty() ? notes : cutToLength(notes, mostOfSummary / 2) + ' ';
+    json.beginObject().member("summary", cutToLength(lead + std::string(message.title()), mostOfSummary));
+    json.member("severity", severity == "error" || severity == "warning" || severity == "info" ? severity : "critical");
+    for (const char *name : {"source", "class", "component", "group"})
+        json.member(name, cutToLength(message.rendered(name), mostOfName));
+    json.key("custom_details").beginObject();
+    const SettingPairs details = message.renderedPairs("details");
+    for (const auto &[name, text] : details)
+        json.member(name, cutToBytes(text, bytesOfDetails / details.size()));
+    json.endObject().endObject();
+}
+
+} // namespace
+
+ServiceRequests pagerDutyRequests(const OutgoingMessage &message)
+{
+    std::string body;
+    JsonWriter json(body);
+    json.beginObject().member("routing_key", message.settings.text("integrationKey")).member("dedup_key", message.claim.groupId);
+    json.member("event_action", message.isFiring() ? "trigger" : "resolve");
+    writePagerDutyPayload(json.key("payload"), message);
+    json.member("client", message.rendered("client")).member("client_url", message.rendered("client_url")).key("links").beginArray();
+    json.beginObject().member("href", message.link()).member("text", "Show alerts").endObject().endArray().endObject();
+    return {jsonPost(message.settings.text("url"), std::move(body))};
+}
+
+} // namespace mdash

@@ -1,0 +1,89 @@
+#include "features/alerting/integrations/receivertestroutes.h"
+
+#include "api/jsonmembers.h"
+#include "base/timestamp.h"
+#include "features/alerting/integrations/messagedata.h"
+#include "features/alerting/integrations/samplealert.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+constexpr std::string_view testedIntegrations = "grafana_managed_receiver_configs";
+
+std::vector<ReceiverTest> readReceiverTests(BodyReader &body)
+{
+    constexpr std::size_t mostTests = 50;
+    std::vector<ReceiverTest> tests;
+    for (const JsonValue &receiver : body.elements("receivers")) {
+        for (const JsonValue &each : receiver.member(testedIntegrations).elements()) {
+            if (tests.size() > mostTests)
+                break;
+            BodyReader integration(each);
+            tests.push_back({BodyReader(receiver).text("name"), readIntegrationDraft(integration, true), integration.problem()});
+        }
+    }
+    if (tests.empty() || tests.size() > mostTests)
+        body.note("receivers", u"expected 1 to %1 integrations, got %2"_s.arg(mostTests).arg(tests.empty() ? "none"_L1 : "more"_L1));
+    return tests;
+}
+
+int statusOfTests(const std::vector<ReceiverTest> &tests)
+{
+    if (std::ranges::all_of(tests, [](const ReceiverTest &each) { return !each.message; }))
+        return 400;
+    if (std::ranges::all_of(tests, [](const ReceiverTest &each) { return each.message && each.message->report.isTimeout; }))
+        return 408;
+    return std::ranges::all_of(tests, [](const ReceiverTest &each) { return each.error().isEmpty(); }) ? 200 : 207;
+}
+
+void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std::vector<ReceiverTest> &tests)
+{
+    const ToldAlert shown(alert, true, alert.orgId, {});
+    json.beginObject().key("alert").beginObject().rawMember("labels", writeLabels(shown.labels));
+    json.rawMember("annotations", writeLabels(shown.annotations)).endObject().key("receivers").beginArray();
+    for (auto test = tests.begin(); test != tests.end();) {
+        const QString &name = test->receiver;
+        json.beginObject().member("name", name).key(testedIntegrations).beginArray();
+        for (; test != tests.end() && test->receiver == name; ++test) {
+            json.beginObject().member("name", name).member("uid", test->draft.integration.uid);
+            json.member("status", test->error().isEmpty() ? "ok" : "failed");
+            writeText(json, "error", test->error().toStdString());
+            json.endObject();
+        }
+        json.endArray().endObject();
+    }
+    json.endArray();
+    if (statusOfTests(tests) >= 400) // where clients look for the reason of any error
+        json.member("message", tests.at(0).error());
+    json.member("notified_at", formatTimestamp(alert.since)).endObject();
+}
+
+} // namespace
+
+void ReceiverTestRoutes::declare(Router &router)
+{
+    router.add({Method::Post, "/api/alertmanager/grafana/config/api/v1/receivers/test", Access::to("alert.notifications:write"), 256_KiB,
+                handler(this, &ReceiverTestRoutes::test)});
+}
+
+Reply ReceiverTestRoutes::test(const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    if (!document)
+        return Result<Response>(tl::unexpected(document.error()));
+    BodyReader body(document->root()), sample(body.object("alert"), u"alert"_s);
+    const AlertInstance alert = readSampleAlert(sample, caller.orgId, m_node);
+    std::vector<ReceiverTest> tests = readReceiverTests(body);
+    const QString problem = body.problem().isEmpty() && body.value("alert").isObject() ? sample.problem() : body.problem();
+    auto running = problem.isEmpty() ? m_tests.run(caller, alert, std::move(tests)) : fail(ErrorCode::InvalidInput, problem);
+    if (!running)
+        return Result<Response>(tl::unexpected(running.error()));
+    return running->then(QtFuture::Launch::Sync, [alert](const std::vector<ReceiverTest> &done) -> Result<Response> {
+        return Response::json(jsonBody([&](JsonWriter &json) { writeReceiverTests(json, alert, done); }), statusOfTests(done));
+    });
+}
+
+} // namespace mdash

@@ -1,0 +1,155 @@
+#include "features/alerting/integrations/receivertests.h"
+
+#include "base/asciitext.h"
+#include "features/alerting/integrations/alertmail.h"
+#include "features/alerting/integrations/samplealert.h"
+#include "features/alerting/integrations/serviceexchange.h"
+#include "platform/crypto/random.h"
+
+#include <QLoggingCategory>
+#include <QPromise>
+
+Q_DECLARE_LOGGING_CATEGORY(lcNotify)
+
+namespace mdash {
+
+namespace {
+
+/// The tests of one request. Each is written by the thread that ends it; the last of these hands all over.
+struct RunningTests : std::enable_shared_from_this<RunningTests>
+{
+    void endOne()
+    {
+        if (--open > 0)
+            return;
+        if (!withDatabase([self = shared_from_this()](Database &database) { self->record(database); }))
+            answer();
+    }
+
+    void record(Database &database)
+    {
+        for (const ReceiverTest &test : tests) {
+            if (const auto noted = test.message ? recordTestMessage(database, owner, *test.message) : Result<void>(); !noted)
+                qCWarning(lcNotify).noquote() << "a test message is not in the ledger:" << noted.error().detail;
+        }
+        answer();
+    }
+
+    void answer()
+    {
+        promise.addResult(std::move(tests));
+        promise.finish();
+    }
+
+    std::vector<ReceiverTest> tests;
+    QString owner;
+    ReceiverTests::WithDatabase withDatabase;
+    std::atomic<int> open{1}; // one more while they are being started
+    QPromise<std::vector<ReceiverTest>> promise;
+};
+
+TestMessage testMessageOf(MessageSubject subject, const AlertInstance &alert, const NotificationConfig &config,
+                          const Integration &integration)
+{
+    constexpr std::size_t keyLength = 52;
+    constexpr qsizetype groupBytes = 16;
+    subject.config = &config;
+    subject.integration = &integration;
+    MessageContent content;
+    (alert.isFiring() ? content.firing : content.resolved).push_back(0);
+    MessagePayload payload = messagePayload(subject, {alert}, content);
+    return {{.nkey = lowered(randomAlphanumeric(keyLength)),
+             .orgId = alert.orgId,
+             .groupId = randomBytes(groupBytes).toHex().toStdString(),
+             .integrationUid = integration.uid,
+             .seq = 1,
+             .isSentOnce = true,
+             .payload = std::move(payload.json),
+             .fence = 1,
+             .decidedAt = alert.since,
+             .claimedAt = alert.since,
+             .configVersion = config.version},
+            subject.receiver,
+            payload.title};
+}
+
+} // namespace
+
+QString ReceiverTest::error() const
+{
+    return message && message->report.result != DeliveryResult::Delivered ? message->report.detail : problem;
+}
+
+Result<Integration> ReceiverTests::integrationOf(const Principal &caller, IntegrationDraft draft, NotificationDocument &stored)
+{
+    for (const auto &[name, secret] : draft.secrets) // as good as sealed: they are stored nowhere
+        draft.integration.secrets[name] = {};
+    const auto whole = completed(draft, stored.integration(draft.integration.uid).second, false);
+    if (!whole)
+        return tl::unexpected(whole.error());
+    Integration integration{.uid = whole->uid, .type = whole->type, .settings = whole->settings, .secrets = draft.secrets};
+    for (const auto &[name, sealed] : whole->secrets) {
+        if (draft.secrets.contains(name))
+            continue;
+        const auto secret = m_configs.open(caller.orgId, whole->uid, name, sealed);
+        if (!secret)
+            return tl::unexpected(secret.error());
+        integration.secrets[name] = *secret;
+    }
+    return integration;
+}
+
+void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integration, const std::function<void(DeliveryReport)> &done)
+{
+    if (const QString problem = whyIntegrationFails(integration, m_node.mailer.isOn()); !problem.isEmpty())
+        return done({.result = DeliveryResult::Rejected, .detail = problem});
+    const auto message = std::make_shared<const OutgoingMessage>(claim, integration);
+    if (integration.type == "email")
+        return sendAlertMails(
+            m_node.mailer, *message, [] { return true; }, [done](const SendOutcome &outcome) { done(outcome.report); });
+    const ServiceRequests requests = serviceRequests(*message);
+    if (requests.empty())
+        return done({.result = DeliveryResult::Delivered});
+    for (std::size_t i = 1; i < requests.size(); ++i)
+        static_cast<void>(m_egress.send(requests[i]));
+    m_egress.send(requests.front()).then([message, done](const Result<EgressResponse> &answer) {
+        done(serviceOutcome(*message, answer, true).report);
+    });
+}
+
+Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &caller, const AlertInstance &alert,
+                                                              std::vector<ReceiverTest> tests)
+{
+    auto stored = m_configs.document(caller.orgId);
+    if (!stored)
+        return tl::unexpected(stored.error());
+    NotificationConfig config{.orgId = caller.orgId, .version = stored->version};
+    for (const MessageTemplate &each : stored->templates)
+        config.templates.emplace_back(each.name, each.text);
+
+    const auto running = std::make_shared<RunningTests>();
+    running->tests = std::move(tests);
+    running->owner = m_node.leases->owner();
+    running->withDatabase = m_withDatabase;
+    running->promise.start();
+    auto future = running->promise.future();
+    for (ReceiverTest &test : running->tests) {
+        const auto integration =
+            test.problem.isEmpty() ? integrationOf(caller, test.draft, *stored) : fail(ErrorCode::InvalidInput, test.problem);
+        if (!integration) {
+            test.problem = integration.error().detail;
+            continue;
+        }
+        TestMessage &message =
+            test.message.emplace(testMessageOf(sampleSubject(alert, test.receiver, m_node), alert, config, *integration));
+        ++running->open;
+        send(message.claim, *integration, [running, &message](DeliveryReport report) {
+            message.report = std::move(report);
+            running->endOne();
+        });
+    }
+    running->endOne();
+    return future;
+}
+
+} // namespace mdash

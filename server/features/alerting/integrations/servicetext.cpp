@@ -1,0 +1,95 @@
+#include "features/alerting/integrations/servicetext.h"
+
+#include "base/utf8.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+std::string withBackslashes(std::string_view text, std::string_view special)
+{
+    std::string out;
+    for (const char c : text) {
+        if (special.find(c) != std::string_view::npos)
+            out += '\\';
+        out += c;
+    }
+    return out;
+}
+
+QByteArray bytesOfText(std::string_view text)
+{
+    return {text.data(), std::ssize(text)};
+}
+
+} // namespace
+
+std::string escapedAngles(std::string_view text)
+{
+    return bytesOfText(text).replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").toStdString();
+}
+
+std::string escapedLinks(std::string_view text)
+{
+    return bytesOfText(text).replace("](", "]\\(").toStdString();
+}
+
+std::string escapedMarkdown(std::string_view text)
+{
+    return withBackslashes(text, "_*`[");
+}
+
+std::string escapedMarkdownV2(std::string_view text)
+{
+    return withBackslashes(text, "\\_*[]()~`>#+-=|{}.!");
+}
+
+QString withoutMarkup(QString text, bool isHtml)
+{
+    static const QRegularExpression escape(uR"(\\([[:punct:]]))"_s), tag(u"</?[a-zA-Z][^<>]*>"_s),
+        link(uR"(<a href=["']([^"'<>]*)["']>([^<]*)</a>)"_s);
+    if (!isHtml)
+        return text.replace(escape, u"\\1"_s);
+    text.replace(link, u"\\2 \\1"_s).remove(tag).replace("&lt;"_L1, "<"_L1).replace("&gt;"_L1, ">"_L1).replace("&#39;"_L1, "'"_L1);
+    return text.replace("&#34;"_L1, "\""_L1).replace("&quot;"_L1, "\""_L1).replace("&amp;"_L1, "&"_L1);
+}
+
+std::string cutToLength(std::string_view text, qsizetype most)
+{
+    QString cut = fromUtf8(text);
+    if (cut.size() <= most)
+        return std::string(text);
+    cut.truncate(cut[most - 1].isLowSurrogate() ? most - 2 : most - 1);
+    return cut.toStdString() + "…";
+}
+
+std::string cutToBytes(std::string_view text, std::size_t most)
+{
+    constexpr std::string_view ellipsis = "…";
+    std::size_t bytes = ellipsis.size(), character = 0;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const auto byte = static_cast<unsigned char>(text[at]);
+        if ((byte & 0xc0u) != 0x80u)
+            character = at;
+        bytes += byte == '"' || byte == '\\' || byte == '\n' ? 2 : byte < ' ' ? 6 : 1;
+        if (bytes > most)
+            return std::string(text.substr(0, character)).append(ellipsis);
+    }
+    return std::string(text);
+}
+
+std::vector<std::string> commaSeparated(std::string_view text)
+{
+    std::vector<std::string> parts;
+    for (const QByteArray &part : bytesOfText(text).split(',')) {
+        if (!part.trimmed().isEmpty())
+            parts.push_back(part.trimmed().toStdString());
+    }
+    return parts;
+}
+
+} // namespace mdash

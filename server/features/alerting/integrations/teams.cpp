@@ -1,0 +1,39 @@
+#include "features/alerting/integrations/servicerequests.h"
+
+#include "features/alerting/integrations/servicetext.h"
+
+namespace mdash {
+
+ServiceRequests teamsRequests(const OutgoingMessage &message)
+{
+    constexpr std::size_t bytesOfTitle = 600, bytesOfText = 11'000; // of 28 KB for all, which Teams counts in UTF-16
+    std::string body;
+    JsonWriter json(body);
+    const auto block = [&json](std::string_view text, std::size_t most) -> JsonWriter & {
+        return json.beginObject().member("type", "TextBlock").member("text", cutToBytes(text, most)).member("wrap", true);
+    };
+    json.beginObject().member("type", "message").member("summary", cutToBytes(message.title(), bytesOfTitle));
+    json.key("attachments").beginArray().beginObject().member("contentType", "application/vnd.microsoft.card.adaptive");
+    json.key("content").beginObject().member("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
+    json.member("type", "AdaptiveCard").member("version", "1.4").rawMember("msteams", R"({"width":"Full"})").key("body").beginArray();
+    block(escapedLinks(message.title()), bytesOfTitle).member("size", "large").member("weight", "bolder");
+    json.member("color", message.isFiring() ? "attention" : "good").endObject();
+    if (const std::string_view section = message.rendered("sectiontitle"); !section.empty())
+        block(section, bytesOfTitle).member("weight", "bolder").endObject();
+    block(message.text(), bytesOfText).endObject();
+    json.endArray().key("actions").beginArray();
+    json.beginObject().member("type", "Action.OpenUrl").member("title", "Show alerts").member("url", message.link()).endObject();
+    json.endArray().endObject().endObject().endArray().endObject();
+    return {jsonPost(message.settings.text("url"), std::move(body))};
+}
+
+/// Connectors answer 200, and name the real status in a sentence.
+void readTeamsAnswer(const ServiceAnswer &answer, SendOutcome &outcome)
+{
+    using enum DeliveryResult;
+    const auto says = [&](std::string_view words) { return answer.body.find(words) != std::string_view::npos; };
+    if (outcome.report.result == Delivered && (says("HTTP error") || says("delivery failed")))
+        outcome.report.result = says("HTTP error 429") ? NotDelivered : says("HTTP error 4") ? Rejected : Unsure;
+}
+
+} // namespace mdash

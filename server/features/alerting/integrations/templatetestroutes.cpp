@@ -1,0 +1,132 @@
+#include "features/alerting/integrations/templatetestroutes.h"
+
+#include "api/jsonmembers.h"
+#include "features/alerting/integrations/messagetexts.h"
+#include "features/alerting/integrations/samplealert.h"
+#include "features/alerting/templates/templatelibrary.h"
+#include "features/alerting/templates/templateparser.h"
+
+#include <set>
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+/// By the name of a definition.
+using TemplateResults = std::map<std::string, tl::expected<std::string, tmpl::Failure>>;
+
+void addCalledTemplates(std::set<std::string> &called, const std::vector<tmpl::Statement> &body)
+{
+    for (const tmpl::Statement &each : body) {
+        if (each.kind == tmpl::Statement::Kind::Template)
+            called.insert(each.text);
+        addCalledTemplates(called, each.body);
+    }
+}
+
+/// Of the definitions that no other one calls: those may expect another dot.
+TemplateResults resultsOfFile(const std::string &fileName, const tmpl::Template &file, const MessageData &data,
+                              const TemplateLibrary &library)
+{
+    std::set<std::string> called;
+    for (const auto &[name, definition] : file.definitions)
+        addCalledTemplates(called, definition->body);
+    if (std::ranges::all_of(file.definitions, [&](const auto &each) { return called.contains(each.first); }))
+        called.clear();
+    const tmpl::Value dot = data.dot(data.alerts.size());
+    tmpl::RunOptions options = messageRunOptions(data, library.definitions());
+    qint64 left = 4 * options.steps;
+    TemplateResults results;
+    if (file.definitions.empty())
+        results.emplace(fileName, tmpl::Run(options).expand(file, dot));
+    for (const auto &[name, definition] : file.definitions) {
+        if (called.contains(name))
+            continue;
+        options.steps = std::clamp<qint64>(left, 0, options.steps);
+        tmpl::Run run(options);
+        results.emplace(name, run.expand({*definition}, dot));
+        left -= run.steps();
+    }
+    return results;
+}
+
+Response templateResultsAnswer(const TemplateResults &results, std::string_view kindOfErrors)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        std::vector<std::pair<std::string, std::string>> errors;
+        json.beginObject().key("results").beginArray();
+        for (const auto &[name, text] : results) {
+            if (text)
+                json.beginObject().member("name", name).member("text", *text).endObject();
+            else
+                errors.emplace_back(name, text.error().text());
+        }
+        json.endArray();
+        if (!errors.empty())
+            writeArray(json, "errors", errors, [&](JsonWriter &writer, const auto &error) {
+                writer.beginObject().member("name", error.first).member("kind", kindOfErrors).member("message", error.second).endObject();
+            });
+        json.endObject();
+    }));
+}
+
+Result<std::vector<AlertInstance>> readSampleAlerts(std::vector<JsonValue> sent, OrgId orgId, const NodeBase &node)
+{
+    constexpr std::size_t mostSamples = 1'000;
+    if (sent.size() > mostSamples)
+        return fail(ErrorCode::InvalidInput, u"alerts: expected at most %1, got %2"_s.arg(mostSamples).arg(sent.size()));
+    if (sent.empty())
+        sent.emplace_back();
+    std::vector<AlertInstance> alerts;
+    for (const JsonValue &each : sent) {
+        BodyReader body(each, u"alerts[%1]"_s.arg(alerts.size()));
+        alerts.push_back(readSampleAlert(body, orgId, node));
+        if (each.exists() && !body.problem().isEmpty())
+            return fail(ErrorCode::InvalidInput, body.problem());
+    }
+    return alerts;
+}
+
+} // namespace
+
+void TemplateTestRoutes::declare(Router &router)
+{
+    router.add({Method::Post, "/api/alertmanager/grafana/config/api/v1/templates/test", Access::to("alert.notifications:write"), 1_MiB,
+                handler(this, &TemplateTestRoutes::test)});
+}
+
+Result<Response> TemplateTestRoutes::test(const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    const auto stored = document ? m_configs.document(caller.orgId) : tl::unexpected(document.error());
+    if (!stored)
+        return tl::unexpected(stored.error());
+    BodyReader body(document->root());
+    const QString name = body.text("name");
+    const std::string text = body.text("template").toStdString();
+    if (text.empty())
+        body.refuse("template", u"the text of a template"_s);
+    const auto alerts = readSampleAlerts(body.elements("alerts"), caller.orgId, m_node);
+    if (!alerts || !body.problem().isEmpty())
+        return fail(ErrorCode::InvalidInput, alerts ? body.problem() : alerts.error().detail);
+    const auto file = tmpl::parse(text, {name.toStdString()});
+    if (!file)
+        return templateResultsAnswer({{name.toStdString(), tl::unexpected(file.error())}}, "invalid_template");
+
+    TemplateLibrary::Files files;
+    for (const MessageTemplate &each : stored->templates) {
+        if (each.name != name)
+            files.emplace_back(each.name, each.text);
+    }
+    files.emplace_back(name, text);
+    MessageContent content;
+    for (std::size_t i = 0; i < alerts->size(); ++i)
+        ((*alerts)[i].isFiring() ? content.firing : content.resolved).push_back(i);
+    const MessageSubject subject = sampleSubject(alerts->at(0), u"TestReceiver"_s, m_node);
+    const MessageData data(subject, *alerts, content);
+    return templateResultsAnswer(resultsOfFile(name.toStdString(), *file, data, TemplateLibrary(std::move(files))), "execution_error");
+}
+
+} // namespace mdash

@@ -1,0 +1,28 @@
+#include "features/alerting/integrations/servicerequests.h"
+
+#include "base/asciitext.h"
+#include "features/alerting/integrations/servicetext.h"
+
+namespace mdash {
+
+ServiceRequests victorOpsRequests(const OutgoingMessage &message)
+{
+    constexpr qsizetype mostOfName = 1'024, mostOfMessage = 20'480;
+    const std::string wanted = lowered(message.rendered("messageType"));
+    const char *whileFiring = wanted == "warning" ? "WARNING" : wanted == "info" ? "INFO" : "CRITICAL";
+    std::string body;
+    JsonWriter json(body);
+    json.beginObject().member("message_type", message.isFiring() ? whileFiring : "RECOVERY").member("entity_id", message.claim.groupId);
+    json.member("entity_display_name", cutToLength(message.title(), mostOfName));
+    json.member("state_message", cutToLength(message.text(), mostOfMessage)).member("timestamp", message.claim.decidedAt / 1'000);
+    json.member("monitoring_tool", senderName).member("alert_url", message.link()).endObject();
+    return {jsonPost(message.settings.text("url"), std::move(body))};
+}
+
+void readVictorOpsAnswer(const ServiceAnswer &answer, SendOutcome &outcome)
+{
+    if (outcome.report.result == DeliveryResult::Delivered && answer.json["result"].string() == "failure")
+        outcome.report.result = DeliveryResult::Rejected;
+}
+
+} // namespace mdash

@@ -1,0 +1,63 @@
+#include "features/alerting/integrations/servicerequests.h"
+
+#include "base/asciitext.h"
+#include "platform/crypto/digest.h"
+
+namespace mdash {
+
+namespace {
+
+/// In place of one of that name. Those that frame the request stay ours.
+void setWebhookHeader(EgressRequest &request, const std::string &name, std::string value)
+{
+    constexpr std::string_view framing[] = {"host", "content-length", "transfer-encoding", "connection", "expect", "upgrade"};
+    if (std::ranges::count(framing, lowered(name)) > 0)
+        return;
+    std::erase_if(request.headers, [&](const auto &each) { return lowered(each.first) == lowered(name); });
+    request.headers.emplace_back(name, std::move(value));
+}
+
+void signWebhook(EgressRequest &request, const OutgoingMessage &message)
+{
+    const IntegrationSettings &settings = message.settings;
+    std::string covered = request.body;
+    if (settings.isSet("hmacConfig.timestampHeader")) {
+        const std::string seconds = std::to_string(message.claim.claimedAt / 1'000);
+        setWebhookHeader(request, settings.text("hmacConfig.timestampHeader"), seconds);
+        covered = seconds + ':' + covered;
+    }
+    setWebhookHeader(request, settings.text("hmacConfig.header"),
+                     HmacKey(settings.secret("hmacConfig.secret")).sign(covered).toHex().toStdString());
+}
+
+} // namespace
+
+ServiceRequests webhookRequests(const OutgoingMessage &message)
+{
+    const IntegrationSettings &settings = message.settings;
+    const ClaimedMessage &claim = message.claim;
+    const std::string_view custom = message.rendered("payload.template");
+    EgressRequest request = jsonPost(settings.text("url"), custom.empty() ? claim.payload : std::string(custom));
+    request.method = settings.text("httpMethod");
+    for (const auto &[name, value] : settings.pairs("headers"))
+        setWebhookHeader(request, name, value);
+    setWebhookHeader(request, "Idempotency-Key", claim.nkey);
+    setWebhookHeader(request, "X-MD-Sequence", std::to_string(claim.seq));
+    setWebhookHeader(request, "X-MD-Attempt", std::to_string(claim.attempt + 1));
+    setWebhookHeader(request, "X-MD-Repeat-Possible", claim.doubts > 0 ? "true" : "false");
+
+    request.basicUser = settings.text("username");
+    request.basicPassword = settings.secret("password");
+    if (settings.isSet("authorization_credentials"))
+        setWebhookHeader(request, "Authorization",
+                         settings.text("authorization_scheme") + ' ' + settings.text("authorization_credentials"));
+    if (settings.isSet("hmacConfig.secret"))
+        signWebhook(request, message);
+    request.tlsSkipVerify = settings.isOn("tlsConfig.insecureSkipVerify");
+    request.tlsCaCert = settings.secret("tlsConfig.caCertificate");
+    request.tlsClientCert = settings.secret("tlsConfig.clientCertificate");
+    request.tlsClientKey = settings.secret("tlsConfig.clientKey");
+    return {std::move(request)};
+}
+
+} // namespace mdash

@@ -1,0 +1,81 @@
+"""Message templates are those of Go, with the data and functions of the field, and within bounds."""
+import json
+import pathlib
+
+import pytest
+
+pytestmark = pytest.mark.only_on("sqlite")
+
+TEMPLATES = "/api/v1/provisioning/templates"
+COMMON = {"alertname": "Load", "instance": "x", "a": "1"}
+ALERTS = [{"labels": {**COMMON, "host": "a"}, "startsAt": "2024-05-05T16:07:08.25Z"},
+          {"labels": {**COMMON, "host": "b"}, "startsAt": "2024-05-05T16:07:08.25Z", "endsAt": "2024-05-05T17:09:41Z"}]
+# A template a line, and what text/template of Go 1.26 makes of it with these alerts.
+OF_GO = [json.loads(line) for line in pathlib.Path(__file__).with_name("gotemplates.jsonl").read_text("utf-8").splitlines()]
+
+
+@pytest.fixture(scope="module")
+def api(node):
+    return node.api()
+
+
+def tried(api, text):
+    """The result, or the error."""
+    body = {"name": "file", "template": '{{ define "t" }}' + text + "{{ end }}", "alerts": ALERTS}
+    answer = api("POST", "/api/alertmanager/grafana/config/api/v1/templates/test", json=body).json()
+    [one] = answer["results"] + answer.get("errors", [])
+    return one
+
+
+@pytest.mark.parametrize("text, expected", OF_GO)
+def test_the_language_is_that_of_go(api, text, expected):
+    result = tried(api, text)
+    assert result.get("text", result.get("kind")) == expected, result
+
+
+@pytest.mark.parametrize("text, expected", [
+    ("{{ len .Alerts.Firing }} {{ range .Alerts.Resolved }}{{ .Labels.host }} {{ .Values.B }}{{ end }}", "1 b 22"),
+    ("{{ range .CommonLabels.SortedPairs }}{{ .Name }}={{ .Value }} {{ end }}", "alertname=Load a=1 instance=x "),
+    ('{{ (.CommonLabels.Remove .GroupLabels.Names).SortedPairs.Values | join "+" }}', "1+x"),
+    ('{{ template "slack.default.title" . }}', "[FIRING:1, RESOLVED:1] Load (1 x)"),
+    ('{{ humanize 1234567 }} {{ humanize "0.012" }} {{ humanize1024 2048 }} {{ humanizePercentage 0.1234 }}', "1.235M 12m 2ki 12.34%"),
+    ('{{ humanizeDuration 90061 }}, {{ humanizeDuration 0 }}, {{ parseDuration "90m" | toDuration }}', "1d 1h 1m 1s, 0s, 1h30m0s"),
+    ("{{ humanizeTimestamp 1435065584.128 }}", "2015-06-23 13:19:44.128 +0000 UTC"),
+    ('{{ stripPort "[::1]:9" }} {{ stripPort "a.b:9" }} {{ stripDomain "a.b:9" }} {{ stripDomain "10.0.0.1" }}', "::1 a.b a:9 10.0.0.1"),
+    ('{{ coll.Dict "b" (coll.Slice 1 | coll.Append "\\"") "a" (data.JSON "[null]") | data.ToJSON }}', '{"a":[null],"b":[1,"\\""]}'),
+    ('{{ (tmpl.Exec "webhook.default.payload" . | data.JSON).state }} {{ tmpl.Inline "{{ .arg0 }}" (args 7) }}', "alerting 7"),
+    ("{{ if 0 }}" + "{{ else if 0 }}" * 500 + "{{ else }}long chain{{ end }}", "long chain"),
+], ids=lambda text: text[:40])
+def test_data_and_functions_are_those_of_the_field(api, text, expected):
+    assert tried(api, text) == {"name": "t", "text": expected}
+
+
+@pytest.mark.parametrize("text, reason", [
+    ('{{ template "t" . }}', "deep"),
+    ('{{ tmpl "t" . }}', "deep"),
+    ("{{ range 1000000000 }}x{{ end }}", "it takes"),
+    ('{{ $x := "ab" }}{{ range 99 }}{{ $x = print $x $x }}{{ end }}', "it takes"),
+    ("{{ $x := 1 }}{{ range 99 }}{{ $x = list $x $x }}{{ end }}", "4 MiB"),
+    ("{{ $x := 1 }}{{ range 9999 }}{{ $x = list $x }}{{ end }}", "32 levels"),
+    ('{{ range 999 }}{{ match "(a+)+$" "' + "a" * 50 + '!" }}{{ end }}', "too long"),
+    ("{{ " + "(" * 10000 + " }}", "nested"),
+    ('{{ printf "' + "%.0[1]s" * 10000 + '" . }}', "it takes"),
+    ("{{ 1" + " | not" * 10000 + " }}", "nested"),
+], ids=lambda text: text[:40])
+def test_a_template_that_would_not_end_is_ended(api, text, reason):
+    assert reason in tried(api, text)["message"]
+
+
+def test_what_cannot_be_read_is_refused_with_its_line(api):
+    point = {"name": "p", "type": "email", "settings": {"addresses": "ops@example.org", "subject": "\n\n{{ nope }}"}}
+    for answer in (api("PUT", f"{TEMPLATES}/bad", json={"template": "\n\n{{ nope }}"}),
+                   api("POST", "/api/v1/provisioning/contact-points", json=point)):
+        assert answer.status_code == 400 and 'line 3: there is no function "nope"' in answer.json()["message"]
+
+
+def test_a_saved_template_is_called_and_keeps_an_outdated_version_out(api):
+    first = api("PUT", f"{TEMPLATES}/saved", json={"template": "undefined"}).json()
+    assert tried(api, '{{ template "saved" }}')["text"].strip() == "undefined"
+    assert api("PUT", f"{TEMPLATES}/saved", json={**first, "template": "two"}).status_code == 202
+    assert api("PUT", f"{TEMPLATES}/saved", json={**first, "template": "three"}).status_code == 409
+    assert api("DELETE", f"{TEMPLATES}/saved", params={"version": first["version"]}).status_code == 409

@@ -1,0 +1,177 @@
+"""The services that alerts are sent to, as one server on a free port. It refuses what their documentation does not allow."""
+import dataclasses
+import html
+import http.server
+import json
+import re
+import threading
+import time
+import urllib.parse
+
+from ports import wait_until
+
+KEY = "0123456789abcdef0123456789abcdef"
+
+
+@dataclasses.dataclass
+class Call:
+    path: str  # below /service/name
+    headers: object
+    raw: bytes
+    at: float
+    body: object = None
+    problem: str = ""
+
+
+def fits(text, most):
+    return 0 < len(text.encode("utf-16-le")) // 2 <= most
+
+
+def slack(call):
+    [attachment] = call.body["attachments"]
+    assert fits(attachment["text"], 8000) and re.fullmatch("#[0-9a-fA-F]{6}|good|warning|danger", attachment["color"])
+    if not call.path.startswith("/chat."):
+        return 200, "ok"
+    assert call.headers["Authorization"] == f"Bearer {KEY}" and call.body["channel"]
+    assert call.path == "/chat.postMessage" or (call.path, call.body["channel"]) == ("/chat.update", "C1")
+    return 200, {"ok": True, "channel": "C1", "ts": call.body["ts"] if call.path == "/chat.update" else str(call.at)}
+
+
+def pagerduty(call):
+    event, payload = call.body, call.body["payload"]
+    assert event["routing_key"] == KEY and event["event_action"] in ("trigger", "resolve") and fits(event["dedup_key"], 255)
+    assert fits(payload["summary"], 1024) and payload["source"] and payload["severity"] in ("critical", "error", "warning", "info")
+    assert len(call.raw) <= 512_000
+    return 202, {"status": "success"}
+
+
+def opsgenie(call):
+    alert = call.body
+    assert call.headers["Authorization"] == f"GenieKey {KEY}"
+    if not re.fullmatch(r"/v2/alerts/\w+/close\?identifierType=alias", call.path):
+        assert call.path == "/v2/alerts" and fits(alert["message"], 130) and fits(alert["alias"], 512) and fits(alert["description"], 15000)
+        assert len(alert["tags"]) <= 20 and all(fits(tag, 50) for tag in alert["tags"])
+        assert sum(len(name + text) for name, text in alert["details"].items()) <= 8000
+    return 202, {"result": "Request will be processed"}
+
+
+def teams(call):
+    [card] = call.body["attachments"]
+    assert call.body["type"] == "message" and card["contentType"] == "application/vnd.microsoft.card.adaptive"
+    assert card["content"]["type"] == "AdaptiveCard" and fits(call.raw.decode(), 14 * 1024)
+    return 200, "1"
+
+
+def discord(call):
+    [embed] = call.body["embeds"]
+    assert fits(call.body["content"], 2000) and fits(embed["title"], 256) and 0 <= embed["color"] <= 0xFFFFFF
+    return 204, ""
+
+
+def telegram(call):
+    text, mode = call.body["text"], call.body.get("parse_mode")
+    assert call.path == f"/bot1:{KEY}/sendMessage" and call.body["chat_id"] and mode in (None, "HTML", "Markdown", "MarkdownV2")
+    bare = re.sub(r"<(b|i|code)>(.*?)</\1>", r"\2", text) if mode == "HTML" else re.sub(r"\\.", "x", text) if mode else text
+    if mode and re.search({"HTML": r"[<>]|&(?!#?\w+;)", "Markdown": r"[_\[]", "MarkdownV2": r"[-.!=(){}#+]"}[mode], bare):
+        return 400, {"ok": False, "error_code": 400, "description": "Bad Request: can't parse entities"}
+    assert fits(html.unescape(bare) if mode == "HTML" else bare, 4096)
+    return 200, {"ok": True}
+
+
+def alertmanager(call):
+    assert call.path == "/api/v2/alerts" and call.body
+    for alert in call.body:
+        assert alert["startsAt"] <= alert["endsAt"]
+        assert all(re.fullmatch(r"[a-zA-Z_]\w*", name, re.ASCII) for name in {**alert["labels"], **alert["annotations"]})
+    return 200, ""
+
+
+def pushover(call):
+    form = call.body
+    assert form["token"] == form["user"] == KEY and fits(form["message"], 1024) and fits(form["title"], 250) and fits(form["url"], 512)
+    assert form["priority"] != "2" or (int(form["retry"]) >= 30 and int(form["expire"]) <= 10800)
+    return 200, {"status": 1}
+
+
+def victorops(call):
+    assert call.body["message_type"] in ("CRITICAL", "WARNING", "INFO", "RECOVERY") and call.body["entity_id"]
+    assert fits(call.body["state_message"], 20480)
+    return 200, {"result": "success"}
+
+
+def googlechat(call):
+    assert len(call.raw) <= 32_000 and call.body["cardsV2"][0]["card"]["sections"][0]["widgets"][0]["textParagraph"]["text"]
+    return 200, {"name": "spaces/a/messages/b"}
+
+
+def webhook(call):
+    assert call.headers["Idempotency-Key"] and len(call.raw) <= 1 << 20
+    return 200, ""
+
+
+# By type of integration: its contract, the setting for its address, the path of that, and what else it needs.
+SERVICES = {
+    "slack": (slack, "endpointUrl", "/chat.postMessage", {"token": KEY, "recipient": "#ops"}),
+    "pagerduty": (pagerduty, "url", "/v2/enqueue", {"integrationKey": KEY}),
+    "opsgenie": (opsgenie, "apiUrl", "/v2/alerts", {"apiKey": KEY}),
+    "teams": (teams, "url", "", {}),
+    "discord": (discord, "url", f"/{KEY}", {}),
+    "telegram": (telegram, "apiUrl", "", {"bottoken": f"1:{KEY}", "chatid": -100123}),
+    "prometheus-alertmanager": (alertmanager, "url", "", {}),
+    "pushover": (pushover, "apiUrl", "/1/messages.json", {"apiToken": KEY, "userKey": KEY}),
+    "victorops": (victorops, "url", f"/{KEY}", {}),
+    "googlechat": (googlechat, "url", f"/?key={KEY}", {}),
+    "webhook": (webhook, "url", "", {}),
+}
+
+
+class Handler(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):  # noqa: N802, the library's name
+        kind, name, path = re.fullmatch("/([^/]+)/([^/]+)(.*)", self.path).groups()
+        call = Call(path, self.headers, self.rfile.read(int(self.headers["Content-Length"])), time.time())
+        try:
+            is_json = "json" in self.headers["Content-Type"]
+            call.body = json.loads(call.raw) if is_json else dict(urllib.parse.parse_qsl(call.raw.decode()))
+            answer = SERVICES[kind][0](call)
+        except (AssertionError, LookupError, ValueError) as error:
+            call.problem = f"against the contract of {kind}: {error!r}"
+            answer = 400, call.problem
+        calls = self.server.calls.setdefault(name, [])
+        status, body, *headers = self.server.answers.get((name, len(calls)), answer)
+        calls.append(call)
+        data = (body if isinstance(body, str) else json.dumps(body)).encode()
+        self.send_response_only(status)
+        for header in [("Content-Length", len(data)), *headers]:
+            self.send_header(*header)
+        self.end_headers()
+        self.wfile.write(data)
+
+
+class Services(http.server.ThreadingHTTPServer):
+    """Use as a context manager. `calls` are by name of the integration. `answers[name, number of the call]` is said in place of the
+    usual: status, body, and headers as pairs."""
+    request_queue_size = 64
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.calls, self.answers = {}, {}
+
+    def __enter__(self):
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+        return self
+
+    def __exit__(self, *_):
+        self.shutdown()
+        self.server_close()
+
+    def url(self, kind, name):
+        return f"http://127.0.0.1:{self.server_port}/{kind}/{name}"
+
+    def integration(self, kind, name, **settings):
+        """One that sends here."""
+        _, address, path, needed = SERVICES[kind]
+        return {"uid": name, "type": kind, "settings": {address: self.url(kind, name) + path, **needed, **settings}}
+
+    def wait_for(self, name, count, seconds=40):
+        wait_until(lambda: len(self.calls.get(name, [])) >= count, seconds, f"{count} calls of {name}")
+        return self.calls[name]
