@@ -7,6 +7,7 @@
 #include "features/alerting/evaluation/evaluationfeature.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/integrations/integrationsfeature.h"
+#include "features/alerting/legacy/legacyalertingfeature.h"
 #include "features/alerting/rehearsal/rehearsalfeature.h"
 #include "features/alerting/rules/ruleeditorfeature.h"
 #include "features/alerting/trial/alerttrialfeature.h"
@@ -44,7 +45,7 @@ struct WorkerFeatureParts final
                DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker,
                AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker,
                RehearsalWorker, PanelsWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertTrialWorker,
-               IntegrationsWorker, LicenceWorker, FrontendWorker>
+               IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, FrontendWorker>
 {
     using PartList::PartList;
 };

@@ -57,7 +57,10 @@ void writeLegacyAlert(JsonWriter &json, const LegacyAlert &alert, const QString 
     if (alert.standing.state.health == "nodata")
         json.member("noData", true);
     json.key("evalMatches").beginArray();
-    for (const auto &[name, value] : readAlertValues(alert.values))
+    auto values = readAlertValues(alert.values);
+    if (const std::string &condition = alert.standing.rule.condition; values.contains(condition + '0')) // of classic conditions
+        std::erase_if(values, [&](const auto &each) { return each.first == condition || !each.first.starts_with(condition); });
+    for (const auto &[name, value] : values)
         json.beginObject().member("metric", name).member("value", value).endObject();
     json.endArray().endObject();
 }

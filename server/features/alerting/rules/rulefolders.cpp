@@ -51,6 +51,8 @@ Result<RuleFolders::Folder> RuleFolders::find(const Principal &caller, const QSt
     });
     if (!found)
         return tl::unexpected(found.error());
+    if (!*found && least == Right::View && uidOrTitle.toLower() == generalRuleFolder)
+        return Folder{generalRuleFolder, u"General"_s}; // each of its rules has rights of its own
     if (!*found)
         return fail(ErrorCode::NotFound, u"there is no folder \"%1\""_s.arg(uidOrTitle), u"alerting.folderNotFound"_s);
     return require(caller, (*found)->uid, least).map([&] { return **found; });
