@@ -39,14 +39,15 @@ bool isWorseThanAcknowledged(const Acknowledgement &acknowledged, const AlertIns
 }
 
 /// True if that changes @p silence.
-bool followInstance(Silence &silence, Acknowledgement &acknowledged, const AlertInstance &instance, qint64 now)
+bool followInstance(Silence &silence, Acknowledgement &acknowledged, const AlertInstance &instance, qint64 now, bool isMissingWell)
 {
     const qint64 before = silence.endsAt;
     if (instance.isFiring()) {
         acknowledged.hasWorsened = isWorseThanAcknowledged(acknowledged, instance);
         silence.endsAt = acknowledged.hasWorsened ? now : silence.startsAt + Acknowledgement::longest;
     } else {
-        const bool isGone = instance.state == AlertState::Pending || !instance.reason.empty();
+        const bool isGone = instance.state == AlertState::Pending || instance.reason == "Paused" || instance.reason == "Error" ||
+                            (instance.reason == "MissingSeries" && !isMissingWell);
         silence.endsAt = std::min(before, now + (isGone ? acknowledged.idleMs : 0));
     }
     return silence.endsAt != before;
@@ -80,7 +81,8 @@ Result<std::vector<Silence>> SilencesStore::forFlush(OrgId orgId, qint64 now)
                   {orgId, now - week, now, now});
 }
 
-Result<void> SilencesStore::followAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed)
+Result<void> SilencesStore::followAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
+                                               bool isMissingWell)
 {
     if (changed.empty())
         return {};
@@ -92,7 +94,8 @@ Result<void> SilencesStore::followAcknowledged(OrgId orgId, const QString &ruleU
         return tl::unexpected(time.error());
     for (Silence &silence : *silences) {
         const auto instance = std::ranges::find_if(changed, [&](const AlertInstance *each) { return silence.covers(*each); });
-        if (instance == changed.end() || !silence.acknowledgement || !followInstance(silence, *silence.acknowledgement, **instance, *time))
+        if (instance == changed.end() || !silence.acknowledgement ||
+            !followInstance(silence, *silence.acknowledgement, **instance, *time, isMissingWell))
             continue;
         if (auto stored = put(orgId, silence); !stored)
             return stored;

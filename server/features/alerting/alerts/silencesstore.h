@@ -20,7 +20,9 @@ public:
     [[nodiscard]] Result<std::vector<Silence>> forFlush(OrgId orgId, qint64 now);
     /// Ends the acknowledgements of @p changed instances of a rule that have resolved or got worse; lets those run out whose instance is
     /// gone.
-    Result<void> followAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed);
+    /// @p isMissingWell: the rule says by leaving a series out that it has resolved.
+    Result<void> followAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
+                                    bool isMissingWell);
     /// Inserts or replaces it; updatedAt is the database's time.
     Result<void> put(OrgId orgId, const Silence &silence);
     /// Forgets what ended before @p endedBefore.

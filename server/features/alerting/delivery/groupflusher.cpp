@@ -90,6 +90,7 @@ std::string messageKey(const QString &clusterId, const QString &integrationUid, 
 
 Result<GroupFlusher::DueGroups> GroupFlusher::findDue(Millis patience)
 {
+    m_inhibiting.clear();
     DueGroups due;
     return m_database
         .forEach(
@@ -137,8 +138,17 @@ Result<std::vector<Labels>> GroupFlusher::readFiring(const Group &group, const N
 {
     if (config.inhibitRules.empty())
         return std::vector<Labels>();
-    return m_database.select(u"SELECT labels FROM alert_instance WHERE org_id = ? AND state NOT IN ('Normal', 'Pending')"_s, {group.orgId},
-                             [](const Row &row) { return readLabels(row.utf8(0)); });
+    const std::pair key(group.orgId, config.version);
+    if (const auto known = m_inhibiting.find(key); known != m_inhibiting.end())
+        return known->second;
+    std::vector<Labels> sources;
+    return m_database
+        .forEach(u"SELECT labels FROM alert_instance WHERE org_id = ? AND state NOT IN ('Normal', 'Pending')"_s, {group.orgId},
+                 [&](const Row &row) {
+                     if (Labels labels = readLabels(row.utf8(0)); mayInhibit(config, labels))
+                         sources.push_back(std::move(labels));
+                 })
+        .map([&] { return m_inhibiting[key] = std::move(sources); });
 }
 
 Result<std::optional<FlushedGroup>> GroupFlusher::flush(const std::string &groupId)

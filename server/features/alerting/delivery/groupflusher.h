@@ -90,6 +90,8 @@ private:
     Database &m_database;
     ToldStore m_told{m_database};
     const FlushNode m_node;
+    /// Labels of what fires and may inhibit, by organisation and version of its policies. Read once for the groups of a findDue().
+    std::map<std::pair<OrgId, qint64>, std::vector<Labels>> m_inhibiting;
 };
 
 /// The same decision has the same key on each node, also after the database lost commits; another content has another key.

@@ -93,7 +93,9 @@ Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationC
         .and_then([&] { return writeInstances(record); })
         .and_then([&] { return grouping.join(); })
         .and_then([&] { return writeTransitions(record); })
-        .and_then([&] { return SilencesStore(m_database).followAcknowledged(record.orgId, record.ruleUid, record.instances); });
+        .and_then([&] {
+            return SilencesStore(m_database).followAcknowledged(record.orgId, record.ruleUid, record.instances, record.isMissingWell);
+        });
 }
 
 Result<bool> AlertRecorder::record(const ShardHold &hold, const AlertRecord &record, const NotificationConfig &config)

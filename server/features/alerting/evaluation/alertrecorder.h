@@ -27,6 +27,7 @@ struct AlertRecord
     std::vector<AlertTransition> transitions;
     bool isRegrouped = false; // the policies or the rule are newer than those that its instances are grouped by
     OwnRoutes routes;
+    bool isMissingWell = false; // a series that is left out has resolved, as in Prometheus' rules
 };
 
 /// Writes states of rules, and wakes the groups that have to be told. One per thread that needs it.

@@ -179,7 +179,8 @@ Result<bool> TrackedRule::apply(const Writing &writing, AlertProgress progress, 
                            std::move(progress.transitions),
                            held.state.version > 0 &&
                                (writing.config.version > held.state.configVersion || rule.version != held.state.ruleVersion),
-                           writing.rule->settings.routes};
+                           writing.rule->settings.routes,
+                           writing.rule->settings.missingEvaluations == 1};
         for (const std::string &hash : held.unwritten) {
             if (const auto one = progress.instances.find(hash); one != progress.instances.end())
                 record.instances.push_back(&one->second);

@@ -94,8 +94,7 @@ void GroupReplay::apply(const ReplayedChange &change)
     const AlertInstance &instance = change.instance;
     const quint64 hash = toldHashOf(instance);
     m_inhibiting.erase(hash);
-    if (instance.isFiring() &&
-        std::ranges::any_of(m_config.inhibitRules, [&](const InhibitRule &rule) { return matchesAll(rule.source, instance.labels); }))
+    if (instance.isFiring() && mayInhibit(m_config, instance.labels))
         m_inhibiting.emplace(hash, instance.labels);
     for (const AlertGroupKey &key : groupsOf(m_config, instance.labels, change.routes)) {
         const auto found = m_groups.find(key.groupId);

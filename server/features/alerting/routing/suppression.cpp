@@ -59,6 +59,11 @@ std::vector<std::size_t> Inhibitors::of(const Labels &labels) const
     return places;
 }
 
+bool mayInhibit(const NotificationConfig &config, const Labels &labels)
+{
+    return std::ranges::any_of(config.inhibitRules, [&](const InhibitRule &rule) { return matchesAll(rule.source, labels); });
+}
+
 std::optional<QuietTiming> quietTiming(const NotificationConfig &config, const NotificationRoute &route, qint64 instant)
 {
     const auto holds = [&](const std::string &name) {

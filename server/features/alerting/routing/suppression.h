@@ -58,6 +58,9 @@ private:
     std::vector<std::map<std::vector<std::string_view>, Sources>> m_sources; // by rule and by the values that have to be equal
 };
 
+/// Whether an alert with @p labels is the source of any inhibit rule.
+[[nodiscard]] bool mayInhibit(const NotificationConfig &config, const Labels &labels);
+
 struct QuietTiming
 {
     bool isMute = true; // else it is an active timing that does not hold
