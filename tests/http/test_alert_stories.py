@@ -8,9 +8,8 @@ from alertscene import ALERTMANAGER, PROVISIONING, AlertScene, threshold_rule
 from faultproxy import FaultProxy
 from node import PASSWORD
 from ports import free_port, wait_until
-from processes import Process
 from receiver import Receiver
-from scriptedprometheus import ScriptedPrometheus
+from scriptedprometheus import ScriptedPrometheus, empty_prometheus
 
 FIRING = ["plain", "own", "sticky", "silenced", "muted", "cause", "effect", "pending", "calmed", "worse", "late", "refused", "eu1", "eu2"]
 
@@ -46,13 +45,8 @@ def amtool(scene, *words):
 
 @pytest.fixture(scope="module")
 def store(tmp_path_factory):
-    """A real Prometheus that takes samples."""
-    folder, address = tmp_path_factory.mktemp("store"), f"127.0.0.1:{free_port()}"
-    process = Process(["prometheus", "--config.file=/dev/null", f"--storage.tsdb.path={folder}/data", f"--web.listen-address={address}",
-                       "--web.enable-remote-write-receiver"], folder / "log")
-    process.start()
-    yield f"http://{address}"
-    process.kill()
+    with empty_prometheus(tmp_path_factory.mktemp("store")) as url:
+        yield url
 
 
 @pytest.fixture(scope="module")

@@ -39,8 +39,8 @@ class AlertScene:
         self.call("POST", f"{ALERTMANAGER}/config/api/v1/alerts",
                   {"alertmanager_config": {"route": self.policies, "receivers": receivers, **more}})
 
-    def put_rules(self, rules, group="all"):
-        self.call("PUT", f"{PROVISIONING}/folder/ops/rule-groups/{group}", {"interval": 10, "rules": rules})
+    def put_rules(self, rules, group="all", interval=10):
+        self.call("PUT", f"{PROVISIONING}/folder/ops/rule-groups/{group}", {"interval": interval, "rules": rules})
 
     def told(self, name, count=0, seconds=45, **labels):
         """The messages about alerts of that name, once there are `count`."""

@@ -1,9 +1,27 @@
 """A Prometheus whose expressions have the values that a test gives them, and which remembers what they were at any time."""
+import contextlib
 import http.server
 import json
 import threading
 import time
 import urllib.parse
+
+from ports import accepts, free_port, wait_until
+from processes import Process
+
+
+@contextlib.contextmanager
+def empty_prometheus(folder):
+    """The address of a real one that scrapes nothing and takes samples."""
+    port = free_port()
+    process = Process(["prometheus", "--config.file=/dev/null", f"--storage.tsdb.path={folder}/data",
+                       f"--web.listen-address=127.0.0.1:{port}", "--web.enable-remote-write-receiver"], folder / "prometheus.log")
+    process.start()
+    try:
+        wait_until(lambda: accepts(port), 30, "Prometheus listens")
+        yield f"http://127.0.0.1:{port}"
+    finally:
+        process.kill()
 
 
 class ScriptedPrometheus:

@@ -30,7 +30,6 @@ void AlertmanagerRoutes::declare(Router &router)
     router.add({Method::Get, base + "/receivers", read, 1_KiB, handler(this, &AlertmanagerRoutes::receivers)});
     router.add({Method::Get, "/api/alertmanager/grafana/config/api/v1/receivers", Access::to("alert.notifications:read"), 1_KiB,
                 handler(this, &AlertmanagerRoutes::contactPoints)});
-    router.add({Method::Get, "/api/v1/ngalert", read, 1_KiB, handler(this, &AlertmanagerRoutes::choice)});
     router.add({Method::Get, base + "/status", read, 1_KiB, handler(this, &AlertmanagerRoutes::status)});
 }
 
@@ -166,12 +165,6 @@ Result<Response> AlertmanagerRoutes::contactPoints(const Request &, const Princi
         }
         json.endArray();
     }));
-}
-
-/// Alerts go to the contact points of the cluster itself.
-Result<Response> AlertmanagerRoutes::choice(const Request &, const Principal &)
-{
-    return Response::json(R"({"alertmanagersChoice":"internal","numExternalAlertmanagers":0})");
 }
 
 Result<Response> AlertmanagerRoutes::status(const Request &, const Principal &caller)

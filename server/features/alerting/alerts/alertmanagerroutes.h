@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// `/api/alertmanager/grafana/api/v2/` alerts, alerts/groups, receivers and status, and `/api/v1/ngalert`. One per worker.
+/// `/api/alertmanager/grafana/api/v2/` alerts, alerts/groups, receivers and status. One per worker.
 class AlertmanagerRoutes
 {
 public:
@@ -22,7 +22,6 @@ private:
     Result<Response> groups(const Request &request, const Principal &caller);
     Result<Response> receivers(const Request &request, const Principal &caller);
     Result<Response> contactPoints(const Request &request, const Principal &caller);
-    Result<Response> choice(const Request &request, const Principal &caller);
     Result<Response> status(const Request &request, const Principal &caller);
     Result<FiringAlerts> wanted(const Request &request, const Principal &caller);
     void write(JsonWriter &json, const ActiveAlert &alert, qint64 now) const;

@@ -1,0 +1,125 @@
+#!/usr/bin/env python3
+"""What alerting costs and how quick it is, on real nodes of the release preset (MDASH_SERVER names another). Each part takes minutes."""
+import argparse
+import datetime
+import pathlib
+import statistics
+import sys
+import tempfile
+import threading
+import time
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from alertscene import AlertScene, threshold_rule
+from cluster import Cluster, own_database_server
+from http_requests import cpu_seconds
+from metrics import metric
+from node import Node
+from ports import wait_until
+from receiver import Receiver
+from scriptedprometheus import ScriptedPrometheus, empty_prometheus
+
+
+def p99(values):
+    return statistics.quantiles(values, n=100, method="inclusive")[98]
+
+
+def timed(call):
+    begin = time.monotonic()
+    return call(), time.monotonic() - begin
+
+
+def asking(name, model, **more):
+    rule = threshold_rule(name, **more)
+    rule["data"][0]["model"] = model
+    return rule
+
+
+def rehearse_a_week(scene):
+    for kind in ("instant", "range"):
+        rule = asking("daily", {"expr": "vector(time() % 86400)", kind: True}, above=80_000)
+        body = {"from": "now-7d", "rule": rule, "intervalSeconds": 60}
+        report, seconds = timed(lambda body=body: scene.call("POST", "/api/alerting/rehearse", body))
+        print(f"rehearsal of 7 days at 1 min, {kind} query: {seconds:.2f} s, {report['queries']} queries, {len(report['after'])} messages")
+
+
+def evaluate_many(scene):
+    for group in range(500):
+        rules = [asking(f"r{number}", {"expr": f"vector(-{number})", "instant": True}) for number in range(group * 20, group * 20 + 20)]
+        scene.put_rules(rules, f"g{group}", interval=60)
+    time.sleep(30)
+    node, lateness = scene.node, []
+    cpu, done = cpu_seconds([node.process.pid]), metric(node, "md_alert_evaluations_total")
+    for _ in range(60):
+        time.sleep(1)
+        lateness.append(metric(node, "md_alert_behind_seconds"))
+    cpu, done = cpu_seconds([node.process.pid]) - cpu, metric(node, "md_alert_evaluations_total") - done
+    print(f"10,000 rules at 60 s: {cpu / 60:.3f} core, {cpu / done * 1e6:.0f} µs for each of {done:.0f}, p99 late {p99(lateness):.2f} s")
+    pages = [timed(lambda: scene.call("GET", "/api/alerting/rules", offset=5_000))[1] for _ in range(9)]
+    print(f"a page of their list: {statistics.median(pages) * 1e3:.0f} ms, the first {pages[0] * 1e3:.0f} ms")
+
+
+def one_node(folder):
+    """On SQLite with a real Prometheus; each rule has a query of its own."""
+    with empty_prometheus(folder) as url:
+        node = Node().start()
+        try:
+            scene = AlertScene(node, None, prom=url)
+            rehearse_a_week(scene)
+            evaluate_many(scene)
+        finally:
+            node.remove()
+
+
+def follow_shards(cluster):
+    first, second, witness = cluster.nodes
+
+    def holders():
+        return {group["node"] for group in witness.api()("GET", "/api/alerting/shards").json()["groups"]}
+    ending = threading.Thread(target=first.stop)
+    ending.start()
+    print(f"hand-over: {wait_until(lambda: not holders() & {'', first.name}, 30, 'hand-over'):.2f} s")
+    ending.join()
+    second.kill()
+    print(f"take-over: {wait_until(lambda: holders() == {witness.name}, 30, 'take-over'):.1f} s")
+
+
+def three_nodes(folder, database, mode):
+    """200 rules every 10 s that begin to fire together, each with a message of its own."""
+    names, settings = [f"r{number}" for number in range(200)], {"unified_alerting.evaluation_mode": mode}
+    with own_database_server(database) as server, Cluster(server, balancer=None, settings=settings) as cluster, \
+            ScriptedPrometheus() as source, Receiver(folder / "receiver") as receiver:
+        source.set(**dict.fromkeys(names, 0))
+        scene = AlertScene(cluster.nodes[0], receiver, prom=source.url)
+        scene.configure({"all": [{}]}, [{"group_wait": "1s", "group_interval": "5m"}])
+        for first in range(0, 200, 5):
+            scene.put_rules([threshold_rule(name) for name in names[first:first + 5]], f"g{first}")
+        known = wait_until(lambda: all(metric(node, "grafana_alerting_schedule_alert_rules") == 200 for node in cluster.nodes), 9, "rules")
+        print(f"an edit is on all nodes after {known:.1f} s")
+        time.sleep(40)
+
+        def totals():
+            return [sum(metric(node, name) for node in cluster.nodes) for name in ("md_queries_total", "md_db_statements_total")]
+        before = totals()
+        time.sleep(30)
+        quiet = totals()
+        print(f"quiet: {(quiet[0] - before[0]) / 600:.2f} queries an evaluation, {(quiet[1] - before[1]) / 30:.1f} statements a second")
+        source.set(**dict.fromkeys(names, 10))
+        time.sleep(30)
+        print(f"{(totals()[1] - 2 * quiet[1] + before[1]) / 200:.1f} statements to record, decide and send one change")
+        delays = [each["at"] + time.time() - time.monotonic() - 1
+                  - datetime.datetime.fromisoformat(each["body"]["alerts"][0]["startsAt"]).timestamp() for each in receiver.wait_for(200)]
+        print(f"from the tick to the message, beyond the group wait: p50 {statistics.median(delays):.2f} s, p99 {p99(delays):.2f} s")
+        follow_shards(cluster)
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("database", choices=["sqlite", "postgres", "mysql"], help="sqlite: one node with many rules; else three nodes")
+    parser.add_argument("--mode", choices=["all", "shard", "single"], default="shard")
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as scratch:
+        if options.database == "sqlite":
+            one_node(pathlib.Path(scratch))
+        else:
+            three_nodes(pathlib.Path(scratch), options.database, options.mode)
