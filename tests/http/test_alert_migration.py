@@ -53,7 +53,7 @@ receivers:
     opsgenie_configs: [{api_key: not-to-be-shown, api_url: "http://127.0.0.1:9/"}]
     sns_configs: [{topic_arn: topic}]
 time_intervals: [{name: past, time_intervals: [{years: [2020]}]}]
-inhibit_rules: [{source_match: {severity: critical}, target_matchers: ['path =~ "a\\\\.b"'], equal: [host]}]
+inhibit_rules: [{source_match: {on call: "yes"}, target_matchers: ['path =~ "a\\\\.b"'], equal: [host]}]
 """
 FILES = {"rules.yml": RULES, "alertmanager.yml": ALERTMANAGER, "ops.tmpl": '{{ define "slack.default.text" }}{{ .Status }}{{ end }}'}
 COUNTS = {"rules": 2, "recordingRules": 1, "contactPoints": 1, "policies": 2, "timings": 1, "templates": 1, "inhibitRules": 1}
@@ -131,6 +131,8 @@ def test_an_import_takes_over_what_it_can_and_names_the_rest(org):
     assert rules["disk:sum"]["record"] == {"metric": "disk:sum", "from": "query"}
     [child] = config["alertmanager_config"]["route"]["routes"]
     assert child["object_matchers"] == [["code", "=", "500"], ["env", "!=", "dev"], ["team", "=~", "a|b"]] and child["continue"]
+    [inhibition] = config["alertmanager_config"]["inhibit_rules"]
+    assert inhibition == {"source_matchers": ['"on call"="yes"'], "target_matchers": [r'path=~"a\\.b"'], "equal": ["host"]}
     points = {one["type"]: one for one in org("GET", f"{PROVISIONING}/contact-points?name=ops")}
     assert points["slack"]["settings"] == {"recipient": "#ops", "url": "[REDACTED]", "text": '{{ template "slack.default.text" . }}'}
     assert points["slack"]["disableResolveMessage"]
@@ -226,15 +228,30 @@ def test_posted_alerts_are_told_once_follow_new_policies_and_end(node, org, rece
     assert told(receiver, "/posted") == [("ByHand", "firing"), ("Often", "firing"), ("Often", "resolved")]
 
 
-def test_a_trial_that_is_given_up_leaves_nothing(org):
-    before = org("GET", CONFIG)["alertmanager_config"]
+def test_a_trial_inhibits_nothing_else_and_leaves_nothing_when_it_is_given_up(org):
+    inhibition = {"source_matchers": ['alertname="Tried"'], "target_matchers": ['alertname="Own"'], "equal": []}
+    before = {**org("GET", CONFIG)["alertmanager_config"], "inhibit_rules": [inhibition]}
+    org("POST", CONFIG, {"alertmanager_config": before})
+    org("POST", ALERTS, [alert("Own")])
     trial = org.take(FILES, TRIAL)
     assert counts(trial["report"]) == COUNTS and org.rules()["disk:sum"]["isPaused"]
     assert requests.post(trial["alertsUrl"], json=[alert("Tried")], timeout=10).ok
+    assert [each["status"]["state"] for each in org("GET", ALERTS)] == ["active", "active"]
     org("DELETE", TRIAL)
-    assert org.rules() == {} and org("GET", CONFIG)["alertmanager_config"] == {**before, "inhibit_rules": []}
-    assert org("GET", TRIAL)["state"] == "none" and org("GET", ALERTS) == []
+    assert org.rules() == {} and org("GET", CONFIG)["alertmanager_config"] == before
+    assert org("GET", TRIAL)["state"] == "none" and [each["labels"] for each in org("GET", ALERTS)] == [{"alertname": "Own"}]
     assert requests.post(trial["alertsUrl"], json=[alert("Tried")], timeout=10).status_code == 401
+
+
+def test_prometheus_yml_gives_the_interval_and_the_external_labels(org):
+    rules = "groups: [{name: g, rules: [{alert: A, expr: up, annotations: {where: '{{ $externalLabels.site }}'}}]}]"
+    report = org.take({"rules.yml": rules, "broken.tmpl": '{{ define "open" }}',
+                       "prometheus.yml": "global: {evaluation_interval: 30s, external_labels: {site: eu}}\nrule_files: []"})
+    assert [len(file["notes"]) for file in report["files"]] == [0, 1, 0]
+    form = org("GET", f"/api/alerting/rules/{org.rules()['A']['uid']}")
+    form["rule"]["data"][0].update(datasourceUid="__expr__", model={"type": "math", "expression": "1"})
+    [instance] = org("POST", "/api/alerting/preview", {"rule": form["rule"]})["instances"]
+    assert (form["intervalSeconds"], instance["labels"]["site"], instance["annotations"]["where"]) == (30, "eu", "eu")
 
 
 @pytest.fixture

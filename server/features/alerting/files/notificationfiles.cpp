@@ -2,6 +2,7 @@
 
 #include "features/alerting/files/alertingyaml.h"
 #include "features/alerting/import/alertorigin.h"
+#include "features/alerting/templates/templatelibrary.h"
 #include "features/provisioning/provisionedkind.h"
 #include "features/provisioning/yamlfields.h"
 
@@ -139,7 +140,8 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
         }
         for (const MessageTemplate &text : wanted.templates) {
             marks.templates.append(text.name);
-            note(u"template "_s + text.name, m_notifications.setTemplate(caller, text, file));
+            note(u"template "_s + text.name,
+                 checkTemplate({}, text.text).and_then([&] { return m_notifications.setTemplate(caller, text, file); }));
         }
         for (const QString &name : wanted.emptyContactPoints)
             note(u"contact point "_s + name, addEmptyContactPoint(m_notifications, caller, name));

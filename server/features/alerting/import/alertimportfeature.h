@@ -12,6 +12,7 @@ struct AlertImportWorker
     AlertImportWorker(WorkerBase &worker, Needs needs)
         : means{worker.database,
                 needs.get<AlertingWorker>().configs,
+                needs.get<AlertingWorker>().notifications,
                 needs.get<AlertingWorker>().rules,
                 needs.get<AlertingWorker>().groups,
                 needs.get<FoldersWorker>().service,

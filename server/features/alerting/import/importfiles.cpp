@@ -50,7 +50,9 @@ Result<QString> readImportDocument(const ImportReading &reading, const YamlValue
     if (!isPacked && (resource == "ConfigMap"_L1 || resource == "Secret"_L1))
         return readPackedFiles(reading, root, resource == "Secret"_L1);
     if (root.isList() || resource.endsWith("List"_L1)) {
-        QString kind = u"unknown"_s;
+        Result<QString> kind = fail(ErrorCode::InvalidInput, u"expected a list of things about alerting, got none of them"_s);
+        if (root.isList() && root.elements().empty()) // as an API lists nothing
+            return u"grafana"_s;
         for (const YamlValue &item : reading.list(root.isList() ? root : root["items"])) {
             if (const auto read = readImportDocument(reading, item, isPacked); read)
                 kind = *read;

@@ -1,6 +1,7 @@
 #include "features/alerting/import/inhibitionmerge.h"
 
 #include "api/describedjson.h"
+#include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/routing/policyjson.h"
@@ -12,12 +13,22 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
+/// As parseMatchers() reads it back.
+std::string inhibitMatcherText(const LabelMatcher &matcher)
+{
+    const auto inQuotes = [](const std::string &text) {
+        return '"' + QByteArray::fromStdString(text).replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n").toStdString() + '"';
+    };
+    const std::string label = std::ranges::all_of(matcher.label, isWord) ? matcher.label : inQuotes(matcher.label);
+    return label + std::string(textOf(matcher.op)) + inQuotes(matcher.value);
+}
+
 std::string inhibitRuleJson(const InhibitRule &rule)
 {
     std::map<std::string, std::vector<std::string>> members{{"equal", rule.equal}};
     for (const auto &[name, matchers] : {std::pair("source_matchers", &rule.source), std::pair("target_matchers", &rule.target)}) {
         for (const LabelMatcher &each : *matchers)
-            members[name].push_back(each.label + std::string(textOf(each.op)) + jsonOf(each.value));
+            members[name].push_back(inhibitMatcherText(each));
     }
     return jsonOf(members);
 }

@@ -6,8 +6,9 @@
 #include "features/alerting/import/inhibitionmerge.h"
 #include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/notificationcheck.h"
-#include "features/alerting/routing/policyjson.h"
+#include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "features/alerting/templates/templatelibrary.h"
 
 #include <algorithm>
 
@@ -17,14 +18,6 @@ namespace mdash {
 namespace {
 
 const QString changedSinceImport = u"it was changed here since it was imported"_s;
-
-std::string mergedPolicyJson(const NotificationPolicy &policy)
-{
-    std::string text;
-    JsonWriter json(text);
-    writePolicy(json, policy);
-    return text;
-}
 
 // Kind, name and content, for ImportOrigin.
 QStringList importedThing(const MuteTiming &timing)
@@ -51,7 +44,7 @@ QStringList importedThing(const StoredContactPoint &point)
 QStringList importedThing(NotificationPolicy tree)
 {
     std::erase_if(tree.routes, [](const NotificationPolicy &each) { return !originOfBranch(each).isEmpty(); });
-    return {u"tree"_s, originOfBranch(tree), fromUtf8(mergedPolicyJson(tree))};
+    return {u"tree"_s, originOfBranch(tree), fromUtf8(policyText(tree))};
 }
 
 bool isUntouchedDefault(const QStringList &thing)
@@ -99,7 +92,7 @@ bool NotificationsMerge::put(std::vector<Named> &present, Named wanted, const Im
 {
     constexpr qsizetype longestName = 170; // leaves room for a suffix
     const QString name = wanted.name;
-    if (name.isEmpty() || name.size() > longestName || !m_put.insert(importedThing(wanted).first(2)).second) {
+    if (name.isEmpty() || name.size() > longestName || name.contains(QChar(0)) || !m_put.insert(importedThing(wanted).first(2)).second) {
         m_all.leaveOut(place,
                        u"name: expected 1 to %1 characters that the files give to no other, got \"%2\""_s.arg(longestName).arg(name));
         return false;
@@ -177,6 +170,8 @@ void NotificationsMerge::addTemplates()
         const auto taken = std::ranges::find_if(names, [&](const QString &name) { return peoples.contains(name); });
         if (std::ranges::count(m_document.templates, text.text, &MessageTemplate::text) > 0)
             ++m_all.report.templates;
+        else if (const auto readable = checkTemplate({}, text.text); !readable)
+            m_all.leaveOut(place, readable.error().detail);
         else if (taken != names.end())
             m_all.leaveOut(place, u"\"%1\" is defined by the template \"%2\" already"_s.arg(*taken, peoples[*taken]));
         else if (m_isWithheld && tellsOthers && std::ranges::any_of(names, shapesDefaultMessages))
@@ -236,7 +231,7 @@ void NotificationsMerge::linkRule(Imported<AlertRule> &rule)
     std::vector<RawJson> routes;
     for (NotificationPolicy &route : *settings->routes) {
         link(route, rule.place);
-        routes.push_back({mergedPolicyJson(route)});
+        routes.push_back({policyText(route)});
     }
     std::string &others = rule.value.otherSettings;
     if (!rawMember(others, "notification_settings").empty() && !routes.empty()) { // settingsOf() has it last

@@ -25,6 +25,8 @@ Labels prometheusLabels(const ImportReading &reading, const YamlValue &yaml)
         reading.leaveOut(yaml, mapping.error().detail);
     for (const auto &[name, value] : yaml.members())
         labels[name.toStdString()] = reading.text(value).toStdString();
+    if (labels.erase(std::string()) > 0)
+        reading.leaveOut(yaml, u"an entry without a name"_s);
     return labels;
 }
 

@@ -3,6 +3,7 @@
 #include "features/alerting/import/inhibitionmerge.h"
 #include "features/alerting/import/notificationsmerge.h"
 #include "features/alerting/received/postedalerts.h"
+#include "features/alerting/routing/notificationsservice.h"
 #include "features/alerting/rules/alertrulesservice.h"
 #include "features/alerting/trial/alerttrialstore.h"
 #include "platform/crypto/digest.h"
@@ -68,7 +69,7 @@ Result<AlertTrialReport> AlertTrialService::report(OrgId orgId)
 
 Result<void> AlertTrialService::change(const Principal &caller, const Edit &edit)
 {
-    return m_means.configs.change(caller.orgId, caller.login, [&](NotificationDocument &document) {
+    return m_means.notifications.change(caller, [&](NotificationDocument &document) {
         return m_origins.lock(caller.orgId).and_then([&](AlertOrigins origins) -> Result<void> {
             if (!origins.hasTrial())
                 return fail(ErrorCode::NotFound, u"there is no trial"_s);
