@@ -5,8 +5,8 @@ const node = process.env.MDASH_NODE_URL ?? 'http://127.0.0.1:3000'
 const proxied = ['/api', '/logout', '/public', '/healthz', '/livez', '/readyz', '/metrics']
 
 const CORE = /node_modules\/@?preact|icon:(eye|x|chevron-down)$|preload-helper|src\/ui\/(i18n|announce|glyph|icon|button|banner)\.|src\/api\/(client|connection|decode|result)\.|src\/app\/(theme|language)|virtual:tokens\.css|base\.css/
-const PARTS = /icon:|src\/ui\/(states|format|choice|menu|popover|toast)\.|src\/api\/search\.|src\/pages\/star\./
-const LISTS = /src\/ui\/(card|dialog|table|usedata|tabs|tree)\.|src\/api\/(folders|dashboards|datasources)\./
+const PARTS = /icon:(?!folder|layout-dashboard|arrow-right|play|plus|file-text|database|pause|activity)|src\/ui\/(states|exacttext|clipboard|choice|menu|popover|toast)\.|src\/api\/search\.|src\/pages\/star\./
+const LISTS = /icon:|src\/ui\/(card|format|dialog|table|usedata|tabs|tree)\.|src\/api\/(folders|dashboards|datasources)\./
 const DRAWING = /node_modules\/uplot|virtual:tokens$|resources\/units\.json|src\/panels\/(timeseries\/|absent|contrast|durationtext|environment|legend|linked|numbertext|palette|size|spark|tips|units)|src\/dashboards\/(time\/|environment|staleness|urlstate)/
 
 export default defineConfig({

@@ -52,7 +52,7 @@ def test_manual_and_completions_know_every_command_and_option(prefix, file):
 
 def test_the_notices_have_the_licences_of_what_the_browser_gets(prefix):
     notices = (prefix / "share/doc/metrics-dashboard/NOTICE").read_text()
-    for package in ("preact", "@preact/signals", "@preact/signals-core", "uplot"):
+    for package in ("preact", "@preact/signals", "@preact/signals-core", "uplot", "yaml"):
         assert re.search(r"Copyright.*", (ROOT / "server/web/node_modules" / package / "LICENSE").read_text())[0] in notices
 
 

@@ -1,4 +1,4 @@
-// The alerting page against a mock node: rules, why somebody was told or was not, and silences.
+// The alerting page against a mock node: why somebody was told or was not, and silences. alertrules.test.mjs has a real one.
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, it } from 'node:test'
 import { axe, open, picture, ready, stage } from './support.mjs'
@@ -18,54 +18,15 @@ async function alerting(path, options) {
 const row = (page, table, text) => page.getByRole('table', { name: table, exact: true }).getByRole('row').filter({ hasText: text })
 const detail = (page) => page.getByRole('complementary')
 
-describe('rules', () => {
-  it('stand with state, health and last error, the firing ones first', async () => {
-    const { page, context, errors } = await alerting('list')
-    const rows = await page.getByRole('table', { name: 'Rules' }).getByRole('row').allTextContents()
-    assert.match(rows[1], /^FiringReplication lagDatabases › replication2.*Works$/)
-    assert.match(rows[3], /^NormalRefund errors.*Failsprometheus-eu does not answer/)
-    assert.match(rows[5], /^PausedRelease train late/)
-    assert.deepEqual(errors, [])
-    await context.close()
-  })
-
-  it('are searched, and filtered by state', async () => {
-    const { page, context } = await alerting('list')
-    await page.keyboard.press('/')
-    await page.keyboard.type('production disk')
-    await row(page, 'Rules', 'Replication lag').waitFor({ state: 'detached' })
-    assert.equal(await row(page, 'Rules', 'Disk forecast').count(), 1)
-    await page.getByRole('button', { name: 'Firing 1' }).click()
-    await page.getByRole('button', { name: 'Show all' }).click()
-    assert.equal(await page.getByRole('table', { name: 'Rules' }).getByRole('row').count(), 6)
-    await context.close()
-  })
-
-  it('say their instances, by a link of a message too, and give the focus back', async () => {
-    const { page, context } = await alerting('grafana/lag/view?orgId=1')
-    assert.match(
-      await detail(page).textContent(),
-      /ledger-db is behind.*Fires after1.min.*Firing.*instanceledger-db.*6\.2.*Normal.*vault-db/,
-    )
-    await page.keyboard.press('Escape')
-    await detail(page).waitFor({ state: 'detached' })
-    assert.equal(new URL(page.url()).pathname, '/alerting/list')
-    assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Replication lag')
-    await page.keyboard.press('Enter')
-    await detail(page).waitFor()
-    await context.close()
-  })
-
-  it('that are not there, and a node that knows none, are said', async () => {
-    const { page, context } = await alerting('grafana/gone/view')
-    await detail(page).getByText('No such rule').waitFor()
-    set.mock.state.alerting.rules = []
-    await page.getByText('No alert rules').waitFor({ timeout: 8000 })
-    await context.close()
-  })
-})
-
 describe('notifications', () => {
+  it('that were not delivered are announced above the rules', async () => {
+    const { page, context } = await alerting('list')
+    await page.getByRole('link', { name: 'Not delivered 1' }).click()
+    await row(page, 'Notifications', 'Queue depth').waitFor()
+    assert.equal(await row(page, 'Notifications', 'High duration').count(), 0)
+    await context.close()
+  })
+
   it('say receiver, node, tries and result of each', async () => {
     const { page, context } = await alerting('notifications')
     assert.match(await row(page, 'Notifications', 'Replication lag').textContent(), /Firingops-mailnode-b2Maybe twice19.s$/)

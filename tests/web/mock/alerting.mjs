@@ -1,25 +1,18 @@
-// Alerting as a node answers it: rules in two folders, messages with their tries, silences.
+// Alerting as a node answers it: a list of rules, messages with their tries, silences.
 const SECOND = 1000
 const MINUTE = 60 * SECOND
 const HOUR = 60 * MINUTE
 
 const problem = (status, message, messageId) => ({ status, body: { message, messageId, traceID: `mock-${status}` } })
 const iso = (ago) => new Date(Date.now() - ago).toISOString()
-const alert = (state, labels, ago, value) => ({ state, labels, annotations: {}, ago, value })
 
-const rule = (uid, name, folder, group, more) => ({
+const rule = (uid, title, state, more) => ({
   uid,
-  name,
-  folder,
-  group,
-  state: 'inactive',
-  health: 'ok',
-  lastError: '',
-  duration: 60,
-  labels: {},
-  annotations: {},
-  isPaused: false,
-  alerts: [],
+  title,
+  state,
+  folderTitle: 'Production',
+  group: 'requests',
+  intervalSeconds: 60,
   ...more,
 })
 const message = (nkey, title, ago, more) => ({
@@ -46,28 +39,9 @@ const message = (nkey, title, ago, more) => ({
 /** What is alerted; `ago` and the like are ages in ms, made into times when asked for. */
 export const freshAlerting = () => ({
   rules: [
-    rule('lag', 'Replication lag', 'Databases', 'replication', {
-      state: 'firing',
-      labels: { severity: 'critical', team: 'core' },
-      annotations: { summary: 'ledger-db is behind', runbook_url: 'https://wiki.example.org/lag' },
-      alerts: [
-        alert('Alerting', { instance: 'ledger-db' }, 12 * MINUTE, '6.2e+00'),
-        alert('Normal', { instance: 'vault-db' }, HOUR, '2e-01'),
-      ],
-    }),
-    rule('duration', 'High duration', 'Production', 'requests', {
-      state: 'pending',
-      alerts: [alert('Pending', { job: 'payments', route: '/charge' }, 40 * SECOND, '1.4e+00')],
-    }),
-    rule('refunds', 'Refund errors', 'Production', 'requests', {
-      health: 'error',
-      lastError: 'prometheus-eu does not answer: connection refused',
-      alerts: [alert('Normal (Error)', { acquirer: 'nordpay' }, 3 * MINUTE, '')],
-    }),
-    rule('disk', 'Disk forecast', 'Production', 'hosts', {
-      alerts: Array.from({ length: 4 }, (_, i) => alert('Normal', { instance: `db-${i}` }, 9 * HOUR, '3e+01')),
-    }),
-    rule('train', 'Release train late', 'Staging', 'delivery', { isPaused: true }),
+    rule('lag', 'Replication lag', 'firing', { firing: 1, labels: { severity: 'critical' }, receivers: ['ops-mail'] }),
+    rule('refunds', 'Refund errors', 'error', { lastError: 'prometheus-eu does not answer: connection refused' }),
+    rule('train', 'Release train late', 'paused', { provenance: 'file' }),
   ],
   messages: [
     message('K1', 'High duration', 2 * MINUTE),
@@ -135,38 +109,8 @@ export const freshAlerting = () => ({
 })
 
 function rules({ state, query }) {
-  const groups = new Map()
-  for (const { folder, group, alerts, ...one } of state.alerting.rules) {
-    const key = `${folder}/${group}`
-    if (!groups.has(key))
-      groups.set(key, {
-        name: group,
-        file: folder,
-        folderUid: folder.toLowerCase(),
-        interval: 10,
-        lastEvaluation: iso(4 * SECOND),
-        rules: [],
-      })
-    const totals = {}
-    for (const each of alerts) totals[each.state.split(' ')[0].toLowerCase()] = (totals[each.state.split(' ')[0].toLowerCase()] ?? 0) + 1
-    groups
-      .get(key)
-      .rules.push({
-        ...one,
-        type: 'alerting',
-        query: '[]',
-        lastEvaluation: iso(4 * SECOND),
-        totals,
-        alerts: alerts
-          .slice(0, Number(query.get('limit_alerts') ?? 1e6))
-          .map(({ ago, labels, ...each }) => ({
-            ...each,
-            labels: { alertname: one.name, grafana_folder: folder, ...one.labels, ...labels },
-            activeAt: iso(ago),
-          })),
-      })
-  }
-  return { body: { status: 'success', data: { groups: [...groups.values()], totals: {} } } }
+  const found = state.alerting.rules.filter((one) => !query.has('dashboardUid') && [null, one.state].includes(query.get('state')))
+  return { body: { total: found.length, totals: { firing: 1, error: 1, paused: 1 }, rules: found } }
 }
 
 const entry = ({ ago, took, tries: _tries, explanation: _explanation, ...one }) => ({
@@ -179,8 +123,10 @@ function messages({ state, query }) {
   const old = query.get('cursor') === 'older'
   return {
     body: {
-      notifications: (old ? state.alerting.older : state.alerting.messages).map(entry),
-      ...(old || state.alerting.older.length === 0 ? {} : { next: 'older' }),
+      notifications: (old ? state.alerting.older : state.alerting.messages)
+        .filter((one) => [null, one.state].includes(query.get('state')))
+        .map(entry),
+      ...(old || query.has('state') || state.alerting.older.length === 0 ? {} : { next: 'older' }),
     },
   }
 }
@@ -240,7 +186,9 @@ function endSilence({ state, params }) {
 
 const V2 = 'api/alertmanager/grafana/api/v2'
 export const ALERTING_ROUTES = [
-  ['GET', 'api/prometheus/grafana/api/v1/rules', rules],
+  ['GET', 'api/alerting/rules', rules],
+  ['GET', 'api/alertmanager/grafana/config/api/v1/alerts', () => ({ body: { alertmanager_config: { route: {} } } })],
+  ['GET', `${V2}/alerts`, () => ({ body: [{ labels: { alertname: 'Replication lag' }, status: {} }] })],
   ['GET', `${V2}/silences`, ({ state }) => ({ body: state.alerting.silences.map(silenceBody) })],
   ['POST', `${V2}/silences`, saveSilence],
   ['DELETE', `${V2}/silence/:id`, endSilence],

@@ -1,4 +1,13 @@
 // Alert rules and how they stand, silences, and the messages that were sent. Times are epoch ms of the database unless said otherwise.
+import type {
+  FlushedIntegration,
+  NotificationAttempt,
+  NotificationDetails,
+  NotificationEntry,
+  NotificationGroup,
+  NotificationList,
+} from '../../generated/api'
+import { flagOrFalse, get, listOf, textOrEmpty } from './alertcalls'
 import { request, withQuery } from './client'
 import {
   array,
@@ -15,14 +24,6 @@ import {
   type Decoded,
   type Reads,
 } from './decode'
-import type {
-  FlushedIntegration,
-  NotificationAttempt,
-  NotificationDetails,
-  NotificationEntry,
-  NotificationGroup,
-  NotificationList,
-} from '../../generated/api'
 import type { Result } from './result'
 
 const labels = withDefault(record(string), {})
@@ -63,8 +64,8 @@ export type AlertRule = Decoded<typeof ruleDecoder> & { folder: string; folderUi
 /** Instances of one rule that an answer carries; `totals` counts all of them. */
 export const MOST_ALERTS = 200
 
-export async function listRules(signal: AbortSignal): Promise<Result<AlertRule[]>> {
-  const answer = await request(withQuery('api/prometheus/grafana/api/v1/rules', { limit_alerts: MOST_ALERTS }), rulesDecoder, {
+export async function listRules(filter: Parameters<typeof withQuery>[1], signal: AbortSignal): Promise<Result<AlertRule[]>> {
+  const answer = await request(withQuery('api/prometheus/grafana/api/v1/rules', { limit_alerts: MOST_ALERTS, ...filter }), rulesDecoder, {
     signal,
     patient: false,
   })
@@ -86,6 +87,7 @@ const silenceDecoder = object({
   endsAt: string,
   createdBy: withDefault(string, ''),
   comment: withDefault(string, ''),
+  acknowledgement: flagOrFalse,
 })
 export type Matcher = Decoded<typeof matcherDecoder>
 export type Silence = Decoded<typeof silenceDecoder>
@@ -95,12 +97,15 @@ export type SilenceDraft = { id?: string; matchers: Matcher[]; startsAt: string;
 const SILENCES = 'api/alertmanager/grafana/api/v2'
 export const listSilences = (signal: AbortSignal): Promise<Result<Silence[]>> =>
   request(`${SILENCES}/silences`, array(silenceDecoder), { signal, patient: false })
+/** All that fire, received ones too. */
+export const listFiring = (signal: AbortSignal) =>
+  get(`${SILENCES}/alerts`, array(object({ labels, ruleUid: textOrEmpty, status: object({ silencedBy: listOf(string) }) })), signal)
 export const saveSilence = (draft: SilenceDraft): Promise<Result<{ silenceID: string }>> =>
   request(`${SILENCES}/silences`, object({ silenceID: string }), { method: 'POST', body: draft })
 export const endSilence = (id: string): Promise<Result<null>> =>
   request(`${SILENCES}/silence/${encodeURIComponent(id)}`, ignored, { method: 'DELETE' })
 
-const messageDecoder = object({
+export const messageDecoder = object({
   nkey: string,
   groupId: withDefault(string, ''),
   integration: withDefault(string, ''),
@@ -116,6 +121,7 @@ const messageDecoder = object({
   repeatPossible: withDefault(boolean, false),
   node: withDefault(string, ''),
   error: withDefault(string, ''),
+  inPlaceOf: textOrEmpty,
 } satisfies Reads<NotificationEntry>)
 const attemptDecoder = object({
   node: withDefault(string, ''),
@@ -157,8 +163,8 @@ export type AlertGroup = Decoded<typeof alertGroupDecoder>
 
 const MESSAGES = 'api/alerting/notifications'
 /** Newest first; `cursor` is `next` of the page before. */
-export const listMessages = (cursor: string | undefined, signal?: AbortSignal): Promise<Result<Messages>> =>
-  request(withQuery(MESSAGES, { cursor }), messagesDecoder, { ...(signal ? { signal } : {}), patient: false })
+export const listMessages = (filter: Parameters<typeof withQuery>[1], signal?: AbortSignal): Promise<Result<Messages>> =>
+  request(withQuery(MESSAGES, filter), messagesDecoder, { ...(signal ? { signal } : {}), patient: false })
 export const getMessage = (nkey: string, signal: AbortSignal): Promise<Result<MessageDetails>> =>
   request(`${MESSAGES}/${encodeURIComponent(nkey)}`, detailsDecoder, { signal, patient: false })
 /** What somebody found out about a message whose fate is unknown. */

@@ -62,6 +62,7 @@ async function problemOf(response: Response): Promise<ApiError> {
   // Messages that clients compare are short, and have their reason beside them.
   if (field('message') && field('error')) error.message += `: ${field('error')}`
   const [messageId, traceId, retryAfter] = [field('messageId'), field('traceID'), Number(response.headers.get('Retry-After'))]
+  if (body && !field('message')) error.body = body
   if (messageId) error.messageId = messageId
   if (traceId) error.traceId = traceId
   if (retryAfter > 0) error.retryAfter = retryAfter

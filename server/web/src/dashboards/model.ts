@@ -1,8 +1,9 @@
 // One open dashboard as the page sees it: the address says what is wanted, the session fetches it, the environment draws it.
 import { computed, effect, signal, untracked, type ReadonlySignal, type Signal } from '@preact/signals'
+import type { JSX } from 'preact'
 import { send } from '../api/client'
 import { noteAnswer } from '../api/connection'
-import type { Placed } from '../api/panelview'
+import type { Annotation, Placed } from '../api/panelview'
 import { navigate, place } from '../app/router'
 import { reader, timeZone } from '../app/session'
 import type { News } from '../live/dashboardnews'
@@ -47,6 +48,8 @@ export type DashboardModel = {
   pointed: Signal<string | null>
   /** What somebody else did with the dashboard since it was opened */
   news: Signal<News | null>
+  /** Of the rules that are linked to panels: a mark for the head of each by its id, and bands for their charts */
+  alerts: { marks: Signal<Record<number, JSX.Element>>; bands: Signal<Annotation[]> }
   change(change: UrlChange, options?: { replace?: boolean }): void
   setRange(range: RangeText): void
   setInstants(range: Instants): void
@@ -100,13 +103,14 @@ export function openDashboard(uid: string): DashboardModel {
   const change = (what: UrlChange, options: { replace?: boolean } = {}) => navigate(writeUrl(location.search, what) || location.pathname, options)
   const setRange = (text: RangeText) => change({ range: shareable(text, { now: Date.now(), zone: zone.peek() }) })
   const setInstants = (wanted: Instants) => setRange(absoluteText(wanted))
-  const environment = createEnvironment(zone, session.annotations, {
+  const alerts = { marks: signal({}), bands: signal<Annotation[]>([]) }
+  const environment = createEnvironment(zone, computed(() => [...session.annotations.value, ...alerts.bands.value]), {
     select: (from, to) => setInstants(between(from, to)),
     zoomOut: () => setInstants(zoomOut(instants.peek(), 2, Date.now())),
     zoomIn: (at) => { const { from, to } = instants.peek(); const quarter = (to - from) / 4; setInstants({ from: at - quarter, to: at + quarter }) },
   })
   const model: DashboardModel = {
-    uid, session, environment, url, range, instants, zone, refresh, pointed: signal(null), news: signal(null), change, setRange, setInstants,
+    uid, session, environment, url, range, instants, zone, refresh, pointed: signal(null), news: signal(null), alerts, change, setRange, setInstants,
     shiftRange: (direction) => setInstants(shift(instants.peek(), direction, Date.now())),
     zoomRange: (factor) => setInstants(zoomOut(instants.peek(), factor, Date.now())),
     setVariable: (name, values, again = false) => change({ variables: { [name]: values } }, { replace: again }),

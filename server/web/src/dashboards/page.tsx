@@ -1,16 +1,19 @@
+import { useComputed, useSignalEffect } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import { useComputed, useSignalEffect } from '@preact/signals'
+import { request, withQuery } from '../api/client'
+import { number, object } from '../api/decode'
+import { kindOf, type ApiError } from '../api/result'
 import { kiosk } from '../app/kiosk'
-import { organisationId, settings, user } from '../app/session'
 import { Page } from '../app/page'
 import { url, type PageProps } from '../app/router'
+import { mayOpen, organisationId, settings, user } from '../app/session'
 import { statusLate, statusLeft, statusRight } from '../app/statusline'
-import { kindOf, type ApiError } from '../api/result'
 import { PanelContext } from '../panels/environment'
 import { Tips } from '../panels/tips'
-import { Failed, Loading } from '../ui/states'
 import { t } from '../ui/i18n'
+import { later } from '../ui/later'
+import { Failed, Loading } from '../ui/states'
 import { BottomBar, Head, Links } from './bar/head'
 import { TimeRail } from './bar/rail'
 import { Variables } from './bar/variables'
@@ -20,8 +23,8 @@ import { closeDialog, opened } from './dialogs'
 import { Grid } from './grid'
 import { useDashboardKeys } from './keys'
 import { markReady } from './marks'
-import { MissingSources, Notices } from './notices'
 import { HOME_UID, openDashboard, type DashboardModel } from './model'
+import { MissingSources, Notices } from './notices'
 import { now, startAge } from './staleness'
 import './dashboard.css'
 import '../panels/panels.css'
@@ -79,9 +82,24 @@ function refusalError(model: DashboardModel): ApiError | null {
   return { kind: kindOf(refusal.status), status: refusal.status, message: refusal.message, ...(refusal.messageId ? { messageId: refusal.messageId } : {}) }
 }
 
+const useAlertStates = later(() => import('./alertstates'))
+
+/** Asked once the dashboard stands; one without alert rules fetches no code for them. */
+function useHasRules({ uid, session }: DashboardModel): boolean {
+  const [hasRules, setHasRules] = useState(false)
+  const isAsked = session.ready.value && user.value !== undefined && mayOpen('alerting')
+  useEffect(() => {
+    const path = withQuery('api/alerting/rules', { dashboardUid: uid, limit: 1 })
+    if (isAsked && !hasRules) void request(path, object({ total: number })).then((found) => setHasRules(found.ok && found.value.total > 0))
+  }, [isAsked])
+  return hasRules
+}
+
 /** Body of the page once it is known that there is a dashboard. */
 function Body({ model }: { model: DashboardModel }): JSX.Element {
   const dialog = useDialogs(model)
+  const hasRules = useHasRules(model)
+  const AlertStates = useAlertStates(hasRules)
   const mode = kiosk.value
   const bars = mode === 'off' || mode === 'time'
   return (
@@ -96,6 +114,7 @@ function Body({ model }: { model: DashboardModel }): JSX.Element {
       <BottomBar />
       <Tips />
       {dialog}
+      {hasRules && AlertStates && <AlertStates model={model} />}
     </>
   )
 }

@@ -52,6 +52,7 @@ function Head({ cell, tabular, onTabular }: { cell: PanelCell; tabular: boolean;
   return (
     <div class={`p-head${title ? '' : ' bare'}`}>
       <h2 id={titleId(cell)} data-panel-title class={title ? 'clip' : 'visually-hidden'} title={title}>{title || typeWords(cell.placed.value.type)}</h2>
+      {useDashboard().alerts.marks.value[cell.placed.value.id]}
       {view?.timeInfo && <span class="unit">{view.timeInfo}</span>}
       {view?.description && <Button kind="ghost" small class="notice" icon={infoIcon} name={view.description} />}
       {view && <Notices view={view} />}

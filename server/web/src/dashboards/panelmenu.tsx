@@ -1,16 +1,16 @@
 import type { JSX } from 'preact'
-import { mayOpen } from '../app/session'
+import { may, mayOpen } from '../app/session'
 import { hasTable } from '../panels/body'
 import { isSafe, targetOf } from '../panels/linked'
 import { Button } from '../ui/button'
 import { copyText } from '../ui/clipboard'
-import { Menu, type MenuItem } from '../ui/menu'
 import { t } from '../ui/i18n'
+import { Menu, type MenuItem } from '../ui/menu'
 import { toast } from '../ui/toast'
 import { statusOf, type PanelCell } from './cell'
 import { useDashboard } from './context'
-import { download } from './download'
 import { openDialog } from './dialogs'
+import { download } from './download'
 import type { DashboardModel } from './model'
 import { lockedLink } from './sharelink'
 import copyIcon from 'icon:copy'
@@ -21,6 +21,7 @@ import infoIcon from 'icon:info'
 import moreIcon from 'icon:ellipsis-vertical'
 import searchIcon from 'icon:search'
 import tableIcon from 'icon:table-2'
+import bellIcon from 'icon:bell'
 
 export function togglePanelView(model: DashboardModel, key: string) {
   model.change({ viewPanel: model.url.peek().viewPanel === key ? null : key })
@@ -50,6 +51,7 @@ function items(model: DashboardModel, cell: PanelCell, tabular: boolean, onTabul
     { label: viewed ? t('menu.back') : t('menu.view'), icon: eyeIcon, keys: 'v', run: () => togglePanelView(model, cell.key) },
     { label: t('menu.inspect'), icon: infoIcon, keys: 'i', run: () => openDialog(model, 'inspect', cell.key) },
     ...(mayOpen('explore') && !view?.text ? [{ label: t('nav.explore'), icon: searchIcon, run: () => void import('./fullview').then(({ explorePanel }) => explorePanel(model, cell)) }] : []),
+    ...(may('alert.rules:create') && !view?.text && !view?.list ? [{ label: t('alerting.newFromPanel'), icon: bellIcon, run: () => void import('./alertfrompanel').then(({ alertOnPanel }) => alertOnPanel(model, cell)) }] : []),
     ...(tabulated && !view.table ? [{ label: tabular ? t('menu.asDrawing') : t('menu.asTable'), icon: tableIcon, keys: 'Alt+t', run: onTabular }] : []),
     { kind: 'line' },
     { label: t('menu.copyLink'), icon: copyIcon, keys: 'p s', run: () => copyPanelLink(model, cell.key) },

@@ -44,7 +44,7 @@ export function missingCode(view: PanelView): Promise<void> | null {
 }
 
 const kindOfType: Record<string, LaterKind> = {
-  gauge: 'gauge', bargauge: 'bargauge', table: 'table', text: 'text', piechart: 'slices', barchart: 'bars', histogram: 'bars', heatmap: 'heatmap', 'state-timeline': 'spans', 'status-history': 'spans', logs: 'logs', dashlist: 'list', annolist: 'list',
+  gauge: 'gauge', bargauge: 'bargauge', table: 'table', text: 'text', piechart: 'slices', barchart: 'bars', histogram: 'bars', heatmap: 'heatmap', 'state-timeline': 'spans', 'status-history': 'spans', logs: 'logs', dashlist: 'list', annolist: 'list', alertlist: 'list',
 }
 
 /** Starts the loading of the code that these panel types will need. */

@@ -3,12 +3,13 @@ import type { ListBody } from '../api/panelview'
 import { search, type Hit, type SearchQuery } from '../api/search'
 import { recent } from '../app/recent'
 import { place, url } from '../app/router'
-import { exactText, momentText } from '../ui/format'
-import { Icon } from '../ui/icon'
-import { t } from '../ui/i18n'
-import { Blank, Failed, Loading } from '../ui/states'
 import { Button } from '../ui/button'
+import { exactText, momentText } from '../ui/format'
+import { t } from '../ui/i18n'
+import { Icon } from '../ui/icon'
+import { Blank, Failed, Loading } from '../ui/states'
 import { useData } from '../ui/usedata'
+import { AlertList } from './alertlist'
 import { usePanels } from './environment'
 import dashboardIcon from 'icon:layout-dashboard'
 
@@ -72,8 +73,8 @@ function Annotations({ body }: { body: ListBody }): JSX.Element {
   )
 }
 
-/** Dashboards to go to, or annotations. The engine says which, the page asks: stars and visits are the reader's own. */
+/** Dashboards to go to, alerts, or annotations. The engine says which, the page asks: stars and visits are the reader's own. */
 export function ListPanel({ body, title }: { body: ListBody; title: string }): JSX.Element {
-  const content: ComponentChildren = body.of === 'annotations' ? <Annotations body={body} /> : <Dashboards body={body} />
+  const content: ComponentChildren = body.of === 'alerts' ? <AlertList body={body} /> : body.of === 'annotations' ? <Annotations body={body} /> : <Dashboards body={body} />
   return <div class="panel-list" tabIndex={0} role="group" aria-label={title}>{content}</div>
 }

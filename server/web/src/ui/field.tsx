@@ -26,6 +26,8 @@ export function Field({ label, help, error, children }: FieldProps): JSX.Element
 type TextProps = Omit<FieldProps, 'children'> & {
   value: string
   onValue: (value: string) => void
+  /** Id of a datalist with suggestions. */
+  list?: string
   type?: 'text' | 'password' | 'url' | 'email' | 'number'
 } & Omit<LooseInputHTMLAttributes<HTMLInputElement>, 'value' | 'label' | 'type' | 'onInput'>
 

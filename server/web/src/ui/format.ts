@@ -34,9 +34,7 @@ export function momentText(then: number, now: number, zone: string): string {
   return new Intl.DateTimeFormat(locale.value, { timeZone: zone, dateStyle: 'medium' }).format(then)
 }
 
-/** The whole moment, for titles of short forms. */
-export const exactText = (then: number, zone: string): string =>
-  new Intl.DateTimeFormat(locale.value, { timeZone: zone, dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' }).format(then)
+export { exactText } from './exacttext'
 
 export const countText = (count: number): string => new Intl.NumberFormat(locale.value).format(count)
 

@@ -13,8 +13,8 @@ export type Live<T> = {
 
 type State<T> = Omit<Live<T>, 'again'>
 
-/** Asks at once, then `period` ms after each answer; 0 asks no more. A hidden page does not ask, and asks at once when it is seen again. */
-export function useLive<T>(load: (signal: AbortSignal) => Promise<Result<T>>, period: number): Live<T> {
+/** Asks at once, then `period` ms after each answer; 0 asks no more. A hidden page does not ask, and asks at once when it is seen again or `key` changes. */
+export function useLive<T>(load: (signal: AbortSignal) => Promise<Result<T>>, period: number, key = ''): Live<T> {
   const [state, setState] = useState<State<T>>({ value: undefined, error: undefined, at: 0 })
   const [round, setRound] = useState(0)
   const newest = useRef(load)
@@ -40,6 +40,6 @@ export function useLive<T>(load: (signal: AbortSignal) => Promise<Result<T>>, pe
       clearTimeout(timer)
       document.removeEventListener('visibilitychange', seen)
     }
-  }, [period, round])
+  }, [period, round, key])
   return { ...state, again: () => setRound((before) => before + 1) }
 }

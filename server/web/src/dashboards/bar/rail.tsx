@@ -25,7 +25,7 @@ function rulerPath(from: number, to: number, width: number, zone: string): { pat
 
 /** Time over the whole dashboard: ticks, annotations, the shared cursor; dragging zooms. */
 export function TimeRail(): JSX.Element {
-  const { environment, instants, zone, session, setInstants } = useDashboard()
+  const { environment, instants, zone, setInstants } = useDashboard()
   const ref = useRef<HTMLDivElement>(null)
   const cursor = useRef<HTMLElement>(null)
   const size = useSize(ref)
@@ -49,7 +49,7 @@ export function TimeRail(): JSX.Element {
   const onPointerDown = (event: PointerEvent) => { if (event.button !== 0) return; ref.current?.setPointerCapture(event.pointerId); setDrag({ from: local(event), to: local(event) }) }
   const onPointerMove = (event: PointerEvent) => { environment.hover.value = { at: timeAt(local(event)), key: 'rail' }; if (drag) setDrag({ ...drag, to: local(event) }) }
   const onPointerUp = () => { if (drag && Math.abs(drag.to - drag.from) > 8) setInstants({ from: timeAt(Math.min(drag.from, drag.to)), to: timeAt(Math.max(drag.from, drag.to)) }); setDrag(null) }
-  const inRange = session.annotations.value.filter((one) => (one.timeEnd ?? one.time) >= from && one.time <= to).slice(0, 60)
+  const inRange = environment.annotations.value.filter((one) => (one.timeEnd ?? one.time) >= from && one.time <= to).slice(0, 60)
   const taken = isPhone() ? [] : inRange.slice(0, labelled).map((one) => ({ from: place(one.time) - 20, to: place(one.time) + 46 + (one.title || one.text).slice(0, titleLength).length * 6 }))
   return (
     <div class="rail" ref={ref} aria-hidden="true" onPointerDown={onPointerDown} onPointerMove={onPointerMove} onPointerUp={onPointerUp} onPointerLeave={() => { environment.hover.value = null }} onDblClick={() => environment.zoomOut()}>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fits, isTooWide, matcherText, operatorOf, parseMatcher, withOperator } from './matchers'
+import { fits, isTooWide, matcherText, operatorOf, parseMatcher, parseMatchers, tripleOf, withOperator } from './matchers'
 
 const matcher = (text: string) => parseMatcher(text) ?? expect.fail(text)
 
@@ -43,3 +43,22 @@ describe('isTooWide', () => {
     [['team=~.*', 'zone=eu'], false],
   ])('%j', (texts, expected) => expect(isTooWide(texts.map(matcher))).toBe(expected))
 })
+
+it.each([
+  [
+    '{a="x, y", b=~"\\\\d+",}',
+    [
+      ['a', '=', 'x, y'],
+      ['b', '=~', '\\d+'],
+    ],
+  ],
+  [
+    'a != x y , b=~c{1,2}',
+    [
+      ['a', '!=', 'x y'],
+      ['b', '=~', 'c{1,2}'],
+    ],
+  ],
+  ['', []],
+  ['a', undefined],
+])('several matchers are read of %j', (text, triples) => expect(parseMatchers(text)?.map(tripleOf)).toEqual(triples))

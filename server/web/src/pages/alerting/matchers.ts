@@ -32,3 +32,26 @@ export function fits(matchers: Matcher[], labels: Record<string, string>): boole
 
 /** Whether a silence would hold all alerts: none of its matchers refuses one without labels. */
 export const isTooWide = (matchers: Matcher[]): boolean => fits(matchers, {}) === true
+
+export const matcherOf = ([name = '', operator = '=', value = '']: string[]): Matcher =>
+  withOperator({ name, value, isRegex: false, isEqual: true }, operator)
+export const tripleOf = (matcher: Matcher): string[] => [matcher.name, operatorOf(matcher), matcher.value]
+/** Without the rows of a form that were left empty. */
+export const namedMatchers = (matchers: Matcher[]): Matcher[] =>
+  matchers.map((one) => ({ ...one, name: one.name.trim() })).filter((one) => one.name !== '')
+
+const unquoted = (text: string): string =>
+  /^".*"$/s.test(text) ? text.slice(1, -1).replace(/\\(["\\n])/g, (_, sign: string) => (sign === 'n' ? '\n' : sign)) : text
+
+/** `{team="core", job=~db.*}`, with or without braces and quotes; undefined if a part is no matcher. */
+export function parseMatchers(text: string): Matcher[] | undefined {
+  const parts =
+    text
+      .trim()
+      .replace(/^\{(.*)\}$/s, '$1')
+      .match(/(?:"(?:\\.|[^"\\])*"|\{[^{}]*\}|[^,])+/gs) ?? []
+  const matchers = parts.filter((part) => part.trim()).map(parseMatcher)
+  return matchers.every((one) => one !== undefined)
+    ? matchers.map((one) => ({ ...one, name: unquoted(one.name), value: unquoted(one.value.trim()) }))
+    : undefined
+}

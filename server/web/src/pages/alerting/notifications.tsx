@@ -34,8 +34,25 @@ function joined(newest: Message[], older: Message[]): Message[] {
 
 /** What was told to whom: a row a message, and why for the chosen one. */
 export function Notifications({ onReady }: PartProps): JSX.Element {
-  const newest = useList((signal) => listMessages(undefined, signal), EVERY_MS, onReady)
-  const { all, next, loading, more } = useOlder(newest.value)
+  const only = { state: place.value.query.get('state') ?? '', rule: place.value.query.get('rule') ?? '' }
+  return (
+    <>
+      {(only.state || only.rule) && (
+        <p class="soft">
+          {only.rule ? t('alerting.onlyOfRule') : t('alerting.onlyResult', messageResult({ ...only, repeatPossible: false }).word)}{' '}
+          <a href={url('alerting/notifications')}>{t('alerting.showAll')}</a>
+        </p>
+      )}
+      <Ledger key={JSON.stringify(only)} only={only} onReady={onReady} />
+    </>
+  )
+}
+
+type Only = { state: string; rule: string }
+
+function Ledger({ only, onReady }: PartProps & { only: Only }): JSX.Element {
+  const newest = useList((signal) => listMessages(only, signal), EVERY_MS, onReady)
+  const { all, next, loading, more } = useOlder(newest.value, only)
   const filter = useFilter<Choice>('all')
   const { text, choice } = filter
   if (!newest.value) return <NotYet list={newest} />
@@ -71,7 +88,7 @@ export function Notifications({ onReady }: PartProps): JSX.Element {
         ) : (
           <Table
             label={t('alerting.notifications')}
-            columns={columns(nkey)}
+            columns={messageColumns(nkey)}
             rows={found}
             keyOf={(message) => message.nkey}
             current={nkey}
@@ -88,14 +105,14 @@ export function Notifications({ onReady }: PartProps): JSX.Element {
   )
 }
 
-const columns = (nkey: string | undefined): Column<Message>[] => [
+export const messageColumns = (nkey: string | undefined): Column<Message>[] => [
   { id: 'decided', title: t('alerting.decided'), cell: (message) => <Moment at={message.decidedAt} /> },
   {
     id: 'title',
     title: t('alerting.about'),
     cell: (message) => (
       <a
-        class="strong"
+        class="strong alert-why"
         href={chosen('alerting/notifications', 'message', message.nkey)}
         aria-current={message.nkey === nkey ? 'true' : undefined}
       >
@@ -104,7 +121,17 @@ const columns = (nkey: string | undefined): Column<Message>[] => [
     ),
   },
   { id: 'kind', title: t('alerting.kind'), hide: 'phone', cell: (message) => <StateWord {...messageKind(message)} /> },
-  { id: 'receiver', title: t('alerting.receiver'), hide: 'phone', cell: (message) => message.receiver },
+  {
+    id: 'receiver',
+    title: t('alerting.receiver'),
+    hide: 'phone',
+    cell: (message) => (
+      <>
+        {message.receiver}
+        {message.inPlaceOf && <span class="soft"> {t('alerting.inPlaceOf', message.inPlaceOf)}</span>}
+      </>
+    ),
+  },
   { id: 'node', title: t('alerting.sentBy'), hide: 'phone', cell: (message) => message.node || <span class="muted">–</span> },
   { id: 'tries', title: t('alerting.tries'), number: true, hide: 'phone', cell: (message) => countText(message.attempts) },
   { id: 'result', title: t('alerting.result'), cell: (message) => <StateWord {...messageResult(message)} /> },
@@ -156,13 +183,16 @@ function Untold(): JSX.Element | null {
 }
 
 /** The newest messages, and the older ones that were asked for. */
-function useOlder(newest: Messages | undefined): { all: Message[]; next: string | undefined; loading: boolean; more: () => Promise<void> } {
+function useOlder(
+  newest: Messages | undefined,
+  only: Only,
+): { all: Message[]; next: string | undefined; loading: boolean; more: () => Promise<void> } {
   const [older, setOlder] = useState<{ messages: Message[]; next: string | undefined } | undefined>(undefined)
   const [loading, setLoading] = useState(false)
   const next = older ? older.next : newest?.next
   const more = async (): Promise<void> => {
     setLoading(true)
-    const answer = await listMessages(next)
+    const answer = await listMessages({ ...only, cursor: next })
     setLoading(false)
     if (answer.ok)
       setOlder({ messages: [...(older?.messages ?? newest?.notifications ?? []), ...answer.value.notifications], next: answer.value.next })

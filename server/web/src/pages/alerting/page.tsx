@@ -1,63 +1,98 @@
-import type { ComponentChildren, JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import type { ComponentType, JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Page } from '../../app/page'
-import { place, url } from '../../app/router'
-import { isVisitor, sessionKnown } from '../../app/session'
-import { t } from '../../ui/i18n'
+import { match, place, url, type Place } from '../../app/router'
+import { isVisitor, may, sessionKnown } from '../../app/session'
+import { msg, t, type PlainId } from '../../ui/i18n'
 import { LinkTabs } from '../../ui/tabs'
 import { NotPermitted } from '../notpermitted'
+import { AsOf } from './asof'
+import { EditRule, NewRule } from './editor/start'
 import { Notifications } from './notifications'
-import { Rules } from './rules'
+import { ContactPoints } from './routing/contactpoints'
+import { Policies } from './routing/policies'
+import { Templates } from './routing/templates'
+import { Bin } from './rules/bin'
+import { RuleList } from './rules/list'
+import { RulePage } from './rules/rulepage'
 import { Silences } from './silences'
+import { ImportPart } from './takeover/import'
+import { Trial } from './takeover/trial'
+import { Undelivered } from './undelivered'
 import './alerting.css'
 
-type Tab = 'list' | 'notifications' | 'silences'
 /** Part of a page that says when it can be used. */
 export type PartProps = { onReady: () => void }
+type Part = ComponentType<PartProps & { uid: string }>
 
-/** Addresses that messages have carried since long: a rule as `grafana/:uid/view`, a new silence as `silence/new?matcher=…`. */
-export function tabOf(path: string): Tab {
-  const [, first] = path.split('/')
-  if (first === 'notifications') return 'notifications'
-  return first === 'silences' || first === 'silence' ? 'silences' : 'list'
+const TABS: { id: string; name: PlainId; part: Part; needs?: string }[] = [
+  { id: 'list', name: msg('alerting.rules'), part: RuleList },
+  { id: 'notifications', name: msg('alerting.notifications'), part: Notifications },
+  { id: 'silences', name: msg('alerting.silences'), part: Silences },
+  { id: 'contact-points', name: msg('alerting.contactPoints'), part: ContactPoints },
+  { id: 'routes', name: msg('alerting.policies'), part: Policies },
+  { id: 'templates', name: msg('alerting.templates'), part: Templates },
+  { id: 'as-of', name: msg('alerting.asOf'), part: AsOf },
+  { id: 'import', name: msg('alerting.import'), part: ImportPart, needs: 'alert.provisioning:write' },
+  { id: 'trial', name: msg('alerting.trial'), part: Trial, needs: 'alert.provisioning:write' },
+]
+
+type Spot = { pattern: string; tab: string; part: Part; needs?: string }
+const SPOTS: Spot[] = [
+  { pattern: 'grafana/:uid/view', tab: 'list', part: RulePage },
+  { pattern: 'new/:kind?', tab: 'list', part: NewRule, needs: 'alert.rules:create' },
+  { pattern: ':uid/edit', tab: 'list', part: EditRule, needs: 'alert.rules:write' },
+  { pattern: 'bin', tab: 'list', part: Bin, needs: 'alert.rules:write' },
+  { pattern: 'silence/*', tab: 'silences', part: Silences },
+  ...TABS.map((tab) => ({ ...tab, pattern: tab.id, tab: tab.id })),
+]
+
+function spotOf({ path, query }: Place): Omit<Spot, 'pattern'> & { uid: string } {
+  const uid = query.get('rule')
+  if (uid && path === 'alerting/list') return { tab: 'list', part: RulePage, uid }
+  for (const spot of SPOTS) {
+    const params = match(`alerting/${spot.pattern}`, path)
+    if (params) return { ...spot, uid: params['uid'] ?? '' }
+  }
+  return { tab: 'list', part: RuleList, uid: '' }
 }
 
-/** Rules and how they stand, what was told to whom, and what is silenced. */
+/** Rules and how they stand, who is told of them and how, and what was told to whom. */
 export default function AlertingPage(): JSX.Element {
-  const { path } = place.value
-  const tab = tabOf(path)
-  const [ready, setReady] = useState<Tab | undefined>(undefined)
-  const names = { list: t('alerting.rules'), notifications: t('alerting.notifications'), silences: t('alerting.silences') }
-  const onReady = (): void => setReady(tab)
-  const body = (): ComponentChildren => {
-    if (tab === 'notifications') return <Notifications onReady={onReady} />
-    return tab === 'silences' ? (
-      <Silences onReady={onReady} />
-    ) : (
-      <Rules onReady={onReady} shared={/^alerting\/grafana\/([^/]+)\/view$/.exec(path)?.[1]} />
-    )
-  }
+  // While the code of another page is on its way, this one stays as it is.
+  const here = useRef(place.value)
+  if (place.value.path.startsWith('alerting')) here.current = place.value
+  const { tab, part: Shown, needs, uid } = spotOf(here.current)
+  const [ready, setReady] = useState<{ part: Part; uid: string }>()
+  useLayoutEffect(() => {
+    scrollTo(0, 0)
+    if (ready && document.activeElement === document.body) document.getElementById('main')?.focus({ preventScroll: true })
+  }, [Shown, uid])
   const isKnown = sessionKnown.value
+  const isDenied = isKnown && (isVisitor.value || !may(needs ?? 'alert.rules:read'))
+  const tabs = TABS.filter((one) => !one.needs || may(one.needs)).map(({ id, name }) => ({
+    id,
+    label: t(name),
+    href: url(`alerting/${id}`),
+  }))
   return (
     <Page
       name="alerting"
-      state={isKnown && (isVisitor.value || ready === tab) ? 'ready' : 'loading'}
-      title={tab === 'list' ? t('nav.alerting') : names[tab]}
+      state={isDenied || (ready?.part === Shown && ready.uid === uid) ? 'ready' : 'loading'}
+      title={tabs.find((one) => one.id === tab && tab !== 'list')?.label ?? t('nav.alerting')}
     >
-      <div class="page">
+      <div class="page alert-page">
         <div class="page-head">
           <h1>{t('nav.alerting')}</h1>
         </div>
-        <LinkTabs
-          label={t('nav.alerting')}
-          current={tab}
-          tabs={[
-            { id: 'list', label: names.list, href: url('alerting/list') },
-            { id: 'notifications', label: names.notifications, href: url('alerting/notifications') },
-            { id: 'silences', label: names.silences, href: url('alerting/silences') },
-          ]}
-        />
-        {isVisitor.value ? <NotPermitted>{t('alerting.notPermitted')}</NotPermitted> : body()}
+        <LinkTabs label={t('nav.alerting')} current={tab} tabs={tabs} />
+        {isDenied && <NotPermitted>{isVisitor.value ? t('alerting.notPermitted') : t('error.forbiddenDo')}</NotPermitted>}
+        {isKnown && !isDenied && (
+          <>
+            {(Shown === RuleList || Shown === Notifications || Shown === ContactPoints) && <Undelivered />}
+            <Shown key={uid} uid={uid} onReady={() => setReady({ part: Shown, uid })} />
+          </>
+        )}
       </div>
     </Page>
   )

@@ -8,12 +8,15 @@ import { timeZone } from '../../app/session'
 import { useShortcuts } from '../../app/shortcuts'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
-import { errorText } from '../../ui/errors'
+import { errorSentence, errorText } from '../../ui/errors'
 import { clockText, exactText } from '../../ui/format'
-import { Icon } from '../../ui/icon'
+import { Glyph } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
+import { Icon } from '../../ui/icon'
 import { Blank, Failed, Loading } from '../../ui/states'
+import { Table, type Column } from '../../ui/table'
 import { useLive, type Live } from '../../ui/uselive'
+import { shownLabels } from './labelsets'
 import search from 'icon:search'
 import x from 'icon:x'
 
@@ -68,7 +71,7 @@ export const chosen = (path: string, name: string, value: string | undefined): s
 
 /** A moment of the cluster: the time today, with the date on other days; the whole of it as title. */
 export function Moment({ at }: { at: number | undefined }): JSX.Element {
-  if (!at || Number.isNaN(at)) return <span class="muted">–</span>
+  if (!at || at < 0) return <span class="muted">–</span>
   const zone = timeZone.value
   return (
     <time dateTime={new Date(at).toISOString()} title={exactText(at, zone)}>
@@ -79,7 +82,7 @@ export function Moment({ at }: { at: number | undefined }): JSX.Element {
 
 /** Labels as small marks; `without` are shown elsewhere. */
 export function Labels({ of, without = [] }: { of: Record<string, string>; without?: string[] }): JSX.Element | null {
-  const shown = Object.entries(of).filter(([name]) => !without.includes(name) && !name.startsWith('__'))
+  const shown = shownLabels(of, without)
   return shown.length === 0 ? null : (
     <span class="alert-labels">
       {shown.map(([name, value]) => (
@@ -96,7 +99,7 @@ type FilterProps<Choice extends string> = {
   label: string
   text: string
   onText: (text: string) => void
-  choices: { id: Choice; label: string }[]
+  choices: { id: Choice; label: string; disabledReason?: string | undefined }[]
   choice: Choice
   onChoice: (choice: Choice) => void
 }
@@ -120,19 +123,7 @@ export function Filter<Choice extends string>({ label, text, onText, choices, ch
           onInput={(event) => onText(event.currentTarget.value)}
         />
       </label>
-      <span class="group" role="group" aria-label={t('alerting.show')}>
-        {choices.map((one) => (
-          <button
-            key={one.id}
-            type="button"
-            class="btn"
-            aria-pressed={one.id === choice ? 'true' : 'false'}
-            onClick={() => onChoice(one.id)}
-          >
-            {one.label}
-          </button>
-        ))}
-      </span>
+      {choices.length > 0 && <Switch label={t('alerting.show')} choices={choices} choice={choice} onChoice={onChoice} />}
     </div>
   )
 }
@@ -147,8 +138,8 @@ export function finds(wanted: string, texts: string[]): boolean {
 }
 
 /** As useLive(); `onReady` is called when the first answer or error has come. */
-export function useList<T>(load: (signal: AbortSignal) => Promise<Result<T>>, period: number, onReady: () => void): Live<T> {
-  const list = useLive(load, period)
+export function useList<T>(load: (signal: AbortSignal) => Promise<Result<T>>, period: number, onReady: () => void, key = ''): Live<T> {
+  const list = useLive(load, period, key)
   const known = list.value !== undefined || list.error !== undefined
   useEffect(() => {
     if (known) onReady()
@@ -194,3 +185,102 @@ export function useFilter<Choice>(all: Choice): FilterState<Choice> {
 export function NoneFits({ title, onClear }: { title: string; onClear: () => void }): JSX.Element {
   return <Blank state="unknown" title={title} acts={<Button label={t('alerting.showAll')} onClick={onClear} />} />
 }
+
+/** One of a few, as buttons side by side. */
+export function Switch<Choice extends string>({
+  label,
+  choices,
+  choice,
+  onChoice,
+}: Omit<FilterProps<Choice>, 'text' | 'onText'>): JSX.Element {
+  return (
+    <span class="group alert-switch" role="group" aria-label={label}>
+      {choices.map(({ id, ...one }) => (
+        <Button key={id} {...one} aria-pressed={id === choice ? 'true' : 'false'} onClick={() => onChoice(id)} />
+      ))}
+    </span>
+  )
+}
+
+export const Chips = ({ of }: { of: string[] }): JSX.Element => (
+  <span class="alert-labels">
+    {of.map((text, index) => (
+      <span key={index} class="chip mono">
+        {text}
+      </span>
+    ))}
+  </span>
+)
+
+/** Says that a thing is changed elsewhere. */
+export function Provisioned({ by }: { by: string | undefined }): JSX.Element | null {
+  if (!by) return null
+  const words: Record<string, string> = { file: t('alerting.byFile'), api: t('alerting.byApi'), dashboard: t('alerting.byDashboard') }
+  return <span class="badge">{words[by] ?? t('alerting.provisioned')}</span>
+}
+
+const AT_ONCE = 50
+
+/** The first of many, and a button that brings more. */
+export function Some<T>({ of, children }: { of: T[]; children: (shown: T[]) => ComponentChildren }): JSX.Element {
+  const [most, setMost] = useState(AT_ONCE)
+  return (
+    <>
+      {children(of.slice(0, most))}
+      {of.length > most && (
+        <p class="card-body">
+          <Button small label={t('alerting.showMore', of.length - most)} onClick={() => setMost(most * 4)} />
+        </p>
+      )}
+    </>
+  )
+}
+
+/** A table of any length, or the sentence that says why it is empty. */
+export function Rows<Row>({
+  label,
+  rows,
+  columns,
+  none,
+}: {
+  label: string
+  rows: Row[]
+  columns: Column<Row>[]
+  none: string
+}): JSX.Element {
+  if (rows.length === 0) return <p class="card-body soft">{none}</p>
+  const places = new Map(rows.map((row, index) => [row, index]))
+  return <Some of={rows}>{(shown) => <Table label={label} columns={columns} rows={shown} keyOf={(row) => String(places.get(row))} />}</Some>
+}
+
+export const actsColumn = <Row,>(acts: (row: Row) => ComponentChildren): Column<Row> => ({
+  id: 'acts',
+  title: t('node.acts'),
+  quiet: true,
+  number: true,
+  cell: (row) => <span class="row tight alert-acts">{acts(row)}</span>,
+})
+
+/** An answer within a card: on its way, refused, or here. */
+export function Answered<T>({
+  to,
+  children,
+}: {
+  to: Pick<Live<T>, 'value' | 'error'>
+  children: (value: T) => ComponentChildren
+}): JSX.Element {
+  if (to.error)
+    return (
+      <p class="card-body field-error">
+        <Glyph state="down" />
+        {errorSentence(to.error)}
+      </p>
+    )
+  return to.value === undefined ? <Loading /> : <>{children(to.value)}</>
+}
+
+export const Code = ({ children }: { children: string }): JSX.Element => (
+  <pre class="alert-code alert-scroll mono" tabIndex={0}>
+    {children}
+  </pre>
+)

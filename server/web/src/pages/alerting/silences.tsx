@@ -1,20 +1,21 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { endSilence, listSilences, type Silence } from '../../api/alerting'
+import { endSilence, listFiring, listSilences, type Silence } from '../../api/alerting'
 import { navigate, place, url } from '../../app/router'
 import { may } from '../../app/session'
 import { ask } from '../../ui/ask'
 import { Button } from '../../ui/button'
-import { errorSentence } from '../../ui/errors'
+import { countText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
 import { t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { Blank } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
-import { toast } from '../../ui/toast'
+import { useLive } from '../../ui/uselive'
+import { told } from './forms/saving'
 import { matcherText, parseMatcher } from './matchers'
 import type { PartProps } from './page'
-import { Moment, NotYet, Outdated, useList } from './parts'
+import { Chips, Moment, NotYet, Outdated, Some, useList } from './parts'
 import { SilenceForm } from './silenceform'
 import { silenceState } from './words'
 import plus from 'icon:plus'
@@ -25,6 +26,7 @@ const ORDER = ['active', 'pending', 'expired']
 /** What is told to nobody for a while, and the end of it. */
 export function Silences({ onReady }: PartProps): JSX.Element {
   const silences = useList(listSilences, EVERY_MS, onReady)
+  const held = useHeld(silences.at)
   const [changed, setChanged] = useState<Silence | undefined>(undefined)
   const isNew = place.value.path === 'alerting/silence/new'
   const close = (): void => {
@@ -53,12 +55,16 @@ export function Silences({ onReady }: PartProps): JSX.Element {
               {t('alerting.noSilencesDo')}
             </Blank>
           ) : (
-            <Table
-              label={t('alerting.silences')}
-              columns={columns(setChanged, silences.again)}
-              rows={sorted}
-              keyOf={(silence) => silence.id}
-            />
+            <Some of={sorted}>
+              {(shown) => (
+                <Table
+                  label={t('alerting.silences')}
+                  columns={columns(held, setChanged, silences.again)}
+                  rows={shown}
+                  keyOf={(silence) => silence.id}
+                />
+              )}
+            </Some>
           )}
         </section>
       )}
@@ -68,10 +74,7 @@ export function Silences({ onReady }: PartProps): JSX.Element {
           silence={changed}
           matchers={changed?.matchers ?? place.value.query.getAll('matcher').flatMap((text) => parseMatcher(text) ?? [])}
           onClose={close}
-          onSaved={() => {
-            close()
-            silences.again()
-          }}
+          onSaved={silences.again}
         />
       )}
     </div>
@@ -88,25 +91,26 @@ async function end(silence: Silence, onEnded: () => void): Promise<void> {
     }))
   )
     return
-  const answer = await endSilence(silence.id)
-  toast(answer.ok ? t('alerting.endDone') : errorSentence(answer.error), answer.ok ? {} : { state: 'warning' })
-  onEnded()
+  await told(endSilence(silence.id), t('alerting.endDone'), onEnded)
 }
 
-const columns = (onChange: (silence: Silence) => void, onEnded: () => void): Column<Silence>[] => [
+/** How many firing alerts each silence holds. */
+function useHeld(round: number): Map<string, number> {
+  const held = new Map<string, number>()
+  for (const id of useLive(listFiring, EVERY_MS, String(round)).value?.flatMap((alert) => alert.status.silencedBy) ?? [])
+    held.set(id, (held.get(id) ?? 0) + 1)
+  return held
+}
+
+const columns = (held: Map<string, number>, onChange: (silence: Silence) => void, onEnded: () => void): Column<Silence>[] => [
   { id: 'state', title: t('alerting.state'), cell: (silence) => <StateWord {...silenceState(silence)} /> },
+  { id: 'matchers', title: t('alerting.alerts'), cell: (silence) => <Chips of={silence.matchers.map(matcherText)} /> },
   {
-    id: 'matchers',
-    title: t('alerting.alerts'),
-    cell: (silence) => (
-      <span class="alert-labels">
-        {silence.matchers.map((one) => (
-          <span key={matcherText(one)} class="chip mono">
-            {matcherText(one)}
-          </span>
-        ))}
-      </span>
-    ),
+    id: 'held',
+    title: t('alerting.heldNow'),
+    number: true,
+    hide: 'phone',
+    cell: (silence) => (silence.status.state === 'active' ? countText(held.get(silence.id) ?? 0) : '–'),
   },
   {
     id: 'comment',
@@ -114,7 +118,8 @@ const columns = (onChange: (silence: Silence) => void, onEnded: () => void): Col
     hide: 'phone',
     cell: (silence) => (
       <span class="alert-why">
-        {silence.comment} <span class="muted">{silence.createdBy}</span>
+        {silence.acknowledgement && <span class="badge info">{t('alerting.acknowledged')}</span>} {silence.comment}{' '}
+        <span class="muted">{silence.createdBy}</span>
       </span>
     ),
   },

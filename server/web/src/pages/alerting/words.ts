@@ -15,7 +15,11 @@ const shown = (words: Words, name: string): Shown => {
 const RULES: Words = {
   firing: { state: 'down', word: msg('alerting.firing') },
   pending: { state: 'degraded', word: msg('alerting.pending') },
-  inactive: { state: 'ok', word: msg('alerting.normal') },
+  error: { state: 'warning', word: msg('alerting.error') },
+  nodata: { state: 'unknown', word: msg('alerting.noData') },
+  normal: { state: 'ok', word: msg('alerting.normal') },
+  paused: { state: 'unknown', word: msg('alerting.paused') },
+  recording: { state: 'info', word: msg('alerting.recording') },
 }
 const HEALTH: Words = {
   ok: { state: 'ok', word: msg('alerting.healthy') },
@@ -45,6 +49,7 @@ const RESULTS: Words = {
   sent: { state: 'ok', word: msg('alerting.sent') },
   unknown: { state: 'warning', word: msg('alerting.unsure') },
   dead: { state: 'down', word: msg('alerting.notDelivered') },
+  withheld: { state: 'info', word: msg('alerting.withheld') },
   superseded: { state: 'unknown', word: msg('alerting.replaced') },
 }
 const OUTCOMES: Words = {
@@ -61,8 +66,9 @@ const SILENCES: Words = {
   expired: { state: 'unknown', word: msg('alerting.ended') },
 }
 
-export const ruleState = (rule: Pick<AlertRule, 'state' | 'isPaused'>): Shown =>
-  rule.isPaused ? { state: 'unknown', word: t('alerting.paused') } : shown(RULES, rule.state)
+/** The worst first. */
+export const RULE_STATES = Object.keys(RULES)
+export const ruleState = (state: string): Shown => shown(RULES, state)
 export const ruleHealth = (rule: Pick<AlertRule, 'health'>): Shown => shown(HEALTH, rule.health)
 /** `Normal (MissingSeries)` is the state and its reason. */
 export function instanceState(state: string): Shown & { reason: string } {
@@ -80,3 +86,9 @@ export const isOpen = (message: Pick<Message, 'state'>): boolean => ['queued', '
 /** Somebody should look at it. */
 export const isProblem = (message: Pick<Message, 'state' | 'repeatPossible'>): boolean =>
   message.state === 'dead' || message.state === 'unknown' || message.repeatPossible
+
+/** `1e+00` as a person writes it; a text that is no number as it is. */
+export function valueText(value: unknown): string {
+  const text = String(value ?? '')
+  return text === '' ? '–' : Number.isFinite(Number(text)) ? String(Number(Number(text).toPrecision(6))) : text
+}

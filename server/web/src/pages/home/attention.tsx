@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { listRules } from '../../api/alerting'
+import { findRules } from '../../api/alertrules'
 import { away } from '../../api/connection'
 import { probeSource } from '../../api/datasources'
 import { ok, type Result } from '../../api/result'
@@ -31,10 +31,11 @@ async function failingSources(signal: AbortSignal): Promise<Result<Matter[]>> {
 }
 
 async function firingRules(signal: AbortSignal): Promise<Result<Matter[]>> {
-  const answer = mayOpen('alerting') ? await listRules(signal) : ok([])
+  if (!mayOpen('alerting')) return ok([])
+  const answer = await findRules({ state: 'firing', limit: 5 }, signal)
   if (!answer.ok) return answer
-  const names = answer.value.filter((rule) => rule.state === 'firing').map((rule) => rule.name)
-  return ok(names.length > 0 ? [{ state: 'down', title: t('home.firing', names.length), sentence: names.slice(0, 5).join(', '), path: 'alerting/list' }] : [])
+  const { total, rules } = answer.value
+  return ok(total > 0 ? [{ state: 'down', title: t('home.firing', total), sentence: rules.map((rule) => rule.title).join(', '), path: 'alerting/list' }] : [])
 }
 
 /** What a person should look at now, worst first; nothing is an answer too. */

@@ -1,0 +1,164 @@
+// The one document of contact points, policies, timings, inhibit rules and templates, and what tries its parts.
+import { editable, flagOrFalse, get, labelsDecoder, listIn, listOf, post, textOrEmpty, type LabelSet } from './alertcalls'
+import { GROUPING, type Grouping, type Rule } from './alertrules'
+import {
+  array,
+  boolean,
+  ignored,
+  number,
+  object,
+  optional,
+  record,
+  string,
+  unknown,
+  withDefault,
+  type Decoded,
+  type Decoder,
+} from './decode'
+import { fail, ok, type Result } from './result'
+
+export type Policy = Grouping & {
+  receiver?: string | undefined
+  object_matchers?: string[][] | undefined
+  continue?: boolean | undefined
+  routes?: Policy[] | undefined
+  provenance?: string | undefined
+}
+export const policyDecoder: Decoder<Policy> = editable(
+  {},
+  {
+    ...GROUPING,
+    receiver: string,
+    object_matchers: array(array(string)),
+    continue: boolean,
+    provenance: string,
+    routes: array<Policy>((value, field) => policyDecoder(value, field)),
+  },
+)
+const integrationDecoder = editable(
+  { type: string, settings: withDefault(record(unknown), {}) },
+  {
+    uid: string,
+    name: string,
+    disableResolveMessage: boolean,
+    secureFields: record(boolean),
+    secureSettings: record(string),
+    provenance: string,
+  },
+)
+const pointDecoder = editable({ name: string, grafana_managed_receiver_configs: listOf(integrationDecoder) }, {})
+/** YAML files have days and years as numbers. */
+const ranges = array<string>((value, field) => string(typeof value === 'number' ? String(value) : value, field))
+const periodDecoder = editable(
+  {},
+  {
+    times: array(object({ start_time: string, end_time: string })),
+    weekdays: ranges,
+    days_of_month: ranges,
+    months: ranges,
+    years: ranges,
+    location: string,
+  },
+)
+const timingDecoder = editable({ name: string, time_intervals: listOf(periodDecoder) }, { provenance: string })
+const inhibitionDecoder = editable(
+  {},
+  {
+    source_matchers: array(string),
+    source_match: record(unknown),
+    source_match_re: record(unknown),
+    target_matchers: array(string),
+    target_match: record(unknown),
+    target_match_re: record(unknown),
+    equal: array(string),
+  },
+)
+const routingDecoder = editable(
+  {
+    route: policyDecoder,
+    receivers: listOf(pointDecoder),
+    mute_time_intervals: listOf(timingDecoder),
+    inhibit_rules: listOf(inhibitionDecoder),
+  },
+  {},
+)
+const configDecoder = editable(
+  { template_files: labelsDecoder, template_file_provenances: labelsDecoder, alertmanager_config: routingDecoder },
+  {},
+)
+
+const optionDecoder = object({
+  element: string,
+  inputType: textOrEmpty,
+  label: string,
+  description: textOrEmpty,
+  placeholder: textOrEmpty,
+  propertyName: string,
+  selectOptions: listOf(object({ value: unknown, label: string })),
+  showWhen: optional(object({ field: textOrEmpty, is: textOrEmpty })),
+  required: flagOrFalse,
+  secure: flagOrFalse,
+})
+const notifierDecoder = object({
+  type: string,
+  name: string,
+  deliverable: withDefault(boolean, true),
+  mayRepeat: flagOrFalse,
+  options: listOf(optionDecoder),
+})
+const deliveryDecoder = object({
+  name: string,
+  integrations: listOf(object({ lastNotifyAttempt: textOrEmpty, lastNotifyAttemptError: textOrEmpty })),
+})
+const takerDecoder = object({
+  path: listOf(number),
+  own: flagOrFalse,
+  receiver: string,
+  groupLabels: labelsDecoder,
+  groupWait: number,
+  groupInterval: number,
+  repeatInterval: number,
+  muteTimings: listOf(string),
+  activeTimings: listOf(string),
+})
+const testedDecoder = listIn('receivers', listIn('grafana_managed_receiver_configs', object({ status: string, error: textOrEmpty })))
+const renderedDecoder = object({
+  results: listOf(object({ name: string, text: textOrEmpty })),
+  errors: listOf(object({ message: string })),
+})
+
+export type Integration = Decoded<typeof integrationDecoder>
+export type ContactPoint = Decoded<typeof pointDecoder>
+export type Period = Decoded<typeof periodDecoder>
+export type Timing = Decoded<typeof timingDecoder>
+export type Inhibition = Decoded<typeof inhibitionDecoder>
+export type Routing = Decoded<typeof routingDecoder>
+export type Config = Decoded<typeof configDecoder>
+export type NotifierOption = Decoded<typeof optionDecoder>
+export type Notifier = Decoded<typeof notifierDecoder>
+export type Deliveries = Decoded<typeof deliveryDecoder>
+export type Taker = Decoded<typeof takerDecoder>
+export type RouteQuestion = { labels: LabelSet; policies?: Policy; notification_settings?: Rule['notification_settings'] }
+
+const CONFIG = 'api/alertmanager/grafana/config/api/v1'
+export const getConfig = (signal?: AbortSignal) => get(`${CONFIG}/alerts`, configDecoder, signal)
+export const saveConfig = (config: Config) => post(`${CONFIG}/alerts`, config, ignored)
+export const listNotifiers = (signal: AbortSignal) => get('api/alert-notifiers', array(notifierDecoder), signal)
+export const listDeliveries = (signal: AbortSignal) => get(`${CONFIG}/receivers`, array(deliveryDecoder), signal)
+export const findTakers = (question: RouteQuestion, signal: AbortSignal) =>
+  post('api/alerting/routes', question, listIn('routes', takerDecoder), signal)
+export const renderTemplate = (name: string, template: string, signal: AbortSignal) =>
+  post(`${CONFIG}/templates/test`, { name, template }, renderedDecoder, signal)
+
+/** Sends a test message. Why it failed is in the body, whatever the status. */
+export async function testIntegration(name: string, integration: Integration): Promise<Result<null>> {
+  const answer = await post(
+    `${CONFIG}/receivers/test`,
+    { receivers: [{ name, grafana_managed_receiver_configs: [{ ...integration, name }] }] },
+    testedDecoder,
+  )
+  const tested = answer.ok ? answer : testedDecoder(answer.error.body, '')
+  const failure = tested.ok && tested.value.flat().find((one) => one.status !== 'ok')
+  if (failure) return fail({ kind: 'refused', status: 0, message: failure.error })
+  return answer.ok ? ok(null) : answer
+}

@@ -1,0 +1,92 @@
+// The rules that are linked to a dashboard's panels: their state in the panel's head, their past as annotations.
+import type { JSX } from 'preact'
+import type { Annotation } from '../../generated/api'
+import { listTransitions } from '../api/alerthistory'
+import { listRules } from '../api/alerting'
+import { findRules, type RuleRow } from '../api/alertrules'
+import { withQuery } from '../api/client'
+import { url } from '../app/router'
+import { ruleAddress } from '../pages/alerting/addresses'
+import { lanesOf, steadyLanes, type Lane } from '../pages/alerting/rules/lanes'
+import { instanceState, RULE_STATES, ruleState } from '../pages/alerting/words'
+import { Glyph } from '../ui/glyph'
+import { useLive } from '../ui/uselive'
+import type { DashboardModel } from './model'
+import type { Instants } from './time/range'
+
+const EVERY_MS = 10_000
+const MOST_RULES = 500
+const COLOURS: Record<string, string> = { down: 'red', degraded: 'yellow', warning: 'orange', unknown: 'blue' }
+
+function marksOf(dashboardUid: string, rules: RuleRow[]): Record<number, JSX.Element> {
+  const marks: Record<number, JSX.Element> = {}
+  for (const { panelId, uid, state } of rules.toSorted((a, b) => RULE_STATES.indexOf(a.state) - RULE_STATES.indexOf(b.state))) {
+    if (!panelId || marks[panelId]) continue
+    const titles = rules.filter((one) => one.panelId === panelId).map((one) => one.title)
+    const shown = ruleState(state)
+    marks[panelId] = (
+      <a
+        class={`badge ${shown.state}`}
+        href={titles.length > 1 ? url(withQuery('alerting/list', { dashboardUid })) : ruleAddress(uid)}
+        data-tip={titles.join(', ')}
+        aria-label={`${shown.word}: ${titles.join(', ')}`}
+      >
+        <Glyph state={shown.state} />
+        {shown.word}
+      </a>
+    )
+  }
+  return marks
+}
+
+/** A band for each time in which some alert of the rule was in a state; a band for each alert would bury the chart. */
+export function bandsOf({ title, panelId }: Pick<RuleRow, 'title' | 'panelId'>, lanes: Lane[]): Annotation[] {
+  const bands: Annotation[] = []
+  for (const { state, from, to } of lanes.flatMap((lane) => lane.stretches).toSorted((a, b) => a.from - b.from)) {
+    const shown = instanceState(state)
+    const colour = COLOURS[shown.state]
+    const last = bands.findLast((one) => one.colour === colour)
+    if (last?.timeEnd && last.timeEnd >= from) last.timeEnd = Math.max(last.timeEnd, to)
+    else if (colour)
+      bands.push({ time: from, timeEnd: to, title: `${shown.word}: ${title}`, text: '', colour, ...(panelId && { panels: [panelId] }) })
+  }
+  return bands
+}
+
+async function annotationsOf(
+  dashboardUid: string,
+  rules: RuleRow[],
+  shown: Instants,
+  signal: AbortSignal,
+): Promise<Annotation[] | undefined> {
+  const range = { from: Math.round(shown.from), to: Math.round(Math.min(shown.to, Date.now())) }
+  const [history, now] = await Promise.all([
+    listTransitions({ dashboardUid, ...range }, signal),
+    listRules({ dashboard_uid: dashboardUid }, signal),
+  ])
+  if (!history.ok || !now.ok) return undefined
+  const lanes = lanesOf(history.value, range)
+  return rules.flatMap((rule) =>
+    bandsOf(rule, [
+      ...lanes.filter((lane) => lane.ruleUid === rule.uid),
+      ...steadyLanes(rule.uid, now.value.find((one) => one.uid === rule.uid)?.alerts ?? [], lanes, range),
+    ]),
+  )
+}
+
+export default function AlertStates({ model }: { model: DashboardModel }): null {
+  const { uid, alerts, instants } = model
+  useLive(
+    async (signal) => {
+      const found = await findRules({ dashboardUid: uid, limit: MOST_RULES }, signal)
+      if (!found.ok) return found
+      alerts.marks.value = marksOf(uid, found.value.rules)
+      const bands = await annotationsOf(uid, found.value.rules, instants.peek(), signal)
+      if (bands && JSON.stringify(bands) !== JSON.stringify(alerts.bands.peek())) alerts.bands.value = bands
+      return found
+    },
+    EVERY_MS,
+    JSON.stringify(instants.value),
+  )
+  return null
+}

@@ -1,0 +1,96 @@
+import type { JSX } from 'preact'
+import { getPast, pastPath, type Past } from '../../api/alerthistory'
+import { withQuery } from '../../api/client'
+import { navigate, place, url } from '../../app/router'
+import { timeZone } from '../../app/session'
+import { Banner } from '../../ui/banner'
+import { Card } from '../../ui/card'
+import { exactText } from '../../ui/format'
+import { t } from '../../ui/i18n'
+import { Icon } from '../../ui/icon'
+import { MomentField } from './forms/fields'
+import { useSettled } from './forms/typing'
+import { messageColumns } from './notifications'
+import type { PartProps } from './page'
+import { Chips, Moment, NotYet, Rows, useList } from './parts'
+import { PolicyTree } from './routing/policytree'
+import { ExplainedAlerts } from './whowastold'
+import downloadIcon from 'icon:download'
+
+/** What fired, was silenced and was told at one moment, and by which policies. */
+export function AsOf({ onReady }: PartProps): JSX.Element {
+  const at = Number(place.value.query.get('at')) || undefined
+  const past = useList((signal) => getPast(at, signal), 0, onReady, useSettled(String(at)))
+  const shown = past.error ? undefined : past.value
+  return (
+    <div class="stack">
+      <div class="alert-fields alert-filters">
+        <MomentField value={at} onValue={(next) => navigate(withQuery('alerting/as-of', { at: next }), { replace: true })} />
+        {shown && (
+          <a class="btn" download href={url(pastPath(shown.at, true))}>
+            <Icon of={downloadIcon} />
+            {t('alerting.export')}
+          </a>
+        )}
+      </div>
+      {shown ? <Snapshot past={shown} onAcknowledged={at ? undefined : past.again} /> : <NotYet list={past} />}
+    </div>
+  )
+}
+
+function Snapshot({ past, onAcknowledged }: { past: Past; onAcknowledged: (() => void) | undefined }): JSX.Element {
+  const { policy } = past
+  return (
+    <>
+      <h2 class="alert-title">{t('alerting.asOfTitle', exactText(past.at, timeZone.value))}</h2>
+      {past.truncated && (
+        <Banner state="warning" word={t('alerting.truncatedWord')}>
+          {t('alerting.truncated')}
+        </Banner>
+      )}
+      <Card title={t('alerting.alerts')}>
+        <ExplainedAlerts alerts={past.alerts} onAcknowledged={onAcknowledged} />
+      </Card>
+      <Card title={t('alerting.silences')}>
+        <Rows
+          label={t('alerting.silences')}
+          rows={past.silences}
+          none={t('alerting.noSilenceThen')}
+          columns={[
+            { id: 'matchers', title: t('alerting.alerts'), cell: (one) => <Chips of={one.matchers} /> },
+            {
+              id: 'comment',
+              title: t('alerting.comment'),
+              cell: (one) => (
+                <span class="alert-why">
+                  {one.comment} <span class="muted">{one.createdBy}</span>
+                </span>
+              ),
+            },
+            { id: 'end', title: t('alerting.until'), number: true, hide: 'phone', cell: (one) => <Moment at={one.endsAt} /> },
+          ]}
+        />
+      </Card>
+      <Card title={t('alerting.notifications')}>
+        <Rows
+          label={t('alerting.notifications')}
+          rows={past.notifications}
+          none={t('alerting.noMessageThen')}
+          columns={messageColumns(undefined)}
+        />
+      </Card>
+      {policy.route && (
+        <Card
+          title={t('alerting.policyVersion', policy.version)}
+          aside={
+            <span class="soft">
+              <Moment at={policy.updatedAt} /> {policy.updatedBy}
+            </span>
+          }
+        >
+          <PolicyTree root={policy.route} />
+        </Card>
+      )}
+    </>
+  )
+}

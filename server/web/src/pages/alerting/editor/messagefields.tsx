@@ -1,0 +1,72 @@
+import type { JSX } from 'preact'
+import type { LabelSet } from '../../../api/alertcalls'
+import { getDashboard, type StoredDashboard } from '../../../api/dashboards'
+import { ok } from '../../../api/result'
+import { search } from '../../../api/search'
+import { TextField } from '../../../ui/field'
+import { t } from '../../../ui/i18n'
+import { useData } from '../../../ui/usedata'
+import { orElse } from '../forms/choices'
+import { AreaField, PickField, type Edits } from '../forms/fields'
+import { PairFields } from '../forms/repeated'
+import type { SectionProps } from './sections'
+import { storedPanels } from './storedpanels'
+
+const WITH_FIELDS = new Set(['summary', 'description', 'runbook_url', '__dashboardUid__', '__panelId__'])
+
+const where = (pairs: LabelSet, holds: (name: string, text: string) => boolean): LabelSet =>
+  Object.fromEntries(Object.entries(pairs).filter(([name, text]) => holds(name, text)))
+
+/** The annotations of a rule. */
+export function MessageFields({ rule: { annotations }, change, isLong }: SectionProps): JSX.Element {
+  const set = (part: LabelSet): void => change({ annotations: where({ ...annotations, ...part }, (_, text) => text !== '') })
+  const edits = (name: string): Edits<string> => ({ value: annotations[name] ?? '', onValue: (text) => set({ [name]: text }) })
+  return (
+    <>
+      <AreaField prose label={t('alerting.summary')} help={t('alerting.summaryHelp')} {...edits('summary')} />
+      <AreaField prose label={t('alerting.description')} {...edits('description')} />
+      <TextField label={t('alerting.runbookAddress')} {...edits('runbook_url')} />
+      {isLong && (
+        <>
+          <PanelLink
+            dashboard={{ ...edits('__dashboardUid__'), onValue: (uid) => set({ __dashboardUid__: uid, __panelId__: '' }) }}
+            panel={edits('__panelId__')}
+          />
+          <PairFields
+            legend={t('alerting.annotations')}
+            noun={t('alerting.annotation')}
+            add={t('alerting.addAnnotation')}
+            value={where(annotations, (name) => !WITH_FIELDS.has(name))}
+            onValue={(others) => change({ annotations: { ...others, ...where(annotations, (name) => WITH_FIELDS.has(name)) } })}
+          />
+        </>
+      )}
+    </>
+  )
+}
+
+function PanelLink({ dashboard, panel }: { dashboard: Edits<string>; panel: Edits<string> }): JSX.Element {
+  const hits = useData('dashboards', (signal) => search({ type: 'dash-db', limit: 5000 }, signal)).value ?? []
+  const stored = useData<StoredDashboard | null>(dashboard.value, async (signal) =>
+    dashboard.value ? getDashboard(dashboard.value, signal) : ok(null),
+  ).value
+  return (
+    <div class="alert-fields">
+      <PickField
+        label={t('alerting.dashboard')}
+        {...dashboard}
+        options={orElse(
+          t('alerting.none'),
+          hits.map((hit) => ({ value: hit.uid, text: hit.title })),
+        )}
+      />
+      {dashboard.value && (
+        <PickField
+          label={t('alerting.panel')}
+          {...panel}
+          options={storedPanels(stored?.dashboard ?? {}).map(({ id, title }) => ({ value: String(id), text: String(title || id) }))}
+        />
+      )}
+    </div>
+  )
+}

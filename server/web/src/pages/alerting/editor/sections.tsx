@@ -1,0 +1,276 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useEffect, useId, useState } from 'preact/hooks'
+import { findRules, type Rule, type RuleDraft, type RuleRows } from '../../../api/alertrules'
+import { createFolder } from '../../../api/folders'
+import { ok } from '../../../api/result'
+import { may } from '../../../app/session'
+import { Banner } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { Check, TextField } from '../../../ui/field'
+import { lengthText } from '../../../ui/format'
+import { msg, t } from '../../../ui/i18n'
+import { useData } from '../../../ui/usedata'
+import { orElse, pointChoices, sourceChoices, sourceOf, useFolders, useRouting } from '../forms/choices'
+import { durationOf, secondsOf } from '../forms/durations'
+import { DurationField, NumberField, PickField, SecondsField, wordedChoices, type Edits } from '../forms/fields'
+import { PairFields } from '../forms/repeated'
+import { FormDialog } from '../forms/saving'
+import { Switch } from '../parts'
+import { GroupingFields } from '../routing/grouping'
+import { MessageFields } from './messagefields'
+import { LongSteps, ShortSteps } from './stepfields'
+import { withRecording } from './steps'
+
+export type SectionProps = {
+  rule: Rule
+  change: (part: Partial<Rule>) => void
+  isLong: boolean
+  /** Saving was tried: fields that are still empty say so. */
+  isChecked: boolean
+}
+type Folders = ReturnType<typeof useFolders>
+
+const needed = (text: string, isChecked: boolean): string | undefined => (isChecked && !text.trim() ? t('alerting.nameMissing') : undefined)
+
+const Section = ({ title, children }: { title: string; children: ComponentChildren }): JSX.Element => (
+  <section class="card alert-section">
+    <div class="card-head">
+      <h2>{title}</h2>
+    </div>
+    <div class="card-body stack">{children}</div>
+  </section>
+)
+
+/** The rule form, in the order in which people think of a rule. */
+export function Sections({
+  value: draft,
+  onValue,
+  folders,
+  ...mode
+}: Edits<RuleDraft> & Pick<SectionProps, 'isLong' | 'isChecked'> & { folders: Folders }): JSX.Element {
+  const { rule } = draft
+  const props: SectionProps = { ...mode, rule, change: (part) => onValue({ ...draft, rule: { ...rule, ...part } }) }
+  return (
+    <>
+      <Section title={t('alerting.name')}>
+        <NameFields {...props} />
+      </Section>
+      <Section title={t('alerting.queryAndCondition')}>{mode.isLong ? <LongSteps {...props} /> : <ShortSteps {...props} />}</Section>
+      <Section title={t('alerting.folderAndLabels')}>
+        <PlaceFields {...props} folders={folders} />
+      </Section>
+      <Section title={t('alerting.health')}>
+        <GroupFields {...props} value={draft} onValue={onValue} />
+        {mode.isLong && <EvaluationFields {...props} />}
+      </Section>
+      {!rule.record && (
+        <>
+          <Section title={t('alerting.notifications')}>
+            <ReceiverFields {...props} />
+          </Section>
+          <Section title={t('alerting.messageText')}>
+            <MessageFields {...props} />
+          </Section>
+        </>
+      )}
+    </>
+  )
+}
+
+function NameFields({ rule, change, isChecked }: SectionProps): JSX.Element {
+  const { record } = rule
+  return (
+    <>
+      <div class="alert-fields">
+        <TextField
+          label={t('alerting.name')}
+          value={rule.title}
+          onValue={(title) => change({ title })}
+          error={needed(rule.title, isChecked)}
+          autocomplete="off"
+        />
+        <Switch
+          label={t('alerting.kind')}
+          choice={record ? 'record' : 'alert'}
+          onChoice={(kind) => change(withRecording(rule, kind === 'record'))}
+          choices={[
+            { id: 'alert', label: t('alerting.alertRule') },
+            { id: 'record', label: t('alerting.recordingRule') },
+          ]}
+        />
+      </div>
+      {record && (
+        <div class="alert-fields">
+          <TextField
+            label={t('alerting.metric')}
+            placeholder="job:requests:rate5m"
+            value={record.metric}
+            onValue={(metric) => change({ record: { ...record, metric } })}
+            error={needed(record.metric, isChecked)}
+            spellcheck={false}
+          />
+          <PickField
+            label={t('alerting.writtenTo')}
+            value={record.target_datasource_uid ?? ''}
+            onValue={(uid) => change({ record: { ...record, target_datasource_uid: uid || undefined } })}
+            options={orElse(
+              t('alerting.default'),
+              sourceChoices().filter((one) => /prometheus|victoria/.test(sourceOf(one.value).type)),
+            )}
+          />
+        </div>
+      )}
+    </>
+  )
+}
+
+function PlaceFields({ rule, change, isChecked, folders }: SectionProps & { folders: Folders }): JSX.Element {
+  const [name, setName] = useState<string>()
+  return (
+    <>
+      <div class="alert-fields">
+        <PickField
+          label={t('alerting.folder')}
+          help={t('alerting.folderHelp')}
+          value={rule.folderUID}
+          onValue={(folderUID) => change({ folderUID })}
+          options={folders.choices}
+          error={isChecked && !rule.folderUID ? t('alerting.folderMissing') : undefined}
+        />
+        {may('folders:create') && <Button label={t('alerting.newFolder')} onClick={() => setName('')} />}
+      </div>
+      <PairFields legend={t('alerting.labels')} value={rule.labels} onValue={(labels) => change({ labels })} />
+      {name !== undefined && (
+        <FormDialog
+          narrow
+          title={t('alerting.newFolder')}
+          save={() => createFolder(name.trim(), undefined)}
+          onSaved={({ uid }) => {
+            folders.again()
+            change({ folderUID: uid })
+          }}
+          onClose={() => setName(undefined)}
+        >
+          <TextField required label={t('alerting.name')} value={name} onValue={setName} />
+        </FormDialog>
+      )}
+    </>
+  )
+}
+
+/** The interval belongs to the group: a rule that joins one takes its interval, and changing it says who else is meant. */
+function GroupFields({ rule, change, isChecked, value: draft, onValue }: SectionProps & Edits<RuleDraft>): JSX.Element {
+  const id = useId()
+  const { folderUID: folderUid, ruleGroup: group } = rule
+  const inFolder =
+    useData<RuleRows | null>(folderUid, async (signal) => (folderUid ? findRules({ folderUid, limit: 1000 }, signal) : ok(null))).value
+      ?.rules ?? []
+  const members =
+    useData<RuleRows | null>(`${folderUid} ${group}`, async (signal) =>
+      folderUid && group ? findRules({ folderUid, group, limit: 2 }, signal) : ok(null),
+    ).value?.rules ?? []
+  const other = members.find((one) => one.uid !== rule.uid)
+  useEffect(() => {
+    if (other && !draft.isIntervalChosen && other.intervalSeconds !== draft.intervalSeconds)
+      onValue({ ...draft, intervalSeconds: other.intervalSeconds })
+  }, [other?.uid])
+  return (
+    <>
+      <div class="alert-fields">
+        <TextField
+          label={t('alerting.group')}
+          list={id}
+          value={group}
+          onValue={(ruleGroup) => change({ ruleGroup })}
+          error={needed(group, isChecked)}
+          autocomplete="off"
+        />
+        <SecondsField
+          label={t('alerting.evaluatedEvery')}
+          value={draft.intervalSeconds}
+          onValue={(intervalSeconds) => onValue({ ...draft, intervalSeconds, isIntervalChosen: true })}
+        />
+        {!rule.record && (
+          <SecondsField
+            label={t('alerting.firesAfter')}
+            help={t('alerting.firesAfterHelp')}
+            value={secondsOf(rule.for) ?? 0}
+            onValue={(wait) => change({ for: durationOf(wait) })}
+          />
+        )}
+      </div>
+      <datalist id={id}>
+        {[...new Set(inFolder.map((one) => one.group))].map((name) => (
+          <option key={name} value={name} />
+        ))}
+      </datalist>
+      {other && other.intervalSeconds !== draft.intervalSeconds && (
+        <Banner state="info" word={t('alerting.intervalSharedWord')}>
+          {t('alerting.intervalShared', lengthText(other.intervalSeconds * 1000))}
+        </Banner>
+      )}
+    </>
+  )
+}
+
+const ON_TROUBLE = { Alerting: msg('alerting.firing'), OK: msg('alerting.normal'), KeepLast: msg('alerting.keepLast') }
+
+const EvaluationFields = ({ rule, change }: SectionProps): JSX.Element => (
+  <>
+    {!rule.record && (
+      <>
+        <div class="alert-fields">
+          <DurationField
+            label={t('alerting.keepsFiring')}
+            placeholder="0s"
+            value={rule.keep_firing_for}
+            onValue={(keep) => change({ keep_firing_for: keep })}
+          />
+          <NumberField
+            label={t('alerting.missingSeries')}
+            value={rule.missing_series_evals_to_resolve ?? 2}
+            onValue={(count) => change({ missing_series_evals_to_resolve: count })}
+          />
+        </div>
+        <div class="alert-fields">
+          <PickField
+            label={t('alerting.onNoData')}
+            value={rule.noDataState}
+            onValue={(noDataState) => change({ noDataState })}
+            options={wordedChoices({ NoData: msg('alerting.noData'), ...ON_TROUBLE })}
+          />
+          <PickField
+            label={t('alerting.onError')}
+            value={rule.execErrState}
+            onValue={(execErrState) => change({ execErrState })}
+            options={wordedChoices({ Error: msg('alerting.error'), ...ON_TROUBLE })}
+          />
+        </div>
+      </>
+    )}
+    <Check label={t('alerting.paused')} checked={rule.isPaused ?? false} onChecked={(isPaused) => change({ isPaused })} />
+  </>
+)
+
+function ReceiverFields({ rule, change, isLong }: SectionProps): JSX.Element {
+  const routing = useRouting()
+  const own = rule.notification_settings
+  return (
+    <>
+      <PickField
+        label={t('alerting.contactPoint')}
+        value={own?.receiver ?? ''}
+        onValue={(receiver) => change({ notification_settings: receiver ? { ...own, receiver } : undefined })}
+        options={orElse(t('alerting.byPolicies'), pointChoices(routing))}
+      />
+      {own && isLong && (
+        <GroupingFields
+          value={own}
+          onValue={(next) => change({ notification_settings: next })}
+          inherited={routing?.route ?? {}}
+          timings={routing?.mute_time_intervals ?? []}
+        />
+      )}
+    </>
+  )
+}

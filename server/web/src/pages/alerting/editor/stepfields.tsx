@@ -1,0 +1,107 @@
+import type { JSX } from 'preact'
+import type { Expression, Step } from '../../../api/alertrules'
+import { Button } from '../../../ui/button'
+import { t } from '../../../ui/i18n'
+import { Menu } from '../../../ui/menu'
+import { sourceChoices, sourceOf } from '../forms/choices'
+import { PickField, plainChoices, wordedChoices } from '../forms/fields'
+import { ExpressionFields, ReducerField, ThresholdFields } from './expressionfields'
+import { QueryFields } from './queryfields'
+import type { SectionProps } from './sections'
+import { expressionOf, isExpression, isInstant, isUnwritten, newExpression, newQuery, nextRefId, resultOf, withResult } from './steps'
+import { EXPRESSION_KINDS, wordFor } from './stepwords'
+import chevronDownIcon from 'icon:chevron-down'
+import plusIcon from 'icon:plus'
+import xIcon from 'icon:x'
+
+const queryError = (step: Step, isChecked: boolean): string | undefined =>
+  isChecked && isUnwritten(step) ? t('alerting.queryMissing') : undefined
+
+/** One query and what is asked of its value. */
+export function ShortSteps({ rule, change, isChecked }: SectionProps): JSX.Element {
+  const [query, reduce, threshold] = [rule.data[0], expressionOf(rule.data[1]), expressionOf(rule.data[2])]
+  const setModel =
+    (index: number) =>
+    (model: Expression): void =>
+      change({ data: rule.data.map((step, at) => (at === index ? { ...step, model } : step)) })
+  const reducer = query && reduce && !isInstant(query) && <ReducerField value={reduce} onValue={setModel(1)} />
+  return (
+    <>
+      {query && (
+        <QueryFields
+          isLong={false}
+          error={queryError(query, isChecked)}
+          value={query}
+          onValue={(next) => change({ data: rule.data.with(0, next) })}
+        />
+      )}
+      {threshold ? (
+        <ThresholdFields value={threshold} onValue={setModel(2)}>
+          {reducer}
+        </ThresholdFields>
+      ) : (
+        reducer
+      )}
+    </>
+  )
+}
+
+/** Any number of queries and expressions, one of which decides. */
+export function LongSteps({ rule, change, isChecked }: SectionProps): JSX.Element {
+  const { data } = rule
+  const names = data.map((step) => step.refId)
+  const query = data.findLast((step) => !isExpression(step))
+  const source = query?.datasourceUid ?? sourceChoices()[0]?.value ?? ''
+  const addExpression = (type: string): void =>
+    change({
+      data: [...data, newExpression(nextRefId(data), type, (type === 'math' || type === 'threshold' ? names.at(-1) : query?.refId) ?? '')],
+    })
+  return (
+    <>
+      {data.map((step, index) => {
+        const edits = { value: step, onValue: (next: Step) => change({ data: data.with(index, next) }) }
+        return (
+          <div key={step.refId} class="alert-box stack" role="group" aria-label={step.refId}>
+            <div class="row">
+              <span class={step.refId === resultOf(rule) ? 'badge info' : 'badge'}>{step.refId}</span>
+              <h3 class="grow">{isExpression(step) ? wordFor(EXPRESSION_KINDS, String(step.model['type'])) : t('explore.query')}</h3>
+              <Button
+                kind="ghost"
+                small
+                icon={xIcon}
+                name={t('alerting.removeNamed', step.refId)}
+                onClick={() => change({ data: data.toSpliced(index, 1) })}
+              />
+            </div>
+            {isExpression(step) ? (
+              <ExpressionFields {...edits} inputs={names.toSpliced(index, 1)} />
+            ) : (
+              <QueryFields {...edits} isLong error={queryError(step, isChecked)} />
+            )}
+          </div>
+        )
+      })}
+      <div class="row wrap">
+        <Button
+          icon={plusIcon}
+          label={t('alerting.addQuery')}
+          onClick={() => change({ data: [...data, newQuery(nextRefId(data), source, sourceOf(source).type)] })}
+        />
+        <Menu
+          align="start"
+          label={t('alerting.addExpression')}
+          items={wordedChoices(EXPRESSION_KINDS).map(({ value, text }) => ({ label: text, run: () => addExpression(value) }))}
+          trigger={(button) => <Button {...button} icon={plusIcon} after={chevronDownIcon} label={t('alerting.addExpression')} />}
+        />
+      </div>
+      <PickField
+        label={rule.record ? t('alerting.recorded') : t('alerting.condition')}
+        help={!rule.record && t('alerting.conditionHelp')}
+        value={resultOf(rule)}
+        onValue={(refId) => change(withResult(rule, refId))}
+        options={plainChoices(names)}
+        error={names.includes(resultOf(rule)) ? undefined : t('alerting.inputMissing')}
+      />
+    </>
+  )
+}

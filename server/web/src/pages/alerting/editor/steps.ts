@@ -1,0 +1,145 @@
+// The queries and expressions of a rule, and how they hang together.
+import { expressionDecoder, type Condition, type Evaluator, type Expression, type Rule, type Step } from '../../../api/alertrules'
+
+const EXPRESSIONS = '__expr__'
+const LOOKS_BACK = { from: 600, to: 0 }
+
+export const isExpression = (step: Step): boolean => step.datasourceUid === EXPRESSIONS || step.datasourceUid === '-100'
+export const queryText = ({ model }: Step): string =>
+  String(model['expr'] ?? model['query'] ?? model['measurement'] ?? model['scenarioId'] ?? '')
+export const isUnwritten = ({ model }: Step): boolean =>
+  !model['measurement'] && !model['scenarioId'] && String(model['expr'] ?? model['query']).trim() === ''
+export const isInstant = ({ model, queryType }: Step): boolean =>
+  (model['instant'] === true && model['range'] !== true) || (model['queryType'] ?? queryType) === 'instant'
+
+export function withInstant(step: Step, instant: boolean): Step {
+  const kind = step.model['queryType'] || step.queryType ? { queryType: instant ? 'instant' : 'range' } : {}
+  return { ...step, ...kind, model: { ...step.model, ...kind, instant, range: !instant } }
+}
+
+/** Undefined for a query, and for an expression that the form has no fields for. */
+export function expressionOf(step: Step | undefined): Expression | undefined {
+  const read = step && isExpression(step) ? expressionDecoder(step.model, '') : undefined
+  return read?.ok ? read.value : undefined
+}
+
+export const inputOf = (expression: Expression | undefined): string => expression?.expression?.replace(/^\$\{?|\}$/g, '') ?? ''
+export const resultOf = (rule: Rule): string => rule.record?.from ?? rule.condition
+export const withResult = (rule: Rule, refId: string): Rule => ({
+  ...rule,
+  condition: refId,
+  record: rule.record && { ...rule.record, from: refId },
+})
+
+export function nextRefId(steps: Step[]): string {
+  for (let index = 0; ; index += 1) {
+    const refId = String.fromCharCode(65 + (index % 26)) + (Math.floor(index / 26) || '')
+    if (!steps.some((step) => step.refId === refId)) return refId
+  }
+}
+
+export const languageOf = (type: string): 'influx' | 'test' | 'expr' =>
+  type === 'influxdb' ? 'influx' : type.includes('testdata') ? 'test' : 'expr'
+
+export function newQuery(refId: string, datasourceUid: string, type: string): Step {
+  const models = {
+    influx: { query: '', rawQuery: true },
+    test: { scenarioId: 'random_walk' },
+    expr: { expr: '', instant: true, range: false },
+  }
+  return { refId, datasourceUid, relativeTimeRange: LOOKS_BACK, model: models[languageOf(type)] }
+}
+
+export const classicCondition = (input: string): Condition => ({
+  operator: { type: 'and' },
+  reducer: { type: 'last' },
+  query: { params: [input] },
+  evaluator: { type: 'gt', params: [0] },
+})
+
+export function newExpression(refId: string, type: string, expression: string, limit = 0): Step {
+  const models: Record<string, object> = {
+    reduce: { expression, reducer: 'last', settings: { mode: 'dropNN' } },
+    math: { expression: `$${expression}` },
+    threshold: { expression, conditions: [{ evaluator: { type: 'gt', params: [limit] } }] },
+    resample: { expression, window: '1m', downsampler: 'mean', upsampler: 'fillna' },
+    classic_conditions: { conditions: [classicCondition(expression)] },
+  }
+  return { refId, datasourceUid: EXPRESSIONS, model: { type, ...models[type] } }
+}
+
+/** A rule that fires when the last value of the first step is above a limit. */
+export function ruleOn(steps: Step[], limit = 0): Rule {
+  const reduce = newExpression(nextRefId(steps), 'reduce', steps[0]?.refId ?? '')
+  const threshold = newExpression(nextRefId([...steps, reduce]), 'threshold', reduce.refId, limit)
+  return {
+    title: '',
+    folderUID: '',
+    ruleGroup: 'default',
+    data: [...steps, reduce, threshold],
+    condition: threshold.refId,
+    for: '1m',
+    noDataState: 'NoData',
+    execErrState: 'Error',
+    labels: {},
+    annotations: {},
+  }
+}
+
+/** Whether the short form can show all steps: one query, reduced, then compared. */
+export function fitsShortForm(rule: Rule): boolean {
+  const [query, second, third, ...more] = rule.data
+  if (!query || isExpression(query) || more.length > 0) return false
+  const [reduce, threshold] = [expressionOf(second), expressionOf(third)]
+  if (reduce?.type !== 'reduce' || inputOf(reduce) !== query.refId) return false
+  if (rule.record) return !third && resultOf(rule) === second?.refId
+  return threshold?.type === 'threshold' && inputOf(threshold) === second?.refId && rule.condition === third?.refId
+}
+
+/** A recording rule writes the value that an alert rule compares. */
+export function withRecording(rule: Rule, records: boolean): Rule {
+  if (records === Boolean(rule.record)) return rule
+  const isShort = fitsShortForm(rule)
+  if (records) {
+    const data = isShort ? rule.data.slice(0, 2) : rule.data
+    const from = (isShort && data[1]?.refId) || rule.condition
+    return {
+      ...rule,
+      data,
+      condition: from,
+      for: '0s',
+      keep_firing_for: undefined,
+      notification_settings: undefined,
+      record: { metric: '', from },
+    }
+  }
+  const threshold = newExpression(nextRefId(rule.data), 'threshold', resultOf(rule))
+  return {
+    ...rule,
+    record: undefined,
+    condition: resultOf(rule),
+    ...(isShort && { data: [...rule.data, threshold], condition: threshold.refId }),
+  }
+}
+
+export const limitsOf = ({ type, params }: Evaluator): number[] =>
+  type === 'no_value' ? [] : type.includes('range') ? [params[0] ?? 0, params[1] ?? 0] : [params[0] ?? 0]
+
+const KEEP_THE_SCALE = new Set(['last', 'mean', 'avg', 'min', 'max', 'median'])
+
+/** The conditions that compare the values of a query themselves, and so can be drawn over it. */
+export function conditionsOn(rule: Rule, refId: string): Condition[] {
+  const expressions = rule.data.map((step) => ({ step, model: expressionOf(step) }))
+  const alike = new Set([refId])
+  for (const name of alike)
+    for (const { step, model } of expressions)
+      if (inputOf(model) === name && KEEP_THE_SCALE.has((model?.type === 'reduce' ? model.reducer : model?.downsampler) ?? ''))
+        alike.add(step.refId)
+  return expressions.flatMap(({ model }) =>
+    (model?.conditions ?? []).filter((one) =>
+      model?.type === 'classic_conditions'
+        ? alike.has(one.query?.params[0] ?? '') && KEEP_THE_SCALE.has(one.reducer?.type ?? '')
+        : model?.type === 'threshold' && alike.has(inputOf(model)),
+    ),
+  )
+}

@@ -1,0 +1,121 @@
+// Fields that stand several times.
+import type { ComponentChildren, JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { LabelSet } from '../../../api/alertcalls'
+import type { Matcher } from '../../../api/alerting'
+import { Button } from '../../../ui/button'
+import { SelectField, TextField } from '../../../ui/field'
+import { t } from '../../../ui/i18n'
+import { matcherOf, operatorOf, OPERATORS, withOperator } from '../matchers'
+import { AreaField, plainChoices, type Edits } from './fields'
+import plusIcon from 'icon:plus'
+import xIcon from 'icon:x'
+
+type RepeatedProps<T> = Edits<T[]> & {
+  legend: string
+  add: string
+  drop: string
+  fresh: T
+  boxed?: boolean
+  children: (item: T, onItem: (item: T) => void, index: number) => ComponentChildren
+}
+
+/** The focus goes to a row that was added, and to the button below when one was removed. */
+export function Repeated<T>({ value, onValue, legend, add, drop, fresh, boxed, children }: RepeatedProps<T>): JSX.Element {
+  const box = useRef<HTMLFieldSetElement>(null)
+  const before = useRef(value.length)
+  // Rows are known by their place: after a removal they are made anew, so that none inherits what another showed.
+  const [removals, setRemovals] = useState(0)
+  useLayoutEffect(() => {
+    if (value.length !== before.current)
+      box.current
+        ?.querySelector<HTMLElement>(value.length > before.current ? ':scope > div:last-of-type :is(input, select)' : ':scope > button')
+        ?.focus()
+    before.current = value.length
+  }, [value.length])
+  return (
+    <fieldset class="alert-repeated" ref={box}>
+      <legend>{legend}</legend>
+      {value.map((item, index) => (
+        <div key={`${removals} ${index}`} class={boxed ? 'alert-repeat alert-box' : 'alert-repeat'}>
+          <div class={boxed ? 'stack' : 'alert-fields'}>{children(item, (next) => onValue(value.with(index, next)), index)}</div>
+          <Button
+            kind="ghost"
+            icon={xIcon}
+            name={drop}
+            onClick={() => {
+              setRemovals(removals + 1)
+              onValue(value.toSpliced(index, 1))
+            }}
+          />
+        </div>
+      ))}
+      <Button small icon={plusIcon} label={add} onClick={() => onValue([...value, fresh])} />
+    </fieldset>
+  )
+}
+
+const VERBATIM = { autocomplete: 'off', spellcheck: false }
+
+export function MatcherFields(props: Edits<Matcher[]> & { legend: string }): JSX.Element {
+  return (
+    <Repeated {...props} add={t('alerting.addMatcher')} drop={t('alerting.removeMatcher')} fresh={matcherOf([])}>
+      {(matcher, change) => (
+        <>
+          <TextField
+            label={t('alerting.label')}
+            value={matcher.name}
+            onValue={(name) => change({ ...matcher, name })}
+            placeholder="alertname"
+            error={matcher.value && !matcher.name.trim() ? t('alerting.nameMissing') : undefined}
+            {...VERBATIM}
+          />
+          <div class="alert-operator">
+            <SelectField
+              label={t('alerting.operator')}
+              value={operatorOf(matcher)}
+              onValue={(operator) => change(withOperator(matcher, operator))}
+              options={plainChoices([...OPERATORS])}
+            />
+          </div>
+          <TextField label={t('alerting.value')} value={matcher.value} onValue={(value) => change({ ...matcher, value })} {...VERBATIM} />
+        </>
+      )}
+    </Repeated>
+  )
+}
+
+/** Labels or annotations. The rows are its own, since one that is half typed has no place in the value. */
+export function PairFields({
+  value,
+  onValue,
+  noun = t('alerting.label'),
+  add = t('alerting.addLabel'),
+  legend,
+}: Edits<LabelSet> & { legend: string; noun?: string; add?: string }): JSX.Element {
+  const [rows, setRows] = useState(Object.entries(value))
+  const onRows = (next: [string, string][]): void => {
+    setRows(next)
+    onValue(Object.fromEntries(next.map(([name, text]) => [name.trim(), text]).filter(([name]) => name)))
+  }
+  const problem = (name: string, text: string, index: number): string | undefined => {
+    if (!name) return text ? t('alerting.nameMissing') : undefined
+    return rows.findIndex(([other]) => other.trim() === name) < index ? t('alerting.nameTaken') : undefined
+  }
+  return (
+    <Repeated<[string, string]> value={rows} onValue={onRows} legend={legend} add={add} drop={t('alerting.remove')} fresh={['', '']}>
+      {([name, text], change, index) => (
+        <>
+          <TextField
+            label={noun}
+            value={name}
+            onValue={(next) => change([next, text])}
+            error={problem(name.trim(), text, index)}
+            {...VERBATIM}
+          />
+          <AreaField prose rows={1} label={t('alerting.value')} value={text} onValue={(next) => change([name, next])} />
+        </>
+      )}
+    </Repeated>
+  )
+}

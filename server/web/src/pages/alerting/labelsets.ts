@@ -1,0 +1,14 @@
+import type { LabelSet } from '../../api/alertcalls'
+
+/** Labels that all alerts of a rule have. */
+export const RULE_LABELS = ['alertname', 'grafana_folder']
+
+export const shownLabels = (labels: LabelSet, without: string[] = []): [string, string][] =>
+  Object.entries(labels).filter(([name]) => !without.includes(name) && !name.startsWith('__'))
+
+/** What tells an alert from the others of its rule. */
+export const instanceText = (labels: LabelSet, without: string[] = []): string =>
+  shownLabels(labels, [...RULE_LABELS, ...without])
+    .map(([name, value]) => `${name}=${value}`)
+    .toSorted()
+    .join(', ')

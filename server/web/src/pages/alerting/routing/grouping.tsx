@@ -1,0 +1,115 @@
+// When and in which groups alerts are told: of a policy, or of a rule that names its contact point.
+import type { JSX } from 'preact'
+import type { Taker, Timing } from '../../../api/alertrouting'
+import type { Grouping } from '../../../api/alertrules'
+import { Check } from '../../../ui/field'
+import { t } from '../../../ui/i18n'
+import { Icon } from '../../../ui/icon'
+import { durationOf } from '../forms/durations'
+import { DurationField, ListField, type Edits } from '../forms/fields'
+import { shownLabels } from '../labelsets'
+import arrowRightIcon from 'icon:arrow-right'
+
+export function GroupingFields<T extends Grouping>({
+  value,
+  onValue,
+  inherited,
+  timings,
+}: Edits<T> & { inherited: Grouping; timings: Timing[] }): JSX.Element {
+  const duration = (name: 'group_wait' | 'group_interval' | 'repeat_interval', label: string, help: string, usual: string): JSX.Element => (
+    <DurationField
+      label={label}
+      help={help}
+      placeholder={inherited[name] ?? usual}
+      value={value[name]}
+      onValue={(next) => onValue({ ...value, [name]: next })}
+    />
+  )
+  const ticks = (name: 'mute_time_intervals' | 'active_time_intervals', legend: string): JSX.Element => {
+    const chosen: string[] = value[name] ?? []
+    return (
+      <fieldset class="alert-repeated">
+        <legend>{legend}</legend>
+        {timings.map((one) => (
+          <Check
+            key={one.name}
+            label={one.name}
+            checked={chosen.includes(one.name)}
+            onChecked={(isOn) => onValue({ ...value, [name]: isOn ? [...chosen, one.name] : chosen.filter((other) => other !== one.name) })}
+          />
+        ))}
+      </fieldset>
+    )
+  }
+  return (
+    <>
+      <ListField
+        label={t('alerting.groupBy')}
+        help={t('alerting.groupByHelp')}
+        placeholder={inherited.group_by?.join(', ') ?? ''}
+        value={value.group_by}
+        onValue={(next) => onValue({ ...value, group_by: next })}
+      />
+      <div class="alert-fields">
+        {duration('group_wait', t('alerting.groupWait'), t('alerting.groupWaitHelp'), '30s')}
+        {duration('group_interval', t('alerting.groupInterval'), t('alerting.groupIntervalHelp'), '5m')}
+        {duration('repeat_interval', t('alerting.repeatInterval'), t('alerting.repeatIntervalHelp'), '4h')}
+      </div>
+      {timings.length > 0 && (
+        <div class="alert-halves">
+          {ticks('mute_time_intervals', t('alerting.mutedDuring'))}
+          {ticks('active_time_intervals', t('alerting.activeDuring'))}
+        </div>
+      )}
+    </>
+  )
+}
+
+/** What is set of it, in a line. */
+export function GroupingFacts({ of }: { of: Grouping }): JSX.Element | null {
+  const facts = [
+    [t('alerting.groupBy'), of.group_by?.join(', ')],
+    [t('alerting.groupWait'), of.group_wait],
+    [t('alerting.groupInterval'), of.group_interval],
+    [t('alerting.repeatInterval'), of.repeat_interval],
+    [t('alerting.mutedDuring'), of.mute_time_intervals?.join(', ')],
+    [t('alerting.activeDuring'), of.active_time_intervals?.join(', ')],
+  ].filter(([, fact]) => fact)
+  return facts.length === 0 ? null : (
+    <p class="alert-facts caption">
+      {facts.map(([name, fact]) => (
+        <span key={name}>
+          <span class="soft">{name}</span> {fact}
+        </span>
+      ))}
+    </p>
+  )
+}
+
+export const policyName = (path: number[]): string =>
+  path.length === 0 ? t('alerting.rootPolicy') : t('alerting.policyNumbered', path.map((index) => index + 1).join('.'))
+
+/** The contact points that an alert reaches, and by which way. */
+export const Takers = ({ of }: { of: Taker[] }): JSX.Element => (
+  <ul class="alert-entries" aria-live="polite">
+    {of.map((one, index) => (
+      <li key={index}>
+        <p class="row wrap">
+          <span class="soft">{one.own ? t('alerting.ownSettings') : policyName(one.path)}</span>
+          <Icon of={arrowRightIcon} class="i-s" />
+          <b class="strong">{one.receiver}</b>
+        </p>
+        <GroupingFacts
+          of={{
+            group_by: shownLabels(one.groupLabels).map(([name]) => name),
+            group_wait: durationOf(one.groupWait / 1000),
+            group_interval: durationOf(one.groupInterval / 1000),
+            repeat_interval: durationOf(one.repeatInterval / 1000),
+            mute_time_intervals: one.muteTimings,
+            active_time_intervals: one.activeTimings,
+          }}
+        />
+      </li>
+    ))}
+  </ul>
+)

@@ -1,0 +1,91 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Matcher } from '../../../api/alerting'
+import type { Config, Inhibition } from '../../../api/alertrouting'
+import type { Result } from '../../../api/result'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { t } from '../../../ui/i18n'
+import type { Live } from '../../../ui/uselive'
+import { ListField } from '../forms/fields'
+import { MatcherFields } from '../forms/repeated'
+import { FormDialog, refusal } from '../forms/saving'
+import { matcherOf, matcherText, namedMatchers, parseMatchers } from '../matchers'
+import { actsColumn, Chips, Rows } from '../parts'
+import { editConfig, mayRoute, putAt, withRouting, type ConfigEdit } from './configedit'
+import { EntryActs } from './entryacts'
+import type { ConfigProps } from './policies'
+import plusIcon from 'icon:plus'
+
+/** Alertmanager has three spellings for the matchers of a side. */
+function sideOf(rule: Inhibition, side: 'source' | 'target'): Matcher[] {
+  const ofMap = (map: Record<string, unknown> | undefined, operator: string): Matcher[] =>
+    Object.entries(map ?? {}).map(([name, value]) => matcherOf([name, operator, String(value)]))
+  return [
+    ...(rule[`${side}_matchers`] ?? []).flatMap((text) => parseMatchers(text) ?? []),
+    ...ofMap(rule[`${side}_match`], '='),
+    ...ofMap(rule[`${side}_match_re`], '=~'),
+  ]
+}
+
+/** Inhibit rules have no name: one is known by what it says. */
+function inhibitionEdit(before: Inhibition, next: Inhibition | undefined): ConfigEdit {
+  const placeIn = (config: Config): number =>
+    config.alertmanager_config.inhibit_rules.findIndex((one) => JSON.stringify(one) === JSON.stringify(before))
+  return {
+    part: (config) => placeIn(config) >= 0,
+    apply: (config) => withRouting(config, { inhibit_rules: putAt(config.alertmanager_config.inhibit_rules, placeIn(config), next) }),
+  }
+}
+
+export function Inhibitions({ config, routing }: ConfigProps): JSX.Element {
+  const [edited, setEdited] = useState<Inhibition>()
+  return (
+    <Card
+      title={t('alerting.inhibitions')}
+      aside={mayRoute() && <Button small icon={plusIcon} label={t('alerting.newInhibition')} onClick={() => setEdited({})} />}
+    >
+      <Rows
+        label={t('alerting.inhibitions')}
+        rows={routing.inhibit_rules}
+        none={t('alerting.noInhibitions')}
+        columns={[
+          { id: 'source', title: t('alerting.whileFiring'), cell: (one) => <Chips of={sideOf(one, 'source').map(matcherText)} /> },
+          { id: 'target', title: t('alerting.holdBack'), cell: (one) => <Chips of={sideOf(one, 'target').map(matcherText)} /> },
+          {
+            id: 'equal',
+            title: t('alerting.equalIn'),
+            hide: 'phone',
+            cell: (one) => <span class="alert-why">{one.equal?.join(', ')}</span>,
+          },
+          actsColumn<Inhibition>((one) => (
+            <EntryActs
+              name={sideOf(one, 'source').map(matcherText).join(', ')}
+              onEdit={() => setEdited(one)}
+              onDelete={() => editConfig(config, inhibitionEdit(one, undefined))}
+            />
+          )),
+        ]}
+      />
+      {edited && <InhibitionForm config={config} first={edited} onClose={() => setEdited(undefined)} />}
+    </Card>
+  )
+}
+
+const atLeastOne = (matchers: Matcher[]): Matcher[] => (matchers.length > 0 ? matchers : [matcherOf([])])
+
+function InhibitionForm({ config, first, onClose }: { config: Live<Config>; first: Inhibition; onClose: () => void }): JSX.Element {
+  const [source, setSource] = useState(atLeastOne(sideOf(first, 'source')))
+  const [target, setTarget] = useState(atLeastOne(sideOf(first, 'target')))
+  const [equal, setEqual] = useState(first.equal)
+  const next = { source_matchers: namedMatchers(source).map(matcherText), target_matchers: namedMatchers(target).map(matcherText), equal }
+  const save = async (): Promise<Result<unknown>> =>
+    next.source_matchers.length > 0 ? editConfig(config, inhibitionEdit(first, next)) : refusal(t('alerting.sourceMissing'))
+  return (
+    <FormDialog title={t('alerting.inhibition')} save={save} onClose={onClose}>
+      <MatcherFields legend={t('alerting.whileFiring')} value={source} onValue={setSource} />
+      <MatcherFields legend={t('alerting.holdBack')} value={target} onValue={setTarget} />
+      <ListField label={t('alerting.equalIn')} placeholder="cluster, instance" value={equal} onValue={setEqual} />
+    </FormDialog>
+  )
+}

@@ -1,0 +1,231 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { testIntegration, type ContactPoint, type Integration, type Notifier, type NotifierOption } from '../../../api/alertrouting'
+import { unknown } from '../../../api/decode'
+import type { Result } from '../../../api/result'
+import { Button } from '../../../ui/button'
+import { Check, TextField } from '../../../ui/field'
+import { StateWord } from '../../../ui/glyph'
+import { t } from '../../../ui/i18n'
+import { toast } from '../../../ui/toast'
+import { orElse } from '../forms/choices'
+import { AreaField, DurationField, JsonField, PickField, plainChoices, type Edits } from '../forms/fields'
+import { Repeated } from '../forms/repeated'
+import { FormDialog, FormError, useSending } from '../forms/saving'
+import { nameError } from './configedit'
+
+export const NEW_INTEGRATION: Integration = { type: 'email', settings: {} }
+
+type Props = {
+  first: ContactPoint
+  names: string[]
+  notifiers: Notifier[]
+  save: (point: ContactPoint) => Promise<Result<unknown>>
+  onClose: () => void
+}
+
+/** A contact point with its integrations. The node says which settings each type has. */
+export function PointForm({ first, names, notifiers, save, onClose }: Props): JSX.Element {
+  const [name, setName] = useState(first.name)
+  const [integrations, setIntegrations] = useState(first.grafana_managed_receiver_configs)
+  const types = notifiers
+    .filter((one) => one.deliverable)
+    .map((one) => ({ value: one.type, text: one.name }))
+    .toSorted((a, b) => a.text.localeCompare(b.text))
+  return (
+    <FormDialog
+      title={first.name ? t('alerting.editNamed', first.name) : t('alerting.newPoint')}
+      save={() => save({ ...first, name: name.trim(), grafana_managed_receiver_configs: integrations })}
+      onSaved={() => toast(t('alerting.saved'))}
+      onClose={onClose}
+    >
+      <TextField
+        required
+        label={t('alerting.name')}
+        value={name}
+        onValue={setName}
+        error={nameError(name, first.name, names)}
+        autocomplete="off"
+      />
+      <Repeated
+        boxed
+        legend={t('alerting.integrations')}
+        add={t('alerting.addIntegration')}
+        drop={t('alerting.remove')}
+        fresh={NEW_INTEGRATION}
+        value={integrations}
+        onValue={setIntegrations}
+      >
+        {(one, change) => (
+          <>
+            <PickField label={t('alerting.type')} value={one.type} onValue={(type) => change({ type, settings: {} })} options={types} />
+            <SettingFields
+              key={one.type}
+              value={one}
+              onValue={change}
+              notifier={notifiers.find(({ type }) => type === one.type)}
+              others={names.filter((other) => other !== first.name)}
+            />
+            <div class="row wrap">
+              <TestButton key={JSON.stringify(one)} name={name.trim() || t('alerting.newPoint')} integration={one} />
+            </div>
+          </>
+        )}
+      </Repeated>
+    </FormDialog>
+  )
+}
+
+export function TestButton({ name, integration }: { name: string; integration: Integration }): JSX.Element {
+  const { busy, error, send } = useSending()
+  const [hasArrived, setArrived] = useState(false)
+  return (
+    <>
+      <Button
+        small
+        busy={busy}
+        label={t('alerting.sendTest')}
+        onClick={() => send(testIntegration(name, integration), () => setArrived(true))}
+      />
+      {hasArrived && !busy && !error && (
+        <span role="alert">
+          <StateWord state="ok" word={t('alerting.testAccepted')} />
+        </span>
+      )}
+      <FormError error={error} />
+    </>
+  )
+}
+
+const OF_DELIVERY = new Set(['delivery', 'fallbackAfter', 'fallbackTo'])
+/** Of a type that requires none of its settings, since there are several ways to reach it. */
+const FIRST_FEW = 3
+
+const withSetting = (integration: Integration, name: string, setting: unknown): Integration => ({
+  ...integration,
+  settings: { ...integration.settings, [name]: setting === '' ? undefined : setting },
+})
+
+function SettingFields({
+  value,
+  onValue,
+  notifier,
+  others,
+}: Edits<Integration> & { notifier: Notifier | undefined; others: string[] }): JSX.Element {
+  const own = (notifier?.options ?? []).filter(
+    ({ propertyName, showWhen }) => !OF_DELIVERY.has(propertyName) && (!showWhen?.field || value.settings[showWhen.field] === showWhen.is),
+  )
+  const main = own.some((one) => one.required) ? own.filter((one) => one.required) : own.slice(0, FIRST_FEW)
+  const field = (option: NotifierOption): JSX.Element =>
+    option.secure ? (
+      <SecretField key={option.propertyName} option={option} value={value} onValue={onValue} />
+    ) : (
+      <OptionField
+        key={option.propertyName}
+        option={option}
+        value={value.settings[option.propertyName]}
+        onValue={(next) => onValue(withSetting(value, option.propertyName, next))}
+      />
+    )
+
+  return (
+    <>
+      {main.map(field)}
+      <details class="alert-more">
+        <summary>{t('alerting.moreSettings')}</summary>
+        <div class="stack">{own.filter((one) => !main.includes(one)).map(field)}</div>
+      </details>
+      <details class="alert-more">
+        <summary>{t('alerting.deliveryAndFallback')}</summary>
+        <DeliveryFields value={value} onValue={onValue} notifier={notifier} others={others} />
+      </details>
+    </>
+  )
+}
+
+function OptionField({ option, value, onValue }: Edits<unknown> & { option: NotifierOption }): JSX.Element {
+  const { label, description: help, placeholder, element } = option
+  if (element === 'checkbox')
+    return (
+      <div>
+        <Check label={label} checked={String(value ?? placeholder) === 'true'} onChecked={onValue} />
+        <p class="help">{help}</p>
+      </div>
+    )
+  if (value && typeof value === 'object') return <JsonField label={label} decoder={unknown} value={value} onValue={onValue} />
+  const field = { label, help, value: String(value ?? ''), onValue }
+  if (element === 'select')
+    return (
+      <PickField
+        {...field}
+        value={field.value || placeholder}
+        options={option.selectOptions.map((one) => ({ value: String(one.value), text: one.label }))}
+      />
+    )
+  return element === 'textarea' || field.value.includes('\n') ? (
+    <AreaField {...field} placeholder={placeholder} />
+  ) : (
+    <TextField {...field} placeholder={placeholder} required={option.required} autocomplete="off" spellcheck={false} />
+  )
+}
+
+/** A stored secret never comes back; it stays until somebody clears it. */
+function SecretField({
+  option: { label, description, propertyName: name, required, element },
+  value,
+  onValue,
+}: Edits<Integration> & { option: NotifierOption }): JSX.Element {
+  if (value.secureFields?.[name])
+    return (
+      <div class="alert-fields">
+        <TextField disabled label={label} value={t('alerting.secretStored')} onValue={() => {}} />
+        <Button
+          label={t('alerting.clearSecret')}
+          onClick={() => onValue({ ...value, secureFields: { ...value.secureFields, [name]: false } })}
+        />
+      </div>
+    )
+  const field = {
+    label,
+    help: description,
+    value: value.secureSettings?.[name] ?? '',
+    onValue: (secret: string) => onValue({ ...value, secureSettings: { ...value.secureSettings, [name]: secret } }),
+  }
+  return element === 'textarea' ? (
+    <AreaField {...field} />
+  ) : (
+    <TextField {...field} type="password" required={required} autocomplete="new-password" />
+  )
+}
+
+function DeliveryFields({ value, onValue, notifier, others }: Parameters<typeof SettingFields>[0]): JSX.Element {
+  const edits = (name: string) => ({
+    value: String(value.settings[name] ?? ''),
+    onValue: (next: string | undefined) => onValue(withSetting(value, name, next)),
+  })
+  return (
+    <div class="stack">
+      <Check
+        label={t('alerting.tellResolved')}
+        checked={!value.disableResolveMessage}
+        onChecked={(isOn) => onValue({ ...value, disableResolveMessage: !isOn })}
+      />
+      <div>
+        <Check
+          label={t('alerting.atLeastOnce')}
+          checked={value.settings['delivery'] !== 'at_most_once'}
+          onChecked={(isOn) => edits('delivery').onValue(isOn ? '' : 'at_most_once')}
+        />
+        {notifier?.mayRepeat && <p class="help">{t('alerting.mayRepeat', notifier.name)}</p>}
+      </div>
+      <div class="alert-fields">
+        <DurationField label={t('alerting.fallbackAfter')} help={t('alerting.fallbackHelp')} {...edits('fallbackAfter')} />
+        <PickField
+          label={t('alerting.fallbackTo')}
+          {...edits('fallbackTo')}
+          options={orElse(t('alerting.nextIntegration'), plainChoices(others))}
+        />
+      </div>
+    </div>
+  )
+}

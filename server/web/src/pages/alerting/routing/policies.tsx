@@ -1,0 +1,164 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Matcher } from '../../../api/alerting'
+import { findTakers, getConfig, type Config, type Policy, type Routing } from '../../../api/alertrouting'
+import { ok } from '../../../api/result'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { Check } from '../../../ui/field'
+import { t } from '../../../ui/i18n'
+import { Menu, type MenuItem } from '../../../ui/menu'
+import { toast } from '../../../ui/toast'
+import type { Live } from '../../../ui/uselive'
+import { orElse, pointChoices } from '../forms/choices'
+import { PickField, SelectorField, type Edits } from '../forms/fields'
+import { MatcherFields } from '../forms/repeated'
+import { askToDiscard, FormDialog, FormError, useSending } from '../forms/saving'
+import { useAnswer, useDraft } from '../forms/typing'
+import { matcherOf, namedMatchers, tripleOf } from '../matchers'
+import type { PartProps } from '../page'
+import { Answered, NotYet, Provisioned, useList } from '../parts'
+import { RehearseButton } from '../rehearsal'
+import { editConfig, mayRoute, withRouting } from './configedit'
+import { GroupingFields, policyName, Takers } from './grouping'
+import { Inhibitions } from './inhibitions'
+import { changedAt, handedDown, movedAt } from './policypaths'
+import { PolicyTree, type Branch } from './policytree'
+import { Timings } from './timings'
+import moreIcon from 'icon:ellipsis-vertical'
+
+export type ConfigProps = { config: Live<Config>; routing: Routing }
+
+/** Who is told of which alert, when not, and which alerts hold back others. */
+export function Policies({ onReady }: PartProps): JSX.Element {
+  const config = useList(getConfig, 0, onReady)
+  return config.value ? <Workbench config={config} routing={config.value.alertmanager_config} /> : <NotYet list={config} />
+}
+
+/** Edits gather in a draft, which is asked and rehearsed as a whole before it is saved. */
+function Workbench({ config, routing }: ConfigProps): JSX.Element {
+  const [draft, setDraft] = useDraft<{ root: Policy; base: Config | undefined }>('policies')
+  const [labels, setLabels] = useState<Matcher[]>([])
+  const { busy, error, send } = useSending()
+  const root = draft?.root ?? routing.route
+  const question = { labels: Object.fromEntries(labels.map((one) => [one.name, one.value])), ...(draft && { policies: root }) }
+  const takers = useAnswer(question, async (asked, signal) => (labels.length > 0 ? findTakers(asked, signal) : ok([])))
+  const base = draft?.base ?? config.value
+  const again = (): void => {
+    setDraft({ root, base: undefined })
+    config.again()
+  }
+  const save = (): void =>
+    send(
+      editConfig(
+        { value: base, again },
+        { part: (one) => one.alertmanager_config.route, apply: (one) => withRouting(one, { route: root }) },
+      ),
+      () => {
+        setDraft(undefined)
+        toast(t('alerting.saved'))
+      },
+    )
+  const acts = (branch: Branch): JSX.Element => (
+    <PolicyActs branch={branch} routing={routing} value={root} onValue={(next) => setDraft({ root: next, base })} />
+  )
+  return (
+    <div class="stack">
+      <div class="alert-columns">
+        <Card title={t('alerting.policies')} aside={<Provisioned by={root.provenance} />}>
+          <p class="alert-intro soft">{t('alerting.policiesAbout')}</p>
+          <PolicyTree root={root} takers={takers.value ?? []} acts={mayRoute() && !root.provenance ? acts : undefined} />
+        </Card>
+        <div class="stack">
+          <Card title={t('alerting.whoTakes')}>
+            <div class="card-body">
+              <SelectorField label={t('alerting.itsLabels')} value={labels} onValue={setLabels} />
+            </div>
+            <Answered to={takers}>{(found) => <Takers of={found} />}</Answered>
+          </Card>
+          <Timings config={config} routing={routing} />
+          <Inhibitions config={config} routing={routing} />
+        </div>
+      </div>
+      {draft && (
+        <div class="alert-bar">
+          <FormError error={error} />
+          <span class="grow soft">{t('alerting.unsaved')}</span>
+          <Button label={t('alerting.discard')} onClick={async () => (await askToDiscard()) && setDraft(undefined)} />
+          <RehearseButton edit={{ policies: root }} />
+          <Button kind="primary" busy={busy} label={t('alerting.save')} onClick={save} />
+        </div>
+      )}
+    </div>
+  )
+}
+
+function PolicyActs({ branch, routing, value: root, onValue }: Edits<Policy> & { branch: Branch; routing: Routing }): JSX.Element {
+  const { policy, path, inherited, isLast } = branch
+  const [open, setOpen] = useState<'edit' | 'add'>()
+  const put = (next: Policy): void => onValue(changedAt(root, path, () => next))
+  const move = (label: string, by?: number): MenuItem => ({ label, danger: !by, run: () => onValue(movedAt(root, path, by)) })
+  const moves = [
+    ...(path.at(-1) ? [move(t('alerting.moveUp'), -1)] : []),
+    ...(isLast ? [] : [move(t('alerting.moveDown'), 1)]),
+    move(t('alerting.remove')),
+  ]
+  const form = { routing, onClose: () => setOpen(undefined) }
+  const children = policy.routes ?? []
+  return (
+    <div class="row tight">
+      <Button small label={t('alerting.addPolicy')} onClick={() => setOpen('add')} />
+      <Button small label={t('alerting.edit')} onClick={() => setOpen('edit')} />
+      {path.length > 0 && (
+        <Menu
+          label={t('node.acts')}
+          items={moves}
+          trigger={(button) => <Button {...button} kind="ghost" small icon={moreIcon} name={t('menu.of', policyName(path))} />}
+        />
+      )}
+      {open === 'edit' && <PolicyForm {...form} {...branch} onSaved={put} />}
+      {open === 'add' && (
+        <PolicyForm
+          {...form}
+          policy={{ object_matchers: [[]] }}
+          path={[...path, children.length]}
+          inherited={handedDown(policy, inherited)}
+          onSaved={(child) => put({ ...policy, routes: [...children, child] })}
+        />
+      )}
+    </div>
+  )
+}
+
+type FormProps = Omit<Branch, 'isLast'> & { routing: Routing; onClose: () => void; onSaved: (policy: Policy) => void }
+
+function PolicyForm({ policy: first, path, inherited, routing, onClose, onSaved }: FormProps): JSX.Element {
+  const [policy, setPolicy] = useState(first)
+  const [matchers, setMatchers] = useState((first.object_matchers ?? []).map(matcherOf))
+  const isRoot = path.length === 0
+  return (
+    <FormDialog
+      title={policyName(path)}
+      act={t('alerting.apply')}
+      save={() => ok({ ...policy, object_matchers: namedMatchers(matchers).map(tripleOf) })}
+      onSaved={onSaved}
+      onClose={onClose}
+    >
+      {!isRoot && <MatcherFields legend={t('alerting.silenceWhich')} value={matchers} onValue={setMatchers} />}
+      <PickField
+        label={t('alerting.contactPoint')}
+        value={policy.receiver ?? ''}
+        onValue={(receiver) => setPolicy({ ...policy, receiver: receiver || undefined })}
+        options={isRoot ? pointChoices(routing) : orElse(t('alerting.asAbove', inherited.receiver ?? ''), pointChoices(routing))}
+      />
+      {!isRoot && (
+        <Check
+          label={t('alerting.continue')}
+          checked={policy.continue ?? false}
+          onChecked={(isOn) => setPolicy({ ...policy, continue: isOn })}
+        />
+      )}
+      <GroupingFields value={policy} onValue={setPolicy} inherited={inherited} timings={isRoot ? [] : routing.mute_time_intervals} />
+    </FormDialog>
+  )
+}

@@ -1,0 +1,33 @@
+// Policies by their path: the indexes of children from the root down.
+import type { Policy } from '../../../api/alertrouting'
+
+export const allPolicies = (policy: Policy): Policy[] => [policy, ...(policy.routes ?? []).flatMap(allPolicies)]
+
+export const mapPolicies = (policy: Policy, change: (policy: Policy) => Policy): Policy => ({
+  ...change(policy),
+  routes: policy.routes?.map((child) => mapPolicies(child, change)),
+})
+
+export function changedAt(policy: Policy, [first, ...rest]: number[], change: (policy: Policy) => Policy): Policy {
+  return first === undefined
+    ? change(policy)
+    : { ...policy, routes: policy.routes?.map((child, index) => (index === first ? changedAt(child, rest, change) : child)) }
+}
+
+/** Moves a policy among its siblings; without `by` it is removed. */
+export function movedAt(root: Policy, path: number[], by?: number): Policy {
+  const index = path.at(-1) ?? 0
+  return changedAt(root, path.slice(0, -1), ({ routes = [], ...parent }) => {
+    const others = routes.toSpliced(index, 1)
+    return { ...parent, routes: by ? others.toSpliced(index + by, 0, ...routes.slice(index, index + 1)) : others }
+  })
+}
+
+/** What holds for the children of a policy that say nothing. Timings are not handed down. */
+export const handedDown = (policy: Policy, above: Policy): Policy => ({
+  receiver: policy.receiver || above.receiver,
+  group_by: policy.group_by ?? above.group_by,
+  group_wait: policy.group_wait ?? above.group_wait,
+  group_interval: policy.group_interval ?? above.group_interval,
+  repeat_interval: policy.repeat_interval ?? above.repeat_interval,
+})

@@ -1,0 +1,59 @@
+import type { ComponentChildren, JSX } from 'preact'
+import type { Policy, Taker } from '../../../api/alertrouting'
+import { t } from '../../../ui/i18n'
+import { Icon } from '../../../ui/icon'
+import { matcherOf, matcherText } from '../matchers'
+import { Chips } from '../parts'
+import { GroupingFacts, policyName } from './grouping'
+import { handedDown } from './policypaths'
+import arrowRightIcon from 'icon:arrow-right'
+
+export type Branch = { policy: Policy; path: number[]; inherited: Policy; isLast: boolean }
+type Extras = { takers?: Taker[]; acts?: ((branch: Branch) => ComponentChildren) | undefined }
+
+/** Policies in the order in which an alert tries them. */
+export const PolicyTree = ({ root, ...extras }: Extras & { root: Policy }): JSX.Element => (
+  <ul class="alert-tree card-body scroll-x">
+    <Twig branch={{ policy: root, path: [], inherited: {}, isLast: true }} {...extras} />
+  </ul>
+)
+
+function Twig({ branch, ...extras }: Extras & { branch: Branch }): JSX.Element {
+  const { policy, path } = branch
+  const { routes = [], object_matchers: matchers = [] } = policy
+  const inherited = handedDown(policy, branch.inherited)
+  const takes = extras.takers?.some((one) => String(one.path) === String(path))
+  return (
+    <li>
+      <div class={takes ? 'alert-policy takes' : 'alert-policy'} role="group" aria-label={policyName(path)}>
+        <div class="grow">
+          <p class="row wrap">
+            <span class="soft">{policyName(path)}</span>
+            {matchers.length > 0 ? (
+              <Chips of={matchers.map((one) => matcherText(matcherOf(one)))} />
+            ) : (
+              <span class="chip">{t('alerting.allAlerts')}</span>
+            )}
+            <Icon of={arrowRightIcon} class="i-s" />
+            <span class={policy.receiver ? 'strong' : 'soft'}>{inherited.receiver}</span>
+            {policy.continue && <span class="badge">{t('alerting.continues')}</span>}
+            {takes && <span class="badge info">{t('alerting.takesIt')}</span>}
+          </p>
+          <GroupingFacts of={policy} />
+        </div>
+        {extras.acts?.(branch)}
+      </div>
+      {routes.length > 0 && (
+        <ul>
+          {routes.map((child, index) => (
+            <Twig
+              key={index}
+              branch={{ policy: child, path: [...path, index], inherited, isLast: index === routes.length - 1 }}
+              {...extras}
+            />
+          ))}
+        </ul>
+      )}
+    </li>
+  )
+}

@@ -1,0 +1,116 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { LabelSet } from '../../../api/alertcalls'
+import { getConfig, renderTemplate, type Config } from '../../../api/alertrouting'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { TextField } from '../../../ui/field'
+import { Glyph } from '../../../ui/glyph'
+import { t } from '../../../ui/i18n'
+import { Blank } from '../../../ui/states'
+import type { Live } from '../../../ui/uselive'
+import { AreaField } from '../forms/fields'
+import { FormDialog } from '../forms/saving'
+import { useAnswer } from '../forms/typing'
+import type { PartProps } from '../page'
+import { Answered, Code, NotYet, useList } from '../parts'
+import { editConfig, mayRoute, nameError, type ConfigEdit } from './configedit'
+import { EntryActs } from './entryacts'
+import plusIcon from 'icon:plus'
+
+const EXAMPLE = '{{ define "short" }}\n{{- range .Alerts }}{{ .Labels.alertname }} is {{ .Status }}\n{{ end }}\n{{- end }}\n'
+
+const templateEdit = (name: string, next: LabelSet): ConfigEdit => ({
+  part: (config) => [name, ...Object.keys(next)].map((one) => config.template_files[one]),
+  apply: (config) => ({
+    ...config,
+    template_files: { ...Object.fromEntries(Object.entries(config.template_files).filter(([one]) => one !== name)), ...next },
+  }),
+})
+
+/** Texts that contact points use for their messages. */
+export function Templates({ onReady }: PartProps): JSX.Element {
+  const config = useList(getConfig, 0, onReady)
+  const [edited, setEdited] = useState<string>()
+  if (!config.value) return <NotYet list={config} />
+  const { template_files: files, template_file_provenances: provenances } = config.value
+  return (
+    <div class="stack">
+      <div class="row wrap">
+        <p class="soft grow">{t('alerting.templatesAbout')}</p>
+        {mayRoute() && <Button kind="primary" icon={plusIcon} label={t('alerting.newTemplate')} onClick={() => setEdited('')} />}
+      </div>
+      {Object.keys(files).length === 0 && (
+        <section class="card">
+          <Blank state="unknown" title={t('alerting.noTemplates')}>
+            {t('alerting.noTemplatesDo')}
+          </Blank>
+        </section>
+      )}
+      {Object.entries(files).map(([name, text]) => (
+        <Card
+          key={name}
+          title={name}
+          aside={
+            <EntryActs
+              name={name}
+              provenance={provenances[name]}
+              onEdit={() => setEdited(name)}
+              onDelete={() => editConfig(config, templateEdit(name, {}))}
+            />
+          }
+        >
+          <div class="card-body">
+            <Code>{text}</Code>
+          </div>
+        </Card>
+      ))}
+      {edited !== undefined && <TemplateForm config={config} files={files} first={edited} onClose={() => setEdited(undefined)} />}
+    </div>
+  )
+}
+
+function TemplateForm({
+  config,
+  files,
+  first,
+  onClose,
+}: {
+  config: Live<Config>
+  files: LabelSet
+  first: string
+  onClose: () => void
+}): JSX.Element {
+  const [name, setName] = useState(first)
+  const [text, setText] = useState(files[first] ?? EXAMPLE)
+  const rendered = useAnswer(text, (asked, signal) => renderTemplate(first || name.trim() || 'preview', asked, signal))
+  return (
+    <FormDialog
+      title={first ? t('alerting.editNamed', first) : t('alerting.newTemplate')}
+      save={() => editConfig(config, templateEdit(first, { [name.trim()]: text }))}
+      onClose={onClose}
+    >
+      <TextField required label={t('alerting.name')} value={name} onValue={setName} error={nameError(name, first, Object.keys(files))} />
+      <AreaField label={t('alerting.template')} rows={12} value={text} onValue={setText} />
+      <h3>{t('alerting.templatePreview')}</h3>
+      <Answered to={rendered}>
+        {({ results, errors }) => (
+          <>
+            {errors.map(({ message }, index) => (
+              <p key={index} class="field-error" role="alert">
+                <Glyph state="down" />
+                {message}
+              </p>
+            ))}
+            {results.map((one) => (
+              <div key={one.name} class="field">
+                <span class="label">{one.name}</span>
+                <Code>{one.text}</Code>
+              </div>
+            ))}
+          </>
+        )}
+      </Answered>
+    </FormDialog>
+  )
+}

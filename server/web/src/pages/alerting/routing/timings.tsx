@@ -1,0 +1,176 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Period, Timing } from '../../../api/alertrouting'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { TextField } from '../../../ui/field'
+import { t } from '../../../ui/i18n'
+import { orElse } from '../forms/choices'
+import { commaSeparated, ListField, ParsedField, PickField, plainChoices, type Edits } from '../forms/fields'
+import { Repeated } from '../forms/repeated'
+import { FormDialog } from '../forms/saving'
+import { actsColumn, Rows } from '../parts'
+import { editConfig, mayRoute, nameError, putAt, withRouting, type ConfigEdit } from './configedit'
+import { EntryActs } from './entryacts'
+import type { ConfigProps } from './policies'
+import { allPolicies, mapPolicies } from './policypaths'
+import plusIcon from 'icon:plus'
+
+type Times = NonNullable<Period['times']>
+
+const timesText = (times: Times): string => times.map((one) => `${one.start_time}-${one.end_time}`).join(', ')
+const periodText = (one: Period): string =>
+  [one.weekdays, one.days_of_month, one.months, one.years, timesText(one.times ?? []), one.location].flat().filter(Boolean).join(', ') ||
+  t('alerting.always')
+
+/** A span over midnight is stored as its two halves. */
+export function parseTimes(text: string): Times | undefined {
+  const times: Times = []
+  for (const part of commaSeparated(text)) {
+    const [from, to] =
+      /^(\d\d?:\d\d)\s*[-–]\s*(\d\d?:\d\d)$/
+        .exec(part)
+        ?.slice(1)
+        .map((time) => time.padStart(5, '0')) ?? []
+    if (!from || !to) return undefined
+    times.push({ start_time: from, end_time: to > from ? to : '24:00' })
+    if (to <= from && to !== '00:00') times.push({ start_time: '00:00', end_time: to })
+  }
+  return times
+}
+
+const timingEdit = (name: string, next: Timing | undefined): ConfigEdit => ({
+  part: (config) => config.alertmanager_config.mute_time_intervals.find((one) => one.name === name),
+  apply: (config) => {
+    const { mute_time_intervals: all, route } = config.alertmanager_config
+    const renamed = (names: string[] | undefined) => names?.map((one) => (one === name && next ? next.name : one))
+    return withRouting(config, {
+      mute_time_intervals: putAt(
+        all,
+        all.findIndex((one) => one.name === name),
+        next,
+      ),
+      route: mapPolicies(route, (one) => ({
+        ...one,
+        mute_time_intervals: renamed(one.mute_time_intervals),
+        active_time_intervals: renamed(one.active_time_intervals),
+      })),
+    })
+  },
+})
+
+export function Timings({ config, routing }: ConfigProps): JSX.Element {
+  const [edited, setEdited] = useState<Timing>()
+  const used = new Set(allPolicies(routing.route).flatMap((one) => [one.mute_time_intervals, one.active_time_intervals].flat()))
+  return (
+    <Card
+      title={t('alerting.timings')}
+      aside={
+        mayRoute() && (
+          <Button small icon={plusIcon} label={t('alerting.newTiming')} onClick={() => setEdited({ name: '', time_intervals: [{}] })} />
+        )
+      }
+    >
+      <Rows
+        label={t('alerting.timings')}
+        rows={routing.mute_time_intervals}
+        none={t('alerting.noTimings')}
+        columns={[
+          { id: 'name', title: t('alerting.name'), cell: (one) => <b class="strong alert-why">{one.name}</b> },
+          {
+            id: 'when',
+            title: t('alerting.when'),
+            cell: (one) => <span class="alert-why">{one.time_intervals.map(periodText).join('; ')}</span>,
+          },
+          actsColumn<Timing>((one) => (
+            <EntryActs
+              {...one}
+              isUsed={used.has(one.name)}
+              onEdit={() => setEdited(one)}
+              onDelete={() => editConfig(config, timingEdit(one.name, undefined))}
+            />
+          )),
+        ]}
+      />
+      {edited && <TimingForm config={config} routing={routing} first={edited} onClose={() => setEdited(undefined)} />}
+    </Card>
+  )
+}
+
+function TimingForm({ config, routing, first, onClose }: ConfigProps & { first: Timing; onClose: () => void }): JSX.Element {
+  const [name, setName] = useState(first.name)
+  const [periods, setPeriods] = useState(first.time_intervals)
+  return (
+    <FormDialog
+      title={first.name ? t('alerting.editNamed', first.name) : t('alerting.newTiming')}
+      save={() => editConfig(config, timingEdit(first.name, { name: name.trim(), time_intervals: periods }))}
+      onClose={onClose}
+    >
+      <TextField
+        required
+        label={t('alerting.name')}
+        value={name}
+        onValue={setName}
+        error={nameError(
+          name,
+          first.name,
+          routing.mute_time_intervals.map((one) => one.name),
+        )}
+      />
+      <Repeated<Period>
+        boxed
+        legend={t('alerting.periods')}
+        add={t('alerting.addPeriod')}
+        drop={t('alerting.remove')}
+        fresh={{}}
+        value={periods}
+        onValue={setPeriods}
+      >
+        {(one, change) => <PeriodFields value={one} onValue={change} />}
+      </Repeated>
+    </FormDialog>
+  )
+}
+
+const PeriodFields = ({ value: one, onValue: change }: Edits<Period>): JSX.Element => (
+  <>
+    <div class="alert-fields">
+      <ParsedField
+        label={t('alerting.times')}
+        placeholder="22:00-06:00"
+        value={one.times ?? []}
+        onValue={(times) => change({ ...one, times: times.length > 0 ? times : undefined })}
+        show={timesText}
+        parse={parseTimes}
+        expected={t('alerting.timesExpected')}
+      />
+      <ListField
+        label={t('alerting.weekdays')}
+        placeholder="monday:friday, sunday"
+        value={one.weekdays}
+        onValue={(weekdays) => change({ ...one, weekdays })}
+      />
+      <PickField
+        label={t('alerting.zone')}
+        value={one.location ?? ''}
+        onValue={(location) => change({ ...one, location: location || undefined })}
+        options={orElse('UTC', plainChoices(Intl.supportedValuesOf('timeZone')))}
+      />
+    </div>
+    <div class="alert-fields">
+      <ListField
+        label={t('alerting.days')}
+        placeholder="1:5, -1"
+        value={one.days_of_month}
+        onValue={(days) => change({ ...one, days_of_month: days })}
+      />
+      <ListField
+        label={t('alerting.months')}
+        placeholder="1:3, december"
+        value={one.months}
+        onValue={(months) => change({ ...one, months })}
+      />
+      <ListField label={t('alerting.years')} placeholder="2030:2032" value={one.years} onValue={(years) => change({ ...one, years })} />
+    </div>
+  </>
+)

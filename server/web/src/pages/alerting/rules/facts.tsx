@@ -1,0 +1,101 @@
+import { Fragment, type ComponentChildren, type JSX } from 'preact'
+import type { AlertRule } from '../../../api/alerting'
+import type { Rule, StoredRule } from '../../../api/alertrules'
+import { withQuery } from '../../../api/client'
+import { url } from '../../../app/router'
+import { may } from '../../../app/session'
+import { Card } from '../../../ui/card'
+import { lengthText } from '../../../ui/format'
+import { StateWord } from '../../../ui/glyph'
+import { t } from '../../../ui/i18n'
+import { QueryChart } from '../editor/querychart'
+import { isExpression, queryText, resultOf } from '../editor/steps'
+import { expressionText } from '../editor/stepwords'
+import { sourceOf } from '../forms/choices'
+import { secondsOf } from '../forms/durations'
+import { shownLabels } from '../labelsets'
+import { Labels, Moment } from '../parts'
+import { ruleHealth } from '../words'
+
+/** What a rule asks and computes. */
+export function RuleSteps({ rule }: { rule: Rule }): JSX.Element {
+  return (
+    <Card title={t('alerting.queryAndCondition')}>
+      <div class="card-body stack">
+        {rule.data.map((step) => (
+          <div key={step.refId}>
+            <p>
+              <span class={step.refId === resultOf(rule) ? 'badge info' : 'badge'}>{step.refId}</span>{' '}
+              {isExpression(step) ? (
+                expressionText(step)
+              ) : (
+                <>
+                  <span class="soft">{sourceOf(step.datasourceUid).name}</span> <code>{queryText(step)}</code>
+                </>
+              )}
+            </p>
+            {!isExpression(step) && may('datasources:explore') && <QueryChart rule={rule} step={step} />}
+          </div>
+        ))}
+      </div>
+    </Card>
+  )
+}
+
+export function RuleFacts({
+  stored: { rule, intervalSeconds },
+  status,
+}: {
+  stored: StoredRule
+  status: AlertRule | undefined
+}): JSX.Element {
+  const { runbook_url: runbook, summary, description, __dashboardUid__: dashboard, __panelId__: viewPanel, ...others } = rule.annotations
+  const [wait, keep] = [secondsOf(rule.for) ?? 0, secondsOf(rule.keep_firing_for ?? '') ?? 0]
+  const facts: [string, ComponentChildren][] = [
+    [t('alerting.health'), status && <StateWord {...ruleHealth(status)} />],
+    [t('alerting.evaluated'), status && <Moment at={Date.parse(status.lastEvaluation)} />],
+    [
+      t('alerting.group'),
+      <a href={url(withQuery('alerting/list', { folderUid: rule.folderUID, group: rule.ruleGroup }))}>
+        {status?.folder} › {rule.ruleGroup}
+      </a>,
+    ],
+    [t('alerting.evaluatedEvery'), lengthText(intervalSeconds * 1000)],
+    [t('alerting.firesAfter'), wait && lengthText(wait * 1000)],
+    [t('alerting.keepsFiring'), keep && lengthText(keep * 1000)],
+    [t('alerting.metric'), rule.record?.metric],
+    [t('alerting.contactPoint'), !rule.record && (rule.notification_settings?.receiver ?? t('alerting.byPolicies'))],
+    [t('alerting.labels'), shownLabels(rule.labels).length && <Labels of={rule.labels} />],
+    [
+      t('alerting.dashboard'),
+      dashboard && <a href={url(withQuery(`d/${encodeURIComponent(dashboard)}`, { viewPanel }))}>{t('alerting.openPanel')}</a>,
+    ],
+    [t('alerting.summary'), summary],
+    [t('alerting.description'), description],
+    [
+      t('alerting.runbook'),
+      runbook && /^https?:/.test(runbook) ? (
+        <a href={runbook} target="_blank" rel="noreferrer">
+          {runbook}
+        </a>
+      ) : (
+        runbook
+      ),
+    ],
+    ...shownLabels(others),
+  ]
+  return (
+    <Card title={t('states.details')}>
+      <dl class="kv">
+        {facts
+          .filter(([, fact]) => fact)
+          .map(([name, fact]) => (
+            <Fragment key={name}>
+              <dt>{name}</dt>
+              <dd>{fact}</dd>
+            </Fragment>
+          ))}
+      </dl>
+    </Card>
+  )
+}

@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest'
+import { bandsOf } from '../../../dashboards/alertstates'
+import { lanesOf, steadyLanes } from './lanes'
+
+const change = (fingerprint: string, at: number, from: string, to: string) => ({
+  ruleUid: 'r',
+  fingerprint,
+  labels: { fingerprint },
+  at,
+  from,
+  to,
+  reason: '',
+})
+const range = { from: 0, to: 100 }
+const lanes = lanesOf(
+  [
+    change('a', 90, 'Normal', 'Alerting'),
+    change('b', 60, 'Alerting', 'Normal'),
+    change('a', 40, 'Alerting', 'Normal'),
+    change('b', 20, 'Normal', 'Alerting'),
+  ],
+  range,
+)
+
+it('a lane begins with the state that its first change left', () => {
+  expect(lanes[1]?.stretches.map(Object.values)).toEqual([
+    ['Alerting', 0, 40],
+    ['Normal', 40, 90],
+    ['Alerting', 90, 100],
+  ])
+})
+
+it('alerts that fire at the same time share a band', () => {
+  expect(bandsOf({ title: 't', panelId: 1 }, lanes).map((one) => [one.time, one.timeEnd])).toEqual([
+    [0, 60],
+    [90, 100],
+  ])
+})
+
+it('an alert without a change fills the range', () => {
+  const alerts = ['a', 'c'].map((fingerprint) => ({
+    labels: { fingerprint },
+    annotations: {},
+    state: 'Alerting',
+    activeAt: '1969-01-01T00:00:00Z',
+    value: '',
+  }))
+  expect(steadyLanes('r', alerts, lanes, range).map((lane) => lane.stretches)).toEqual([[{ state: 'Alerting', ...range }]])
+})

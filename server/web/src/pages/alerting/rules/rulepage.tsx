@@ -1,0 +1,154 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { listRules, MOST_ALERTS, type Alert, type AlertRule } from '../../../api/alerting'
+import { deleteRule, editRules, getRule, type Rule } from '../../../api/alertrules'
+import { withQuery } from '../../../api/client'
+import { navigate, url } from '../../../app/router'
+import { may } from '../../../app/session'
+import { Banner } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { StateWord } from '../../../ui/glyph'
+import { t } from '../../../ui/i18n'
+import { Blank } from '../../../ui/states'
+import { useLive, type Live } from '../../../ui/uselive'
+import { silenceAddress } from '../addresses'
+import { askToDelete, told } from '../forms/saving'
+import { RULE_LABELS } from '../labelsets'
+import type { PartProps } from '../page'
+import { actsColumn, Answered, Moment, NotYet, Outdated, Provisioned, Rows, useList } from '../parts'
+import { WhoWasTold } from '../whowastold'
+import { ruleState } from '../words'
+import { RuleFacts, RuleSteps } from './facts'
+import { instanceColumns } from './instancecolumns'
+import { Timeline } from './timeline'
+import { Versions } from './versions'
+
+const EVERY_MS = 5000
+
+export function RuleMissing({ list }: { list: Live<unknown> }): JSX.Element {
+  if (list.error?.kind !== 'missing') return <NotYet list={list} />
+  return (
+    <section class="card">
+      <Blank state="unknown" title={t('alerting.ruleGone')}>
+        {t('alerting.ruleGoneDo')}
+      </Blank>
+    </section>
+  )
+}
+
+function stateOf(rule: Rule, status: AlertRule): string {
+  if (rule.isPaused) return 'paused'
+  if (status.state !== 'inactive') return status.state
+  if (status.health === 'error' || status.health === 'nodata') return status.health
+  return rule.record ? 'recording' : 'normal'
+}
+
+/** One rule: how it stands, what happened, who was told, and how it was changed. */
+export function RulePage({ uid, onReady }: PartProps & { uid: string }): JSX.Element {
+  const stored = useList((signal) => getRule(uid, signal), EVERY_MS, onReady)
+  const live = useLive((signal) => listRules({ rule_uid: uid }, signal), EVERY_MS)
+  const [at, setAt] = useState<number>()
+  if (!stored.value || stored.error?.kind === 'missing') return <RuleMissing list={stored} />
+  const { rule, version } = stored.value
+  const status = live.value?.find((one) => one.uid === uid)
+  const canEdit = stored.value.canEdit && !rule.provenance
+  const common = [...RULE_LABELS, ...Object.keys(rule.labels).filter((name) => !rule.labels[name]?.includes('{{'))]
+  return (
+    <div class="stack">
+      <Outdated list={stored} />
+      <div class="row wrap">
+        <h2 class="alert-title">{rule.title}</h2>
+        {status && <StateWord {...ruleState(stateOf(rule, status))} />}
+        <Provisioned by={rule.provenance} />
+        <span class="grow" />
+        {may('alert.instances:create') && !rule.record && (
+          <a class="btn" href={silenceAddress({ alertname: status?.alerts[0]?.labels['alertname'] ?? rule.title })}>
+            {t('alerting.silenceRule')}
+          </a>
+        )}
+        {may('alert.rules:create') && (
+          <a class="btn" href={url(withQuery('alerting/new', { copyFrom: uid }))}>
+            {t('alerting.duplicate')}
+          </a>
+        )}
+        {canEdit && <Acts uid={uid} rule={rule} onChanged={stored.again} />}
+      </div>
+      {status?.lastError && (
+        <Banner state="warning" word={t('alerting.failsWord')}>
+          {status.lastError}
+        </Banner>
+      )}
+      <div class="alert-columns">
+        <div class="stack">
+          {!rule.record && (
+            <>
+              <Card title={t('alerting.instances')}>
+                <Answered to={live}>{() => <Instances status={status} common={common} />}</Answered>
+              </Card>
+              <Timeline uid={uid} alerts={status?.alerts ?? []} common={common} onMoment={setAt} />
+              <WhoWasTold uid={uid} common={common} value={at} onValue={setAt} />
+            </>
+          )}
+          <Versions uid={uid} version={version} canEdit={canEdit} onRestored={stored.again} />
+        </div>
+        <div class="stack">
+          <RuleSteps rule={rule} />
+          <RuleFacts stored={stored.value} status={status} />
+        </div>
+      </div>
+    </div>
+  )
+}
+
+function Acts({ uid, rule, onChanged }: { uid: string; rule: Rule; onChanged: () => void }): JSX.Element {
+  const drop = async (): Promise<void> => {
+    if (await askToDelete(rule.title, t('alerting.deleteRuleEffect')))
+      await told(deleteRule(uid), t('alerting.inBin'), () => navigate('alerting/list'))
+  }
+  return (
+    <>
+      <Button
+        label={rule.isPaused ? t('alerting.resume') : t('alerting.pause')}
+        onClick={() => void told(editRules({ uids: [uid], paused: !rule.isPaused }), t('alerting.saved'), onChanged)}
+      />
+      <Button label={t('alerting.delete')} onClick={() => void drop()} />
+      <a class="btn primary" href={url(`alerting/${encodeURIComponent(uid)}/edit`)}>
+        {t('alerting.edit')}
+      </a>
+    </>
+  )
+}
+
+function Instances({ status, common }: { status: AlertRule | undefined; common: string[] }): JSX.Element {
+  const alerts = status?.alerts ?? []
+  const more = Object.values(status?.totals ?? {}).reduce((sum, one) => sum + one, 0) - alerts.length
+  return (
+    <>
+      <Rows
+        label={t('alerting.instances')}
+        rows={alerts}
+        none={t('alerting.noInstances')}
+        columns={[
+          ...instanceColumns(common),
+          {
+            id: 'since',
+            title: t('alerting.since'),
+            number: true,
+            hide: 'phone',
+            cell: (alert) => <Moment at={Date.parse(alert.activeAt)} />,
+          },
+          actsColumn<Alert>(
+            (alert) =>
+              may('alert.instances:create') && (
+                <a class="btn small" href={silenceAddress(alert.labels)}>
+                  {t('alerting.silence')}
+                </a>
+              ),
+          ),
+        ]}
+      />
+      {more > 0 && alerts.length >= MOST_ALERTS && <p class="card-body caption muted">{t('alerting.moreInstances', more)}</p>}
+    </>
+  )
+}

@@ -1,0 +1,127 @@
+import { Fragment, type JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { listTransitions, MOST_TRANSITIONS, type Transition } from '../../../api/alerthistory'
+import type { Alert } from '../../../api/alerting'
+import { timeZone } from '../../../app/session'
+import { instantsText, type Instants } from '../../../dashboards/time/range'
+import { tickText, timeTicks } from '../../../dashboards/time/ticks'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { countText } from '../../../ui/format'
+import { StateWord } from '../../../ui/glyph'
+import { t } from '../../../ui/i18n'
+import { useLive } from '../../../ui/uselive'
+import { secondsOf } from '../forms/durations'
+import { instanceText } from '../labelsets'
+import { actsColumn, Answered, Labels, Moment, Rows, Some, Switch } from '../parts'
+import { spanChoices } from '../rehearsal'
+import { instanceState } from '../words'
+import { lanesOf, steadyLanes, type Lane } from './lanes'
+
+const EVERY_MS = 10_000
+const TICKS = 6
+
+type Props = { uid: string; alerts: Alert[]; common: string[]; onMoment: (at: number) => void }
+
+const percent = (length: number, range: Instants): string => `${(100 * length) / (range.to - range.from)}%`
+
+/** The states of a rule's alerts over time; the same as a table for keyboards and screen readers. */
+export function Timeline({ uid, alerts, common, onMoment }: Props): JSX.Element {
+  const [span, setSpan] = useState('1h')
+  const length = (secondsOf(span) ?? 0) * 1000
+  const history = useLive(
+    (signal) => listTransitions({ rule: uid, from: Date.now() - length }, signal),
+    EVERY_MS,
+    span + alerts.map((one) => one.state).join(),
+  )
+  const range = { from: history.at - length, to: Math.max(history.at, history.value?.[0]?.at ?? 0) }
+  const changing = lanesOf(history.value ?? [], range)
+  const lanes = [...changing, ...steadyLanes(uid, alerts, changing, range)]
+  return (
+    <Card
+      title={t('alerting.history')}
+      aside={
+        <Switch label={t('alerting.lookBack')} choices={spanChoices(['1h', '6h', '1d', '7d', '30d'])} choice={span} onChoice={setSpan} />
+      }
+    >
+      <Answered to={history}>
+        {(transitions) => (
+          <>
+            {lanes.length > 0 && (
+              <Some of={lanes}>{(shown) => <Lanes lanes={shown} range={range} common={common} onMoment={onMoment} />}</Some>
+            )}
+            <details class="alert-more">
+              <summary class="card-body">
+                {transitions.length < MOST_TRANSITIONS
+                  ? t('alerting.transitions', transitions.length)
+                  : t('alerting.newestTransitions', countText(MOST_TRANSITIONS))}
+              </summary>
+              <Rows
+                label={t('alerting.history')}
+                rows={transitions}
+                none={t('alerting.noTransitions')}
+                columns={[
+                  { id: 'at', title: t('alerting.at'), cell: (one) => <Moment at={one.at} /> },
+                  { id: 'labels', title: t('alerting.instance'), cell: (one) => <Labels of={one.labels} without={common} /> },
+                  { id: 'from', title: t('alerting.before'), hide: 'phone', cell: (one) => <StateWord {...instanceState(one.from)} /> },
+                  {
+                    id: 'to',
+                    title: t('alerting.after'),
+                    cell: (one) => (
+                      <>
+                        <StateWord {...instanceState(one.to)} /> <span class="soft">{one.reason}</span>
+                      </>
+                    ),
+                  },
+                  actsColumn<Transition>((one) => <Button small label={t('alerting.explain')} onClick={() => onMoment(one.at)} />),
+                ]}
+              />
+            </details>
+          </>
+        )}
+      </Answered>
+    </Card>
+  )
+}
+
+function Lanes({ lanes, range, common, onMoment }: Pick<Props, 'common' | 'onMoment'> & { lanes: Lane[]; range: Instants }): JSX.Element {
+  const zone = timeZone.value
+  const ticks = timeTicks(range.from, range.to, TICKS, zone)
+  const point = (event: MouseEvent, lane: HTMLElement): void => {
+    const { left, width } = lane.getBoundingClientRect()
+    onMoment(Math.round(range.from + ((event.clientX - left) / width) * (range.to - range.from)))
+  }
+  return (
+    <div class="alert-lanes" aria-hidden="true">
+      {lanes.map(({ labels, stretches }, index) => (
+        <Fragment key={index}>
+          <span class="clip caption" title={instanceText(labels)}>
+            {instanceText(labels, common) || labels['alertname']}
+          </span>
+          <div class="alert-lane" role="presentation" onClick={(event) => point(event, event.currentTarget)}>
+            {stretches.map((one) => {
+              const shown = instanceState(one.state)
+              return (
+                <span
+                  key={one.from}
+                  class={`badge ${shown.state}`}
+                  style={{ right: percent(range.to - one.to, range), width: percent(one.to - one.from, range) }}
+                  title={`${shown.word}, ${instantsText(one, zone, range.to)}`}
+                >
+                  <StateWord {...shown} />
+                </span>
+              )
+            })}
+          </div>
+        </Fragment>
+      ))}
+      <div class="alert-ticks caption muted">
+        {ticks.at.map((at) => (
+          <span key={at} style={{ left: percent(at - range.from, range) }}>
+            {tickText(at, ticks, zone)}
+          </span>
+        ))}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,76 @@
+import { Fragment, type JSX } from 'preact'
+import { listVersions, restoreVersion, type Revision } from '../../../api/alertrules'
+import { ask } from '../../../ui/ask'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { t } from '../../../ui/i18n'
+import { useData } from '../../../ui/usedata'
+import { told } from '../forms/saving'
+import { actsColumn, Answered, Moment, Rows } from '../parts'
+
+type Props = { uid: string; version: number; canEdit: boolean; onRestored: () => void }
+
+const sideText = (value: unknown): string =>
+  typeof value === 'string' ? value : value === undefined || value === null ? '' : JSON.stringify(value)
+
+export function Changes({ of }: { of: Revision['changes'] }): JSX.Element {
+  return (
+    <dl class="alert-changes">
+      {of.map(({ path, before, after }, index) => (
+        <Fragment key={index}>
+          <dt class="mono soft">{path}</dt>
+          <dd class="mono">
+            {sideText(before) && <del>{sideText(before)}</del>} {sideText(after) && <ins>{sideText(after)}</ins>}
+          </dd>
+        </Fragment>
+      ))}
+    </dl>
+  )
+}
+
+/** Who changed what. Restoring makes a new version, so it can be taken back. */
+export function Versions({ uid, version, canEdit, onRestored }: Props): JSX.Element {
+  const versions = useData(String(version), (signal) => listVersions(uid, signal))
+  const restore = async (wanted: number): Promise<void> => {
+    if (await ask({ title: t('alerting.restoreVersion', wanted), effect: t('alerting.restoreEffect'), act: t('alerting.restore') }))
+      await told(restoreVersion(uid, wanted), t('alerting.saved'), onRestored)
+  }
+  return (
+    <Card title={t('alerting.versions')}>
+      <Answered to={versions}>
+        {(rows) => (
+          <Rows
+            label={t('alerting.versions')}
+            rows={rows}
+            none={t('alerting.noVersions')}
+            columns={[
+              { id: 'version', title: t('alerting.version'), cell: (one) => one.version },
+              {
+                id: 'saved',
+                title: t('alerting.saved'),
+                hide: 'phone',
+                cell: (one) => (
+                  <>
+                    <Moment at={one.updatedAt} /> <span class="soft">{one.updatedBy}</span>
+                  </>
+                ),
+              },
+              {
+                id: 'changes',
+                title: t('alerting.changes'),
+                cell: (one) => (one.changes.length > 0 ? <Changes of={one.changes} /> : <span class="muted">–</span>),
+              },
+              actsColumn<Revision>((one) =>
+                one === rows[0] ? (
+                  <span class="badge">{t('alerting.current')}</span>
+                ) : (
+                  canEdit && <Button small label={t('alerting.restore')} onClick={() => void restore(one.version)} />
+                ),
+              ),
+            ]}
+          />
+        )}
+      </Answered>
+    </Card>
+  )
+}

@@ -1,0 +1,139 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { importFiles, type TakenOver, type Upload } from '../../../api/alertimport'
+import { ok, type Result } from '../../../api/result'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { Field, SelectField } from '../../../ui/field'
+import { t } from '../../../ui/i18n'
+import { Icon } from '../../../ui/icon'
+import { languageOf } from '../editor/steps'
+import { orElse, sourceChoices, sourceOf, useFolders } from '../forms/choices'
+import { AreaField, type Edits } from '../forms/fields'
+import { FormError, refusal, useSending } from '../forms/saving'
+import { useAnswer } from '../forms/typing'
+import { Answered } from '../parts'
+import { TakeoverReport } from './report'
+import xIcon from 'icon:x'
+
+type Files = Upload['files']
+
+/** The bytes as they are: the node tells their encoding. */
+const bytesOf = (file: File): Promise<Result<Files[number]>> =>
+  new Promise((resolve) => {
+    const reader = new FileReader()
+    reader.addEventListener('loadend', () =>
+      resolve(
+        typeof reader.result === 'string'
+          ? ok({ name: file.name, contentBase64: reader.result.split(',')[1] ?? '' })
+          : refusal(t('alerting.unreadable', file.name)),
+      ),
+    )
+    reader.readAsDataURL(file)
+  })
+
+async function readAll(chosen: File[]): Promise<Result<Files>> {
+  const read = await Promise.all(chosen.map(bytesOf))
+  return read.find((one) => !one.ok) ?? ok(read.flatMap((one) => (one.ok ? [one.value] : [])))
+}
+
+type Props<T> = {
+  title: string
+  about: string
+  act: string
+  run: (upload: Upload) => Promise<Result<T>>
+  onDone: (value: T) => void
+  children?: ComponentChildren
+}
+
+/** Files of another system, and what would be taken over of them before anything is. */
+export function UploadForm<T>({ title, about, act, run, onDone, children }: Props<T>): JSX.Element {
+  const [files, setFiles] = useState<Files>([])
+  const [pasted, setPasted] = useState('')
+  const sources = sourceChoices().filter((one) => languageOf(sourceOf(one.value).type) === 'expr')
+  const [datasourceUid, setSource] = useState(sources[0]?.value ?? '')
+  const [folderUid, setFolder] = useState('')
+  const [folders, { busy, error, send }] = [useFolders(), useSending()]
+  const upload = {
+    files: [...files, ...(pasted.trim() ? [{ name: 'pasted.yml', content: pasted }] : [])],
+    datasourceUid,
+    ...(folderUid && { folderUid }),
+  }
+
+  const add = (input: HTMLInputElement): void =>
+    send(readAll([...(input.files ?? [])]), (added) => {
+      setFiles([...files.filter((one) => !added.some(({ name }) => name === one.name)), ...added])
+      input.value = ''
+    })
+  return (
+    <div class="alert-halves">
+      <div class="stack">
+        <Card title={title}>
+          <div class="card-body stack">
+            <p class="soft">{about}</p>
+            <Field label={t('alerting.files')} help={t('alerting.filesHelp')}>
+              {(ids) => <input {...ids} type="file" multiple onChange={(event) => add(event.currentTarget)} />}
+            </Field>
+            <FileChips value={files} onValue={setFiles} />
+            <AreaField label={t('alerting.pasted')} rows={6} value={pasted} onValue={setPasted} />
+            <div class="alert-fields">
+              <SelectField label={t('explore.source')} value={datasourceUid} onValue={setSource} options={sources} />
+              <SelectField
+                label={t('alerting.folder')}
+                value={folderUid}
+                onValue={setFolder}
+                options={orElse(t('alerting.default'), folders.choices)}
+              />
+            </div>
+            <FormError error={error} />
+            <p>
+              <Button
+                kind="primary"
+                busy={busy}
+                label={act}
+                disabledReason={upload.files.length > 0 ? undefined : t('alerting.filesMissing')}
+                onClick={() => send(run(upload), onDone)}
+              />
+            </p>
+          </div>
+        </Card>
+        {children}
+      </div>
+      <DryRun upload={upload} />
+    </div>
+  )
+}
+
+const FileChips = ({ value: files, onValue: setFiles }: Edits<Files>): JSX.Element => (
+  <>
+    {files.length > 0 && (
+      <div class="alert-labels">
+        {files.map((one) => (
+          <button
+            key={one.name}
+            type="button"
+            class="chip"
+            aria-label={t('alerting.removeNamed', one.name)}
+            onClick={() => setFiles(files.filter((other) => other !== one))}
+          >
+            {one.name}
+            <Icon of={xIcon} class="i-s" />
+          </button>
+        ))}
+      </div>
+    )}
+  </>
+)
+
+function DryRun({ upload }: { upload: Upload }): JSX.Element {
+  const report = useAnswer<Upload, TakenOver | null>(upload, async (asked, signal) =>
+    asked.files.length > 0 ? importFiles({ ...asked, dryRun: true }, signal) : ok(null),
+  )
+  return (
+    <Card title={t('alerting.wouldTake')}>
+      <Answered to={report}>
+        {(found) => (found ? <TakeoverReport of={found} /> : <p class="card-body soft">{t('alerting.reportLater')}</p>)}
+      </Answered>
+    </Card>
+  )
+}

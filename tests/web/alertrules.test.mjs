@@ -1,0 +1,350 @@
+// Alerting by hand against a real node. The tests are one sitting: each goes on with what those before it have made.
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { text } from 'node:stream/consumers'
+import { after, afterEach, before, describe, it } from 'node:test'
+import { confirm, field, fill, follow, makeContactPoint, makeRule, press } from './alertforms.mjs'
+import { startNode } from './node.mjs'
+import { DESKTOP, PHONE, axe, launch, open, picture, ready } from './support.mjs'
+
+const LAGS = { 'db-1': 8, 'db-2': 2 }
+let browser, node, page, errors, outside, uid, told
+
+function samples(asked) {
+  const [start, end, step] = ['start', 'end', 'step'].map((name) => Number(asked.get(name)))
+  const over = (lag) => Array.from({ length: (end - start) / step + 1 }, (_, i) => [start + i * step, String(lag + Math.sin(i / 9))])
+  const result = Object.entries(LAGS).map(([instance, lag]) => ({
+    metric: { instance },
+    ...(step ? { values: over(lag) } : { value: [Number(asked.get('time')), String(lag)] }),
+  }))
+  return { status: 'success', data: { resultType: step ? 'matrix' : 'vector', result } }
+}
+
+/** Plays a Prometheus, and a webhook at /hook. */
+const world = createServer(async (request, response) => {
+  const body = await text(request)
+  if (request.url === '/hook' && body.includes('Replication lag')) world.emit('told', JSON.parse(body))
+  response.writeHead(request.url === '/gone' ? 404 : 200, { 'Content-Type': 'application/json' })
+  response.end(JSON.stringify(samples(new URLSearchParams(body))))
+})
+
+async function api(method, path, data) {
+  const answer = await page.request.fetch(`${node.url}/api/${path}`, { method, data })
+  assert.ok(answer.ok(), await answer.text())
+  return answer.json()
+}
+
+async function visit(path, on = page) {
+  await on.goto(`${node.url}/alerting/${path}`)
+  await ready(on, 'alerting')
+}
+const card = (name) => page.getByRole('region', { name, exact: true })
+const group = (name) => page.getByRole('group', { name, exact: true })
+const dialog = () => page.getByRole('dialog').last()
+const sees = (words, within = page.locator('main')) => within.getByText(words).first().waitFor()
+const routing = async () => (await api('GET', 'alertmanager/grafana/config/api/v1/alerts')).alertmanager_config
+
+async function looksRight(name) {
+  await picture(page, `alerting-${name}`)
+  assert.deepEqual(await axe(page), [])
+  await page.setViewportSize(PHONE)
+  await page.waitForFunction(() => document.documentElement.scrollWidth <= innerWidth)
+  await picture(page, `alerting-${name}-phone`)
+  await page.setViewportSize(DESKTOP)
+}
+
+async function rehearsed(words) {
+  await press(page, 'Rehearse')
+  await sees(words, dialog())
+  await picture(page, 'alerting-rehearsal')
+  await page.keyboard.press('Escape')
+}
+
+before(async () => {
+  ;[browser, node] = await Promise.all([launch(), startNode(), once(world.listen(0, '127.0.0.1'), 'listening')])
+  ;({ page, errors } = await open({ browser, mock: node }, '/alerting/list'))
+  page.setDefaultTimeout(15_000)
+  outside = `http://127.0.0.1:${world.address().port}`
+  told = once(world, 'told')
+  await api('POST', 'datasources', { uid: 'prom', name: 'Prometheus', type: 'prometheus', access: 'proxy', url: outside })
+})
+afterEach(() =>
+  assert.deepEqual(
+    errors.splice(0).filter((one) => !/status of 40[049]/.test(one)),
+    [],
+  ),
+)
+after(async () => {
+  await browser?.close()
+  await node?.stop()
+  world.close()
+})
+
+describe('a first alert', () => {
+  it('has a contact point, which is tested before a change is saved', async () => {
+    await makeContactPoint(page, node.url, 'ops', { webhook: { URL: `${outside}/gone` } })
+    await press(card('ops'), 'Send a test')
+    await sees('404', card('ops'))
+    await press(card('ops'), 'Edit')
+    await fill(page, { URL: `${outside}/hook` })
+    await press(dialog(), 'Send a test')
+    await sees('The test was accepted')
+    await dialog().getByText('Delivery and fallback').click()
+    await looksRight('point-form')
+    await confirm(page, 'Save')
+  })
+
+  it('has a rule, whose chart, alerts, receivers and messages show before it is saved', async () => {
+    const beforeSave = async () => {
+      await sees('The condition holds for 1 of 2')
+      await card('Preview').locator('canvas').waitFor()
+      await sees('ops', card('Who would be told'))
+      await looksRight('form')
+      await rehearsed('Replication lag')
+    }
+    uid = await makeRule(page, node.url, {
+      name: 'Replication lag',
+      source: 'Prometheus',
+      query: 'lag',
+      threshold: 5,
+      folder: 'Databases',
+      contactPoint: 'ops',
+      beforeSave,
+    })
+  })
+})
+
+describe('routing', () => {
+  it('has timings and inhibit rules', async () => {
+    await visit('routes')
+    await press(page, 'New timing')
+    await fill(page, { Name: 'nights', 'Times of day': '22:00-6:00', Weekdays: 'someday' })
+    await press(dialog(), 'Save')
+    await sees('someday', dialog().getByRole('alert'))
+    await fill(page, { Weekdays: 'monday:friday' })
+    await confirm(page, 'Save')
+    await sees('22:00-24:00, 00:00-06:00')
+    await press(page, 'New inhibit rule')
+    await fill(group('While this fires'), { Label: 'severity', Value: 'critical' })
+    await fill(group('Hold back'), { Label: 'severity', Value: 'warning' })
+    await confirm(page, 'Save')
+    await sees('severity="warning"', card('Inhibit rules'))
+  })
+
+  it('says who takes an alert by policies that are not saved yet, and keeps them when another person was quicker', async () => {
+    await press(page, 'Add policy')
+    await fill(page, { Label: 'team', Value: 'web' })
+    await field(page, 'Contact point').selectOption('ops')
+    await field(group('Muted during'), 'nights').check()
+    await confirm(page, 'Apply')
+    await fill(page, { 'Its labels': 'team=web' })
+    await sees('Takes this alert', group('Policy 1'))
+    await looksRight('policies')
+    await rehearsed('with your edit')
+    const theirs = await routing()
+    await api('POST', 'alertmanager/grafana/config/api/v1/alerts', {
+      alertmanager_config: { ...theirs, route: { ...theirs.route, repeat_interval: '9h' } },
+    })
+    await press(page, 'Save')
+    await sees('Somebody changed this meanwhile')
+    await press(page, 'Save')
+    await page.getByText('Not saved yet').waitFor({ state: 'detached' })
+    assert.deepEqual((await routing()).route.routes, [
+      { receiver: 'ops', object_matchers: [['team', '=', 'web']], mute_time_intervals: ['nights'] },
+    ])
+  })
+
+  it('previews a template as it is typed', async () => {
+    await follow(page, 'Templates')
+    await press(page, 'New template')
+    await fill(page, { Name: 'loud', Template: '{{ define "loud" }}<b>{{ .Status | toUpper }}{{ end }}' })
+    await sees('<b>FIRING')
+    await looksRight('template')
+    await confirm(page, 'Save')
+    await sees('toUpper', card('loud'))
+  })
+})
+
+describe('a rule that fires', () => {
+  it('reaches the webhook, whose links lead to a silence and to the rule', { timeout: 60_000 }, async () => {
+    const [{ alerts }] = await told
+    assert.deepEqual(
+      alerts.map((one) => [one.labels.instance, one.labels.team, one.annotations.summary]),
+      [['db-1', 'core', 'It is at 8']],
+    )
+    await page.goto(alerts[0].silenceURL)
+    await sees('Silences 1 alert that fires now.')
+    await page.emulateMedia({ colorScheme: 'dark' })
+    await page.goto(alerts[0].generatorURL)
+    await sees('It is at 8', card('Instances'))
+    await sees('instance=db-1', card('History'))
+    await sees(/^Told$/)
+    await looksRight('rule')
+  })
+
+  it('is acknowledged, and the moment can be exported', async () => {
+    await press(page, 'Acknowledge')
+    await fill(page, { Note: 'The standby is rebuilt' })
+    await confirm(page, 'Acknowledge')
+    await follow(page, 'As of')
+    await sees('The standby is rebuilt', card('Silences'))
+    await looksRight('as-of')
+    const [file] = await Promise.all([page.waitForEvent('download'), follow(page, 'Export')])
+    assert.equal(JSON.parse(await text(await file.createReadStream())).alerts[0].ruleUid, uid)
+  })
+
+  it('shows at its contact point', async () => {
+    await follow(page, 'Contact points')
+    await sees(/Delivered.*Used by1 policy1 rule/, card('ops'))
+    await looksRight('points')
+  })
+
+  it('shows on its panel and in an alert list, and a chart starts another', async () => {
+    const chart = {
+      id: 1,
+      type: 'timeseries',
+      title: 'Lag',
+      gridPos: { w: 12, h: 8 },
+      datasource: { uid: 'prom' },
+      targets: [{ refId: 'A', expr: 'lag{job="$job"}' }],
+    }
+    const list = {
+      id: 2,
+      type: 'alertlist',
+      title: 'Alerts',
+      gridPos: { x: 12, w: 12, h: 8 },
+      options: { alertInstanceLabelFilter: '{instance=~"$job.*"}', stateFilter: { firing: true } },
+    }
+    await api('POST', 'dashboards/db', {
+      dashboard: {
+        uid: 'db',
+        title: 'Databases at work',
+        panels: [chart, list],
+        templating: { list: [{ type: 'constant', name: 'job', query: 'db' }] },
+      },
+    })
+    await visit(`${uid}/edit`)
+    await press(page, 'Long form')
+    await field(page, 'Dashboard').selectOption('db')
+    await field(page, 'Panel').selectOption({ label: 'Lag' })
+    await press(page, 'Save')
+    await page.waitForURL('**/view')
+    await page.goto(`${node.url}/d/db?from=now-1m&to=now`)
+    await page.getByRole('link', { name: 'Firing: Replication lag' }).waitFor()
+    await sees('Firing: Replication lag', page.locator('.rail'))
+    await page.locator('summary').click()
+    await sees('instance=db-1', group('Alerts'))
+    await looksRight('dashboard')
+    await group('Lag').locator('[aria-haspopup=menu]').click()
+    await page.getByRole('menuitem', { name: 'New alert rule' }).click()
+    assert.equal(await field(page, 'Query').inputValue(), 'lag{job="db"}')
+    await press(page, 'Save')
+    await sees('Expected a folder')
+  })
+
+  it('is only read by a viewer', async () => {
+    await api('POST', 'admin/users', { login: 'only-viewer', password: 'only-viewer' })
+    const viewer = await open({ browser, mock: node }, '/alerting/list', { user: 'only-viewer' })
+    for (const path of ['list', `grafana/${uid}/view`, 'contact-points', 'routes', 'templates']) {
+      await visit(path, viewer.page)
+      assert.deepEqual(
+        await viewer.page
+          .locator('main .btn')
+          .filter({ hasText: /New|Edit|Delete|Add|Send|Pause$|Silence/ })
+          .allTextContents(),
+        [],
+      )
+    }
+    assert.deepEqual(viewer.errors, [])
+    await viewer.context.close()
+  })
+})
+
+describe('an edit of a rule', () => {
+  it('is the same in form and YAML, outlives a conflict, and is taken back', async () => {
+    await visit(`${uid}/edit`)
+    await page.getByLabel('Recover at another value').check()
+    await fill(page, { 'Recovery value': '3.5' })
+    await picture(page, 'alerting-short-form')
+    await press(page, 'YAML')
+    const yaml = field(page, 'The rule as YAML')
+    await yaml.fill((await yaml.inputValue()).replace('expr: lag', 'expr: max(lag)'))
+    await press(page, 'Short form')
+    await api('POST', 'alerting/bulk-edit', { uids: [uid], setLabels: { tier: 'gold' } })
+    await press(page, 'Save')
+    await sees(/admin saved this rule meanwhile.*gold/)
+    assert.equal(await field(page, 'Query').inputValue(), 'max(lag)')
+    await looksRight('conflict')
+    await press(page, 'Save mine over it')
+    await sees('B is above 5, until B is below 3.5')
+    await sees('max(lag)', card('Versions').locator('ins'))
+    await card('Versions').getByRole('button', { name: 'Restore' }).first().click()
+    await confirm(page, 'Restore')
+    await sees('gold', card('Details'))
+  })
+
+  it('that deletes it is undone from the bin', async () => {
+    await press(page, 'Delete')
+    await confirm(page, 'Delete')
+    await sees('No alert rules')
+    await page.goBack()
+    await sees('No such rule')
+    await visit('bin')
+    await press(page, 'Restore')
+    await confirm(page, 'Restore')
+    await sees('gold', card('Details'))
+  })
+})
+
+describe('files of another system', () => {
+  it('are reported on, imported, paged through and edited at once', async () => {
+    const rules = Array.from({ length: 60 }, (_, i) => ({
+      alert: `Disk${i}`,
+      expr: 'full',
+      for: '1h',
+      labels: { team: i < 55 ? 'web' : 'mail' },
+    }))
+    await follow(page, 'Import')
+    await field(page, 'Files').setInputFiles({
+      name: 'disks.yml',
+      mimeType: 'text/yaml',
+      buffer: Buffer.from(JSON.stringify({ groups: [{ name: 'disks', interval: '1h', rules }] })),
+    })
+    await sees(/^Rules60$/)
+    await looksRight('import')
+    await press(page, 'Import')
+    await sees('What was taken over')
+    await follow(page, 'Rules')
+    await fill(page, { Labels: 'team=web' })
+    await sees('1 to 50 of 55')
+    await press(page, 'Next')
+    await page.getByRole('row').nth(6).waitFor({ state: 'detached' })
+    await page.getByRole('checkbox').first().check()
+    await press(page, 'Select all 55')
+    await sees('55 rules selected')
+    await looksRight('list')
+    await press(page, 'Edit…')
+    await fill(page, { 'Remove labels': 'team' })
+    await sees('This changes 55 rules.')
+    await rehearsed('with your edit')
+    await confirm(page, 'Save')
+    await sees('No rule fits the search')
+  })
+
+  it('run as a trial, which is made real and taken back', async () => {
+    await follow(page, 'Trial')
+    await fill(page, {
+      'Or the text of one': `route: {receiver: old}\nreceivers: [{name: old, webhook_configs: [{url: "${outside}/old"}]}]`,
+    })
+    await press(page, 'Start the trial')
+    await sees('alertmanagers:')
+    await looksRight('trial')
+    await press(page, 'Make it real')
+    await press(page, 'Take it back')
+    await sees('The trial runs.')
+    await press(page, 'End the trial')
+    await confirm(page, 'End')
+    await sees('Try it beside your old system')
+  })
+})
