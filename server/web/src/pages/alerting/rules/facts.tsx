@@ -34,7 +34,7 @@ export function RuleSteps({ rule }: { rule: Rule }): JSX.Element {
                 </>
               )}
             </p>
-            {!isExpression(step) && may('datasources:explore') && <QueryChart rule={rule} step={step} />}
+            {!isExpression(step) && may('datasources:query') && <QueryChart rule={rule} step={step} />}
           </div>
         ))}
       </div>
