@@ -200,6 +200,8 @@ qtTrId("alerting.key");
 qtTrId("alerting.payload");
 
 // silences
+//% "Ends by itself"
+qtTrId("alerting.endsItself");
 //% "Silenced now"
 qtTrId("alerting.heldNow");
 //% "Acknowledged"
@@ -373,6 +375,8 @@ qtTrId("alerting.none");
 qtTrId("alerting.panel");
 
 // editor/preview
+//% "Nobody"
+qtTrId("alerting.nobody");
 //% "Preview"
 qtTrId("alerting.preview");
 //% "The condition holds for %1 of %2"
@@ -409,6 +413,10 @@ qtTrId("alerting.values");
 qtTrId("alerting.moreSettings");
 
 // editor/sections
+//% "Its alerts are called %1, as in the file that it came from (alert_name in YAML)."
+qtTrId("alerting.alertName");
+//% "Add contact point"
+qtTrId("alerting.addPoint");
 //% "Name"
 qtTrId("alerting.name");
 //% "Folder and labels"

@@ -47,7 +47,7 @@ const routing = async () => (await api('GET', 'alertmanager/grafana/config/api/v
 
 async function looksRight(name) {
   await picture(page, `alerting-${name}`)
-  assert.deepEqual(await axe(page), [])
+  errors.push(...(await axe(page)))
   await page.setViewportSize(PHONE)
   await page.waitForFunction(() => document.documentElement.scrollWidth <= innerWidth)
   await picture(page, `alerting-${name}-phone`)
@@ -57,7 +57,7 @@ async function looksRight(name) {
 async function rehearsed(words) {
   await press(page, 'Rehearse')
   await sees(words, dialog())
-  await picture(page, 'alerting-rehearsal')
+  await picture(page, `alerting-rehearsal-${page.url().split(/\W/).at(-1)}`)
   await page.keyboard.press('Escape')
 }
 

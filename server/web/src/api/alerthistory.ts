@@ -1,10 +1,11 @@
 // What happened to alerts, why somebody was told or was not, and what an edit would have changed of it.
+import type { AlertingAsOf, ExplainedAlert, RehearsalReport, RehearsedMessage, StateChange } from '../../generated/api'
 import { countOrZero, flagOrFalse, get, labelsDecoder, listIn, listOf, post, textOrEmpty } from './alertcalls'
 import { messageDecoder } from './alerting'
 import { policyDecoder, type Policy } from './alertrouting'
 import type { BulkEdit, Rule } from './alertrules'
 import { withQuery } from './client'
-import { ignored, number, object, optional, string, type Decoded } from './decode'
+import { ignored, number, object, optional, string, type Decoded, type Reads } from './decode'
 
 const transitionDecoder = object({
   ruleUid: string,
@@ -14,7 +15,8 @@ const transitionDecoder = object({
   from: string,
   to: string,
   reason: textOrEmpty,
-})
+  value: textOrEmpty,
+} satisfies Reads<StateChange>)
 const explainedDecoder = object({
   ruleUid: textOrEmpty,
   fingerprint: string,
@@ -24,7 +26,7 @@ const explainedDecoder = object({
   receivers: listOf(
     object({ receiver: textOrEmpty, type: textOrEmpty, told: flagOrFalse, reason: textOrEmpty, sentence: string, nkey: textOrEmpty }),
   ),
-})
+} satisfies Reads<ExplainedAlert>)
 const asOfDecoder = object({
   at: number,
   policy: object({ version: countOrZero, updatedAt: countOrZero, updatedBy: textOrEmpty, route: optional(policyDecoder) }),
@@ -32,8 +34,14 @@ const asOfDecoder = object({
   silences: listOf(object({ id: string, matchers: listOf(string), createdBy: textOrEmpty, comment: textOrEmpty, endsAt: number })),
   notifications: listOf(messageDecoder),
   truncated: flagOrFalse,
-})
-const rehearsedDecoder = object({ at: number, receiver: string, kind: string, title: textOrEmpty, differs: flagOrFalse })
+} satisfies Reads<AlertingAsOf>)
+const rehearsedDecoder = object({
+  at: number,
+  receiver: string,
+  kind: string,
+  title: textOrEmpty,
+  differs: flagOrFalse,
+} satisfies Reads<RehearsedMessage>)
 const rehearsalDecoder = object({
   from: number,
   to: number,
@@ -42,7 +50,7 @@ const rehearsalDecoder = object({
   receivers: listOf(object({ name: string, before: number, after: number })),
   before: listOf(rehearsedDecoder),
   after: listOf(rehearsedDecoder),
-})
+} satisfies Reads<RehearsalReport>)
 
 export type Transition = Decoded<typeof transitionDecoder>
 export type Explained = Decoded<typeof explainedDecoder>

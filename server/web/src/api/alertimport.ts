@@ -1,6 +1,7 @@
 // Taking over from another system: at once, or after a trial beside it.
+import type { AlertImportReport, AlertTrialMessage, AlertTrialReport, AlertTrialStart } from '../../generated/api'
 import { countOrZero, get, labelsDecoder, listIn, listOf, post, remove, textOrEmpty } from './alertcalls'
-import { ignored, number, object, oneOf, string, type Decoded } from './decode'
+import { ignored, number, object, oneOf, string, type Decoded, type Reads } from './decode'
 
 const reportDecoder = object({
   files: listOf(
@@ -13,9 +14,13 @@ const reportDecoder = object({
   timings: countOrZero,
   templates: countOrZero,
   inhibitRules: countOrZero,
-})
-const startDecoder = object({ report: reportDecoder, prometheusSnippet: string, alertmanagerSnippet: string })
-const unpairedDecoder = object({ at: number, receiver: string, status: string, labels: labelsDecoder })
+} satisfies Reads<AlertImportReport>)
+const startDecoder = object({
+  report: reportDecoder,
+  prometheusSnippet: string,
+  alertmanagerSnippet: string,
+} satisfies Reads<AlertTrialStart>)
+const unpairedDecoder = object({ at: number, receiver: string, status: string, labels: labelsDecoder } satisfies Reads<AlertTrialMessage>)
 const trialDecoder = object({
   state: oneOf('none', 'running', 'real'),
   startedAt: countOrZero,
@@ -23,7 +28,7 @@ const trialDecoder = object({
   waiting: countOrZero,
   onlyOurs: listOf(unpairedDecoder),
   onlyTheirs: listOf(unpairedDecoder),
-})
+} satisfies Reads<AlertTrialReport>)
 
 export type Upload = {
   files: ({ name: string } & ({ content: string } | { contentBase64: string }))[]

@@ -58,6 +58,9 @@ const groupDecoder = object({
 const rulesDecoder = object({ data: object({ groups: array(groupDecoder) }) })
 
 export type Alert = Decoded<typeof alertDecoder>
+/** Since when an alert is in its state; 0 of a normal one, for which the node says its last evaluation. */
+export const sinceOf = ({ state, activeAt }: Pick<Alert, 'state' | 'activeAt'>): number =>
+  state.startsWith('Normal') ? 0 : Date.parse(activeAt) || 0
 /** A rule with the folder and group it stands in. */
 export type AlertRule = Decoded<typeof ruleDecoder> & { folder: string; folderUid: string; group: string; interval: number }
 

@@ -1,4 +1,5 @@
 // The one document of contact points, policies, timings, inhibit rules and templates, and what tries its parts.
+import type { PreviewedRoute } from '../../generated/api'
 import { editable, flagOrFalse, get, labelsDecoder, listIn, listOf, post, textOrEmpty, type LabelSet } from './alertcalls'
 import { GROUPING, type Grouping, type Rule } from './alertrules'
 import {
@@ -14,6 +15,7 @@ import {
   withDefault,
   type Decoded,
   type Decoder,
+  type Reads,
 } from './decode'
 import { fail, ok, type Result } from './result'
 
@@ -120,7 +122,7 @@ const takerDecoder = object({
   repeatInterval: number,
   muteTimings: listOf(string),
   activeTimings: listOf(string),
-})
+} satisfies Reads<PreviewedRoute>)
 const testedDecoder = listIn('receivers', listIn('grafana_managed_receiver_configs', object({ status: string, error: textOrEmpty })))
 const renderedDecoder = object({
   results: listOf(object({ name: string, text: textOrEmpty })),

@@ -1,4 +1,5 @@
 // Alert rules: their list, one to edit, its versions, and the bin.
+import type { RuleBinEntry, RuleForm, RuleListEntry, RuleListPage, RulePreview, RuleVersion } from '../../generated/api'
 import {
   countOrZero,
   editable,
@@ -13,7 +14,7 @@ import {
   type LabelSet,
 } from './alertcalls'
 import { request, withQuery } from './client'
-import { array, boolean, ignored, number, object, optional, record, string, unknown, withDefault, type Decoded } from './decode'
+import { array, boolean, ignored, number, object, optional, record, string, unknown, withDefault, type Decoded, type Reads } from './decode'
 
 const evaluatorDecoder = editable({ type: string, params: listOf(number) }, {})
 const kindDecoder = editable({ type: textOrEmpty }, {})
@@ -62,13 +63,20 @@ export const ruleDecoder = editable(
     uid: string,
     provenance: string,
     isPaused: boolean,
+    alert_name: string,
     keep_firing_for: string,
     missing_series_evals_to_resolve: number,
     notification_settings: editable({ receiver: string }, GROUPING),
+    notification_routes: array(editable({ receiver: string }, GROUPING)),
     record: editable({ metric: string, from: string }, { target_datasource_uid: string }),
   },
 )
-const storedDecoder = object({ rule: ruleDecoder, intervalSeconds: number, version: number, canEdit: flagOrFalse })
+const storedDecoder = object({
+  rule: ruleDecoder,
+  intervalSeconds: number,
+  version: number,
+  canEdit: flagOrFalse,
+} satisfies Reads<RuleForm>)
 const rowDecoder = object({
   uid: string,
   title: string,
@@ -84,14 +92,18 @@ const rowDecoder = object({
   provenance: textOrEmpty,
   panelId: optional(number),
   receivers: listOf(string),
-})
-const rowsDecoder = object({ total: number, totals: withDefault(record(number), {}), rules: listOf(rowDecoder) })
+} satisfies Reads<RuleListEntry>)
+const rowsDecoder = object({
+  total: number,
+  totals: withDefault(record(number), {}),
+  rules: listOf(rowDecoder),
+} satisfies Reads<RuleListPage>)
 const versionDecoder = object({
   version: number,
   updatedAt: number,
   updatedBy: textOrEmpty,
   changes: listOf(object({ path: string, before: unknown, after: unknown })),
-})
+} satisfies Reads<RuleVersion>)
 const binnedDecoder = object({
   uid: string,
   title: string,
@@ -99,11 +111,11 @@ const binnedDecoder = object({
   group: textOrEmpty,
   deletedAt: number,
   deletedBy: textOrEmpty,
-})
+} satisfies Reads<RuleBinEntry>)
 const previewDecoder = object({
   error: textOrEmpty,
-  instances: listOf(object({ labels: labelsDecoder, annotations: labelsDecoder, state: string, value: unknown })),
-})
+  instances: listOf(object({ labels: labelsDecoder, annotations: labelsDecoder, state: string, value: textOrEmpty })),
+} satisfies Reads<RulePreview>)
 
 export type Evaluator = Decoded<typeof evaluatorDecoder>
 export type Condition = Decoded<typeof conditionDecoder>

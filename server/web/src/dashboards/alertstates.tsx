@@ -1,10 +1,11 @@
 // The rules that are linked to a dashboard's panels: their state in the panel's head, their past as annotations.
 import type { JSX } from 'preact'
 import type { Annotation } from '../../generated/api'
-import { listTransitions } from '../api/alerthistory'
+import { listTransitions, MOST_TRANSITIONS, type Transition } from '../api/alerthistory'
 import { listRules } from '../api/alerting'
 import { findRules, type RuleRow } from '../api/alertrules'
 import { withQuery } from '../api/client'
+import type { Result } from '../api/result'
 import { url } from '../app/router'
 import { ruleAddress } from '../pages/alerting/addresses'
 import { lanesOf, steadyLanes, type Lane } from '../pages/alerting/rules/lanes'
@@ -53,6 +54,12 @@ export function bandsOf({ title, panelId }: Pick<RuleRow, 'title' | 'panelId'>, 
   return bands
 }
 
+/** Those after the range too, unless they are too many: only they tell of an alert that fired all through it and has resolved since. */
+async function transitionsFor(dashboardUid: string, range: Instants, signal: AbortSignal): Promise<Result<Transition[]>> {
+  const since = await listTransitions({ dashboardUid, from: range.from }, signal)
+  return since.ok && since.value.length >= MOST_TRANSITIONS ? listTransitions({ dashboardUid, ...range }, signal) : since
+}
+
 async function annotationsOf(
   dashboardUid: string,
   rules: RuleRow[],
@@ -61,7 +68,7 @@ async function annotationsOf(
 ): Promise<Annotation[] | undefined> {
   const range = { from: Math.round(shown.from), to: Math.round(Math.min(shown.to, Date.now())) }
   const [history, now] = await Promise.all([
-    listTransitions({ dashboardUid, ...range }, signal),
+    transitionsFor(dashboardUid, range, signal),
     listRules({ dashboard_uid: dashboardUid }, signal),
   ])
   if (!history.ok || !now.ok) return undefined

@@ -1,7 +1,7 @@
 // Which alerts an alert list shows, and under which headings.
 import type { ListBody } from '../../generated/api'
 import type { LabelSet } from '../api/alertcalls'
-import type { AlertRule, Matcher } from '../api/alerting'
+import { sinceOf, type AlertRule, type Matcher } from '../api/alerting'
 import { fits } from '../pages/alerting/matchers'
 import { RULE_STATES } from '../pages/alerting/words'
 
@@ -25,7 +25,7 @@ function alertsOf(rule: AlertRule): ListedAlert[] {
     rule,
     labels,
     state: STATES[state.split(' ')[0] ?? ''] ?? 'normal',
-    since: Date.parse(activeAt) || 0,
+    since: sinceOf({ state, activeAt }),
   }))
 }
 

@@ -51,6 +51,8 @@ export function TimeRail(): JSX.Element {
   const onPointerUp = () => { if (drag && Math.abs(drag.to - drag.from) > 8) setInstants({ from: timeAt(Math.min(drag.from, drag.to)), to: timeAt(Math.max(drag.from, drag.to)) }); setDrag(null) }
   const inRange = environment.annotations.value.filter((one) => (one.timeEnd ?? one.time) >= from && one.time <= to).slice(0, 60)
   const taken = isPhone() ? [] : inRange.slice(0, labelled).map((one) => ({ from: place(one.time) - 20, to: place(one.time) + 46 + (one.title || one.text).slice(0, titleLength).length * 6 }))
+  // Words that would run into those of a later annotation give way.
+  const hasRoom = taken.map((one, i) => !taken.some((other, k) => (other.from - one.from || k - i) > 0 && other.from + 20 < one.to))
   return (
     <div class="rail" ref={ref} aria-hidden="true" onPointerDown={onPointerDown} onPointerMove={onPointerMove} onPointerUp={onPointerUp} onPointerLeave={() => { environment.hover.value = null }} onDblClick={() => environment.zoomOut()}>
       {ruler && <svg width={width} height="34"><path d={ruler.path} stroke="var(--border-control)" fill="none" /></svg>}
@@ -59,7 +61,7 @@ export function TimeRail(): JSX.Element {
         const colour = environment.palette.value.line(one.colour)
         return (
           <span key={i} class="ev" style={{ left: `${Math.max(0, place(one.time))}px`, color: colour }} title={one.title || one.text}>
-            {i < labelled && <span class="hide-phone"><Icon of={tagIcon} class="i-s" />{(one.title || one.text).slice(0, titleLength)}</span>}
+            {hasRoom[i] && <span class="hide-phone"><Icon of={tagIcon} class="i-s" />{(one.title || one.text).slice(0, titleLength)}</span>}
             {one.timeEnd && one.timeEnd > one.time && <i class="band" style={{ width: `${Math.max(2, place(one.timeEnd) - place(one.time))}px` }} />}
           </span>
         )

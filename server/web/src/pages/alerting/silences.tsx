@@ -124,7 +124,13 @@ const columns = (held: Map<string, number>, onChange: (silence: Silence) => void
     ),
   },
   { id: 'begin', title: t('alerting.from'), number: true, hide: 'narrow', cell: (silence) => <Moment at={Date.parse(silence.startsAt)} /> },
-  { id: 'end', title: t('alerting.until'), number: true, cell: (silence) => <Moment at={Date.parse(silence.endsAt)} /> },
+  {
+    id: 'end',
+    title: t('alerting.until'),
+    number: true,
+    cell: (silence) =>
+      silence.acknowledgement && silence.status.state === 'active' ? t('alerting.endsItself') : <Moment at={Date.parse(silence.endsAt)} />,
+  },
   {
     id: 'acts',
     title: t('node.acts'),

@@ -87,8 +87,10 @@ export const isOpen = (message: Pick<Message, 'state'>): boolean => ['queued', '
 export const isProblem = (message: Pick<Message, 'state' | 'repeatPossible'>): boolean =>
   message.state === 'dead' || message.state === 'unknown' || message.repeatPossible
 
-/** `1e+00` as a person writes it; a text that is no number as it is. */
-export function valueText(value: unknown): string {
-  const text = String(value ?? '')
-  return text === '' ? '–' : Number.isFinite(Number(text)) ? String(Number(Number(text).toPrecision(6))) : text
+const rounded = (text: string): string => (Number.isFinite(Number(text)) ? String(Number(Number(text).toPrecision(6))) : text)
+
+/** `1e+00`, `A: 1e+00, B: …` and `[ var='A' labels={…} value=1 ], …` as a person writes them. */
+export function valueText(value: string): string {
+  const named = [...value.matchAll(value.startsWith('[') ? /var='(.*?)'.*? value=(\S+) \]/gs : /([^\s,]+): ([^,]+)/g)]
+  return named.map(([, name, number = '']) => `${name}\u202f=\u202f${rounded(number)}`).join(', ') || (value ? rounded(value) : '–')
 }

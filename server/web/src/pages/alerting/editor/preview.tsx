@@ -12,7 +12,7 @@ import { Answered, Rows } from '../parts'
 import { Takers } from '../routing/grouping'
 import { instanceColumns } from '../rules/instancecolumns'
 import { QueryChart } from './querychart'
-import { isExpression, isUnwritten } from './steps'
+import { isExpression, isUnwritten, ownRoutes } from './steps'
 
 /** Alerts whose way is looked up; each takes a request. */
 const MOST_ROUTED = 10
@@ -34,10 +34,11 @@ export function RulePreview({ rule, folder }: { rule: Rule; folder: string }): J
     rule.record || queries.some(isUnwritten) ? ok(null) : previewRule(asked, signal),
   )
   const instances = preview.value?.instances ?? []
-  const questions = (instances.length > 0 ? instances.slice(0, MOST_ROUTED) : [rule]).map(({ labels }) => ({
+  const alerts = (instances.length > 0 ? instances.slice(0, MOST_ROUTED) : [rule]).map(({ labels }) => ({
     labels: { alertname: title, grafana_folder: folder, ...labels },
-    notification_settings: rule.notification_settings,
   }))
+  const own = ownRoutes(rule).map((route) => ({ labels: {}, ...alerts[0], notification_settings: route }))
+  const questions = own.length > 0 || rule.notification_routes ? own : alerts
   const takers = useAnswer(questions, takersOfAll)
   const firing = instances.filter((one) => one.state.startsWith('Alerting') || one.state.startsWith('Pending')).length
   return (
@@ -76,7 +77,9 @@ export function RulePreview({ rule, folder }: { rule: Rule; folder: string }): J
           title={t('alerting.whoIsTold')}
           aside={instances.length > MOST_ROUTED && <span class="soft caption">{t('alerting.ofFirst', MOST_ROUTED)}</span>}
         >
-          <Answered to={takers}>{(found) => <Takers of={found} />}</Answered>
+          <Answered to={takers}>
+            {(found) => (found.length > 0 ? <Takers of={found} /> : <p class="card-body soft">{t('alerting.nobody')}</p>)}
+          </Answered>
         </Card>
       )}
     </div>

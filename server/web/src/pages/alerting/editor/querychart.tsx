@@ -55,7 +55,8 @@ function withLimits(graph: TimeSeriesBody, conditions: Condition[]): TimeSeriesB
 
 /** A query of a rule over the recent past, with the values at which it fires and recovers. */
 export function QueryChart({ rule, step }: { rule: Rule; step: Step }): JSX.Element {
-  const graph = useAnswer(step, async (asked, signal) => (isUnwritten(asked) ? ok(null) : graphOfQuery(asked, signal)))
+  const minute = Math.floor(Date.now() / 60_000)
+  const graph = useAnswer({ step, minute }, async (_, signal) => (isUnwritten(step) ? ok(null) : graphOfQuery(step, signal)))
   const none = useSignal([])
   const environment = useMemo(() => createEnvironment(timeZone, none, { select: stay, zoomIn: stay, zoomOut: stay }), [])
   const conditions = conditionsOn(rule, step.refId)

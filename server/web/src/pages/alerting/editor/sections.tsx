@@ -13,13 +13,13 @@ import { useData } from '../../../ui/usedata'
 import { orElse, pointChoices, sourceChoices, sourceOf, useFolders, useRouting } from '../forms/choices'
 import { durationOf, secondsOf } from '../forms/durations'
 import { DurationField, NumberField, PickField, SecondsField, wordedChoices, type Edits } from '../forms/fields'
-import { PairFields } from '../forms/repeated'
+import { PairFields, Repeated } from '../forms/repeated'
 import { FormDialog } from '../forms/saving'
 import { Switch } from '../parts'
 import { GroupingFields } from '../routing/grouping'
 import { MessageFields } from './messagefields'
 import { LongSteps, ShortSteps } from './stepfields'
-import { withRecording } from './steps'
+import { ownRoutes, withRecording } from './steps'
 
 export type SectionProps = {
   rule: Rule
@@ -99,6 +99,7 @@ function NameFields({ rule, change, isChecked }: SectionProps): JSX.Element {
           ]}
         />
       </div>
+      {rule.alert_name && <p class="help">{t('alerting.alertName', rule.alert_name)}</p>}
       {record && (
         <div class="alert-fields">
           <TextField
@@ -255,6 +256,26 @@ const EvaluationFields = ({ rule, change }: SectionProps): JSX.Element => (
 function ReceiverFields({ rule, change, isLong }: SectionProps): JSX.Element {
   const routing = useRouting()
   const own = rule.notification_settings
+  if (rule.notification_routes)
+    return (
+      <Repeated
+        legend={t('alerting.contactPoints')}
+        add={t('alerting.addPoint')}
+        drop={t('alerting.remove')}
+        fresh={{ receiver: '' }}
+        value={ownRoutes(rule)}
+        onValue={(routes) => change({ notification_settings: undefined, notification_routes: routes.length > 0 ? routes : undefined })}
+      >
+        {(route, onRoute) => (
+          <PickField
+            label={t('alerting.contactPoint')}
+            value={route.receiver}
+            onValue={(receiver) => onRoute({ ...route, receiver })}
+            options={pointChoices(routing)}
+          />
+        )}
+      </Repeated>
+    )
   return (
     <>
       <PickField

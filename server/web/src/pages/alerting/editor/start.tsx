@@ -31,7 +31,10 @@ async function firstDraft({ path, query, hash }: Place, signal: AbortSignal): Pr
     const stored = await getRule(copied, signal)
     if (!stored.ok) return stored
     const { rule } = stored.value
-    return ok({ ...stored.value, rule: { ...rule, uid: undefined, provenance: undefined, title: t('alerting.copyOf', rule.title) } })
+    return ok({
+      ...stored.value,
+      rule: { ...rule, uid: undefined, provenance: undefined, alert_name: undefined, title: t('alerting.copyOf', rule.title) },
+    })
   }
   const source = sourceChoices()[0]?.value ?? ''
   const rule = ruleOfAddress(hash) ?? withRecording(ruleOn([newQuery('A', source, sourceOf(source).type)]), path.endsWith('recording'))

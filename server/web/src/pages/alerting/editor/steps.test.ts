@@ -3,7 +3,7 @@ import { conditionsOn, fitsShortForm, newExpression, newQuery, ruleOn, withRecor
 import { draftOfYaml, yamlOf } from './yamlview'
 
 const rule = ruleOn([newQuery('A', 'prom', 'prometheus')], 5)
-const draft = { rule: { ...rule, uid: 'u', title: 'no', labels: { port: '80' }, alert_name: 'kept' }, intervalSeconds: 90, version: 3 }
+const draft = { rule: { ...rule, uid: 'u', title: 'no', labels: { port: '80' }, metadata: 'kept' }, intervalSeconds: 90, version: 3 }
 
 describe('a rule', () => {
   it('fits the short form only if that hides no step', () => {

@@ -143,3 +143,7 @@ export function conditionsOn(rule: Rule, refId: string): Condition[] {
     ),
   )
 }
+
+/** A rule that was the alert of a panel has a route for each of its channels. */
+export const ownRoutes = (rule: Rule): NonNullable<Rule['notification_routes']> =>
+  [rule.notification_settings ?? [], rule.notification_routes ?? []].flat()

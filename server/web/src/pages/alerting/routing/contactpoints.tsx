@@ -111,7 +111,7 @@ export function ContactPoints({ onReady }: PartProps): JSX.Element {
   )
 }
 
-/** Each count has the node route all rules, so they are asked one after another. */
+/** Each count has the node look through all rules, so they are asked one after another. */
 let counting: Promise<unknown> = Promise.resolve()
 function rulesOf(receiver: string, signal: AbortSignal): Promise<Result<RuleRows>> {
   const counted = counting.then(() => findRules({ receiver, limit: 1 }, signal))

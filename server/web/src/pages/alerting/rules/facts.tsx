@@ -9,7 +9,7 @@ import { lengthText } from '../../../ui/format'
 import { StateWord } from '../../../ui/glyph'
 import { t } from '../../../ui/i18n'
 import { QueryChart } from '../editor/querychart'
-import { isExpression, queryText, resultOf } from '../editor/steps'
+import { isExpression, ownRoutes, queryText, resultOf } from '../editor/steps'
 import { expressionText } from '../editor/stepwords'
 import { sourceOf } from '../forms/choices'
 import { secondsOf } from '../forms/durations'
@@ -42,6 +42,11 @@ export function RuleSteps({ rule }: { rule: Rule }): JSX.Element {
   )
 }
 
+function receiversText(rule: Rule): string {
+  const names = ownRoutes(rule).map((one) => one.receiver)
+  return names.join(', ') || (rule.notification_routes ? t('alerting.nobody') : t('alerting.byPolicies'))
+}
+
 export function RuleFacts({
   stored: { rule, intervalSeconds },
   status,
@@ -64,7 +69,7 @@ export function RuleFacts({
     [t('alerting.firesAfter'), wait && lengthText(wait * 1000)],
     [t('alerting.keepsFiring'), keep && lengthText(keep * 1000)],
     [t('alerting.metric'), rule.record?.metric],
-    [t('alerting.contactPoint'), !rule.record && (rule.notification_settings?.receiver ?? t('alerting.byPolicies'))],
+    [t('alerting.contactPoint'), !rule.record && receiversText(rule)],
     [t('alerting.labels'), shownLabels(rule.labels).length && <Labels of={rule.labels} />],
     [
       t('alerting.dashboard'),

@@ -29,5 +29,5 @@ export const instanceColumns = (common: string[]): Column<Preview['instances'][n
       </span>
     ),
   },
-  { id: 'value', title: t('alerting.value'), number: true, cell: (alert) => valueText(alert.value) },
+  { id: 'value', title: t('alerting.value'), number: true, cell: (alert) => <span class="alert-value">{valueText(alert.value)}</span> },
 ]

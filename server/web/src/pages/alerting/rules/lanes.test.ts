@@ -10,6 +10,7 @@ const change = (fingerprint: string, at: number, from: string, to: string) => ({
   from,
   to,
   reason: '',
+  value: '',
 })
 const range = { from: 0, to: 100 }
 const lanes = lanesOf(

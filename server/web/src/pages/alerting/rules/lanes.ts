@@ -1,7 +1,7 @@
 // Changes of state as stretches of time, a lane for each alert.
 import type { LabelSet } from '../../../api/alertcalls'
 import { MOST_TRANSITIONS, type Transition } from '../../../api/alerthistory'
-import type { Alert } from '../../../api/alerting'
+import { sinceOf, type Alert } from '../../../api/alerting'
 import type { Instants } from '../../../dashboards/time/range'
 import { instanceText } from '../labelsets'
 
@@ -28,7 +28,7 @@ export function lanesOf(transitions: Transition[], range: Instants): Lane[] {
 export function steadyLanes(ruleUid: string, alerts: Alert[], changing: Lane[], range: Instants): Lane[] {
   const known = new Set(changing.filter((lane) => lane.ruleUid === ruleUid).map((lane) => instanceText(lane.labels)))
   return alerts.flatMap(({ labels, state, activeAt }) => {
-    const from = Math.max(range.from, Date.parse(activeAt) || 0)
+    const from = Math.max(range.from, sinceOf({ state, activeAt }))
     return from > range.to || known.has(instanceText(labels)) ? [] : [{ ruleUid, labels, stretches: [{ state, from, to: range.to }] }]
   })
 }

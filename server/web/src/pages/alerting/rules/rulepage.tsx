@@ -1,8 +1,9 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { listRules, MOST_ALERTS, type Alert, type AlertRule } from '../../../api/alerting'
-import { deleteRule, editRules, getRule, type Rule } from '../../../api/alertrules'
+import { listRules, MOST_ALERTS, sinceOf, type Alert, type AlertRule } from '../../../api/alerting'
+import { deleteRule, editRules, getRule, listVersions, type Rule } from '../../../api/alertrules'
 import { withQuery } from '../../../api/client'
+import { ok } from '../../../api/result'
 import { navigate, url } from '../../../app/router'
 import { may } from '../../../app/session'
 import { Banner } from '../../../ui/banner'
@@ -11,6 +12,7 @@ import { Card } from '../../../ui/card'
 import { StateWord } from '../../../ui/glyph'
 import { t } from '../../../ui/i18n'
 import { Blank } from '../../../ui/states'
+import { useData } from '../../../ui/usedata'
 import { useLive, type Live } from '../../../ui/uselive'
 import { silenceAddress } from '../addresses'
 import { askToDelete, told } from '../forms/saving'
@@ -48,9 +50,11 @@ function stateOf(rule: Rule, status: AlertRule): string {
 export function RulePage({ uid, onReady }: PartProps & { uid: string }): JSX.Element {
   const stored = useList((signal) => getRule(uid, signal), EVERY_MS, onReady)
   const live = useLive((signal) => listRules({ rule_uid: uid }, signal), EVERY_MS)
+  const versions = useData(String(stored.value?.version), async (signal) => (stored.value ? listVersions(uid, signal) : ok([])))
+  const createdAt = versions.value?.find((one) => one.version === 1)?.updatedAt ?? 0
   const [at, setAt] = useState<number>()
   if (!stored.value || stored.error?.kind === 'missing') return <RuleMissing list={stored} />
-  const { rule, version } = stored.value
+  const { rule } = stored.value
   const status = live.value?.find((one) => one.uid === uid)
   const canEdit = stored.value.canEdit && !rule.provenance
   const common = [...RULE_LABELS, ...Object.keys(rule.labels).filter((name) => !rule.labels[name]?.includes('{{'))]
@@ -63,7 +67,7 @@ export function RulePage({ uid, onReady }: PartProps & { uid: string }): JSX.Ele
         <Provisioned by={rule.provenance} />
         <span class="grow" />
         {may('alert.instances:create') && !rule.record && (
-          <a class="btn" href={silenceAddress({ alertname: status?.alerts[0]?.labels['alertname'] ?? rule.title })}>
+          <a class="btn" href={silenceAddress({ alertname: rule.alert_name ?? rule.title })}>
             {t('alerting.silenceRule')}
           </a>
         )}
@@ -86,11 +90,11 @@ export function RulePage({ uid, onReady }: PartProps & { uid: string }): JSX.Ele
               <Card title={t('alerting.instances')}>
                 <Answered to={live}>{() => <Instances status={status} common={common} />}</Answered>
               </Card>
-              <Timeline uid={uid} alerts={status?.alerts ?? []} common={common} onMoment={setAt} />
+              <Timeline uid={uid} createdAt={createdAt} alerts={status?.alerts ?? []} common={common} onMoment={setAt} />
               <WhoWasTold uid={uid} common={common} value={at} onValue={setAt} />
             </>
           )}
-          <Versions uid={uid} version={version} canEdit={canEdit} onRestored={stored.again} />
+          <Versions uid={uid} versions={versions} canEdit={canEdit} onRestored={stored.again} />
         </div>
         <div class="stack">
           <RuleSteps rule={rule} />
@@ -122,6 +126,8 @@ function Acts({ uid, rule, onChanged }: { uid: string; rule: Rule; onChanged: ()
 
 function Instances({ status, common }: { status: AlertRule | undefined; common: string[] }): JSX.Element {
   const alerts = status?.alerts ?? []
+  // The value is that of the condition, and a threshold's is 1 for all that fire.
+  const hasValues = alerts.some(({ value }) => value !== '' && Number(value) !== 1)
   const more = Object.values(status?.totals ?? {}).reduce((sum, one) => sum + one, 0) - alerts.length
   return (
     <>
@@ -130,14 +136,8 @@ function Instances({ status, common }: { status: AlertRule | undefined; common: 
         rows={alerts}
         none={t('alerting.noInstances')}
         columns={[
-          ...instanceColumns(common),
-          {
-            id: 'since',
-            title: t('alerting.since'),
-            number: true,
-            hide: 'phone',
-            cell: (alert) => <Moment at={Date.parse(alert.activeAt)} />,
-          },
+          ...instanceColumns(common).filter((column) => hasValues || column.id !== 'value'),
+          { id: 'since', title: t('alerting.since'), number: true, hide: 'phone', cell: (alert) => <Moment at={sinceOf(alert)} /> },
           actsColumn<Alert>(
             (alert) =>
               may('alert.instances:create') && (

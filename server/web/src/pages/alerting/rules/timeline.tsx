@@ -10,23 +10,24 @@ import { Card } from '../../../ui/card'
 import { countText } from '../../../ui/format'
 import { StateWord } from '../../../ui/glyph'
 import { t } from '../../../ui/i18n'
+import type { Column } from '../../../ui/table'
 import { useLive } from '../../../ui/uselive'
 import { secondsOf } from '../forms/durations'
 import { instanceText } from '../labelsets'
 import { actsColumn, Answered, Labels, Moment, Rows, Some, Switch } from '../parts'
 import { spanChoices } from '../rehearsal'
-import { instanceState } from '../words'
+import { instanceState, valueText } from '../words'
 import { lanesOf, steadyLanes, type Lane } from './lanes'
 
 const EVERY_MS = 10_000
 const TICKS = 6
 
-type Props = { uid: string; alerts: Alert[]; common: string[]; onMoment: (at: number) => void }
+type Props = { uid: string; createdAt: number; alerts: Alert[]; common: string[]; onMoment: (at: number) => void }
 
 const percent = (length: number, range: Instants): string => `${(100 * length) / (range.to - range.from)}%`
 
 /** The states of a rule's alerts over time; the same as a table for keyboards and screen readers. */
-export function Timeline({ uid, alerts, common, onMoment }: Props): JSX.Element {
+export function Timeline({ uid, createdAt, alerts, common, onMoment }: Props): JSX.Element {
   const [span, setSpan] = useState('1h')
   const length = (secondsOf(span) ?? 0) * 1000
   const history = useLive(
@@ -34,7 +35,10 @@ export function Timeline({ uid, alerts, common, onMoment }: Props): JSX.Element 
     EVERY_MS,
     span + alerts.map((one) => one.state).join(),
   )
-  const range = { from: history.at - length, to: Math.max(history.at, history.value?.[0]?.at ?? 0) }
+  const range = {
+    from: Math.max(history.at - length, Math.min(createdAt, history.at - EVERY_MS)),
+    to: Math.max(history.at, history.value?.[0]?.at ?? 0),
+  }
   const changing = lanesOf(history.value ?? [], range)
   const lanes = [...changing, ...steadyLanes(uid, alerts, changing, range)]
   return (
@@ -60,21 +64,7 @@ export function Timeline({ uid, alerts, common, onMoment }: Props): JSX.Element 
                 label={t('alerting.history')}
                 rows={transitions}
                 none={t('alerting.noTransitions')}
-                columns={[
-                  { id: 'at', title: t('alerting.at'), cell: (one) => <Moment at={one.at} /> },
-                  { id: 'labels', title: t('alerting.instance'), cell: (one) => <Labels of={one.labels} without={common} /> },
-                  { id: 'from', title: t('alerting.before'), hide: 'phone', cell: (one) => <StateWord {...instanceState(one.from)} /> },
-                  {
-                    id: 'to',
-                    title: t('alerting.after'),
-                    cell: (one) => (
-                      <>
-                        <StateWord {...instanceState(one.to)} /> <span class="soft">{one.reason}</span>
-                      </>
-                    ),
-                  },
-                  actsColumn<Transition>((one) => <Button small label={t('alerting.explain')} onClick={() => onMoment(one.at)} />),
-                ]}
+                columns={columns(common, onMoment)}
               />
             </details>
           </>
@@ -125,3 +115,19 @@ function Lanes({ lanes, range, common, onMoment }: Pick<Props, 'common' | 'onMom
     </div>
   )
 }
+
+const columns = (common: string[], onMoment: Props['onMoment']): Column<Transition>[] => [
+  { id: 'at', title: t('alerting.at'), cell: (one) => <Moment at={one.at} /> },
+  {
+    id: 'to',
+    title: t('alerting.state'),
+    cell: (one) => (
+      <>
+        <StateWord {...instanceState(one.to)} /> <span class="soft">{one.reason}</span>
+      </>
+    ),
+  },
+  { id: 'labels', title: t('alerting.instance'), cell: (one) => <Labels of={one.labels} without={common} /> },
+  { id: 'value', title: t('alerting.value'), hide: 'phone', cell: (one) => <span class="alert-value">{valueText(one.value)}</span> },
+  actsColumn((one) => <Button small label={t('alerting.explain')} onClick={() => onMoment(one.at)} />),
+]

@@ -1,14 +1,14 @@
 import { Fragment, type JSX } from 'preact'
-import { listVersions, restoreVersion, type Revision } from '../../../api/alertrules'
+import { restoreVersion, type Revision } from '../../../api/alertrules'
 import { ask } from '../../../ui/ask'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { t } from '../../../ui/i18n'
-import { useData } from '../../../ui/usedata'
+import type { Data } from '../../../ui/usedata'
 import { told } from '../forms/saving'
 import { actsColumn, Answered, Moment, Rows } from '../parts'
 
-type Props = { uid: string; version: number; canEdit: boolean; onRestored: () => void }
+type Props = { uid: string; versions: Data<Revision[]>; canEdit: boolean; onRestored: () => void }
 
 const sideText = (value: unknown): string =>
   typeof value === 'string' ? value : value === undefined || value === null ? '' : JSON.stringify(value)
@@ -29,8 +29,7 @@ export function Changes({ of }: { of: Revision['changes'] }): JSX.Element {
 }
 
 /** Who changed what. Restoring makes a new version, so it can be taken back. */
-export function Versions({ uid, version, canEdit, onRestored }: Props): JSX.Element {
-  const versions = useData(String(version), (signal) => listVersions(uid, signal))
+export function Versions({ uid, versions, canEdit, onRestored }: Props): JSX.Element {
   const restore = async (wanted: number): Promise<void> => {
     if (await ask({ title: t('alerting.restoreVersion', wanted), effect: t('alerting.restoreEffect'), act: t('alerting.restore') }))
       await told(restoreVersion(uid, wanted), t('alerting.saved'), onRestored)
