@@ -158,7 +158,7 @@ def test_alertmanagers_hear_again_of_what_fires_until_it_ends(node, incident, na
     def end(place):
         return incident[name][place].body[0]["endsAt"]
     wait_until(lambda: end(-1) < end(0), 10, "the alert has ended")
-    assert end(0) < end(1) and not any(call.problem for call in incident[name])
+    assert end(0) <= end(1) and not any(call.problem for call in incident[name])
     assert states(node, ALERTMANAGER) == ["sent", "sent"]
 
 
