@@ -35,9 +35,9 @@ async function api(method, path, data) {
   return answer.json()
 }
 
-async function visit(path, on = page) {
-  await on.goto(`${node.url}/alerting/${path}`)
-  await ready(on, 'alerting')
+async function visit(path) {
+  await page.goto(`${node.url}/alerting/${path}`)
+  await ready(page, 'alerting')
 }
 const card = (name) => page.getByRole('region', { name, exact: true })
 const group = (name) => page.getByRole('group', { name, exact: true })
@@ -116,8 +116,10 @@ describe('a first alert', () => {
 })
 
 describe('routing', () => {
-  it('has timings and inhibit rules', async () => {
+  it('has timings and inhibit rules, beside provisioned ones', async () => {
+    await api('POST', 'v1/provisioning/mute-timings', { name: 'given', time_intervals: [{ weekdays: ['sunday'], years: null }] })
     await visit('routes')
+    await sees('Provisioned by the API', card('Timings'))
     await press(page, 'New timing')
     await fill(page, { Name: 'nights', 'Times of day': '22:00-6:00', Weekdays: 'someday' })
     await press(dialog(), 'Save')
@@ -246,8 +248,9 @@ describe('a rule that fires', () => {
   it('is only read by a viewer', async () => {
     await api('POST', 'admin/users', { login: 'only-viewer', password: 'only-viewer' })
     const viewer = await open({ browser, mock: node }, '/alerting/list', { user: 'only-viewer' })
-    for (const path of ['list', `grafana/${uid}/view`, 'contact-points', 'routes', 'templates']) {
-      await visit(path, viewer.page)
+    for (const link of ['Rules', 'Replication lag', 'Contact points', 'Policies', 'Templates']) {
+      await follow(viewer.page, link)
+      await ready(viewer.page, 'alerting')
       assert.deepEqual(
         await viewer.page
           .locator('main .btn')

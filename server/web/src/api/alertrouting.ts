@@ -62,7 +62,8 @@ const periodDecoder = editable(
     location: string,
   },
 )
-const timingDecoder = editable({ name: string, time_intervals: listOf(periodDecoder) }, { provenance: string })
+/** Its periods go back letter for letter: the node refuses a document in which a provisioned timing reads differently. */
+const timingDecoder = editable({ name: string, time_intervals: listOf(unknown) }, { provenance: string })
 const inhibitionDecoder = editable(
   {},
   {
@@ -141,6 +142,9 @@ export type Notifier = Decoded<typeof notifierDecoder>
 export type Deliveries = Decoded<typeof deliveryDecoder>
 export type Taker = Decoded<typeof takerDecoder>
 export type RouteQuestion = { labels: LabelSet; policies?: Policy; notification_settings?: Rule['notification_settings'] }
+
+export const periodsOf = (timing: Timing): Period[] =>
+  timing.time_intervals.map((one) => periodDecoder(one, '')).flatMap((read) => (read.ok ? [read.value] : []))
 
 const CONFIG = 'api/alertmanager/grafana/config/api/v1'
 export const getConfig = (signal?: AbortSignal) => get(`${CONFIG}/alerts`, configDecoder, signal)

@@ -47,7 +47,7 @@ export function RulePreview({ rule, folder }: { rule: Rule; folder: string }): J
         title={t('alerting.preview')}
         aside={
           <span class="soft" aria-live="polite">
-            {preview.value && !preview.error && t('alerting.wouldFire', countText(firing), countText(instances.length))}
+            {instances.length > 0 && !preview.error && t('alerting.wouldFire', countText(firing), countText(instances.length))}
           </span>
         }
       >

@@ -1,5 +1,5 @@
-import type { JSX } from 'preact'
-import type { Expression, Step } from '../../../api/alertrules'
+import type { ComponentChildren, JSX } from 'preact'
+import type { Expression, Rule, Step } from '../../../api/alertrules'
 import { Button } from '../../../ui/button'
 import { t } from '../../../ui/i18n'
 import { Menu } from '../../../ui/menu'
@@ -8,7 +8,18 @@ import { PickField, plainChoices, wordedChoices } from '../forms/fields'
 import { ExpressionFields, ReducerField, ThresholdFields } from './expressionfields'
 import { QueryFields } from './queryfields'
 import type { SectionProps } from './sections'
-import { expressionOf, isExpression, isInstant, isUnwritten, newExpression, newQuery, nextRefId, resultOf, withResult } from './steps'
+import {
+  expressionOf,
+  isExpression,
+  isInstant,
+  isUnwritten,
+  newExpression,
+  newQuery,
+  nextRefId,
+  resultOf,
+  withResampledRanges,
+  withResult,
+} from './steps'
 import { EXPRESSION_KINDS, wordFor } from './stepwords'
 import chevronDownIcon from 'icon:chevron-down'
 import plusIcon from 'icon:plus'
@@ -47,7 +58,8 @@ export function ShortSteps({ rule, change, isChecked }: SectionProps): JSX.Eleme
 }
 
 /** Any number of queries and expressions, one of which decides. */
-export function LongSteps({ rule, change, isChecked }: SectionProps): JSX.Element {
+export function LongSteps({ rule, change: changeRule, isChecked }: SectionProps): JSX.Element {
+  const change = (part: Pick<Rule, 'data'>): void => changeRule({ ...part, data: withResampledRanges(part.data) })
   const { data } = rule
   const names = data.map((step) => step.refId)
   const query = data.findLast((step) => !isExpression(step))
@@ -61,24 +73,18 @@ export function LongSteps({ rule, change, isChecked }: SectionProps): JSX.Elemen
       {data.map((step, index) => {
         const edits = { value: step, onValue: (next: Step) => change({ data: data.with(index, next) }) }
         return (
-          <div key={step.refId} class="alert-box stack" role="group" aria-label={step.refId}>
-            <div class="row">
-              <span class={step.refId === resultOf(rule) ? 'badge info' : 'badge'}>{step.refId}</span>
-              <h3 class="grow">{isExpression(step) ? wordFor(EXPRESSION_KINDS, String(step.model['type'])) : t('explore.query')}</h3>
-              <Button
-                kind="ghost"
-                small
-                icon={xIcon}
-                name={t('alerting.removeNamed', step.refId)}
-                onClick={() => change({ data: data.toSpliced(index, 1) })}
-              />
-            </div>
+          <StepBox
+            key={step.refId}
+            step={step}
+            decides={step.refId === resultOf(rule)}
+            onRemove={() => change({ data: data.toSpliced(index, 1) })}
+          >
             {isExpression(step) ? (
               <ExpressionFields {...edits} inputs={names.toSpliced(index, 1)} />
             ) : (
               <QueryFields {...edits} isLong error={queryError(step, isChecked)} />
             )}
-          </div>
+          </StepBox>
         )
       })}
       <div class="row wrap">
@@ -105,3 +111,16 @@ export function LongSteps({ rule, change, isChecked }: SectionProps): JSX.Elemen
     </>
   )
 }
+
+type BoxProps = { step: Step; decides: boolean; onRemove: () => void; children: ComponentChildren }
+
+const StepBox = ({ step, decides, onRemove, children }: BoxProps): JSX.Element => (
+  <div class="alert-box stack" role="group" aria-label={step.refId}>
+    <div class="row">
+      <span class={decides ? 'badge info' : 'badge'}>{step.refId}</span>
+      <h3 class="grow">{isExpression(step) ? wordFor(EXPRESSION_KINDS, String(step.model['type'])) : t('explore.query')}</h3>
+      <Button kind="ghost" small icon={xIcon} name={t('alerting.removeNamed', step.refId)} onClick={onRemove} />
+    </div>
+    {children}
+  </div>
+)

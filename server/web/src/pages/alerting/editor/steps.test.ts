@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { conditionsOn, fitsShortForm, newExpression, newQuery, ruleOn, withRecording } from './steps'
+import { conditionsOn, fitsShortForm, newExpression, newQuery, ruleOn, withRecording, withResampledRanges } from './steps'
 import { draftOfYaml, yamlOf } from './yamlview'
 
 const rule = ruleOn([newQuery('A', 'prom', 'prometheus')], 5)
@@ -17,6 +17,10 @@ describe('a rule', () => {
   it('records the value that it compared, and compares it again', () => {
     expect(withRecording(rule, true).record?.from).toBe('B')
     expect(withRecording(withRecording(rule, true), false).condition).toBe('C')
+  })
+
+  it('resamples over the range of its query', () => {
+    expect(withResampledRanges([...rule.data, newExpression('D', 'resample', 'A')])[3]?.relativeTimeRange).toEqual({ from: 600, to: 0 })
   })
 
   it('has its threshold drawn only over values of the same scale', () => {

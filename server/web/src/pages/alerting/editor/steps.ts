@@ -147,3 +147,13 @@ export function conditionsOn(rule: Rule, refId: string): Condition[] {
 /** A rule that was the alert of a panel has a route for each of its channels. */
 export const ownRoutes = (rule: Rule): NonNullable<Rule['notification_routes']> =>
   [rule.notification_settings ?? [], rule.notification_routes ?? []].flat()
+
+/** Resampling runs over a range of its own, which is kept that of the query it reads. */
+export function withResampledRanges(steps: Step[]): Step[] {
+  const queries = steps.filter((step) => !isExpression(step))
+  return steps.map((step) => {
+    const model = expressionOf(step)
+    const query = queries.find((one) => one.refId === inputOf(model)) ?? queries[0]
+    return model?.type === 'resample' ? { ...step, relativeTimeRange: query?.relativeTimeRange } : step
+  })
+}

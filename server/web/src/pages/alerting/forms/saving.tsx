@@ -1,6 +1,6 @@
 // How forms and buttons send, and say what came of it.
 import type { ComponentChildren, JSX } from 'preact'
-import { useId, useRef, useState } from 'preact/hooks'
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { fail, type ApiError, type Result } from '../../../api/result'
 import { ask } from '../../../ui/ask'
 import { Button } from '../../../ui/button'
@@ -96,6 +96,17 @@ export function FormDialog<T>({
   const leave = async (): Promise<void> => {
     if (!isTouched.current || (await askToDiscard())) onClose()
   }
+  // Browsers close a dialogue at a repeated Esc, whatever its page says, unless the key itself is taken.
+  useLayoutEffect(() => {
+    const dialog = form.current?.closest('dialog')
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key !== 'Escape' || dialog?.querySelector('dialog')) return
+      event.preventDefault()
+      void leave()
+    }
+    dialog?.addEventListener('keydown', onKey)
+    return () => dialog?.removeEventListener('keydown', onKey)
+  })
   return (
     <Dialog
       wide={!narrow}

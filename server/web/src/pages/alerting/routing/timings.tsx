@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Period, Timing } from '../../../api/alertrouting'
+import { periodsOf, type Period, type Timing } from '../../../api/alertrouting'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
@@ -80,7 +80,7 @@ export function Timings({ config, routing }: ConfigProps): JSX.Element {
           {
             id: 'when',
             title: t('alerting.when'),
-            cell: (one) => <span class="alert-why">{one.time_intervals.map(periodText).join('; ')}</span>,
+            cell: (one) => <span class="alert-why">{periodsOf(one).map(periodText).join('; ')}</span>,
           },
           actsColumn<Timing>((one) => (
             <EntryActs
@@ -99,7 +99,7 @@ export function Timings({ config, routing }: ConfigProps): JSX.Element {
 
 function TimingForm({ config, routing, first, onClose }: ConfigProps & { first: Timing; onClose: () => void }): JSX.Element {
   const [name, setName] = useState(first.name)
-  const [periods, setPeriods] = useState(first.time_intervals)
+  const [periods, setPeriods] = useState(periodsOf(first))
   return (
     <FormDialog
       title={first.name ? t('alerting.editNamed', first.name) : t('alerting.newTiming')}

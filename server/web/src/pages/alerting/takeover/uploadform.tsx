@@ -51,7 +51,7 @@ export function UploadForm<T>({ title, about, act, run, onDone, children }: Prop
   const [files, setFiles] = useState<Files>([])
   const [pasted, setPasted] = useState('')
   const sources = sourceChoices().filter((one) => languageOf(sourceOf(one.value).type) === 'expr')
-  const [datasourceUid, setSource] = useState(sources[0]?.value ?? '')
+  const [datasourceUid, setSource] = useState((sources.find((one) => sourceOf(one.value).type === 'prometheus') ?? sources[0])?.value ?? '')
   const [folderUid, setFolder] = useState('')
   const [folders, { busy, error, send }] = [useFolders(), useSending()]
   const upload = {
@@ -108,9 +108,9 @@ const FileChips = ({ value: files, onValue: setFiles }: Edits<Files>): JSX.Eleme
   <>
     {files.length > 0 && (
       <div class="alert-labels">
-        {files.map((one) => (
+        {files.map((one, index) => (
           <button
-            key={one.name}
+            key={index}
             type="button"
             class="chip"
             aria-label={t('alerting.removeNamed', one.name)}
