@@ -96,17 +96,8 @@ export function FormDialog<T>({
   const leave = async (): Promise<void> => {
     if (!isTouched.current || (await askToDiscard())) onClose()
   }
-  // Browsers close a dialogue at a repeated Esc, whatever its page says, unless the key itself is taken.
-  useLayoutEffect(() => {
-    const dialog = form.current?.closest('dialog')
-    const onKey = (event: KeyboardEvent): void => {
-      if (event.key !== 'Escape' || dialog?.querySelector('dialog')) return
-      event.preventDefault()
-      void leave()
-    }
-    dialog?.addEventListener('keydown', onKey)
-    return () => dialog?.removeEventListener('keydown', onKey)
-  })
+
+  useEscape(form, leave)
   return (
     <Dialog
       wide={!narrow}
@@ -135,4 +126,18 @@ export function FormDialog<T>({
       </form>
     </Dialog>
   )
+}
+
+/** Browsers close a dialogue at a repeated Esc, whatever its page says, unless the key itself is taken. */
+function useEscape(form: { current: HTMLElement | null }, leave: () => Promise<void>): void {
+  useLayoutEffect(() => {
+    const dialog = form.current?.closest('dialog')
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key !== 'Escape' || dialog?.querySelector('dialog')) return
+      event.preventDefault()
+      void leave()
+    }
+    dialog?.addEventListener('keydown', onKey)
+    return () => dialog?.removeEventListener('keydown', onKey)
+  })
 }
