@@ -144,6 +144,11 @@ def test_the_configuration_has_versions(api):
     ok(api("POST", f"{HISTORY}/9999/_activate"), 404)
 
 
+def test_a_configuration_with_an_unreadable_template_is_refused(api):
+    broken = {**ok(api("GET", CONFIG)), "template_files": {"half": "{{ if }}"}}
+    assert "template_files.half" in ok(api("POST", CONFIG, json=broken), 400)["message"]
+
+
 class SaysThePath(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.send_response(200)

@@ -105,6 +105,15 @@ def test_rules_follow_their_channels(api):
     assert routes() == {} and [one["name"] for one in ok(api("GET", f"{CHANNELS}/lookup"))] == ["hook"]
 
 
+def test_a_channel_is_tested_before_it_is_saved(api, tmp_path):
+    with Receiver(tmp_path) as receiver:
+        tried = channel("tried", type="webhook", settings={"url": receiver.url})
+        assert ok(api("POST", f"{CHANNELS}/test", json=tried)) == {"message": "Test notification sent"}
+        assert receiver.wait_for(1)[0]["body"]["status"] == "firing"
+    ok(api("POST", f"{CHANNELS}/test", json=tried), 412)
+    assert "url" in ok(api("POST", f"{CHANNELS}/test", json={**tried, "settings": {}}), 400)["message"]
+
+
 def test_an_alert_has_the_rights_of_its_dashboard_and_stays_paused(api, everybody):
     asked = f"/api/alerts?dashboardId={save(api, 'private', panel(1, 'Private'))['id']}"
     [alert] = ok(everybody["viewer"]("GET", asked))

@@ -2,6 +2,7 @@
 
 #include "base/duration.h"
 #include "base/timestamp.h"
+#include "features/alerting/integrations/samplealert.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -41,6 +42,7 @@ void AlertChannelsRoutes::declare(Router &router)
         {Method::Get, channels + "/lookup", Access::to("alert.notifications:read"), 1_KiB, handler(this, &AlertChannelsRoutes::list)});
     router.add({Method::Get, channels, edits, 1_KiB, handler(this, &AlertChannelsRoutes::list)});
     router.add({Method::Post, channels, edits, 1_MiB, handler(this, &AlertChannelsRoutes::create)});
+    router.add({Method::Post, channels + "/test", edits, 256_KiB, handler(this, &AlertChannelsRoutes::test)});
     for (const std::string &one : {channels + "/:id", channels + "/uid/:uid"}) {
         router.add({Method::Get, one, edits, 1_KiB, handler(this, &AlertChannelsRoutes::get)});
         router.add({Method::Put, one, edits, 1_MiB, handler(this, &AlertChannelsRoutes::update)});
@@ -104,6 +106,39 @@ Result<Response> AlertChannelsRoutes::remove(const Request &request, const Princ
         return tl::unexpected(channel.error());
     return m_channels.remove(caller, *channel).map([&] {
         return Response::json(R"({"message":"Notification deleted","id":)" + std::to_string(channel->id) + '}');
+    });
+}
+
+/// With the id of a channel, its stored secrets are used.
+Result<QFuture<std::vector<ReceiverTest>>> AlertChannelsRoutes::startTest(const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    if (!document)
+        return tl::unexpected(document.error());
+    BodyReader body(document->root());
+    ReceiverTest tried{body.text("name"), readIntegrationDraft(body, true)};
+    if (const qint64 id = body.integer("id"); id > 0) {
+        const auto stored = m_channels.find(caller.orgId, {}, id);
+        if (!stored)
+            return tl::unexpected(stored.error());
+        tried.draft.integration.uid = stored->integration.uid;
+    }
+    const AlertInstance alert = readSampleAlert(body, caller.orgId, m_node);
+    return body.done().and_then([&] { return m_tests.run(caller, alert, {tried}); });
+}
+
+Reply AlertChannelsRoutes::test(const Request &request, const Principal &caller)
+{
+    auto running = startTest(request, caller);
+    if (!running)
+        return Result<Response>(tl::unexpected(running.error()));
+    return running->then(QtFuture::Launch::Sync, [](const std::vector<ReceiverTest> &done) -> Result<Response> {
+        const ReceiverTest &tried = done.at(0);
+        if (tried.error().isEmpty())
+            return Response::message("Test notification sent");
+        // Not 502, by which balancers would blame this node.
+        return fail(tried.message ? ErrorCode::PreconditionFailed : ErrorCode::InvalidInput,
+                    u"Failed to send alert notifications: "_s + tried.error());
     });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/integrations/receivertests.h"
 #include "features/alerting/legacy/alertchannelsservice.h"
 #include "platform/http/router.h"
 
@@ -9,7 +10,9 @@ namespace mdash {
 class AlertChannelsRoutes
 {
 public:
-    explicit AlertChannelsRoutes(AlertChannelsService &channels) : m_channels(channels) {}
+    AlertChannelsRoutes(AlertChannelsService &channels, ReceiverTests &tests, const NodeBase &node)
+        : m_channels(channels), m_tests(tests), m_node(node)
+    {}
     void declare(Router &router);
 
 private:
@@ -18,10 +21,14 @@ private:
     Result<Response> create(const Request &request, const Principal &caller);
     Result<Response> update(const Request &request, const Principal &caller);
     Result<Response> remove(const Request &request, const Principal &caller);
+    Reply test(const Request &request, const Principal &caller);
+    Result<QFuture<std::vector<ReceiverTest>>> startTest(const Request &request, const Principal &caller);
     Result<AlertChannel> meant(const Request &request, const Principal &caller);
     Result<Response> save(const Request &request, const Principal &caller, const AlertChannel *former);
 
     AlertChannelsService &m_channels;
+    ReceiverTests &m_tests;
+    const NodeBase &m_node;
 };
 
 } // namespace mdash

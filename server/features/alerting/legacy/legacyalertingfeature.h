@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/alertingfeature.h"
+#include "features/alerting/integrations/integrationsfeature.h"
 #include "features/dashboards/dashboardsfeature.h"
 #include "features/queries/queriesfeature.h"
 
@@ -10,7 +11,7 @@ namespace mdash {
 class LegacyAlertingWorker
 {
 public:
-    using Needs = Uses<ContentNode, DashboardsWorker, QueriesWorker, AlertingWorker>;
+    using Needs = Uses<ContentNode, DashboardsWorker, QueriesWorker, AlertingWorker, IntegrationsWorker>;
     LegacyAlertingWorker(WorkerBase &worker, Needs needs);
     ~LegacyAlertingWorker();
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);

@@ -3,6 +3,7 @@
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/rules/rulereceivers.h"
+#include "features/alerting/templates/templatelibrary.h"
 #include "platform/crypto/random.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -117,6 +118,11 @@ Result<void> replaceAsPeople(NotificationDocument &document, NotificationDocumen
             each.provenance = stored ? stored->provenance : QString();
             each.isWithheld = stored ? stored->isWithheld : each.isWithheld;
         }
+    }
+    for (const MessageTemplate &each : next.templates) {
+        const bool isStored = std::ranges::find(document.templates, each.text, &MessageTemplate::text) != document.templates.end();
+        if (auto readable = isStored ? Result<void>() : checkTemplate(u"template_files."_s + each.name, each.text); !readable)
+            return readable;
     }
     next.policiesProvenance = document.policiesProvenance;
     keepMarksOf(document.muteTimings, next.muteTimings);

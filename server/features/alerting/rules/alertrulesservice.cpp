@@ -164,11 +164,12 @@ Result<AlertRule> AlertRulesService::update(const Principal &caller, AlertRule r
 /// The rules of @p uids; fails unless all are there and the caller may change each.
 Result<std::vector<AlertRule>> AlertRulesService::editable(const Principal &caller, const QStringList &uids)
 {
-    auto rules = m_store.list(caller.orgId, {.uid = uids.size() == 1 ? uids.front() : QString()});
+    auto rules = m_store.findEach(caller.orgId, uids);
     if (!rules)
         return rules;
     QSet<QString> missing(uids.begin(), uids.end());
-    std::erase_if(*rules, [&](const AlertRule &rule) { return !missing.remove(rule.uid); });
+    for (const AlertRule &rule : *rules)
+        missing.remove(rule.uid);
     if (!missing.isEmpty())
         return alertRuleNotFound(missing.values().value(0));
     auto allowed = m_folders.allowed(caller, *std::move(rules), Right::Edit, [](const AlertRule &rule) { return &rule; });

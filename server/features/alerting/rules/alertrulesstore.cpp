@@ -92,6 +92,21 @@ Result<std::optional<AlertRule>> AlertRulesStore::find(OrgId orgId, const QStrin
     return selectOne(u" WHERE r.org_id = ? AND r.uid = ?"_s, {orgId, uid});
 }
 
+Result<std::vector<AlertRule>> AlertRulesStore::findEach(OrgId orgId, const QStringList &uids)
+{
+    constexpr qsizetype atOnce = 50;
+    const QString sql = selectRuleRows() + u" WHERE r.org_id = ? AND r.uid IN (?%1)"_s.arg(u", ?"_s.repeated(atOnce - 1));
+    std::vector<AlertRule> rules;
+    for (qsizetype first = 0; first < uids.size(); first += atOnce) {
+        SqlValues values{orgId};
+        for (qsizetype i = first; i < first + atOnce; ++i)
+            values.emplace_back(uids.value(i, uids.last()));
+        if (const auto done = m_database.forEach(sql, values, [&](const Row &row) { rules.push_back(readRuleRow(row)); }); !done)
+            return tl::unexpected(done.error());
+    }
+    return rules;
+}
+
 Result<std::optional<AlertRule>> AlertRulesStore::findByTitle(OrgId orgId, const QString &folderUid, const QString &title)
 {
     return selectOne(u" WHERE r.org_id = ? AND r.folder_uid = ? AND r.title = ?"_s, {orgId, folderUid, title});

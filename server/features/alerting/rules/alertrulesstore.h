@@ -31,6 +31,8 @@ public:
     [[nodiscard]] Result<std::vector<AlertRule>> list(OrgId orgId, const Filter &filter);
     [[nodiscard]] Result<std::vector<qint64>> ids(OrgId orgId);
     [[nodiscard]] Result<std::optional<AlertRule>> find(OrgId orgId, const QString &uid);
+    /// Those of @p uids that there are.
+    [[nodiscard]] Result<std::vector<AlertRule>> findEach(OrgId orgId, const QStringList &uids);
     [[nodiscard]] Result<std::optional<AlertRule>> findByTitle(OrgId orgId, const QString &folderUid, const QString &title);
 
     /// First call of each transaction that writes rules: until its commit nobody else writes any. Answers the number of the change,

@@ -55,11 +55,14 @@ Result<std::vector<PastRule>> RuleVersionsStore::of(qint64 ruleId)
 Result<std::vector<PastRule>> RuleVersionsStore::bin(OrgId orgId, const QString &uid)
 {
     SqlValues values{orgId, ruleBinMs};
-    if (!uid.isEmpty())
+    QString columns = pastRuleColumns;
+    if (uid.isEmpty())
+        columns.replace("definition"_L1, "'{}'"_L1);
+    else
         values.emplace_back(uid);
     const QString sql = u"SELECT %1 FROM alert_rule_version v WHERE org_id = ? AND deleted_at > SCANNOW - ?%2"
                         " AND NOT EXISTS (SELECT 1 FROM alert_rule r WHERE r.org_id = v.org_id AND r.uid = v.uid)"
-                        " ORDER BY deleted_at DESC, rule_id DESC"_s.arg(pastRuleColumns, uid.isEmpty() ? QString() : u" AND uid = ?"_s);
+                        " ORDER BY deleted_at DESC, rule_id DESC"_s.arg(columns, uid.isEmpty() ? QString() : u" AND uid = ?"_s);
     std::vector<PastRule> rules;
     std::set<QString> uids;
     const auto done = m_database.forEach(sql, values, [&](const Row &row) {

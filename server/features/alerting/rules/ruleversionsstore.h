@@ -27,7 +27,8 @@ public:
 
     /// Newest first, beginning with the present one.
     [[nodiscard]] Result<std::vector<PastRule>> of(qint64 ruleId);
-    /// What was deleted last comes first; one for each uid that no rule has again. An empty @p uid asks for all.
+    /// What was deleted last comes first; one for each uid that no rule has again. An empty @p uid asks for all, without
+    /// their definitions.
     [[nodiscard]] Result<std::vector<PastRule>> bin(OrgId orgId, const QString &uid);
     /// The new rule @p ruleId goes on with the versions of @p deleted, which leaves the bin.
     Result<void> resume(const AlertRule &deleted, qint64 ruleId);

@@ -1,1 +1,1 @@
-mdash_add_tests(LINKS mdash_stores mdash_test_database)
+mdash_add_tests(LINKS mdash_services mdash_test_database)

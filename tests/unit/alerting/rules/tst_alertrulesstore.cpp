@@ -1,4 +1,8 @@
+#include "features/alerting/legacy/panelalertrules.h"
 #include "features/alerting/rules/alertrulesstore.h"
+#include "features/alerting/rules/ruleversionsstore.h"
+#include "features/content/contentstore.h"
+#include "features/content/dashboardsstore.h"
 #include "support/testdatabase.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -137,6 +141,46 @@ private Q_SLOTS:
         }));
         QCOMPARE(store.find(org, one.uid)->value().title, u"two"_s);
         QCOMPARE(store.findByTitle(org, u"f1"_s, u"one"_s)->value().uid, two.uid);
+    }
+
+    void thePast_isKeptFor100VersionsAnd30Days()
+    {
+        TEST_DATABASE(database);
+        AlertRulesStore store(database);
+        RuleVersionsStore past(database);
+        const AlertRule busy = ruleNamed(u"busy"_s), old = ruleNamed(u"old"_s), recent = ruleNamed(u"recent"_s);
+        insert(database, store, {busy, old, recent});
+        for (const AlertRule &rule : {busy, busy, old, recent})
+            QVERIFY(store.update(rule, 1, {}));
+        QVERIFY(store.remove(org, old.uid) && store.remove(org, recent.uid));
+        QCOMPARE(past.removeOld(10).value(), 0);
+        QVERIFY(database->execute(u"UPDATE alert_rule SET version = 101"_s));
+        QVERIFY(database->execute(u"UPDATE alert_rule_version SET deleted_at = DBNOW - ? WHERE title = 'old' AND version = 2"_s,
+                                  {qint64{31} * 24 * 3'600'000}));
+        QCOMPARE(past.bin(org, {}).value().size(), 1u);
+        QCOMPARE(past.removeOld(10).value(), 3); // the first of the busy one, both of the old one
+    }
+
+    void dashboardsOfAnEarlierRelease_getTheirRulesAndLoseThem()
+    {
+        TEST_DATABASE(database);
+        DashboardsStore dashboards(database);
+        const qint64 seq = ContentStore(database).nextSequence(org).value();
+        DashboardId id;
+        for (int number = 1; number <= 30; ++number) { // more than one batch
+            id = dashboards.insert(org, {.uid = QString::number(number), .title = QString::number(number)}, seq).value();
+            QVERIFY(
+                dashboards.insertVersion({.dashboardId = id, .version = 1}, number < 30 ? "{}" : R"({"panels":[{"alert":{"name":"a"}}]})"));
+        }
+        PanelAlertRules rules(database);
+        for (const bool hasMore : {true, true, false})
+            QCOMPARE(rules.catchUp().value(), hasMore);
+        QCOMPARE(titlesOf(AlertRulesStore(database).all().value()), QStringList{u"a"_s});
+        const qint64 change = AlertRulesStore(database).lastChange().value();
+        QVERIFY(rules.catchUp());
+        QCOMPARE(AlertRulesStore(database).lastChange().value(), change);
+        QVERIFY(dashboards.remove(org, id) && rules.catchUp());
+        QVERIFY(AlertRulesStore(database).all().value().empty());
     }
 
     void aDamagedDefinition_hidesNoOtherRule()
