@@ -137,8 +137,8 @@ private Q_SLOTS:
     void templates_ofPrometheusRules_printAsPrometheus()
     {
         const AlertTemplate text("{{ $values.query }} {{ $labels }}{{ $labels.none }}{{ $externalLabels.none }}");
-        const AlertValues imported{{"query", {}, 1'234'567}, {"prometheus_math", {}, 1}};
-        QCOMPARE(text.expand({{"a", "b"}}, imported), "1.234567e+06 map[a:b]");
+        const AlertValues imported{{"query", {{"of", "series"}}, 1'234'567}, {"prometheus_math", {}, 1}};
+        QCOMPARE(text.expand({{"a", "b"}}, imported), "1.234567e+06 map[of:series]");
         QCOMPARE(text.expand({{"a", "b"}}, {imported.front()}), "1234567 a=b[no value]");
         QCOMPARE(AlertTemplate("{{ $value | humanize }}").expand({}, imported), "1.235M");
     }
