@@ -1,7 +1,7 @@
 #include "features/alerting/files/notificationfiles.h"
 
 #include "features/alerting/files/alertingyaml.h"
-#include "features/alerting/import/alertorigin.h"
+#include "features/alerting/routing/originbranches.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "features/provisioning/provisionedkind.h"
 #include "features/provisioning/yamlfields.h"

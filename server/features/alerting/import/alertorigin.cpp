@@ -6,32 +6,6 @@
 
 namespace mdash {
 
-bool hasOrigin(const Labels &labels, const QString &origin)
-{
-    const auto found = labels.find(originLabel);
-    return found != labels.end() && found->second == origin.toStdString();
-}
-
-QString originOfBranch(const NotificationPolicy &policy)
-{
-    for (const LabelMatcher &each : policy.matchers) {
-        if (each.label == originLabel && each.op == LabelMatcher::Operator::Equal)
-            return QString::fromStdString(each.value);
-    }
-    return {};
-}
-
-NotificationPolicy withBranchesOf(const NotificationPolicy &present, NotificationPolicy tree)
-{
-    std::ptrdiff_t place = 0;
-    for (const NotificationPolicy &each : present.routes) {
-        const QString origin = originOfBranch(each);
-        if (!origin.isEmpty() && std::ranges::count(tree.routes, origin, originOfBranch) == 0)
-            tree.routes.insert(tree.routes.begin() + place++, each);
-    }
-    return tree;
-}
-
 QString ImportOrigin::uidOf(const QStringList &parts) const
 {
     return m_name + u'-' + uidMadeOf(parts);

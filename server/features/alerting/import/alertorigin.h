@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/routing/notificationdocument.h"
+#include "features/alerting/routing/originbranches.h"
 
 #include <QStringList>
 
@@ -8,15 +8,6 @@
 #include <utility>
 
 namespace mdash {
-
-/// Hidden label of imported rules and received alerts. An imported tree that stands beside people's takes its alerts by it.
-inline constexpr char originLabel[] = "__origin__";
-
-[[nodiscard]] bool hasOrigin(const Labels &labels, const QString &origin);
-/// Whose imported tree this child of the root is; empty if it is none.
-[[nodiscard]] QString originOfBranch(const NotificationPolicy &policy);
-/// @p tree, beginning with those imported trees of @p present that it lacks.
-[[nodiscard]] NotificationPolicy withBranchesOf(const NotificationPolicy &present, NotificationPolicy tree);
 
 /// One import, or all of a trial, and what it has written so far.
 class ImportOrigin
