@@ -1,4 +1,4 @@
-foreach(part IN ITEMS states templates rules routing alerts files evaluation integrations delivery history rehearsal legacy import received trial)
+foreach(part IN ITEMS states templates rules routing alerts files evaluation integrations delivery history rehearsal editing legacy import received trial)
     if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
         add_subdirectory(${part})
     endif()

@@ -8,8 +8,8 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Needs needs)
       configs(worker.database, needs.get<SecretsWorker>().box), receivers(worker.database, rulesStore, folders, configs),
       rules(worker.database, rulesStore, folders, receivers),
       groups(worker.database, rulesStore, rules, folders, needs.get<QuotasWorker>().service, receivers), contents(rulesStore),
-      configHistory(worker.database), notifications(configs, receivers), silencesStore(worker.database),
-      silences(worker.database, silencesStore), statesStore(worker.database), attempts(worker.database),
+      configHistory(worker.database), notifications(configs, std::bind_front(&RuleReceivers::follow, &receivers)),
+      silencesStore(worker.database), silences(worker.database, silencesStore), statesStore(worker.database), attempts(worker.database),
       states(rules, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, needs.get<FoldersWorker>().service), notificationFiles(notifications),
       m_alertmanager(states, notifications, attempts, worker.node.rootUrl.toString().toStdString())

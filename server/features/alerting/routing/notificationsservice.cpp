@@ -2,7 +2,6 @@
 
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyroutes.h"
-#include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "platform/crypto/random.h"
 
@@ -145,7 +144,7 @@ Result<void> NotificationsService::change(const Principal &caller, const Edit &e
         return edit(document)
             .and_then([&] { return checkNotifications(document); })
             .and_then([&] { return also ? also(document) : Result<void>(); })
-            .and_then([&] { return m_rules.follow(caller, before, document); });
+            .and_then([&] { return m_follow(caller, before, document); });
     });
 }
 

@@ -7,7 +7,9 @@
 
 namespace mdash {
 
-class RuleReceivers;
+/// Called in the transaction of each change, which fails with it: for the rules that name contact points and timings.
+using NotificationsFollower =
+    std::function<Result<void>(const Principal &, const NotificationDocument &before, const NotificationDocument &after)>;
 
 /// What provisioning files have of an organisation: uids of integrations, names, and whether they have its policies.
 struct NotificationMarks
@@ -20,7 +22,7 @@ struct NotificationMarks
 class NotificationsService
 {
 public:
-    NotificationsService(NotificationConfigStore &store, RuleReceivers &rules) : m_store(store), m_rules(rules) {}
+    NotificationsService(NotificationConfigStore &store, NotificationsFollower follow) : m_store(store), m_follow(std::move(follow)) {}
 
     using Edit = std::function<Result<void>(NotificationDocument &)>;
     /// Stores what @p edit and then @p also make of the document, in one transaction, if that is sound. Rules follow what is renamed;
@@ -67,7 +69,7 @@ public:
 
 private:
     NotificationConfigStore &m_store;
-    RuleReceivers &m_rules;
+    const NotificationsFollower m_follow;
 };
 
 } // namespace mdash

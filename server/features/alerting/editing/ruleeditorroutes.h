@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/alerting/rules/rulelistservice.h"
-#include "features/alerting/rules/ruleversionsservice.h"
+#include "features/alerting/editing/rulelistservice.h"
+#include "features/alerting/editing/ruleversionsservice.h"
 #include "features/datasources/datasourceregistry.h"
 #include "platform/http/router.h"
 

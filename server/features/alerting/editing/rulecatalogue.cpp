@@ -1,4 +1,4 @@
-#include "features/alerting/rules/rulecatalogue.h"
+#include "features/alerting/editing/rulecatalogue.h"
 
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerows.h"

@@ -1,4 +1,4 @@
-#include "features/alerting/rules/rulelistservice.h"
+#include "features/alerting/editing/rulelistservice.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "features/alerting/rules/ruleeditorroutes.h"
+#include "features/alerting/editing/ruleeditorroutes.h"
 
 #include "api/describedjson.h"
 #include "base/utf8.h"

@@ -1,4 +1,4 @@
-#include "features/alerting/rules/ruleversionsservice.h"
+#include "features/alerting/editing/ruleversionsservice.h"
 
 #include <algorithm>
 

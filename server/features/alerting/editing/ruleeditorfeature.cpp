@@ -1,6 +1,6 @@
-#include "features/alerting/rules/ruleeditorfeature.h"
+#include "features/alerting/editing/ruleeditorfeature.h"
 
-#include "features/alerting/rules/ruleeditorroutes.h"
+#include "features/alerting/editing/ruleeditorroutes.h"
 
 using namespace Qt::Literals::StringLiterals;
 

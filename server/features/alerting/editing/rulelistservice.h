@@ -1,10 +1,10 @@
 #pragma once
 
 #include "api/alertrules.h"
+#include "features/alerting/editing/rulecatalogue.h"
+#include "features/alerting/editing/ruletalliesstore.h"
 #include "features/alerting/routing/notificationconfig.h"
-#include "features/alerting/rules/rulecatalogue.h"
 #include "features/alerting/rules/rulefolders.h"
-#include "features/alerting/rules/ruletalliesstore.h"
 
 namespace mdash {
 

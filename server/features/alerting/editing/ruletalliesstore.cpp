@@ -1,4 +1,4 @@
-#include "features/alerting/rules/ruletalliesstore.h"
+#include "features/alerting/editing/ruletalliesstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/alerting/alertingfeature.h"
-#include "features/alerting/rules/rulecatalogue.h"
+#include "features/alerting/editing/rulecatalogue.h"
 #include "features/datasources/datasourcesfeature.h"
 #include "platform/cluster/jobs.h"
 

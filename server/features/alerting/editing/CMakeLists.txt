@@ -1,0 +1,4 @@
+mdash_add_feature(
+    STORE ruletalliesstore.cpp
+    SERVICE rulecatalogue.cpp rulelistservice.cpp ruleversionsservice.cpp
+    ROUTES ruleeditorfeature.cpp ruleeditorroutes.cpp)
