@@ -49,11 +49,11 @@ def evaluate_many(scene):
         scene.put_rules(rules, f"g{group}", interval=60)
     time.sleep(30)
     node, lateness = scene.node, []
-    cpu, done = cpu_seconds([node.process.pid]), metric(node, "md_alert_evaluations_total")
+    cpu, done = cpu_seconds(node.process.pid), metric(node, "md_alert_evaluations_total")
     for _ in range(60):
         time.sleep(1)
         lateness.append(metric(node, "md_alert_behind_seconds"))
-    cpu, done = cpu_seconds([node.process.pid]) - cpu, metric(node, "md_alert_evaluations_total") - done
+    cpu, done = cpu_seconds(node.process.pid) - cpu, metric(node, "md_alert_evaluations_total") - done
     print(f"10,000 rules at 60 s: {cpu / 60:.3f} core, {cpu / done * 1e6:.0f} µs for each of {done:.0f}, p99 late {p99(lateness):.2f} s")
     pages = [timed(lambda: scene.call("GET", "/api/alerting/rules", offset=5_000))[1] for _ in range(9)]
     print(f"a page of their list: {statistics.median(pages) * 1e3:.0f} ms, the first {pages[0] * 1e3:.0f} ms")

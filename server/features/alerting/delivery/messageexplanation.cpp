@@ -39,7 +39,7 @@ QString whoSentIt(const MessageLedger::Found &message, const std::vector<Notific
     if (entry.state == "sent"_L1)
         return decided + u" It has arrived."_s;
     if (entry.state == "withheld"_L1)
-        return decided + u" It was withheld, since the contact point is on trial."_s;
+        return decided + u" It was withheld, since %1."_s.arg(entry.error.isEmpty() ? u"the contact point is on trial"_s : entry.error);
     if (entry.state == "superseded"_L1)
         return decided + u" A newer message that says all of it took its place before it was delivered."_s;
     if (entry.state == "unknown"_L1)

@@ -64,7 +64,7 @@ Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid)
     for (auto &[hash, instance] : instances) {
         const auto keys = groupsOf(m_config, instance.labels, m_routes);
         for (const AlertGroupKey &key : keys) {
-            if (instance.groups.erase(key.groupId) == 0) {
+            if (const auto known = instance.groups.extract(key.groupId); !known || known.mapped().ownRoute != key.route->own) {
                 note({key});
                 m_joining.insert({key.groupId, orgId, ruleUid, hash});
             }
@@ -83,9 +83,10 @@ Result<void> AlertGrouping::wake(const std::string &groupId, const Group &group,
     const qint64 first = tick + group.wait.count();
     const SqlValue id = SqlValue::text(groupId);
     const auto update = [&] { // grid_from first: MySQL assigns from left to right
-        return m_database.execute(u"UPDATE alert_group SET grid_from = CASE WHEN next_flush_at = ? THEN ? ELSE grid_from END,"
-                                  " next_flush_at = CASE WHEN next_flush_at = ? THEN ? ELSE next_flush_at END WHERE group_id = ?"_s,
-                                  {idle, first, idle, first, id});
+        return m_database.execute(
+            u"UPDATE alert_group SET grid_from = CASE WHEN next_flush_at = ? THEN ? ELSE grid_from END,"
+            " next_flush_at = CASE WHEN next_flush_at = ? THEN ? ELSE next_flush_at END, own_route = ? WHERE group_id = ?"_s,
+            {idle, first, idle, first, SqlValue::text(group.ownRoute), id});
     };
     const auto found = update();
     if (!found || *found > 0)

@@ -32,7 +32,8 @@ ExplainedReceiver fateOfMessage(const PastMessage &message, const QString &what)
     if (message.state == MessageState::Sent)
         fate = because("told", u"Told %1 at %2 by node %3%4"_s.arg(what, when, message.node, instead));
     else if (message.state == MessageState::Withheld)
-        fate = because("withheld", u"Would have been told %1 at %2, but the contact point was on trial"_s.arg(what, when));
+        fate = because("withheld", u"Would have been told %1 at %2, but %3"_s.arg(
+                                       what, when, message.error.isEmpty() ? u"the contact point was on trial"_s : message.error));
     else if (message.state == MessageState::Unknown)
         fate = because("unknown", u"Perhaps told %1: nobody knows whether the message of %2 arrived"_s.arg(what, when));
     else if (message.state == MessageState::Dead)

@@ -37,7 +37,8 @@ NotificationRoute routeBesideTree(const NotificationConfig &config, const Notifi
     if (!config.find(route.receiver)) // rather the wrong people than nobody
         route.receiver = config.root.receiver;
     route.own = policyText(policy);
-    route.uid = labelsHashOf({{"own", route.own}});
+    // Without the times: services know an incident by the id of its group, which an edit of these must not change.
+    route.uid = labelsHashOf({{"own", policyText({.receiver = policy.receiver, .groupBy = policy.groupBy})}});
     return route;
 }
 
