@@ -19,6 +19,9 @@ from ports import wait_until
 from receiver import Receiver
 from scriptedprometheus import ScriptedPrometheus, empty_prometheus
 
+STATEMENTS = {"postgres": "CREATE EXTENSION IF NOT EXISTS pg_stat_statements; SELECT SUM(calls) FROM pg_stat_statements",
+              "mysql": "SHOW GLOBAL STATUS LIKE 'Questions'"}
+
 
 def p99(values):
     return statistics.quantiles(values, n=100, method="inclusive")[98]
@@ -87,7 +90,8 @@ def follow_shards(cluster):
 def three_nodes(folder, database, mode):
     """200 rules every 10 s that begin to fire together, each with a message of its own."""
     names, settings = [f"r{number}" for number in range(200)], {"unified_alerting.evaluation_mode": mode}
-    with own_database_server(database) as server, Cluster(server, balancer=None, settings=settings) as cluster, \
+    counting = ["-c", "shared_preload_libraries=pg_stat_statements"] if database == "postgres" else []
+    with own_database_server(database, counting) as server, Cluster(server, balancer=None, settings=settings) as cluster, \
             ScriptedPrometheus() as source, Receiver(folder / "receiver") as receiver:
         source.set(**dict.fromkeys(names, 0))
         scene = AlertScene(cluster.nodes[0], receiver, prom=source.url)
@@ -96,10 +100,11 @@ def three_nodes(folder, database, mode):
             scene.put_rules([threshold_rule(name) for name in names[first:first + 5]], f"g{first}")
         known = wait_until(lambda: all(metric(node, "grafana_alerting_schedule_alert_rules") == 200 for node in cluster.nodes), 9, "rules")
         print(f"an edit is on all nodes after {known:.1f} s")
-        time.sleep(40)
+        time.sleep(75)  # shards have settled
 
         def totals():
-            return [sum(metric(node, name) for node in cluster.nodes) for name in ("md_queries_total", "md_db_statements_total")]
+            statements = server.sql(STATEMENTS[database], cluster.database)[-1][-1]
+            return sum(metric(node, "md_queries_total") for node in cluster.nodes), int(statements)
         before = totals()
         time.sleep(30)
         quiet = totals()

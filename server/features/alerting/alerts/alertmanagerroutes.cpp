@@ -6,6 +6,7 @@
 #include "features/alerting/alerts/silencesroutes.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/notificationcheck.h"
+#include "features/alerting/routing/originbranches.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "platform/feature/buildinfo.h"
 
@@ -77,7 +78,7 @@ void AlertmanagerRoutes::write(JsonWriter &json, const ActiveAlert &alert, qint6
         instance.ruleUid.startsWith(u'(') ? "alerting" : "alerting/grafana/" + instance.ruleUid.toStdString() + "/view";
     json.member("generatorURL", link == instance.annotations.end() ? m_rootUrl + page : link->second);
     json.member("ruleUid", instance.ruleUid).key("labels");
-    writeLabels(json, instance.ruleUid == receivedRuleUid ? withoutInternal(instance.labels) : instance.labels);
+    writeLabels(json, instance.labels.contains(originLabel) ? withoutInternal(instance.labels) : instance.labels);
     json.endObject();
 }
 

@@ -61,10 +61,12 @@ Result<void> ToldStore::move(const std::string &from, const std::string &to, con
             if (held.has(instance))
                 told.add(instance, held.isSure(instance));
         }
-        if (told == former)
+        // The new group waits for a message that is on its way, as the old one would have.
+        const std::string underWay = isNew && known.isBusy() ? known.last->nkey : std::string();
+        if (told == former && underWay.empty())
             continue;
         const qint64 toldAt = std::max(known.lastToldAt(), isNew ? 0 : there->lastToldAt());
-        if (const auto done = write(to, known.integrationUid, isNew ? gridFrom->value_or(0) : there->seq, told, toldAt, {}); !done)
+        if (const auto done = write(to, known.integrationUid, isNew ? gridFrom->value_or(0) : there->seq, told, toldAt, underWay); !done)
             return done;
     }
     return {};

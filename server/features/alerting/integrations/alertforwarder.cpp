@@ -4,6 +4,7 @@
 #include "base/utf8.h"
 #include "features/alerting/integrations/alertmanagerpost.h"
 #include "features/alerting/integrations/messagedata.h"
+#include "features/alerting/routing/policyroutes.h"
 #include "features/queries/datasourcehttp.h"
 
 #include <QLoggingCategory>
@@ -21,10 +22,10 @@ constexpr Millis forwardsEach{1'500}, postsAllEach{30'000}, forwardsAgainAfter{5
 constexpr Millis postingTime{10'000};
 constexpr qint64 latestRecording = 60'000; // ms after its tick; a change that is written later is posted with all others
 
-/// Whether all who would be told of @p labels are on trial.
+/// Whether all who would be told of @p labels are on trial; also if nobody would, as of a blind rule.
 bool isOnlyOnTrial(const NotificationConfig &config, const Labels &labels)
 {
-    return std::ranges::all_of(groupsOf(config, labels), [&](const AlertGroupKey &group) {
+    return std::ranges::all_of(groupsOf(config, labels, std::nullopt), [&](const AlertGroupKey &group) {
         const ContactPoint *point = config.find(group.route->receiver);
         return point && !point->integrations.empty() && std::ranges::all_of(point->integrations, &Integration::isWithheld);
     });

@@ -7,12 +7,6 @@ namespace mdash {
 
 namespace {
 
-Labels withoutOwnLabels(Labels all)
-{
-    std::erase_if(all, [](const auto &each) { return each.first.starts_with("__"); });
-    return all;
-}
-
 std::string annotationOf(const AlertInstance &instance, const std::string &name)
 {
     const auto found = instance.annotations.find(name);
@@ -58,7 +52,7 @@ tmpl::Value recordOfAlert(const ToldAlert &alert, OrgId orgId)
 } // namespace
 
 ToldAlert::ToldAlert(const AlertInstance &of, bool fires, OrgId orgId, const std::string &rootUrl)
-    : instance(of), isFiring(fires), labels(withoutOwnLabels(of.labels)), annotations(withoutOwnLabels(of.annotations))
+    : instance(of), isFiring(fires), labels(withoutInternal(of.labels)), annotations(withoutInternal(of.annotations))
 {
     const std::string org = "?orgId=" + std::to_string(orgId.value);
     generatorUrl = of.ruleUid.startsWith(u'(') ? annotationOf(of, "__generatorURL__")
@@ -74,7 +68,7 @@ ToldAlert::ToldAlert(const AlertInstance &of, bool fires, OrgId orgId, const std
 }
 
 MessageData::MessageData(const MessageSubject &about, const std::vector<AlertInstance> &instances, const MessageContent &content)
-    : subject(about), status(content.isResolved() ? "resolved" : "firing"), groupLabels(withoutOwnLabels(about.groupLabels))
+    : subject(about), status(content.isResolved() ? "resolved" : "firing"), groupLabels(withoutInternal(about.groupLabels))
 {
     alerts.reserve(content.firing.size() + content.resolved.size());
     for (const bool isFiring : {true, false}) {

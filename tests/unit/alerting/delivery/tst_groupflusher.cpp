@@ -153,6 +153,22 @@ private Q_SLOTS:
         QCOMPARE((*flusher.flush(rows.groupId))->messages.size(), std::size_t(1));
     }
 
+    void instance_thatMovesWhileItIsToldIsNotToldAgain()
+    {
+        TEST_DATABASE(database);
+        AlertRows rows(database);
+        GroupFlusher flusher(database, rows.node(u"a/1"_s));
+        rows.fire("x");
+        QCOMPARE((*flusher.flush(rows.groupId))->messages.size(), std::size_t(1));
+        const std::string old = std::exchange(rows.groupId, std::string(32, '0'));
+        rows.fire("x");
+        QVERIFY(ToldStore(database).move(old, rows.groupId, {toldHashOf(u"rule"_s, labelsHashOf(AlertRows::labelsOf("x")))}));
+        QVERIFY((*flusher.flush(rows.groupId))->messages.empty());
+        QVERIFY(database->execute(u"UPDATE alert_outbox SET state = 'sent'"_s));
+        rows.letTimePass();
+        QVERIFY((*flusher.flush(rows.groupId))->messages.empty());
+    }
+
     void messageKey_isThatOfTheDecision()
     {
         AlertInstance instance;
