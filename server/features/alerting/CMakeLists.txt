@@ -1,6 +1,5 @@
-foreach(part IN ITEMS states templates rules routing alerts files evaluation integrations delivery history rehearsal editing legacy import received trial)
-    if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
-        add_subdirectory(${part})
-    endif()
+foreach(part IN ITEMS states templates routing rules alerts files outbox integrations evaluation delivery
+                      editing history rehearsal legacy import received trial)
+    add_subdirectory(${part})
 endforeach()
 mdash_add_feature(ROUTES alertingfeature.cpp)

@@ -1,7 +1,7 @@
 #include "features/alerting/alerts/silencesstore.h"
 
 #include "api/describedjson.h"
-#include "features/alerting/evaluation/alertvalues.h"
+#include "features/alerting/states/alertvalues.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,4 +1,4 @@
 mdash_add_feature(
-    STORE flush.cpp groupflusher.cpp messagepayload.cpp outboxstore.cpp toldset.cpp toldstore.cpp
+    STORE groupflusher.cpp
     SERVICE deliveryjournal.cpp deliverymetrics.cpp messagesender.cpp notifier.cpp
-    ROUTES alertdeliveryfeature.cpp messageexplanation.cpp messageledgerroutes.cpp messageledger.cpp)
+    ROUTES alertdeliveryfeature.cpp messageexplanation.cpp messageledger.cpp messageledgerroutes.cpp)

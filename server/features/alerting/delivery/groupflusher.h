@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/alerting/delivery/claimedmessage.h"
-#include "features/alerting/delivery/toldstore.h"
+#include "features/alerting/outbox/claimedmessage.h"
+#include "features/alerting/outbox/toldstore.h"
 #include "platform/storage/database.h"
 
 #include <functional>

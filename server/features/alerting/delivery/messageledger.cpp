@@ -1,6 +1,6 @@
 #include "features/alerting/delivery/messageledger.h"
 
-#include "features/alerting/delivery/flush.h"
+#include "features/alerting/outbox/flush.h"
 
 using namespace Qt::Literals::StringLiterals;
 

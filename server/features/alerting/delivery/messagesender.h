@@ -2,7 +2,7 @@
 
 #include "features/alerting/delivery/deliveryjournal.h"
 #include "features/alerting/delivery/deliverymetrics.h"
-#include "features/alerting/delivery/outboxstore.h"
+#include "features/alerting/outbox/outboxstore.h"
 #include "platform/cluster/bootclock.h"
 #include "platform/net/egress.h"
 #include "platform/net/mailer.h"

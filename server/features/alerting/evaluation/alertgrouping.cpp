@@ -1,7 +1,7 @@
 #include "features/alerting/evaluation/alertgrouping.h"
 
-#include "features/alerting/delivery/toldstore.h"
 #include "features/alerting/evaluation/severalrows.h"
+#include "features/alerting/outbox/toldstore.h"
 
 #include <algorithm>
 

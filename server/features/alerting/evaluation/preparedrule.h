@@ -1,8 +1,8 @@
 #pragma once
 
-#include "features/alerting/evaluation/alerttemplate.h"
 #include "features/alerting/rules/alertgrid.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "features/alerting/templates/alerttemplate.h"
 #include "features/queries/expressions/expressionengine.h"
 
 namespace mdash {

@@ -1,8 +1,8 @@
 #include "api/alerthistory.h"
 #include "api/describedjson.h"
 #include "base/utf8.h"
-#include "features/alerting/evaluation/alertvalues.h"
 #include "features/alerting/history/alerthistoryfeature.h"
+#include "features/alerting/states/alertvalues.h"
 
 #include <QRegularExpression>
 

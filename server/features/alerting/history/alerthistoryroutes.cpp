@@ -2,8 +2,8 @@
 #include "api/describedjson.h"
 #include "base/timerange.h"
 #include "base/utf8.h"
-#include "features/alerting/evaluation/alertvalues.h"
 #include "features/alerting/history/alerthistoryfeature.h"
+#include "features/alerting/states/alertvalues.h"
 
 #include <QUrlQuery>
 

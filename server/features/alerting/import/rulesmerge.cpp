@@ -3,11 +3,11 @@
 #include "api/describedjson.h"
 #include "base/duration.h"
 #include "base/utf8.h"
-#include "features/alerting/evaluation/alerttemplate.h"
 #include "features/alerting/import/alertoriginstore.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "features/alerting/templates/alerttemplate.h"
 #include "features/datasources/datasourcesservice.h"
 #include "features/folders/foldersservice.h"
 

@@ -1,7 +1,7 @@
 #include "features/alerting/integrations/forwardingstore.h"
 
 #include "base/json.h"
-#include "features/alerting/delivery/flush.h"
+#include "features/alerting/outbox/flush.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "platform/storage/dialect.h"
 

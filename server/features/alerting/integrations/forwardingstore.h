@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/delivery/claimedmessage.h"
+#include "features/alerting/outbox/claimedmessage.h"
 #include "features/alerting/states/alertinstance.h"
 #include "platform/storage/database.h"
 

@@ -1,6 +1,6 @@
 #include "features/alerting/integrations/integrationsfeature.h"
 
-#include "features/alerting/evaluation/alerttemplate.h"
+#include "features/alerting/templates/alerttemplate.h"
 #include "platform/cluster/eventbus.h"
 
 using namespace Qt::StringLiterals;

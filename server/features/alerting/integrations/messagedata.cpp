@@ -1,7 +1,7 @@
 #include "features/alerting/integrations/messagedata.h"
 
 #include "base/percentencoding.h"
-#include "features/alerting/evaluation/alertvalues.h"
+#include "features/alerting/states/alertvalues.h"
 
 namespace mdash {
 

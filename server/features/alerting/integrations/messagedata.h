@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/delivery/messagepayload.h"
+#include "features/alerting/integrations/messagepayload.h"
 #include "features/alerting/templates/templatevalue.h"
 
 namespace mdash {

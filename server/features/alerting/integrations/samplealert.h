@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/bodyreader.h"
-#include "features/alerting/delivery/messagepayload.h"
+#include "features/alerting/integrations/messagepayload.h"
 #include "platform/feature/nodebase.h"
 
 namespace mdash {

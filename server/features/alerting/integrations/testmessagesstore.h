@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/delivery/outboxstore.h"
+#include "features/alerting/outbox/outboxstore.h"
 
 namespace mdash {
 

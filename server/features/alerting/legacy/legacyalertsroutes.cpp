@@ -3,8 +3,8 @@
 #include "api/alertrules.h"
 #include "api/describedjson.h"
 #include "base/timestamp.h"
-#include "features/alerting/evaluation/alertvalues.h"
 #include "features/alerting/rules/rulerows.h"
+#include "features/alerting/states/alertvalues.h"
 #include "features/content/slug.h"
 
 #include <algorithm>

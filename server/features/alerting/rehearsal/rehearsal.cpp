@@ -1,8 +1,8 @@
 #include "features/alerting/rehearsal/rehearsal.h"
 
 #include "base/utf8.h"
-#include "features/alerting/delivery/messagepayload.h"
 #include "features/alerting/evaluation/alertprogress.h"
+#include "features/alerting/integrations/messagepayload.h"
 #include "features/alerting/rehearsal/messagereplay.h"
 #include "features/alerting/rehearsal/pastanswers.h"
 

@@ -2,9 +2,9 @@
 
 #include "base/duration.h"
 #include "base/json.h"
+#include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policyroutes.h"
-#include "features/alerting/rules/alertchange.h"
 
 using namespace Qt::Literals::StringLiterals;
 

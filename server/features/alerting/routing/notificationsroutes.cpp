@@ -4,7 +4,6 @@
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/policyjson.h"
-#include "features/alerting/rules/provisionedrulesroutes.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "platform/crypto/digest.h"
 

@@ -1,6 +1,7 @@
 #include "features/alerting/routing/notificationsservice.h"
 
 #include "features/alerting/routing/notificationcheck.h"
+#include "features/alerting/routing/originbranches.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "platform/crypto/random.h"
@@ -142,6 +143,7 @@ Result<void> NotificationsService::change(const Principal &caller, const Edit &e
     return m_store.change(caller.orgId, caller.login, [&](NotificationDocument &document) {
         const NotificationDocument before = document;
         return edit(document)
+            .map([&] { document.policies = withTrialOf(before, std::move(document.policies)); })
             .and_then([&] { return checkNotifications(document); })
             .and_then([&] { return also ? also(document) : Result<void>(); })
             .and_then([&] { return m_follow(caller, before, document); });

@@ -2,7 +2,7 @@
 
 #include "features/alerting/routing/integrationdraft.h"
 #include "features/alerting/routing/notificationconfigstore.h"
-#include "features/alerting/rules/provenance.h"
+#include "features/alerting/routing/provenance.h"
 #include "model/principal.h"
 
 namespace mdash {

@@ -1,5 +1,7 @@
 #include "features/alerting/routing/originbranches.h"
 
+#include "features/alerting/routing/notificationcheck.h"
+
 #include <algorithm>
 
 namespace mdash {
@@ -28,6 +30,17 @@ NotificationPolicy withBranchesOf(const NotificationPolicy &present, Notificatio
             tree.routes.insert(tree.routes.begin() + place++, each);
     }
     return tree;
+}
+
+NotificationPolicy withTrialOf(const NotificationDocument &present, NotificationPolicy tree)
+{
+    NotificationPolicy onTrial;
+    std::ranges::copy_if(present.policies.routes, std::back_inserter(onTrial.routes), [&](const NotificationPolicy &branch) {
+        return !originOfBranch(branch).isEmpty() && std::ranges::any_of(present.contactPoints, [&](const StoredContactPoint &point) {
+            return std::ranges::any_of(point.integrations, &StoredIntegration::isWithheld) && usesContactPoint(branch, point.name);
+        });
+    });
+    return withBranchesOf(onTrial, std::move(tree));
 }
 
 } // namespace mdash

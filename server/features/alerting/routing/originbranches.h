@@ -12,5 +12,7 @@ inline constexpr char originLabel[] = "__origin__";
 [[nodiscard]] QString originOfBranch(const NotificationPolicy &policy);
 /// @p tree, beginning with those imported trees of @p present that it lacks.
 [[nodiscard]] NotificationPolicy withBranchesOf(const NotificationPolicy &present, NotificationPolicy tree);
+/// The same for the tree of a running trial alone: without it, people's own policies would tell of its alerts.
+[[nodiscard]] NotificationPolicy withTrialOf(const NotificationDocument &present, NotificationPolicy tree);
 
 } // namespace mdash

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "features/alerting/routing/provenance.h"
 #include "features/alerting/rules/alertrulesstore.h"
-#include "features/alerting/rules/provenance.h"
 #include "features/alerting/rules/rulefolders.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
 #include "features/alerting/rules/alertrulesstore.h"
 
-#include "features/alerting/rules/alertchange.h"
+#include "features/alerting/routing/alertchange.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/rulerows.h"
 #include "features/alerting/rules/ruleversionsstore.h"

@@ -39,11 +39,6 @@ Result<AlertRuleGroup> readGroup(const Request &request)
 
 } // namespace
 
-ChangedBy provisioningWay(const Request &request)
-{
-    return request.hasHeader("x-disable-provenance") ? ChangedBy::ApiUnmarked : ChangedBy::Api;
-}
-
 void ProvisionedRulesRoutes::declare(Router &router)
 {
     const auto read = Access::to("alert.provisioning:read"), write = Access::to("alert.provisioning:write");

@@ -5,9 +5,6 @@
 
 namespace mdash {
 
-/// `api` for what tools write, without a mark where they send X-Disable-Provenance.
-[[nodiscard]] ChangedBy provisioningWay(const Request &request);
-
 /// `/api/v1/provisioning/alert-rules` and `…/folder/:folderUid/rule-groups/:group`. One per worker.
 class ProvisionedRulesRoutes
 {

@@ -1,8 +1,8 @@
 #include "features/alerting/rules/rulereceivers.h"
 
 #include "base/utf8.h"
+#include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/policyroutes.h"
-#include "features/alerting/rules/alertchange.h"
 #include "features/alerting/rules/rulesettings.h"
 
 #include <QHash>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/alerting/delivery/groupflusher.h"
-#include "features/alerting/delivery/outboxstore.h"
+#include "features/alerting/outbox/outboxstore.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "platform/storage/dialect.h"
 #include "support/testdatabase.h"

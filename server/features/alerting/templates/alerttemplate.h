@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/evaluation/alertvalues.h"
+#include "features/alerting/states/alertvalues.h"
 
 #include <memory>
 

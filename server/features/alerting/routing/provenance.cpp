@@ -1,6 +1,7 @@
-#include "features/alerting/rules/provenance.h"
+#include "features/alerting/routing/provenance.h"
 
 #include "features/alerting/rules/rulerows.h"
+#include "platform/http/request.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -9,6 +10,11 @@ namespace mdash {
 QString provenanceOf(ChangedBy way)
 {
     return way == ChangedBy::Api ? u"api"_s : way == ChangedBy::File ? u"file"_s : QString();
+}
+
+ChangedBy provisioningWay(const Request &request)
+{
+    return request.hasHeader("x-disable-provenance") ? ChangedBy::ApiUnmarked : ChangedBy::Api;
 }
 
 Result<void> checkProvenance(const QString &stored, ChangedBy way, const QString &what)

@@ -1,4 +1,4 @@
-#include "features/alerting/delivery/toldstore.h"
+#include "features/alerting/outbox/toldstore.h"
 
 #include "platform/storage/dialect.h"
 

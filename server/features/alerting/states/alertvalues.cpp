@@ -1,4 +1,4 @@
-#include "features/alerting/evaluation/alertvalues.h"
+#include "features/alerting/states/alertvalues.h"
 
 #include <array>
 #include <charconv>

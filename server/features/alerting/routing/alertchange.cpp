@@ -1,4 +1,4 @@
-#include "features/alerting/rules/alertchange.h"
+#include "features/alerting/routing/alertchange.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/delivery/flush.h"
+#include "features/alerting/outbox/flush.h"
 
 namespace mdash {
 

@@ -1,9 +1,9 @@
-#include "features/alerting/delivery/messagepayload.h"
+#include "features/alerting/integrations/messagepayload.h"
 
 #include "base/timestamp.h"
 #include "base/utf8.h"
-#include "features/alerting/evaluation/alertvalues.h"
 #include "features/alerting/integrations/messagetexts.h"
+#include "features/alerting/states/alertvalues.h"
 
 namespace mdash {
 

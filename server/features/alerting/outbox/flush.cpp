@@ -1,4 +1,4 @@
-#include "features/alerting/delivery/flush.h"
+#include "features/alerting/outbox/flush.h"
 
 #include "base/duration.h"
 

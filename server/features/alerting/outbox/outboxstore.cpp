@@ -1,4 +1,4 @@
-#include "features/alerting/delivery/outboxstore.h"
+#include "features/alerting/outbox/outboxstore.h"
 
 #include "platform/storage/dialect.h"
 

@@ -1,4 +1,4 @@
-#include "features/alerting/evaluation/alerttemplate.h"
+#include "features/alerting/templates/alerttemplate.h"
 
 #include "base/utf8.h"
 #include "features/alerting/templates/templateparser.h"

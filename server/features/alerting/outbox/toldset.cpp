@@ -1,4 +1,4 @@
-#include "features/alerting/delivery/toldset.h"
+#include "features/alerting/outbox/toldset.h"
 
 #include "platform/crypto/digest.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/alerting/delivery/claimedmessage.h"
-#include "features/alerting/delivery/flush.h"
+#include "features/alerting/outbox/claimedmessage.h"
+#include "features/alerting/outbox/flush.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

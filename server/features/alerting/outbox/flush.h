@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/delivery/toldset.h"
+#include "features/alerting/outbox/toldset.h"
 #include "features/alerting/routing/suppression.h"
 
 namespace mdash {
