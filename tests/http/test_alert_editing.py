@@ -137,7 +137,7 @@ def test_the_configuration_has_versions(api):
     contact_point(api, "earlier")
     earlier = ok(api("GET", CONFIG))
     contact_point(api, "later")
-    assert ok(api("POST", CONFIG, json=earlier), 409)["messageId"] == "alerting.versionMismatch"
+    assert ok(api("POST", CONFIG + "?checkVersion=true", json=earlier), 409)["messageId"] == "alerting.versionMismatch"
     assert ok(api("GET", f"{HISTORY}?limit=2"))[1]["id"] == earlier["version"]
     ok(api("POST", f"{HISTORY}/{earlier['version']}/_activate"), 202)
     assert ok(api("GET", CONFIG))["alertmanager_config"] == earlier["alertmanager_config"]

@@ -235,7 +235,7 @@ def test_a_trial_inhibits_nothing_else_and_leaves_nothing_when_it_is_given_up(or
     org("POST", ALERTS, [alert("Own")])
     trial = org.take(FILES, TRIAL)
     assert counts(trial["report"]) == COUNTS and org.rules()["disk:sum"]["isPaused"]
-    org("PUT", "/api/v1/provisioning/policies", before["route"], headers={"X-Disable-Provenance": "true"})  # knows nothing of it
+    org("DELETE", "/api/v1/provisioning/policies")  # by a tool that knows nothing of the trial
     assert len(org("GET", CONFIG)["alertmanager_config"]["route"]["routes"]) == 1
     assert requests.post(trial["alertsUrl"], json=[alert("Tried")], timeout=10).ok
     assert [each["status"]["state"] for each in org("GET", ALERTS)] == ["active", "active"]

@@ -44,7 +44,8 @@ Result<std::vector<AlertRuleStanding>> AlertStatesService::rules(const Principal
     auto rules = m_rules.list(caller, filter);
     if (!rules)
         return tl::unexpected(rules.error());
-    auto states = rules->empty() ? Result<std::vector<AlertRuleState>>(std::vector<AlertRuleState>()) : m_states.of(caller.orgId);
+    auto states = rules->empty() ? Result<std::vector<AlertRuleState>>(std::vector<AlertRuleState>())
+                                 : m_states.of(caller.orgId, uidsOfRules(*rules));
     const auto evaluatedTo = m_states.evaluatedTo();
     if (!states || !evaluatedTo)
         return tl::unexpected(states ? evaluatedTo.error() : states.error());

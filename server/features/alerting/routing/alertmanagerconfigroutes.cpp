@@ -30,6 +30,8 @@ Result<Response> AlertmanagerConfigRoutes::replace(const Request &request, const
     return request.json()
         .and_then([](const JsonDocument &body) { return readAlertmanagerConfig(body.root()); })
         .and_then([&](AlertmanagerConfig config) {
+            if (!request.queryBoolean("checkVersion")) // backups are posted as they were read
+                config.knownVersion.reset();
             return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion);
         })
         .map([] { return Response::json(R"({"message":"configuration created"})", 202); });

@@ -1,6 +1,5 @@
 #include "features/alerting/routing/provenance.h"
 
-#include "features/alerting/rules/rulerows.h"
 #include "platform/http/request.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -6,6 +6,9 @@ namespace mdash {
 
 struct Request;
 
+/// The mark of a rule that follows the `alert` block of a panel.
+inline constexpr QLatin1StringView dashboardProvenance("dashboard");
+
 /// By which way something of alerting is changed. It decides what may be changed and which mark is left: what a file or the provisioning
 /// API made is not for people's editors, so that the next run of the tool that made it does not undo their work.
 enum class ChangedBy {

@@ -5,6 +5,7 @@
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/rules/rulesettings.h"
 
+#include <QDebug>
 #include <QHash>
 #include <QSet>
 
@@ -146,7 +147,10 @@ Result<void> RuleReceivers::check(OrgId orgId, const std::vector<AlertRule> &rul
     const DefinedNames defined(*document);
     for (const AlertRule &rule : rules) {
         for (const NotificationPolicy &route : routesNamedBy(rule)) {
-            if (const auto problem = problemWithOwnRoute(route, defined))
+            const auto problem = problemWithOwnRoute(route, defined);
+            if (problem && rule.provenance == provenanceOf(ChangedBy::File)) // files that an older program started with still start it
+                qWarning().noquote() << u"alert rule \"%1\": notification_settings.%2"_s.arg(rule.title, *problem);
+            else if (problem)
                 return fail(ErrorCode::InvalidInput, u"invalid alert rule: \"%1\": notification_settings.%2"_s.arg(rule.title, *problem));
             if (auto calm = checkGroupIntervals(route, u"alert rule \"%1\": notification_settings."_s.arg(rule.title)); !calm)
                 return calm;

@@ -1,12 +1,11 @@
 #pragma once
 
+#include "features/alerting/routing/provenance.h"
 #include "features/alerting/rules/alertrule.h"
 #include "platform/storage/row.h"
 
 namespace mdash {
 
-/// AlertRule::provenance of a rule that follows the `alert` block of a panel.
-inline constexpr QLatin1StringView dashboardProvenance("dashboard");
 /// AlertRule::folderUid of such a rule whose dashboard lies in no folder.
 inline constexpr QLatin1StringView generalRuleFolder("general");
 /// The annotation of such a rule that says what is wrong with the block.

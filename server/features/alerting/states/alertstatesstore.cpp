@@ -113,9 +113,15 @@ Result<std::vector<AlertRuleState>> AlertStatesStore::all()
     return read({}, {});
 }
 
-Result<std::vector<AlertRuleState>> AlertStatesStore::of(OrgId orgId)
+Result<std::vector<AlertRuleState>> AlertStatesStore::of(OrgId orgId, QStringList ruleUids)
 {
-    return read(u" WHERE org_id = ?"_s, {orgId});
+    constexpr qsizetype few = 50;
+    if (ruleUids.isEmpty() || ruleUids.size() > few)
+        return read(u" WHERE org_id = ?"_s, {orgId});
+    ruleUids.resize(few); // one statement to prepare
+    SqlValues values{orgId};
+    values.insert(values.end(), ruleUids.begin(), ruleUids.end());
+    return read(u" WHERE org_id = ? AND rule_uid IN (?%1)"_s.arg(u", ?"_s.repeated(few - 1)), values);
 }
 
 Result<std::optional<AlertRuleState>> AlertStatesStore::find(OrgId orgId, const QString &ruleUid)

@@ -40,7 +40,8 @@ public:
 
     /// Of all organisations, in the order of organisation and rule.
     [[nodiscard]] Result<std::vector<AlertRuleState>> all();
-    [[nodiscard]] Result<std::vector<AlertRuleState>> of(OrgId orgId);
+    /// Of @p ruleUids if they are few, else of all rules.
+    [[nodiscard]] Result<std::vector<AlertRuleState>> of(OrgId orgId, QStringList ruleUids = {});
     /// Nullopt while nothing was written of it.
     [[nodiscard]] Result<std::optional<AlertRuleState>> find(OrgId orgId, const QString &ruleUid);
     [[nodiscard]] Result<std::optional<AlertInstance>> instance(OrgId orgId, const QString &ruleUid, const std::string &labelsHash);
