@@ -195,6 +195,11 @@ def test_a_rule_and_its_route_are_shown_before_it_is_saved(scene):
     assert frame["data"]["values"][:2] == [["a"], ["Alerting"]]
 
 
+def test_too_many_series_are_refused_while_they_are_read(scene):
+    scene.source.set(many=1)
+    assert "more than the 10000 series" in scene.call("POST", "/api/alerting/preview", {"rule": threshold_rule("many")})["error"]
+
+
 def test_the_history_has_the_form_of_the_field_too(scene):
     lines = scene.call("GET", "/api/v1/rules/history", ruleUID="calmed", labels_host="a")["data"]["values"][1]
     assert [(each["current"], each["values"]["B"]) for each in lines] == [("Alerting", 10), ("Normal", 0)]

@@ -25,7 +25,7 @@ def empty_prometheus(folder):
 
 
 class ScriptedPrometheus:
-    """Use as a context manager. An expression that begins with "broken" gets status 500."""
+    """Use as a context manager. An expression that begins with "broken" gets status 500; "many" has 10,001 series."""
 
     def __init__(self):
         self.expressions = {}  # to a function of the time in seconds; None: no series
@@ -70,4 +70,4 @@ class ScriptedPrometheus:
         times = range(int(form["start"]), int(form["end"]) + 1, int(form["step"])) if is_range else [float(form.get("time", time.time()))]
         points = [[at, str(value)] for at in times if (value := value_at(at)) is not None]
         series = [{"metric": {"host": "a"}, **({"values": points} if is_range else {"value": points[0]})}] if points else []
-        return {"resultType": "matrix" if is_range else "vector", "result": series}
+        return {"resultType": "matrix" if is_range else "vector", "result": series * (10_001 if form["query"] == "many" else 1)}

@@ -37,6 +37,8 @@ struct DataQuery
     bool appliesFormat = true;
     /// True once nobody waits for the answer any more; may be absent. Backends pass it on to what they send.
     std::shared_ptr<const std::atomic<bool>> isUnwanted;
+    /// Who asks has no use for more: a backend may fail with TooLarge before they cost memory.
+    std::size_t mostSeries = SIZE_MAX;
 };
 
 /// What one refId gave. `frames` may be set beside `error`.

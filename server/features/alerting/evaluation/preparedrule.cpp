@@ -1,5 +1,7 @@
 #include "features/alerting/evaluation/preparedrule.h"
 
+#include "features/alerting/evaluation/alertoutcome.h"
+
 namespace mdash {
 DataQuery dataQueryOf(const AlertQuery &from)
 {
@@ -17,6 +19,7 @@ DataQuery dataQueryOf(const AlertQuery &from)
     const qint64 points = model["maxDataPoints"].integer(mostPoints);
     query.maxDataPoints = points > 0 ? points : mostPoints;
     query.appliesFormat = false;
+    query.mostSeries = AlertOutcome::mostInstances;
     return query;
 }
 

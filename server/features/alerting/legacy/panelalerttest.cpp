@@ -134,9 +134,7 @@ Reply PanelAlertTest::run(const Request &request, const Principal &caller)
     const auto now = m_clock.now().time_since_epoch();
     std::vector<DataQuery> queries;
     for (const PreparedRule::Query &each : prepared.queries) {
-        DataQuery &query = queries.emplace_back(each.query);
-        query.range = {query.range.from + now, query.range.to + now};
-        query.isUnwanted = request.isUnwanted;
+        queries.emplace_back(askedAt(each.query, now.count())).isUnwanted = request.isUnwanted;
     }
     QElapsedTimer timer;
     timer.start();

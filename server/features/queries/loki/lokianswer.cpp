@@ -53,7 +53,7 @@ std::string jsonOf(const Labels &labels)
 
 } // namespace
 
-Result<LokiAnswer> parseLokiAnswer(std::string body, int status)
+Result<LokiAnswer> parseLokiAnswer(std::string body, int status, std::size_t mostSeries)
 {
     if (status == 400 && !body.starts_with('{'))
         return fail(ErrorCode::InvalidInput, fromUtf8(body).trimmed().left(longestRefusal), u"query.upstream"_s);
@@ -62,7 +62,7 @@ Result<LokiAnswer> parseLokiAnswer(std::string body, int status)
         if (document && document->root()["data"]["resultType"].string() == "streams")
             return readStreams(document->root()["data"]["result"]);
     }
-    auto numbers = parsePromAnswer(std::move(body), status);
+    auto numbers = parsePromAnswer(std::move(body), status, mostSeries);
     if (!numbers)
         return tl::unexpected(numbers.error());
     LokiAnswer answer;

@@ -24,7 +24,7 @@ struct LokiAnswer
 };
 
 /// Fails with InvalidInput that carries Loki's words for a query that it refused, with BadGateway for what is no answer.
-[[nodiscard]] Result<LokiAnswer> parseLokiAnswer(std::string body, int status);
+[[nodiscard]] Result<LokiAnswer> parseLokiAnswer(std::string body, int status, std::size_t mostSeries = SIZE_MAX);
 
 /// One frame of all lines: labels (an object's text), Time, Line, tsNs, id; latest first unless @p isForward.
 [[nodiscard]] Frame lokiLinesFrame(const LokiAnswer &answer, const std::string &refId, const std::string &executed, bool isForward);

@@ -39,6 +39,7 @@ Result<SentQuery> readQuery(const DataSourceSettings &source, const DataQuery &q
         return fail(ErrorCode::InvalidInput, u"Query %1: expr is empty: expected a LogQL expression"_s.arg(fromUtf8(query.refId)));
     PromTarget target;
     target.refId = query.refId;
+    target.mostSeries = query.mostSeries;
     target.step = stepOf(query, model);
     target.legendFormat = model["legendFormat"].string();
     target.expr = replacePromMacros(expr, query.range, target.step, target.step);
@@ -57,7 +58,7 @@ Result<SentQuery> readQuery(const DataSourceSettings &source, const DataQuery &q
         return tl::unexpected(request.error());
     request->isUnwanted = query.isUnwanted;
     return SentQuery{query.refId, std::move(*request), [target, isForward](EgressResponse response) -> Result<Frames> {
-                         auto answer = parseLokiAnswer(std::move(response.body), response.status);
+                         auto answer = parseLokiAnswer(std::move(response.body), response.status, target.mostSeries);
                          if (!answer)
                              return tl::unexpected(answer.error());
                          if (answer->isLines)

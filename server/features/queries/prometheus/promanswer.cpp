@@ -87,7 +87,7 @@ void readHistogram(ondemand::array pair, PromHistogram &histogram)
 class AnswerReader
 {
 public:
-    explicit AnswerReader(PromAnswer &answer) : m_answer(answer) {}
+    AnswerReader(PromAnswer &answer, std::size_t mostSeries) : m_answer(answer), m_mostSeries(mostSeries) {}
 
     void readData(ondemand::value data)
     {
@@ -137,6 +137,8 @@ private:
             m_expected = series.times.size();
             if (!series.times.empty())
                 m_answer.series.push_back(std::move(series));
+            if (m_answer.series.size() > m_mostSeries)
+                throw simdjson::simdjson_error(simdjson::CAPACITY);
             if (!histogram.buckets.empty()) {
                 histogram.metric = m_metric;
                 m_answer.histograms.push_back(std::move(histogram));
@@ -197,6 +199,7 @@ private:
     }
 
     PromAnswer &m_answer;
+    const std::size_t m_mostSeries;
     Labels m_metric;
     std::size_t m_expected = 0;
     std::size_t m_points = 0;
@@ -207,9 +210,9 @@ struct Envelope
     std::string status, errorType, error;
 };
 
-void readEnvelope(ondemand::document &document, Envelope &envelope, PromAnswer &answer)
+void readEnvelope(ondemand::document &document, Envelope &envelope, PromAnswer &answer, std::size_t mostSeries)
 {
-    AnswerReader reader(answer);
+    AnswerReader reader(answer, mostSeries);
     for (auto member : document.get_object()) {
         const std::string_view key = member.unescaped_key();
         if (key == "status")
@@ -275,7 +278,7 @@ double parseSampleValue(std::string_view text)
     return number;
 }
 
-Result<PromAnswer> parsePromAnswer(std::string body, int status)
+Result<PromAnswer> parsePromAnswer(std::string body, int status, std::size_t mostSeries)
 {
     PromAnswer answer;
     Envelope envelope;
@@ -283,8 +286,10 @@ Result<PromAnswer> parsePromAnswer(std::string body, int status)
     try {
         ondemand::parser parser;
         ondemand::document document = parser.iterate(body);
-        readEnvelope(document, envelope, answer);
+        readEnvelope(document, envelope, answer, mostSeries);
     } catch (const simdjson::simdjson_error &problem) {
+        if (answer.series.size() > mostSeries)
+            return fail(ErrorCode::TooLarge, u"The answer has more than the %1 series that are accepted"_s.arg(mostSeries));
         if (problem.error() == simdjson::CAPACITY)
             return fail(ErrorCode::TooLarge, u"The answer has more than the %1 points that are accepted"_s.arg(mostAnswerPoints));
         if (envelope.status != "error")

@@ -50,7 +50,7 @@ struct PromAnswer
 /// Reads the body of an answer with HTTP status @p status. An error of Prometheus fails with InvalidInput (bad_data),
 /// Timeout or BadGateway and says "<errorType>: <error>"; what is no Prometheus answer fails with BadGateway.
 /// @p body is padded in place, so give it away.
-[[nodiscard]] Result<PromAnswer> parsePromAnswer(std::string body, int status);
+[[nodiscard]] Result<PromAnswer> parsePromAnswer(std::string body, int status, std::size_t mostSeries = SIZE_MAX);
 
 /// `NaN`, `+Inf`, `-Inf` and decimals; NaN for what is no number.
 [[nodiscard]] double parseSampleValue(std::string_view text);

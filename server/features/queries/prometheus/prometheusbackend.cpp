@@ -84,7 +84,7 @@ Part readPart(const PromTarget &target, Result<EgressResponse> response, Clockwo
     if (!response) {
         part.frames = tl::unexpected(response.error());
     } else {
-        auto answer = parsePromAnswer(std::move(response->body), response->status);
+        auto answer = parsePromAnswer(std::move(response->body), response->status, target.mostSeries);
         part.frames = answer ? Result<Frames>(promFrames(std::move(*answer), target)) : tl::unexpected(answer.error());
     }
     part.took = std::chrono::duration_cast<Millis>(Clockwork::now() - begun);

@@ -121,6 +121,7 @@ Result<PromTarget> readPromTarget(const DataQuery &query, const PromOptions &opt
 
     PromTarget target;
     target.refId = query.refId;
+    target.mostSeries = query.mostSeries;
     target.instant = model["instant"].boolean();
     target.range = model["range"].boolean(!target.instant);
     target.range = target.range || !target.instant;

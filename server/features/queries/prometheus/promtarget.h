@@ -19,6 +19,7 @@ struct PromTarget
     TimePoint end;
     TimePoint instantTime;
     std::string executed; // "Expr: …\nStep: …"
+    std::size_t mostSeries = SIZE_MAX;
 };
 
 /// What a data source's settings say about queries.

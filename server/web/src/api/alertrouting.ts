@@ -148,7 +148,7 @@ export const periodsOf = (timing: Timing): Period[] =>
 
 const CONFIG = 'api/alertmanager/grafana/config/api/v1'
 export const getConfig = (signal?: AbortSignal) => get(`${CONFIG}/alerts`, configDecoder, signal)
-export const saveConfig = (config: Config) => post(`${CONFIG}/alerts`, config, ignored)
+export const saveConfig = (config: Config) => post(`${CONFIG}/alerts?checkVersion=true`, config, ignored)
 export const listNotifiers = (signal: AbortSignal) => get('api/alert-notifiers', array(notifierDecoder), signal)
 export const listDeliveries = (signal: AbortSignal) => get(`${CONFIG}/receivers`, array(deliveryDecoder), signal)
 export const findTakers = (question: RouteQuestion, signal: AbortSignal) =>

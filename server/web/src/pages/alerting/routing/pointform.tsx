@@ -13,6 +13,7 @@ import { AreaField, DurationField, JsonField, PickField, plainChoices, type Edit
 import { Repeated } from '../forms/repeated'
 import { FormDialog, FormError, useSending } from '../forms/saving'
 import { nameError } from './configedit'
+import { settingAt, withSettingAt } from './settingpaths'
 
 export const NEW_INTEGRATION: Integration = { type: 'email', settings: {} }
 
@@ -103,7 +104,7 @@ const FIRST_FEW = 3
 
 const withSetting = (integration: Integration, name: string, setting: unknown): Integration => ({
   ...integration,
-  settings: { ...integration.settings, [name]: setting === '' ? undefined : setting },
+  settings: withSettingAt(integration.settings, name, setting === '' ? undefined : setting),
 })
 
 function SettingFields({
@@ -123,7 +124,7 @@ function SettingFields({
       <OptionField
         key={option.propertyName}
         option={option}
-        value={value.settings[option.propertyName]}
+        value={settingAt(value.settings, option.propertyName)}
         onValue={(next) => onValue(withSetting(value, option.propertyName, next))}
       />
     )

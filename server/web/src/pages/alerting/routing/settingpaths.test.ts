@@ -1,0 +1,9 @@
+import { expect, it } from 'vitest'
+import { settingAt, withSettingAt } from './settingpaths'
+
+it('shows and changes a setting where it is stored', () => {
+  const stored = { payload: { template: 'a', vars: {} }, 'hmacConfig.header': 'X' }
+  expect([settingAt(stored, 'payload.template'), settingAt(stored, 'hmacConfig.header')]).toEqual(['a', 'X'])
+  expect(withSettingAt(stored, 'payload.template', 'b')).toEqual({ ...stored, payload: { template: 'b', vars: {} } })
+  expect(withSettingAt(stored, 'hmacConfig.header', 'Y')).toEqual({ ...stored, 'hmacConfig.header': 'Y' })
+})
