@@ -55,7 +55,7 @@ TimeRange rangeOf(const Asked &asked)
     return {reachBack(from, *asked.node), std::max(asked.target.end, asked.target.instantTime)};
 }
 
-std::int64_t millisOf(TimePoint time)
+std::int64_t epochMillisOf(TimePoint time)
 {
     return time.time_since_epoch().count();
 }
@@ -63,8 +63,8 @@ std::int64_t millisOf(TimePoint time)
 /// Each aligned step, and the range's end itself: what a node wrote since the last step is seen at once.
 TimeGrid gridOf(const PromTarget &target)
 {
-    const std::int64_t start = millisOf(target.start), step = std::max<std::int64_t>(1, target.step.count());
-    const std::int64_t last = std::max(millisOf(target.instantTime), millisOf(target.end));
+    const std::int64_t start = epochMillisOf(target.start), step = std::max<std::int64_t>(1, target.step.count());
+    const std::int64_t last = std::max(epochMillisOf(target.instantTime), epochMillisOf(target.end));
     const std::int64_t steps = std::max<std::int64_t>(0, (last - start + step - 1) / step);
     return {start, step, static_cast<std::size_t>(steps) + 1, last};
 }
@@ -104,7 +104,7 @@ QueryResult evaluate(const Asked &asked, const Samples &samples)
     QueryResult result;
     Result<void> done;
     if (asked.target.instant)
-        done = appendFrames(result.frames, asked, samples, {millisOf(asked.target.instantTime), 1, 1}, true);
+        done = appendFrames(result.frames, asked, samples, {epochMillisOf(asked.target.instantTime), 1, 1}, true);
     if (done && asked.target.range)
         done = appendFrames(result.frames, asked, samples, gridOf(asked.target), false);
     if (!done)
@@ -187,7 +187,7 @@ Result<std::vector<std::string>> SelfMetricsBackend::values(const std::string &q
     if (!samples)
         return tl::unexpected(samples.error());
     if (variable->kind == Kind::QueryResult) {
-        const TimeGrid now{millisOf(range.to), 1, 1};
+        const TimeGrid now{epochMillisOf(range.to), 1, 1};
         auto set = evaluateSelfQuery(**node, *samples, now);
         if (!set)
             return tl::unexpected(set.error());

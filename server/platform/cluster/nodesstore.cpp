@@ -9,8 +9,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 dayMs = 86'400'000;
-constexpr qint64 goneKeptFor = 7 * dayMs, historyKeptFor = 30 * dayMs;
+constexpr qint64 oneDayMs = 86'400'000;
+constexpr qint64 goneKeptFor = 7 * oneDayMs, historyKeptFor = 30 * oneDayMs;
 
 const QString nodeColumns = u"SELECT n.node_id, n.name, n.address, n.version, n.incarnation, n.release_no, n.state, n.ended, n.started_at,"
                             " n.heartbeat_at, n.clock_offset, n.last_event, n.fingerprints, n.detail, DBNOW"_s;

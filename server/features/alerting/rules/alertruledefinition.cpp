@@ -20,7 +20,7 @@ std::optional<State> stateNamed(const std::array<std::string_view, 4> &names, st
     return name.empty() ? std::optional(State{}) : std::nullopt;
 }
 
-Labels readLabels(const JsonValue &object)
+Labels definedLabels(const JsonValue &object)
 {
     Labels labels;
     for (const JsonMember &member : object.members())
@@ -108,8 +108,8 @@ void readDefinition(std::string_view text, AlertRule &rule)
     rule.keepFiringFor = Millis(root["keepFiringForMs"].integer());
     rule.noDataState = noDataStateOf(root["noDataState"].string()).value_or(NoDataState::NoData);
     rule.execErrState = execErrStateOf(root["execErrState"].string()).value_or(ExecErrState::Error);
-    rule.labels = readLabels(root["labels"]);
-    rule.annotations = readLabels(root["annotations"]);
+    rule.labels = definedLabels(root["labels"]);
+    rule.annotations = definedLabels(root["annotations"]);
     if (root["other"].isObject())
         rule.otherSettings = root["other"].json();
 }
