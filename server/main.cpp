@@ -147,8 +147,7 @@ int resetPassword(const mdash::Command &command, const mdash::NodeOptions &optio
     if (!database)
         return reportFatal(database.error());
     const auto login = mdash::resetPassword(**database, command.login, readSecret(u"New password"_s));
-    return login ? print(u"the password of %1 is changed, and the sessions of that user have ended"_s.arg(*login))
-                 : reportFatal(login.error());
+    return login ? print(u"the password of %1 is changed, and the sessions of that user have ended"_s.arg(*login)) : reportFatal(login.error());
 }
 
 int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &options)
@@ -172,9 +171,8 @@ int changeSecretKey(const mdash::NodeOptions &options)
     });
     if (!changed)
         return reportFatal(changed.error());
-    return print(isLost
-                     ? u"the configured secret key is the cluster's now; passwords of data sources are lost and have to be entered again"_s
-                     : u"the configured secret key is the cluster's now; everybody signs in again"_s);
+    return print(isLost ? u"the configured secret key is the cluster's now; passwords of data sources are lost and have to be entered again"_s
+                        : u"the configured secret key is the cluster's now; everybody signs in again"_s);
 }
 
 int importAlerts(const mdash::Command &command, const mdash::NodeOptions &options)
@@ -195,7 +193,8 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     if (command.kind == Kind::Help)
         return print(command.helpText);
     if (command.kind == Kind::Version)
-        return print(u"Metrics Dashboard %1 (%2)"_s.arg(QString::fromUtf8(mdash::productVersion), QString::fromUtf8(mdash::productCommit)));
+        return print(u"Metrics Dashboard %1 (%2)"_s.arg(QString::fromUtf8(mdash::productVersion),
+                                                        QString::fromUtf8(mdash::productCommit)));
     if (command.kind == Kind::ConfigDefaults)
         return print(mdash::SettingKeys::embeddedDefaults());
     if (command.kind == Kind::ConfigDocs) {

@@ -12,7 +12,7 @@ namespace mdash {
 /// Where data comes from, in the dashboard's words.
 struct SourceRef
 {
-    std::string uid; // a uid, a name, `${variable}`, or one of the special words below; empty = the default source
+    std::string uid;  // a uid, a name, `${variable}`, or one of the special words below; empty = the default source
     std::string type; // plug-in type such as "prometheus"; may be empty
 
     [[nodiscard]] bool isSet() const { return !uid.empty() || !type.empty(); }
@@ -88,11 +88,11 @@ struct PanelModel
     int maxPerRow = 4;
     std::string minInterval; // "1m", ">10s", "$interval"; empty = none
     std::optional<qint64> maxDataPoints;
-    std::string timeFrom; // "6h": the panel's own length of time
+    std::string timeFrom;  // "6h": the panel's own length of time
     std::string timeShift; // "1d": moved into the past
     bool hideTimeOverride = false;
 
-    bool collapsed = false; // rows
+    bool collapsed = false;         // rows
     std::vector<PanelModel> panels; // of a collapsed row
 
     [[nodiscard]] bool isRow() const { return type == "row"; }
@@ -117,12 +117,12 @@ struct VariableModel
     std::string description;
     VariableKind kind = VariableKind::Unknown;
     std::string typeName; // as the JSON says
-    int hide = 0; // 0 shown, 1 without label, 2 not shown
+    int hide = 0;         // 0 shown, 1 without label, 2 not shown
     bool multi = false;
     bool includeAll = false;
     bool skipUrlSync = false;
     std::string allValue; // what All stands for; empty = all options
-    std::string query; // text of the query; for kind DataSource the plug-in type
+    std::string query;    // text of the query; for kind DataSource the plug-in type
     std::string queryJson; // the query as JSON: a string, or the object of newer dashboards
     std::string regex;
     int sort = 0; // 0 none, 1/2 alphabetical, 3/4 numerical, 5/6 ignoring case, 7/8 natural; odd = ascending
@@ -156,7 +156,7 @@ struct TimeSettings
     std::string from = "now-6h";
     std::string to = "now";
     std::string timezone; // "", "browser", "utc" or an IANA name
-    std::string refresh; // "30s"; empty = off
+    std::string refresh;  // "30s"; empty = off
     std::vector<std::string> refreshChoices;
     std::string nowDelay;
     std::string weekStart;

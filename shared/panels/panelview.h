@@ -45,7 +45,7 @@ struct Legend
     };
     bool shown = true;
     std::string placement = "bottom"; // bottom, right
-    std::string mode = "list"; // list, table
+    std::string mode = "list";        // list, table
     std::vector<LegendColumn> columns;
     std::string sortBy; // id of a column, or empty
     bool sortDesc = false;
@@ -125,11 +125,11 @@ struct Series
     std::string draw = "line"; // line, bars, points
     double width = 1;
     std::vector<double> dash;
-    double fill = 0; // 0…1
-    std::string gradient; // opacity, hue, scheme, or empty
-    std::vector<ColourStop> stops; // of a scheme, ascending
+    double fill = 0;                      // 0…1
+    std::string gradient;                 // opacity, hue, scheme, or empty
+    std::vector<ColourStop> stops;        // of a scheme, ascending
     std::string interpolation = "linear"; // linear, smooth, stepBefore, stepAfter
-    std::string points = "auto"; // auto, always, never
+    std::string points = "auto";          // auto, always, never
     std::optional<double> pointSize;
     std::variant<bool, double> spanNulls = false; // a number: bridge gaps up to so many ms
     std::optional<Stack> stack;
@@ -145,7 +145,7 @@ struct Series
 struct ThresholdBand
 {
     std::optional<double> value; // absent: from minus infinity
-    std::optional<double> to; // absent: to plus infinity
+    std::optional<double> to;    // absent: to plus infinity
     Colour colour;
     std::string axis;
     std::string mode = "line"; // line, area, line+area
@@ -164,7 +164,7 @@ struct TimeRegion
 struct Tooltip
 {
     std::string mode = "single"; // single, multi, none
-    std::string sort = "none"; // none, asc, desc
+    std::string sort = "none";   // none, asc, desc
     friend bool operator==(const Tooltip &, const Tooltip &) = default;
 };
 
@@ -339,11 +339,11 @@ struct BarsBody
     std::vector<BarSeries> series;
     std::vector<Axis> axes;
     std::string orientation = "vertical"; // horizontal, vertical
-    std::string stacking = "none"; // none, normal, percent
+    std::string stacking = "none";        // none, normal, percent
     Legend legend;
     std::optional<double> groupWidth, barWidth; // 0…1
-    Numbers edges; // histogram
-    std::string showValue = "never"; // auto, always, never
+    Numbers edges;                              // histogram
+    std::string showValue = "never";            // auto, always, never
     friend bool operator==(const BarsBody &, const BarsBody &) = default;
 };
 
@@ -376,7 +376,7 @@ struct SpansBody
     std::vector<SpanRow> rows;
     Legend legend;
     std::vector<LegendItem> legendItems;
-    std::string showValue = "auto"; // auto, always, never
+    std::string showValue = "auto";  // auto, always, never
     std::optional<double> rowHeight; // 0…1
     friend bool operator==(const SpansBody &, const SpansBody &) = default;
 };
@@ -465,8 +465,8 @@ struct QueryInfo
     friend bool operator==(const QueryInfo &, const QueryInfo &) = default;
 };
 
-using Body = std::variant<std::monostate, TimeSeriesBody, StatsBody, TableBody, SlicesBody, HeatmapBody, BarsBody, SpansBody, LogsBody,
-                          TextBody, ListBody>;
+using Body = std::variant<std::monostate, TimeSeriesBody, StatsBody, TableBody, SlicesBody, HeatmapBody, BarsBody,
+                          SpansBody, LogsBody, TextBody, ListBody>;
 
 } // namespace mdash::view
 

@@ -38,15 +38,8 @@ DashboardRecord readRecord(const Row &row)
 
 DashboardVersion readVersion(const Row &row)
 {
-    return {row.integer(0),
-            row.id<DashboardId>(1),
-            static_cast<int>(row.integer(2)),
-            static_cast<int>(row.integer(3)),
-            static_cast<int>(row.integer(4)),
-            row.integer(5),
-            row.id<UserId>(6),
-            row.text(7),
-            row.text(8)};
+    return {row.integer(0), row.id<DashboardId>(1), static_cast<int>(row.integer(2)), static_cast<int>(row.integer(3)),
+            static_cast<int>(row.integer(4)), row.integer(5), row.id<UserId>(6), row.text(7), row.text(8)};
 }
 
 const QString entryColumns =
@@ -115,15 +108,13 @@ Result<void> DashboardsStore::update(OrgId orgId, const DashboardEntry &dashboar
 Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq)
 {
     return m_database
-        .execute(u"UPDATE dashboard SET folder_uid = ?, changed_seq = ? WHERE org_id = ? AND folder_uid = ?"_s,
-                 {uid, seq, orgId, formerUid})
+        .execute(u"UPDATE dashboard SET folder_uid = ?, changed_seq = ? WHERE org_id = ? AND folder_uid = ?"_s, {uid, seq, orgId, formerUid})
         .map([](qint64) {});
 }
 
 Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
 {
-    for (const QString &sql :
-         {u"DELETE FROM dashboard_version WHERE dashboard_id = ?"_s, u"DELETE FROM dashboard_provisioning WHERE dashboard_id = ?"_s}) {
+    for (const QString &sql : {u"DELETE FROM dashboard_version WHERE dashboard_id = ?"_s, u"DELETE FROM dashboard_provisioning WHERE dashboard_id = ?"_s}) {
         if (auto done = m_database.execute(sql, {id}); !done)
             return tl::unexpected(done.error());
     }
@@ -141,8 +132,8 @@ Result<void> DashboardsStore::insertVersion(const DashboardVersion &version, con
     return m_database
         .execute(u"INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by,"
                  " message, data) VALUES (?, ?, ?, ?, DBNOW, ?, ?, ?)"_s,
-                 {version.dashboardId, version.version, version.parentVersion, version.restoredFrom, version.createdById, version.message,
-                  SqlValue::text(data)})
+                 {version.dashboardId, version.version, version.parentVersion, version.restoredFrom, version.createdById,
+                  version.message, SqlValue::text(data)})
         .map([](qint64) {});
 }
 
@@ -191,15 +182,12 @@ Result<std::vector<DashboardsStore::Provisioned>> DashboardsStore::provisionedBy
 
 Result<std::vector<DashboardsStore::Provider>> DashboardsStore::providers()
 {
-    return m_database.select(
-        u"SELECT DISTINCT d.org_id, p.provider FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id"_s, {},
-        [](const Row &row) {
-            return Provider{row.id<OrgId>(0), row.text(1)};
-        });
+    return m_database.select(u"SELECT DISTINCT d.org_id, p.provider FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id"_s, {},
+                             [](const Row &row) { return Provider{row.id<OrgId>(0), row.text(1)}; });
 }
 
-Result<void> DashboardsStore::setProvisioned(DashboardId id, const QString &provider, const QString &externalId, const QString &checksum,
-                                             bool allowsChanges)
+Result<void> DashboardsStore::setProvisioned(DashboardId id, const QString &provider, const QString &externalId,
+                                             const QString &checksum, bool allowsChanges)
 {
     return clearProvisioned(id)
         .and_then([&] {

@@ -10,7 +10,7 @@ struct DashboardRecord
 {
     DashboardEntry entry;
     std::optional<FolderEntry> folder; // that holds it
-    bool isStarred = false; // by the one who asks
+    bool isStarred = false;       // by the one who asks
     bool isProvisioned = false;
     bool hasOwnGrants = false; // rights of its own, beside what folder and role give
     bool allowsChanges = true; // false: provisioned by a provider that forbids them
@@ -67,8 +67,7 @@ public:
         QString uid, externalId, checksum;
     };
     [[nodiscard]] Result<std::vector<Provisioned>> provisionedBy(OrgId orgId, const QString &provider);
-    Result<void> setProvisioned(DashboardId id, const QString &provider, const QString &externalId, const QString &checksum,
-                                bool allowsChanges);
+    Result<void> setProvisioned(DashboardId id, const QString &provider, const QString &externalId, const QString &checksum, bool allowsChanges);
     Result<void> clearProvisioned(DashboardId id);
 
     struct Provider

@@ -17,12 +17,12 @@ struct DashboardsService::Draft
     QString title, uid;
     bool hasAlerts = false;
     QStringList tags;
-    std::optional<qint64> id, version; // as sent
-    std::string refresh; // JSON text of a raised refresh; empty: as it is
-    std::optional<DashboardRecord> existing; // that the save changes
+    std::optional<qint64> id, version;        // as sent
+    std::string refresh;                      // JSON text of a raised refresh; empty: as it is
+    std::optional<DashboardRecord> existing;  // that the save changes
     QString folderUid;
-    std::vector<FolderEntry> folders; // that hold it, root first
-    DashboardEntry entry; // as written
+    std::vector<FolderEntry> folders;         // that hold it, root first
+    DashboardEntry entry;                     // as written
 };
 
 namespace {
@@ -106,8 +106,7 @@ Result<SavedDashboard> DashboardsService::save(const Principal &caller, const Sa
     if (draft.title.isEmpty())
         return dashboardTitleEmpty();
     if (draft.title.size() > longestTitle)
-        return fail(ErrorCode::InvalidInput,
-                    u"dashboard title has %1 characters: at most %2 are accepted"_s.arg(draft.title.size()).arg(longestTitle));
+        return fail(ErrorCode::InvalidInput, u"dashboard title has %1 characters: at most %2 are accepted"_s.arg(draft.title.size()).arg(longestTitle));
     if (const auto problem = problemWithUid(draft.uid))
         return fail(ErrorCode::InvalidInput, *problem);
     auto saved = m_database.transact([&](Transaction &transaction) {
@@ -123,8 +122,7 @@ Result<SavedDashboard> DashboardsService::save(const Principal &caller, const Sa
     return saved;
 }
 
-Result<SavedDashboard> DashboardsService::saveInTransaction(const Principal &caller, const SaveDashboard &command, Draft &draft,
-                                                            Transaction &transaction)
+Result<SavedDashboard> DashboardsService::saveInTransaction(const Principal &caller, const SaveDashboard &command, Draft &draft, Transaction &transaction)
 {
     const auto seq = m_content.nextSequence(caller.orgId);
     if (!seq)
@@ -284,15 +282,13 @@ Result<void> DashboardsService::writeRow(const Principal &caller, const SaveDash
     if (!id)
         return tl::unexpected(id.error());
     entry.id = *id;
-    return draft.folders.empty() && !command.isProvisioning ? m_permissions.grantCreator(caller, SecuredObject::dashboard(*id))
-                                                            : Result<void>();
+    return draft.folders.empty() && !command.isProvisioning ? m_permissions.grantCreator(caller, SecuredObject::dashboard(*id)) : Result<void>();
 }
 
 Result<void> DashboardsService::writeVersion(const Principal &caller, const SaveDashboard &command, const Draft &draft)
 {
     const DashboardEntry &entry = draft.entry;
-    std::vector<std::pair<std::string, std::string>> members{
-        {"id", std::to_string(entry.id.value)}, {"uid", {}}, {"version", std::to_string(entry.version)}};
+    std::vector<std::pair<std::string, std::string>> members{{"id", std::to_string(entry.id.value)}, {"uid", {}}, {"version", std::to_string(entry.version)}};
     JsonWriter(members[1].second).value(entry.uid);
     if (!draft.refresh.empty())
         members.emplace_back("refresh", draft.refresh);

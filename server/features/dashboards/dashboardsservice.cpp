@@ -8,9 +8,10 @@ namespace mdash {
 
 DashboardsService::DashboardsService(Database &database, DashboardsStore &dashboards, FoldersStore &folders, ContentStore &content,
                                      PermissionsService &permissions, DashboardMemory &memory, DashboardSettings settings)
-    : m_database(database), m_dashboards(dashboards), m_folders(folders), m_content(content), m_permissions(permissions), m_memory(memory),
-      m_settings(settings)
-{}
+    : m_database(database), m_dashboards(dashboards), m_folders(folders), m_content(content), m_permissions(permissions),
+      m_memory(memory), m_settings(settings)
+{
+}
 
 SecuredObject DashboardsService::secured(const DashboardView &view)
 {
@@ -159,16 +160,14 @@ Result<void> DashboardsService::releaseProvisioned(DashboardId id, const QString
     });
 }
 
-Result<std::vector<DashboardVersion>> DashboardsService::versions(const Principal &caller, const DashboardView &dashboard, qint64 limit,
-                                                                  qint64 start)
+Result<std::vector<DashboardVersion>> DashboardsService::versions(const Principal &caller, const DashboardView &dashboard, qint64 limit, qint64 start)
 {
     return require(caller, dashboard, Right::Edit, u"dashboards:write"_s).and_then([&] {
         return m_dashboards.versions(dashboard.record.entry.id, limit, start);
     });
 }
 
-Result<std::pair<DashboardVersion, std::string>> DashboardsService::version(const Principal &caller, const DashboardView &dashboard,
-                                                                            int number)
+Result<std::pair<DashboardVersion, std::string>> DashboardsService::version(const Principal &caller, const DashboardView &dashboard, int number)
 {
     if (auto allowed = require(caller, dashboard, Right::Edit, u"dashboards:write"_s); !allowed)
         return tl::unexpected(allowed.error());
@@ -192,8 +191,7 @@ Result<SavedDashboard> DashboardsService::restore(const Principal &caller, const
     const DashboardEntry &entry = dashboard.record.entry;
     std::string uid; // it may have had another then
     JsonWriter(uid).value(entry.uid);
-    auto model = withTopLevelMembers(old->second,
-                                     {{"id", std::to_string(entry.id.value)}, {"uid", uid}, {"version", std::to_string(entry.version)}});
+    auto model = withTopLevelMembers(old->second, {{"id", std::to_string(entry.id.value)}, {"uid", uid}, {"version", std::to_string(entry.version)}});
     if (!model)
         return tl::unexpected(model.error());
     SaveDashboard command;

@@ -65,10 +65,8 @@ public:
     Result<void> releaseProvisioned(DashboardId id, const QString &uid);
 
     /// Newest first. Needs Edit, as all about versions.
-    [[nodiscard]] Result<std::vector<DashboardVersion>> versions(const Principal &caller, const DashboardView &dashboard, qint64 limit,
-                                                                 qint64 start);
-    [[nodiscard]] Result<std::pair<DashboardVersion, std::string>> version(const Principal &caller, const DashboardView &dashboard,
-                                                                           int number);
+    [[nodiscard]] Result<std::vector<DashboardVersion>> versions(const Principal &caller, const DashboardView &dashboard, qint64 limit, qint64 start);
+    [[nodiscard]] Result<std::pair<DashboardVersion, std::string>> version(const Principal &caller, const DashboardView &dashboard, int number);
     [[nodiscard]] Result<SavedDashboard> restore(const Principal &caller, const DashboardView &dashboard, int number);
 
     [[nodiscard]] static SecuredObject secured(const DashboardView &view);

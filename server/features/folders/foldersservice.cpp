@@ -36,7 +36,8 @@ FoldersService::FoldersService(Database &database, FoldersStore &folders, Dashbo
                                ContentCatalogue &catalogue, PermissionsService &permissions)
     : m_database(database), m_folders(folders), m_dashboards(dashboards), m_content(content), m_catalogue(catalogue),
       m_permissions(permissions)
-{}
+{
+}
 
 Result<FoldersService::Found> FoldersService::find(const Principal &caller, const QString &uid, Right least, const QString &action)
 {
@@ -100,8 +101,7 @@ Result<FolderView> FoldersService::getById(const Principal &caller, FolderId id)
     return get(caller, (*folder)->uid);
 }
 
-Result<std::vector<FolderEntry>> FoldersService::list(const Principal &caller, const QString &wantedParent, Right least, qint64 limit,
-                                                      qint64 offset)
+Result<std::vector<FolderEntry>> FoldersService::list(const Principal &caller, const QString &wantedParent, Right least, qint64 limit, qint64 offset)
 {
     const QString parentUid = folderUidOf(wantedParent);
     const auto rights = m_permissions.rightsOf(caller);
@@ -181,8 +181,7 @@ Result<void> FoldersService::checkPlace(OrgId orgId, const FolderEntry &folder, 
     if (!above)
         return tl::unexpected(above.error());
     if (above->size() + levels > mostLevels)
-        return fail(ErrorCode::InvalidInput,
-                    u"folders may lie in each other %1 levels deep, this would make %2"_s.arg(mostLevels).arg(above->size() + levels),
+        return fail(ErrorCode::InvalidInput, u"folders may lie in each other %1 levels deep, this would make %2"_s.arg(mostLevels).arg(above->size() + levels),
                     u"folders.tooDeep"_s);
     return {};
 }
@@ -196,9 +195,7 @@ Result<void> FoldersService::changeUid(OrgId orgId, const QString &formerUid, co
         return folderUidTaken();
     return m_folders.renameParent(orgId, formerUid, uid, seq)
         .and_then([&] { return m_dashboards.renameFolder(orgId, formerUid, uid, seq); })
-        .and_then([&] {
-            return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Folder, formerUid});
-        });
+        .and_then([&] { return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Folder, formerUid}); });
 }
 
 Result<FolderView> FoldersService::update(const Principal &caller, const QString &uid, const FolderChange &change)
@@ -328,20 +325,15 @@ Result<void> FoldersService::removeTree(Transaction &transaction, const Principa
         if (!dashboards)
             return tl::unexpected(dashboards.error());
         for (const DashboardEntry &dashboard : *dashboards) {
-            auto done =
-                m_dashboards.remove(caller.orgId, dashboard.id)
-                    .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Dashboard, dashboard.id.value); })
-                    .and_then([&] {
-                        return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Dashboard, dashboard.uid});
-                    });
+            auto done = m_dashboards.remove(caller.orgId, dashboard.id)
+                            .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Dashboard, dashboard.id.value); })
+                            .and_then([&] { return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Dashboard, dashboard.uid}); });
             if (!done)
                 return done;
         }
         auto done = m_folders.remove(caller.orgId, each.id)
                         .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Folder, each.id.value); })
-                        .and_then([&] {
-                            return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Folder, each.uid});
-                        });
+                        .and_then([&] { return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Folder, each.uid}); });
         if (!done)
             return done;
     }

@@ -13,7 +13,7 @@ struct FolderView
 {
     FolderEntry folder;
     std::vector<FolderEntry> parents; // from the root down, without itself
-    QString createdBy, updatedBy; // logins, or "Anonymous"
+    QString createdBy, updatedBy;     // logins, or "Anonymous"
     Right right = Right::None;
     bool hasOwnGrants = false;
 };
@@ -51,8 +51,7 @@ public:
     [[nodiscard]] Result<FolderView> get(const Principal &caller, const QString &uid);
     [[nodiscard]] Result<FolderView> getById(const Principal &caller, FolderId id);
     /// Direct children of @p parentUid that the caller may view, by title; with @p least Edit only those he may edit.
-    [[nodiscard]] Result<std::vector<FolderEntry>> list(const Principal &caller, const QString &parentUid, Right least, qint64 limit,
-                                                        qint64 offset);
+    [[nodiscard]] Result<std::vector<FolderEntry>> list(const Principal &caller, const QString &parentUid, Right least, qint64 limit, qint64 offset);
     [[nodiscard]] Result<FolderView> create(const Principal &caller, const NewFolder &wanted);
     [[nodiscard]] Result<FolderView> update(const Principal &caller, const QString &uid, const FolderChange &change);
     [[nodiscard]] Result<FolderView> move(const Principal &caller, const QString &uid, const QString &parentUid);

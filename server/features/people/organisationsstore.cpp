@@ -124,9 +124,9 @@ Result<OrgId> OrganisationsStore::insert(const QString &name, UserId administrat
         const auto id = insertRow(name);
         if (!id || !administrator.isSet())
             return id;
-        const auto member =
-            m_database.execute(u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
-                               {*id, administrator, roleName(OrgRole::Admin)});
+        const auto member = m_database.execute(
+            u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
+            {*id, administrator, roleName(OrgRole::Admin)});
         if (!member)
             return tl::unexpected(member.error());
         return id;

@@ -133,8 +133,7 @@ Result<std::vector<DataSourcesFile>> readDataSourceFiles(const QString &root, co
 {
     std::vector<DataSourcesFile> files;
     for (const QString &path : yamlFilesIn(root + u"/datasources"_s)) {
-        auto file =
-            YamlValue::parseFile(path, environment).and_then([&](const YamlValue &document) { return readDataSources(document, path); });
+        auto file = YamlValue::parseFile(path, environment).and_then([&](const YamlValue &document) { return readDataSources(document, path); });
         if (!file)
             return tl::unexpected(file.error());
         files.push_back(std::move(*file));

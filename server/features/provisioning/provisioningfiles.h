@@ -43,7 +43,7 @@ struct DashboardProvider
     QString name;
     OrgId orgId{1};
     QString folder, folderUid; // where the dashboards go; both empty: General
-    QString path; // of the folder with JSON files, absolute
+    QString path;              // of the folder with JSON files, absolute
     bool disablesDeletion = false;
     bool allowsUiUpdates = false;
     bool hasFoldersFromFiles = false; // sub-folders of the path become folders

@@ -29,8 +29,9 @@ QString uidOfName(const QString &name)
 bool isProvided(const std::vector<DataSourcesFile> &files, const DeletedSource &gone)
 {
     return std::ranges::any_of(files, [&](const DataSourcesFile &file) {
-        return std::ranges::any_of(
-            file.sources, [&](const ProvisionedSource &each) { return each.orgId == gone.orgId && each.draft.source.name == gone.name; });
+        return std::ranges::any_of(file.sources, [&](const ProvisionedSource &each) {
+            return each.orgId == gone.orgId && each.draft.source.name == gone.name;
+        });
     });
 }
 
@@ -57,7 +58,7 @@ void keepOneDefault(std::vector<DataSourcesFile> &files, const std::function<voi
 /// One dashboard file of a provider.
 struct ProvisioningService::File
 {
-    QString path; // relative to the provider's
+    QString path;      // relative to the provider's
     QString subFolder; // of the provider's path, one level; empty at its top
     std::string content; // the dashboard's JSON
     QString checksum;
@@ -171,8 +172,7 @@ Result<std::optional<DataSource>> ProvisioningService::meantSource(const Provisi
     auto found = m_sources.byName(wanted.orgId, source.name);
     if (!found && found.error().code == ErrorCode::NotFound && !source.uid.isEmpty())
         found = m_sources.byUid(wanted.orgId, source.uid).and_then([&](const DataSource &other) {
-            return isProvided(files, {wanted.orgId, other.name}) ? Result<DataSource>(fail(ErrorCode::NotFound, {}))
-                                                                 : Result<DataSource>(other);
+            return isProvided(files, {wanted.orgId, other.name}) ? Result<DataSource>(fail(ErrorCode::NotFound, {})) : Result<DataSource>(other);
         });
     if (found)
         return std::optional(*std::move(found));
@@ -203,11 +203,10 @@ Result<void> ProvisioningService::applySource(ProvisionedSource provisioned, con
     const auto settings = m_sources.find(provisioned.orgId, {existing->id, {}});
     if (!settings)
         return tl::unexpected(settings.error());
-    const bool hasSameSecrets =
-        std::all_of(provisioned.draft.secrets.keyValueBegin(), provisioned.draft.secrets.keyValueEnd(), [&](const auto &secret) {
-            const auto stored = (*settings)->secureJsonData.find(secret.first.toStdString());
-            return stored != (*settings)->secureJsonData.end() && stored->second.reveal() == secret.second.reveal();
-        });
+    const bool hasSameSecrets = std::all_of(provisioned.draft.secrets.keyValueBegin(), provisioned.draft.secrets.keyValueEnd(), [&](const auto &secret) {
+        const auto stored = (*settings)->secureJsonData.find(secret.first.toStdString());
+        return stored != (*settings)->secureJsonData.end() && stored->second.reveal() == secret.second.reveal();
+    });
     if (hasSameSecrets && comparable(same) == comparable(wanted))
         return {};
     return m_sources.update(provisioned.orgId, *existing, provisioned.draft, true).map([](const DataSource &) {});
@@ -223,9 +222,8 @@ Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
     for (const DashboardProvider &provider : *providers) {
         // Each would delete what only the other has files for.
         const bool isNew = names.emplace(provider.orgId, provider.name).second;
-        const auto done =
-            isNew ? applyProvider(provider, rules)
-                  : Result<bool>(fail(ErrorCode::InvalidInput, u"name: another provider is called so too, expected one of its own"_s));
+        const auto done = isNew ? applyProvider(provider, rules)
+                                : Result<bool>(fail(ErrorCode::InvalidInput, u"name: another provider is called so too, expected one of its own"_s));
         if (!done)
             rules.tell(notApplied(u"dashboard provider "_s + provider.name, done.error()));
         isComplete = isComplete && done && *done;
@@ -317,8 +315,7 @@ Result<void> ProvisioningService::deleteUnnamed(const DashboardProvider &provide
     for (const DashboardsStore::Provisioned &each : *known) {
         if (named.contains(each.externalId))
             continue;
-        auto done =
-            isDeleted ? m_dashboards.removeProvisioned(provider.orgId, each.uid) : m_dashboards.releaseProvisioned(each.id, each.uid);
+        auto done = isDeleted ? m_dashboards.removeProvisioned(provider.orgId, each.uid) : m_dashboards.releaseProvisioned(each.id, each.uid);
         if (!done)
             return done;
     }
@@ -326,8 +323,7 @@ Result<void> ProvisioningService::deleteUnnamed(const DashboardProvider &provide
 }
 
 /// Two files that mean one dashboard would replace each other with every look at them.
-Result<void> ProvisioningService::checkOwner(const DashboardProvider &provider, const File &file, const QString &folderUid,
-                                             const Known &known)
+Result<void> ProvisioningService::checkOwner(const DashboardProvider &provider, const File &file, const QString &folderUid, const Known &known)
 {
     const auto document = JsonDocument::parse(file.content);
     if (!document)

@@ -111,7 +111,8 @@ struct YamlValue::Document
 
 YamlValue::YamlValue(std::shared_ptr<const Document> document, const YAML::Node &node, QString field)
     : m_document(std::move(document)), m_node(std::make_shared<const YAML::Node>(node)), m_field(std::move(field))
-{}
+{
+}
 
 Result<YamlValue> YamlValue::parseFile(const QString &path, const QMap<QString, QString> &environment)
 {
@@ -333,7 +334,9 @@ Result<void> YamlValue::writeJson(std::string &out, int depth) const
         const bool isMap = m_node->IsMap();
         out += isMap ? '{' : '[';
         bool first = true;
-        const auto next = [&](const YamlValue &value) { return value.writeJson(out, depth + 1); };
+        const auto next = [&](const YamlValue &value) {
+            return value.writeJson(out, depth + 1);
+        };
         for (const auto &[key, value] : members()) {
             out += first ? "" : ",";
             first = false;

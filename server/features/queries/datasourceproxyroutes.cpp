@@ -109,7 +109,8 @@ std::string labelsJson(const std::vector<std::string> &values)
 
 DataSourceProxyRoutes::DataSourceProxyRoutes(QueryService &queries, Egress &egress, Executor executor, const Clock &clock)
     : m_queries(queries), m_egress(egress), m_executor(std::move(executor)), m_clock(clock)
-{}
+{
+}
 
 void DataSourceProxyRoutes::declare(Router &router)
 {
@@ -194,8 +195,7 @@ Reply DataSourceProxyRoutes::labels(const Request &request, const DataSourceSett
         });
 }
 
-Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source,
-                                     std::string_view path)
+Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source, std::string_view path)
 {
     const std::string_view method = methodName(request.method);
     if (const auto allowed = checkProxyCall(source.type, method, path, caller.role); !allowed)

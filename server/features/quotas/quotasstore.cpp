@@ -63,8 +63,7 @@ Result<qint64> QuotasStore::used(const QuotaOwner &owner, const QString &target)
 Result<bool> QuotasStore::exists(const QuotaOwner &owner)
 {
     const bool isOrganisation = owner.orgId.isSet();
-    const QString sql =
-        isOrganisation ? u"SELECT id FROM org WHERE id = ?"_s : u"SELECT id FROM user_account WHERE id = ? AND is_service_account = 0"_s;
+    const QString sql = isOrganisation ? u"SELECT id FROM org WHERE id = ?"_s : u"SELECT id FROM user_account WHERE id = ? AND is_service_account = 0"_s;
     const qint64 id = isOrganisation ? owner.orgId.value : owner.userId.value;
     return m_database.selectOne(sql, {id}, firstInteger).map([](const std::optional<qint64> &found) { return found.has_value(); });
 }

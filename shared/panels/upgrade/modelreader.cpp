@@ -33,8 +33,7 @@ std::vector<qint64> idsOf(const JsonValue &json)
 
 int rounded(const JsonValue &json, int fallback, int least, int most)
 {
-    return json.isNumber() ? static_cast<int>(std::clamp(std::lround(std::clamp(json.number(), -1e6, 1e6)), long{least}, long{most}))
-                           : fallback;
+    return json.isNumber() ? static_cast<int>(std::clamp(std::lround(std::clamp(json.number(), -1e6, 1e6)), long{least}, long{most})) : fallback;
 }
 
 /// Both edges on whole columns, so that neighbours whose widths have parts of columns still stand side by side.
@@ -126,12 +125,8 @@ PanelModel panelOf(const JsonValue &json)
 VariableKind kindOf(std::string_view type)
 {
     static constexpr std::array<std::pair<std::string_view, VariableKind>, 7> kinds = {{{"query", VariableKind::Query},
-                                                                                        {"custom", VariableKind::Custom},
-                                                                                        {"constant", VariableKind::Constant},
-                                                                                        {"interval", VariableKind::Interval},
-                                                                                        {"datasource", VariableKind::DataSource},
-                                                                                        {"textbox", VariableKind::TextBox},
-                                                                                        {"adhoc", VariableKind::AdHoc}}};
+        {"custom", VariableKind::Custom}, {"constant", VariableKind::Constant}, {"interval", VariableKind::Interval},
+        {"datasource", VariableKind::DataSource}, {"textbox", VariableKind::TextBox}, {"adhoc", VariableKind::AdHoc}}};
     const auto found = std::find_if(kinds.begin(), kinds.end(), [type](const auto &kind) { return kind.first == type; });
     return found == kinds.end() ? VariableKind::Unknown : found->second;
 }
@@ -195,9 +190,7 @@ VariableModel variableOf(const JsonValue &json)
     variable.regex = textOf(json["regex"]);
     variable.sort = rounded(json["sort"], 0, 0, 8);
     const auto refresh = json["refresh"].integer(1);
-    variable.refresh = refresh == 2   ? VariableModel::Refresh::OnTimeRange
-                       : refresh == 0 ? VariableModel::Refresh::Never
-                                      : VariableModel::Refresh::OnLoad;
+    variable.refresh = refresh == 2 ? VariableModel::Refresh::OnTimeRange : refresh == 0 ? VariableModel::Refresh::Never : VariableModel::Refresh::OnLoad;
     variable.datasource = readDataSource(json["datasource"]);
     for (const JsonValue &option : json["options"].elements()) {
         const auto values = valuesOf(option["value"]);

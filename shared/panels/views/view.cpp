@@ -115,14 +115,8 @@ PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewConte
     }
     buildTable({panel, fields, context}, view);
     view.state = view::PanelState::Unsupported;
-    view.error =
-        panel.type.empty()
-            ? view::PanelError{"panel.untyped",
-                               "The dashboard does not say what kind of panel this is: that of a library panel must be part of it.",
-                               {},
-                               {}}
-            : view::PanelError{
-                  "panel.unsupported", "Panels of type " + panel.type + " cannot be drawn here; the data is shown as a table.", {}, {}};
+    view.error = panel.type.empty() ? view::PanelError{"panel.untyped", "The dashboard does not say what kind of panel this is: that of a library panel must be part of it.", {}, {}}
+                                    : view::PanelError{"panel.unsupported", "Panels of type " + panel.type + " cannot be drawn here; the data is shown as a table.", {}, {}};
     return view;
 }
 

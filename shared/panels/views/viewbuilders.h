@@ -39,6 +39,7 @@ void buildAlertList(const ViewInput &input, PanelView &view);
 void buildAnnotationList(const ViewInput &input, PanelView &view);
 
 /// @p value if it is one of @p known, else @p fallback.
-[[nodiscard]] std::string oneOf(std::string_view value, std::initializer_list<std::string_view> known, std::string_view fallback);
+[[nodiscard]] std::string oneOf(std::string_view value, std::initializer_list<std::string_view> known,
+                                std::string_view fallback);
 
 } // namespace mdash

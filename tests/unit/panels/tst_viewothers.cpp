@@ -1,4 +1,5 @@
 #include "panelfixture.h"
+#include "panels/upgrade/upgrade.h"
 
 #include <QTest>
 
@@ -18,8 +19,7 @@ Body bodyOf(const PanelView &view)
 Frame table()
 {
     Frame frame;
-    frame.fields = {field("host", Column::strings({"x", "y", "z"})), field("cpu", Column::numbers({1, 3, 4})),
-                    field("mem", Column::numbers({5, 6, 7}))};
+    frame.fields = {field("host", Column::strings({"x", "y", "z"})), field("cpu", Column::numbers({1, 3, 4})), field("mem", Column::numbers({5, 6, 7}))};
     return frame;
 }
 
@@ -33,8 +33,7 @@ class tst_ViewOthers : public QObject
 private Q_SLOTS:
     void pie_sharesTheWhole()
     {
-        const PanelFixture panel(
-            R"json({"type":"piechart","options":{"pieType":"donut","displayLabels":["name","percent","x"],"legend":{"displayMode":"table","values":["value","percent"]},"sort":"desc"},"fieldConfig":{"defaults":{"unit":"bytes"}}})json");
+        const PanelFixture panel(R"json({"type":"piechart","options":{"pieType":"donut","displayLabels":["name","percent","x"],"legend":{"displayMode":"table","values":["value","percent"]},"sort":"desc"},"fieldConfig":{"defaults":{"unit":"bytes"}}})json");
         const PanelView view = panel.view({series("a", {1}), series("b", {3}), series("c", {none})});
         const auto body = bodyOf<view::SlicesBody>(view);
         QCOMPARE(body.kind, std::string("donut"));
@@ -57,8 +56,7 @@ private Q_SLOTS:
 
     void barchart_hasCategories()
     {
-        const PanelFixture panel(
-            R"json({"type":"barchart","options":{"xField":"host","stacking":"normal","orientation":"horizontal","groupWidth":0.5,"legend":{"calcs":["max"]}},"fieldConfig":{"defaults":{"unit":"percent"}}})json");
+        const PanelFixture panel(R"json({"type":"barchart","options":{"xField":"host","stacking":"normal","orientation":"horizontal","groupWidth":0.5,"legend":{"calcs":["max"]}},"fieldConfig":{"defaults":{"unit":"percent"}}})json");
         const auto body = bodyOf<view::BarsBody>(panel.view({table()}));
         QCOMPARE(body.categories, (std::vector<std::string>{"x", "y", "z"}));
         QCOMPARE(body.series.size(), std::size_t(2));
@@ -89,10 +87,8 @@ private Q_SLOTS:
     void heatmap_ordersGivenBuckets()
     {
         Frame frame;
-        frame.fields = {field("Time", Column::times({start, start + 1000})), field("+Inf", numbers({0, 9})),
-                        field("10", numbers({5, none})), field("2", numbers({1, 2}))};
-        const PanelFixture panel(
-            R"json({"type":"heatmap","options":{"yAxis":{"unit":"s"},"color":{"mode":"scheme","scheme":"Oranges","exponent":0.5,"scale":"exponential"}}})json");
+        frame.fields = {field("Time", Column::times({start, start + 1000})), field("+Inf", numbers({0, 9})), field("10", numbers({5, none})), field("2", numbers({1, 2}))};
+        const PanelFixture panel(R"json({"type":"heatmap","options":{"yAxis":{"unit":"s"},"color":{"mode":"scheme","scheme":"Oranges","exponent":0.5,"scale":"exponential"}}})json");
         const auto body = bodyOf<view::HeatmapBody>(panel.view({frame}));
         QCOMPARE(body.y.size(), std::size_t(3));
         QCOMPARE(body.y[0].text, std::string("2 s"));
@@ -109,8 +105,7 @@ private Q_SLOTS:
 
     void heatmap_countsByItself()
     {
-        const PanelFixture panel(
-            R"json({"type":"heatmap","options":{"calculate":true,"calculation":{"xBuckets":{"mode":"size","value":"30m"},"yBuckets":{"mode":"size","value":"10"}},"color":{"mode":"opacity","fill":"dark-orange"}}})json");
+        const PanelFixture panel(R"json({"type":"heatmap","options":{"calculate":true,"calculation":{"xBuckets":{"mode":"size","value":"30m"},"yBuckets":{"mode":"size","value":"10"}},"color":{"mode":"opacity","fill":"dark-orange"}}})json");
         const auto body = bodyOf<view::HeatmapBody>(panel.view({series("a", {1, 2, 15}), series("b", {3, 29, none})}));
         QCOMPARE(body.y.size(), std::size_t(3));
         double total = 0;
@@ -122,8 +117,7 @@ private Q_SLOTS:
 
     void stateTimeline_mergesEqualNeighbours()
     {
-        const PanelFixture panel(
-            R"json({"type":"state-timeline","options":{"showValue":"never","rowHeight":0.8},"fieldConfig":{"defaults":{"mappings":[{"type":"value","options":{"1":{"text":"Up","color":"green"},"0":{"text":"Down","color":"red"}}}]}}})json");
+        const PanelFixture panel(R"json({"type":"state-timeline","options":{"showValue":"never","rowHeight":0.8},"fieldConfig":{"defaults":{"mappings":[{"type":"value","options":{"1":{"text":"Up","color":"green"},"0":{"text":"Down","color":"red"}}}]}}})json");
         const auto body = bodyOf<view::SpansBody>(panel.view({series("a", {1, 1, 0, none, 1})}));
         QCOMPARE(body.rows.size(), std::size_t(1));
         QCOMPARE(body.rows[0].spans.size(), std::size_t(3));
@@ -136,8 +130,7 @@ private Q_SLOTS:
 
     void statesOfPlainNumbers_areExplainedByTheirRanges()
     {
-        const PanelFixture panel(
-            R"json({"type":"status-history","fieldConfig":{"defaults":{"unit":"percent","thresholds":{"mode":"absolute","steps":[{"color":"green","value":null},{"color":"red","value":80}]}}}})json");
+        const PanelFixture panel(R"json({"type":"status-history","fieldConfig":{"defaults":{"unit":"percent","thresholds":{"mode":"absolute","steps":[{"color":"green","value":null},{"color":"red","value":80}]}}}})json");
         const auto body = bodyOf<view::SpansBody>(panel.view({series("a", {1, 2, 90})}));
         QCOMPARE(body.legendItems, (std::vector<view::LegendItem>{{"< 80%", "green"}, {"80%+", "red"}}));
     }
@@ -152,8 +145,8 @@ private Q_SLOTS:
     void logs_findTimeTextAndLevel()
     {
         Frame frame;
-        frame.fields = {field("labels", Column::strings({"{\"app\":\"x\",\"level\":\"warn\"}", "{}"})),
-                        field("Time", Column::times({start, start + 1})), field("Line", Column::strings({"hello", "an ERROR, no terror"}))};
+        frame.fields = {field("labels", Column::strings({"{\"app\":\"x\",\"level\":\"warn\"}", "{}"})), field("Time", Column::times({start, start + 1})),
+                        field("Line", Column::strings({"hello", "an ERROR, no terror"}))};
         const PanelFixture panel(R"json({"type":"logs","options":{"showTime":true,"sortOrder":"Descending","wrapLogMessage":true}})json");
         const auto body = bodyOf<view::LogsBody>(panel.view({frame}));
         QCOMPARE(body.lines[0].text, std::string("an ERROR, no terror"));
@@ -165,8 +158,7 @@ private Q_SLOTS:
 
     void lists_sayWhatToAskFor()
     {
-        const PanelFixture dashboards(
-            R"json({"type":"dashlist","options":{"showSearch":true,"showStarred":false,"maxItems":1e300,"query":"api","tags":["web"],"folderUID":"prod","includeVars":true}})json");
+        const PanelFixture dashboards(R"json({"type":"dashlist","options":{"showSearch":true,"showStarred":false,"maxItems":1e300,"query":"api","tags":["web"],"folderUID":"prod","includeVars":true}})json");
         const PanelView view = dashboards.view({});
         QCOMPARE(view.state, view::PanelState::Done);
         const auto body = bodyOf<view::ListBody>(view);
@@ -187,7 +179,8 @@ private Q_SLOTS:
              {R"({"type":"alertlist","options":{"maxItems":5,"dashboardAlerts":true,"stateFilter":{"firing":true,"normal":false}}})",
               R"({"type":"alertlist","limit":"5","onlyAlertsOnDashboard":true,"stateFilter":["alerting"]})"}) {
             const view::ListBody expected{.of = "alerts", .limit = 5, .states = {"firing"}, .ofDashboard = true, .order = "name"};
-            QVERIFY2(bodyOf<view::ListBody>(PanelFixture(json).view({})) == expected, json);
+            const auto dashboard = upgradeDashboard(std::string(R"({"panels":[)") + json + "]}").value();
+            QVERIFY2(bodyOf<view::ListBody>(buildPanelView(dashboard->panels.at(0), {}, PanelFixture::context())) == expected, json);
         }
     }
 
