@@ -11,7 +11,8 @@ const DAY = 86_400_000
 
 /** Messages that wait for a person: those of the last day that were given up, and all whose fate is unknown. */
 export function Undelivered(): JSX.Element | null {
-  const dead = useLive((signal) => listMessages({ state: 'dead', from: Date.now() - DAY }, signal), EVERY_MS).value
+  const givenUp = useLive((signal) => listMessages({ state: 'dead', from: Date.now() - DAY }, signal), EVERY_MS).value
+  const dead = givenUp && { ...givenUp, notifications: givenUp.notifications.filter((one) => one.kind !== 'test') } // its sender saw it fail
   const unsure = useLive((signal) => listMessages({ state: 'unknown' }, signal), EVERY_MS).value
   const kinds = [
     { state: 'dead', found: dead },
