@@ -124,6 +124,7 @@ Result<void> replaceAsPeople(NotificationDocument &document, NotificationDocumen
         if (auto readable = isStored ? Result<void>() : checkTemplate(u"template_files."_s + each.name, each.text); !readable)
             return readable;
     }
+    next.policies = withTrialOf(document, std::move(next.policies));
     next.policiesProvenance = document.policiesProvenance;
     keepMarksOf(document.muteTimings, next.muteTimings);
     keepMarksOf(document.templates, next.templates);
@@ -143,7 +144,6 @@ Result<void> NotificationsService::change(const Principal &caller, const Edit &e
     return m_store.change(caller.orgId, caller.login, [&](NotificationDocument &document) {
         const NotificationDocument before = document;
         return edit(document)
-            .map([&] { document.policies = withTrialOf(before, std::move(document.policies)); })
             .and_then([&] { return checkNotifications(document); })
             .and_then([&] { return also ? also(document) : Result<void>(); })
             .and_then([&] { return m_follow(caller, before, document); });
@@ -239,7 +239,7 @@ Result<void> NotificationsService::setPolicies(const Principal &caller, const No
 {
     return change(caller, [&](NotificationDocument &document) {
         return checkProvenance(document.policiesProvenance, way, u"the tree of notification policies"_s).map([&] {
-            document.policies = policies;
+            document.policies = withTrialOf(document, policies);
             document.policiesProvenance = provenanceOf(way);
         });
     });
@@ -252,7 +252,7 @@ Result<void> NotificationsService::resetPolicies(const Principal &caller, Change
             NotificationDocument standard = defaultNotifications();
             if (!document.contactPoint(defaultContactPoint))
                 document.contactPoints.push_back(std::move(standard.contactPoints.front()));
-            document.policies = std::move(standard.policies);
+            document.policies = withTrialOf(document, std::move(standard.policies));
             document.policiesProvenance.clear();
         });
     });
@@ -354,6 +354,7 @@ Result<void> NotificationsService::resetAll(const Principal &caller)
 {
     return change(caller, [&](NotificationDocument &document) {
         NotificationDocument standard = defaultNotifications();
+        standard.policies = withTrialOf(document, std::move(standard.policies));
         return checkMarked(document, standard).map([&] { document = std::move(standard); });
     });
 }

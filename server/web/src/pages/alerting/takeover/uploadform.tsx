@@ -50,8 +50,8 @@ type Props<T> = {
 export function UploadForm<T>({ title, about, act, run, onDone, children }: Props<T>): JSX.Element {
   const [files, setFiles] = useState<Files>([])
   const [pasted, setPasted] = useState('')
-  const sources = sourceChoices().filter((one) => languageOf(sourceOf(one.value).type) === 'expr')
-  const [datasourceUid, setSource] = useState((sources.find((one) => sourceOf(one.value).type === 'prometheus') ?? sources[0])?.value ?? '')
+  const sources = sourceChoices().filter((one) => languageOf(sourceOf(one.value).type) === 'expr' && one.value !== 'self')
+  const [datasourceUid, setSource] = useState(sources.find((one) => sourceOf(one.value).type === 'prometheus')?.value ?? '')
   const [folderUid, setFolder] = useState('')
   const [folders, { busy, error, send }] = [useFolders(), useSending()]
   const upload = {
@@ -77,7 +77,12 @@ export function UploadForm<T>({ title, about, act, run, onDone, children }: Prop
             <FileChips value={files} onValue={setFiles} />
             <AreaField label={t('alerting.pasted')} rows={6} value={pasted} onValue={setPasted} />
             <div class="alert-fields">
-              <SelectField label={t('explore.source')} value={datasourceUid} onValue={setSource} options={sources} />
+              <SelectField
+                label={t('explore.source')}
+                value={datasourceUid}
+                onValue={setSource}
+                options={orElse(t('alerting.default'), sources)}
+              />
               <SelectField
                 label={t('alerting.folder')}
                 value={folderUid}
