@@ -37,6 +37,13 @@ async function readAll(chosen: File[]): Promise<Result<Files>> {
   return read.find((one) => !one.ok) ?? ok(read.flatMap((one) => (one.ok ? [one.value] : [])))
 }
 
+/** Those that imported rules may ask. Files without rules need none. */
+const ruleSources = (): ReturnType<typeof orElse> =>
+  orElse(
+    t('alerting.default'),
+    sourceChoices().filter((one) => languageOf(sourceOf(one.value).type) === 'expr' && one.value !== 'self'),
+  )
+
 type Props<T> = {
   title: string
   about: string
@@ -50,8 +57,8 @@ type Props<T> = {
 export function UploadForm<T>({ title, about, act, run, onDone, children }: Props<T>): JSX.Element {
   const [files, setFiles] = useState<Files>([])
   const [pasted, setPasted] = useState('')
-  const sources = sourceChoices().filter((one) => languageOf(sourceOf(one.value).type) === 'expr' && one.value !== 'self')
-  const [datasourceUid, setSource] = useState(sources.find((one) => sourceOf(one.value).type === 'prometheus')?.value ?? '')
+  const sources = ruleSources()
+  const [datasourceUid, setSource] = useState(sources.find((one) => one.value && sourceOf(one.value).type === 'prometheus')?.value ?? '')
   const [folderUid, setFolder] = useState('')
   const [folders, { busy, error, send }] = [useFolders(), useSending()]
   const upload = {
@@ -77,12 +84,7 @@ export function UploadForm<T>({ title, about, act, run, onDone, children }: Prop
             <FileChips value={files} onValue={setFiles} />
             <AreaField label={t('alerting.pasted')} rows={6} value={pasted} onValue={setPasted} />
             <div class="alert-fields">
-              <SelectField
-                label={t('explore.source')}
-                value={datasourceUid}
-                onValue={setSource}
-                options={orElse(t('alerting.default'), sources)}
-              />
+              <SelectField label={t('explore.source')} value={datasourceUid} onValue={setSource} options={sources} />
               <SelectField
                 label={t('alerting.folder')}
                 value={folderUid}
