@@ -10,7 +10,7 @@ import { toast } from '../../ui/toast'
 import { useLive } from '../../ui/uselive'
 import { SecondsField } from './forms/fields'
 import { MatcherFields } from './forms/repeated'
-import { FormDialog, refusal } from './forms/saving'
+import { FormDialog, refusal } from '../../ui/saving'
 import { fits, isTooWide, matcherOf, namedMatchers } from './matchers'
 import { Labels } from './parts'
 

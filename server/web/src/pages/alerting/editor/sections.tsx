@@ -14,7 +14,7 @@ import { orElse, pointChoices, sourceChoices, sourceOf, useFolders, useRouting }
 import { durationOf, secondsOf } from '../forms/durations'
 import { DurationField, NumberField, PickField, SecondsField, wordedChoices, type Edits } from '../forms/fields'
 import { PairFields, Repeated } from '../forms/repeated'
-import { FormDialog } from '../forms/saving'
+import { FormDialog } from '../../../ui/saving'
 import { Switch } from '../parts'
 import { GroupingFields } from '../routing/grouping'
 import { MessageFields } from './messagefields'

@@ -4,7 +4,7 @@ import type { Result } from '../../../api/result'
 import { may } from '../../../app/session'
 import { t } from '../../../ui/i18n'
 import type { Live } from '../../../ui/uselive'
-import { refusal } from '../forms/saving'
+import { refusal } from '../../../ui/saving'
 
 export const mayRoute = (): boolean => may('alert.notifications:write')
 

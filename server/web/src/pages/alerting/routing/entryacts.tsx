@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import type { Result } from '../../../api/result'
 import { Button } from '../../../ui/button'
 import { t } from '../../../ui/i18n'
-import { askToDelete, told } from '../forms/saving'
+import { askToDelete, told } from '../../../ui/saving'
 import { Provisioned } from '../parts'
 import { mayRoute } from './configedit'
 

@@ -11,7 +11,7 @@ import { toast } from '../../../ui/toast'
 import { orElse } from '../forms/choices'
 import { AreaField, DurationField, JsonField, PickField, plainChoices, type Edits } from '../forms/fields'
 import { Repeated } from '../forms/repeated'
-import { FormDialog, FormError, useSending } from '../forms/saving'
+import { FormDialog, FormError, useSending } from '../../../ui/saving'
 import { nameError } from './configedit'
 import { settingAt, withSettingAt } from './settingpaths'
 

@@ -8,7 +8,7 @@ import { SelectField } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
 import { ruleAddress } from '../addresses'
 import { orElse, useFolders } from '../forms/choices'
-import { askToDelete, FormDialog, told } from '../forms/saving'
+import { askToDelete, FormDialog, told } from '../../../ui/saving'
 import type { PartProps } from '../page'
 import { actsColumn, Moment, NotYet, Rows, useList } from '../parts'
 

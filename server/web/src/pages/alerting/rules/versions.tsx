@@ -5,7 +5,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { t } from '../../../ui/i18n'
 import type { Data } from '../../../ui/usedata'
-import { told } from '../forms/saving'
+import { told } from '../../../ui/saving'
 import { actsColumn, Answered, Moment, Rows } from '../parts'
 
 type Props = { uid: string; versions: Data<Revision[]>; canEdit: boolean; onRestored: () => void }

@@ -1,7 +1,7 @@
 // What follows typing: questions that wait for a pause, and drafts that outlive a look at another page.
 import { useEffect, useState } from 'preact/hooks'
-import type { Result } from '../../../api/result'
-import { useData, type Data } from '../../../ui/usedata'
+import type { Result } from '../api/result'
+import { useData, type Data } from './usedata'
 
 const PAUSE_MS = 400
 

@@ -1,14 +1,14 @@
 // How forms and buttons send, and say what came of it.
 import type { ComponentChildren, JSX } from 'preact'
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { fail, type ApiError, type Result } from '../../../api/result'
-import { ask } from '../../../ui/ask'
-import { Button } from '../../../ui/button'
-import { Dialog } from '../../../ui/dialog'
-import { errorSentence } from '../../../ui/errors'
-import { Glyph } from '../../../ui/glyph'
-import { t } from '../../../ui/i18n'
-import { toast } from '../../../ui/toast'
+import { fail, type ApiError, type Result } from '../api/result'
+import { ask } from './ask'
+import { Button } from './button'
+import { Dialog } from './dialog'
+import { errorSentence } from './errors'
+import { Glyph } from './glyph'
+import { t } from './i18n'
+import { toast } from './toast'
 
 export const refusal = (message: string): Result<never> => fail({ kind: 'refused', status: 0, message })
 
@@ -101,7 +101,7 @@ export function FormDialog<T>({
   return (
     <Dialog
       wide={!narrow}
-      class="alert-dialog"
+      class="form-dialog"
       title={title}
       onClose={() => void leave()}
       buttons={
