@@ -182,6 +182,17 @@ template<>
 inline constexpr auto members<view::Tooltip> =
     std::tuple{member("mode", &view::Tooltip::mode, "single|multi|none"), member("sort", &view::Tooltip::sort, "none|asc|desc")};
 template<>
+inline constexpr auto members<view::Candles> = std::tuple{member("open", &view::Candles::open),
+                                                          member("high", &view::Candles::high),
+                                                          member("low", &view::Candles::low),
+                                                          member("close", &view::Candles::close),
+                                                          member("volume", &view::Candles::volume),
+                                                          member("style", &view::Candles::style, "candles|ohlcbars|none"),
+                                                          member("up", &view::Candles::up),
+                                                          member("down", &view::Candles::down),
+                                                          sparse("sincePrevious", &view::Candles::sincePrevious)};
+
+template<>
 inline constexpr auto members<view::TimeSeriesBody> = std::tuple{member("x", &view::TimeSeriesBody::x),
                                                                  member("range", &view::TimeSeriesBody::range),
                                                                  member("series", &view::TimeSeriesBody::series),
@@ -189,7 +200,8 @@ inline constexpr auto members<view::TimeSeriesBody> = std::tuple{member("x", &vi
                                                                  sparse("thresholds", &view::TimeSeriesBody::thresholds),
                                                                  member("legend", &view::TimeSeriesBody::legend),
                                                                  member("tooltip", &view::TimeSeriesBody::tooltip),
-                                                                 sparse("timeRegions", &view::TimeSeriesBody::timeRegions)};
+                                                                 sparse("timeRegions", &view::TimeSeriesBody::timeRegions),
+                                                                 member("candles", &view::TimeSeriesBody::candles)};
 template<>
 inline constexpr auto members<view::Spark> = std::tuple{member("x", &view::Spark::x), drawn(member("values", &view::Spark::values))};
 template<>
@@ -232,7 +244,7 @@ template<>
 inline constexpr auto members<view::Cell> =
     std::tuple{sparse("t", &view::Cell::text),       sparse("v", &view::Cell::value), sparse("c", &view::Cell::colour),
                sparse("b", &view::Cell::background), member("g", &view::Cell::ratio), drawn(sparse("s", &view::Cell::spark)),
-               sparse("l", &view::Cell::links)};
+               sparse("l", &view::Cell::links),      member("n", &view::Cell::nested)};
 template<>
 inline constexpr auto members<view::TableSort> =
     std::tuple{member("column", &view::TableSort::column), member("desc", &view::TableSort::desc)};
@@ -245,7 +257,8 @@ inline constexpr auto members<view::TableBody> = std::tuple{member("columns", &v
                                                             member("showHeader", &view::TableBody::showHeader),
                                                             sparse("cellHeight", &view::TableBody::cellHeight, "sm|md|lg"),
                                                             sparse("pagination", &view::TableBody::pagination),
-                                                            sparse("frames", &view::TableBody::frames)};
+                                                            sparse("frames", &view::TableBody::frames),
+                                                            sparse("nested", &view::TableBody::nested)};
 template<>
 inline constexpr auto members<view::Slice> =
     std::tuple{member("name", &view::Slice::name),   member("number", &view::Slice::number), member("text", &view::Slice::text),
@@ -336,6 +349,99 @@ inline constexpr auto members<view::ListBody> =
                sparse("groupBy", &view::ListBody::groupBy),
                sparse("countOnly", &view::ListBody::countOnly)};
 template<>
+inline constexpr auto members<view::TrendBody> =
+    std::tuple{member("chart", &view::TrendBody::chart), drawn(member("x", &view::TrendBody::x)), member("axis", &view::TrendBody::axis)};
+
+template<>
+inline constexpr auto members<view::MarkLayer> =
+    std::tuple{member("name", &view::MarkLayer::name),
+               member("colour", &view::MarkLayer::colour),
+               sparse("axis", &view::MarkLayer::axis),
+               drawn(member("x", &view::MarkLayer::x)),
+               drawn(member("y", &view::MarkLayer::y)),
+               drawn(member("sizes", &view::MarkLayer::sizes)),
+               sparse("colours", &view::MarkLayer::colours),
+               sparse("labels", &view::MarkLayer::labels),
+               member("shape", &view::MarkLayer::shape, "circle|square|triangle|star|cross|x|heat|none"),
+               member("fill", &view::MarkLayer::fill),
+               sparse("line", &view::MarkLayer::line),
+               sparse("dash", &view::MarkLayer::dash),
+               sparse("hidden", &view::MarkLayer::hidden),
+               sparse("legend", &view::MarkLayer::legend),
+               sparse("key", &view::MarkLayer::key)};
+
+template<>
+inline constexpr auto members<view::XyBody> =
+    std::tuple{member("layers", &view::XyBody::layers), member("x", &view::XyBody::x), member("axes", &view::XyBody::axes),
+               member("legend", &view::XyBody::legend), member("data", &view::XyBody::data)};
+
+template<>
+inline constexpr auto members<view::MapBody> =
+    std::tuple{member("layers", &view::MapBody::layers),     member("longitude", &view::MapBody::longitude),
+               member("latitude", &view::MapBody::latitude), member("zoom", &view::MapBody::zoom),
+               member("showZoom", &view::MapBody::showZoom), member("data", &view::MapBody::data)};
+
+template<>
+inline constexpr auto members<view::GraphArc> =
+    std::tuple{member("ratio", &view::GraphArc::ratio), member("colour", &view::GraphArc::colour)};
+
+template<>
+inline constexpr auto members<view::GraphNode> = std::tuple{member("x", &view::GraphNode::x),
+                                                            member("y", &view::GraphNode::y),
+                                                            member("radius", &view::GraphNode::radius),
+                                                            member("title", &view::GraphNode::title),
+                                                            sparse("subtitle", &view::GraphNode::subtitle),
+                                                            sparse("stats", &view::GraphNode::stats),
+                                                            member("colour", &view::GraphNode::colour),
+                                                            sparse("arcs", &view::GraphNode::arcs),
+                                                            sparse("highlighted", &view::GraphNode::highlighted)};
+
+template<>
+inline constexpr auto members<view::GraphEdge> =
+    std::tuple{member("source", &view::GraphEdge::source), member("target", &view::GraphEdge::target),
+               sparse("text", &view::GraphEdge::text),     sparse("colour", &view::GraphEdge::colour),
+               member("width", &view::GraphEdge::width),   sparse("dashed", &view::GraphEdge::dashed)};
+
+template<>
+inline constexpr auto members<view::GraphBody> =
+    std::tuple{member("nodes", &view::GraphBody::nodes), member("edges", &view::GraphBody::edges), member("key", &view::GraphBody::key),
+               member("data", &view::GraphBody::data)};
+
+template<>
+inline constexpr auto members<view::CanvasLength> =
+    std::tuple{member("pixels", &view::CanvasLength::pixels), member("share", &view::CanvasLength::share)};
+
+template<>
+inline constexpr auto members<view::CanvasPoint> = std::tuple{member("x", &view::CanvasPoint::x), member("y", &view::CanvasPoint::y)};
+
+template<>
+inline constexpr auto members<view::CanvasElement> =
+    std::tuple{member("shape", &view::CanvasElement::shape, "rectangle|ellipse|triangle|parallelogram|cloud|server"),
+               member("from", &view::CanvasElement::from),
+               member("to", &view::CanvasElement::to),
+               sparse("rotation", &view::CanvasElement::rotation),
+               member("background", &view::CanvasElement::background),
+               member("border", &view::CanvasElement::border),
+               member("borderWidth", &view::CanvasElement::borderWidth),
+               member("radius", &view::CanvasElement::radius),
+               sparse("text", &view::CanvasElement::text),
+               sparse("colour", &view::CanvasElement::colour),
+               member("size", &view::CanvasElement::size),
+               member("align", &view::CanvasElement::align, "left|center|right"),
+               member("valign", &view::CanvasElement::valign, "top|middle|bottom")};
+
+template<>
+inline constexpr auto members<view::CanvasConnection> =
+    std::tuple{member("points", &view::CanvasConnection::points), member("colour", &view::CanvasConnection::colour),
+               member("width", &view::CanvasConnection::width), sparse("dashed", &view::CanvasConnection::dashed),
+               member("direction", &view::CanvasConnection::direction, "forward|reverse|both|none")};
+
+template<>
+inline constexpr auto members<view::CanvasBody> =
+    std::tuple{member("elements", &view::CanvasBody::elements), member("connections", &view::CanvasBody::connections),
+               member("background", &view::CanvasBody::background), member("data", &view::CanvasBody::data)};
+
+template<>
 inline constexpr auto members<view::PanelError> =
     std::tuple{member("messageId", &view::PanelError::messageId), member("message", &view::PanelError::message),
                sparse("hint", &view::PanelError::hint), sparse("refId", &view::PanelError::refId)};
@@ -346,18 +452,19 @@ inline constexpr auto members<view::QueryInfo> =
                member("points", &view::QueryInfo::points),        sparse("sourceUid", &view::QueryInfo::sourceUid),
                sparse("expression", &view::QueryInfo::expression)};
 template<>
-inline constexpr auto members<PanelView> = std::tuple{
-    member("type", &PanelView::type),
-    member("state", &PanelView::state),
-    member("title", &PanelView::title),
-    sparse("description", &PanelView::description),
-    sparse("links", &PanelView::links),
-    sparse("notices", &PanelView::notices),
-    member("error", &PanelView::error),
-    sparse("queries", &PanelView::queries),
-    member("count", &PanelView::count),
-    sparse("timeInfo", &PanelView::timeInfo),
-    sparse("noValue", &PanelView::noValue),
-    alternatives(&PanelView::body, "timeseries", "stats", "table", "slices", "heatmap", "bars", "spans", "logs", "text", "list")};
+inline constexpr auto members<PanelView> =
+    std::tuple{member("type", &PanelView::type),
+               member("state", &PanelView::state),
+               member("title", &PanelView::title),
+               sparse("description", &PanelView::description),
+               sparse("links", &PanelView::links),
+               sparse("notices", &PanelView::notices),
+               member("error", &PanelView::error),
+               sparse("queries", &PanelView::queries),
+               member("count", &PanelView::count),
+               sparse("timeInfo", &PanelView::timeInfo),
+               sparse("noValue", &PanelView::noValue),
+               alternatives(&PanelView::body, "timeseries", "stats", "table", "slices", "heatmap", "bars", "spans", "logs", "text", "list",
+                            "trend", "xy", "map", "graph", "canvas")};
 
 } // namespace mdash

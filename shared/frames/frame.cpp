@@ -92,6 +92,8 @@ void Column::appendNull()
 
 void Column::appendFrom(const Column &other, std::size_t row)
 {
+    if (other.nested(row))
+        setNested(size(), (*other.m_nested)[row]);
     if (other.isNull(row)) {
         appendNull();
         return;
@@ -102,6 +104,21 @@ void Column::appendFrom(const Column &other, std::size_t row)
             values.push_back(std::get<Values>(*other.m_data)[row]);
         },
         writable());
+}
+
+const Frame *Column::nested(std::size_t row) const
+{
+    return m_nested && row < m_nested->size() ? (*m_nested)[row].get() : nullptr;
+}
+
+void Column::setNested(std::size_t row, std::shared_ptr<const Frame> frame)
+{
+    using Nested = decltype(m_nested)::element_type;
+    if (m_nested.use_count() != 1)
+        m_nested = m_nested ? std::make_shared<Nested>(*m_nested) : std::make_shared<Nested>();
+    if (row >= m_nested->size())
+        m_nested->resize(row + 1);
+    (*m_nested)[row] = std::move(frame);
 }
 
 void Column::reserve(std::size_t rows)

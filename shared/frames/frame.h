@@ -16,6 +16,8 @@ enum class FieldType { Time, Number, String, Boolean };
 
 using Labels = std::map<std::string, std::string>;
 
+struct Frame;
+
 /// The values of one field. Copies share the data until one of them is written (copy on write), so stages may copy freely.
 /// Times are epoch milliseconds. A number may be NaN or infinite, which is not the same as missing.
 class Column
@@ -57,6 +59,10 @@ public:
     /// The value as a number: numbers as they are, times as ms, booleans as 0 or 1, strings if they are a number; else nullopt.
     [[nodiscard]] std::optional<double> asNumber(std::size_t row) const;
 
+    /// The rows that a value sums up: the series of a sparkline, or a nested table; else nullptr. They follow it through appendFrom().
+    [[nodiscard]] const Frame *nested(std::size_t row) const;
+    void setNested(std::size_t row, std::shared_ptr<const Frame> frame);
+
     friend bool operator==(const Column &a, const Column &b);
 
 private:
@@ -65,6 +71,7 @@ private:
 
     std::shared_ptr<Data> m_data;
     std::shared_ptr<std::vector<std::uint8_t>> m_missing; // 1 = null; absent = no nulls
+    std::shared_ptr<std::vector<std::shared_ptr<const Frame>>> m_nested;
 };
 
 /// What a data source says about a field. The dashboard's own field options are resolved later, in shared/panels.
