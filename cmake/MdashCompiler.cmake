@@ -18,8 +18,14 @@ find_program(MDASH_MOLD mold)
 
 add_library(mdash_options INTERFACE)
 target_compile_options(mdash_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual
-    -Wcast-align -Wduplicated-cond -Wlogical-op -Wnull-dereference -Wformat=2 -Wno-missing-field-initializers -Werror -fpch-preprocess
+    -Wcast-align -Wnull-dereference -Wformat=2 -Wno-missing-field-initializers -Werror
     -fstack-protector-strong -fstack-clash-protection -fcf-protection)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    target_compile_options(mdash_options INTERFACE -Wduplicated-cond -Wlogical-op -fpch-preprocess)
+else()
+    target_compile_options(mdash_options INTERFACE -Wno-unknown-warning-option -Wno-gnu-zero-variadic-macro-arguments # Qt's logging
+        "SHELL:-Xclang -fno-pch-timestamp")
+endif()
 target_compile_definitions(mdash_options INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS
     QT_DISABLE_DEPRECATED_BEFORE=0x060400 _GLIBCXX_ASSERTIONS)
 target_link_options(mdash_options INTERFACE -Wl,-z,relro,-z,now)

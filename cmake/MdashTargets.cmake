@@ -50,6 +50,18 @@ function(mdash_batches out name)
     set(${out} ${alone} ${batches} PARENT_SCOPE)
 endfunction()
 
+# mdash_precompile(<headers>…): the precompiled header of mdash_base, which all targets share. Clang's names the folder that it was made in,
+# so each build makes its own, and the compiler cache knows it by a checksum that is equal for all.
+function(mdash_precompile)
+    target_precompile_headers(mdash_base PRIVATE ${ARGN})
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+        set(header ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/mdash_base.dir/cmake_pch.hxx)
+        string(MD5 folder ${CMAKE_BINARY_DIR})
+        set_source_files_properties(${header}.cxx PROPERTIES COMPILE_FLAGS -frandom-seed=${folder})
+        file(WRITE ${header}.pch.sum "${ARGN} ${Qt6_VERSION} ${simdjson_VERSION}")
+    endif()
+endfunction()
+
 # mdash_add_library(<name> SOURCES … LINKS …): a static library with our options and the shared precompiled header.
 function(mdash_add_library name)
     cmake_parse_arguments(ARG "" "" "SOURCES;LINKS;PRIVATE_LINKS" ${ARGN})

@@ -3,6 +3,6 @@ mdash_add_library(mdash_base
             textfile.cpp timeformat.cpp timestamp.cpp timerange.cpp
     LINKS Qt6::Core simdjson::simdjson tl::expected
     PRIVATE_LINKS pcre2-8)
-target_precompile_headers(mdash_base PRIVATE
-    <QByteArray> <QHash> <QString> <QStringList> <QVariant> <algorithm> <chrono> <functional> <map> <memory> <optional>
-    <string> <string_view> <unordered_map> <utility> <variant> <vector> <tl/expected.hpp> <simdjson.h>)
+mdash_precompile(<QByteArray> <QDateTime> <QFuture> <QHash> <QLoggingCategory> <QMap> <QPromise> <QSet> <QString> <QStringList> <QTimeZone>
+    <QUrl> <QVariant> <algorithm> <chrono> <condition_variable> <deque> <functional> <map> <memory> <mutex> <optional> <ranges> <set> <span>
+    <string> <string_view> <thread> <unordered_map> <utility> <variant> <vector> <tl/expected.hpp> <simdjson.h>)
