@@ -32,6 +32,8 @@ struct ViewRequest
     std::map<std::string, bool> rows; // by id: those that the viewer opened or closed against what is saved
     bool inspect = false;
     bool panelsOnly = false; // leave out the dashboard and variable lines: a refresh or a later part of the same page
+    bool reuse = false; // previews: what was asked before over the same range is not asked again
+    bool stages = false; // previews: with the data before and after each transformation
 };
 
 struct RawRange
@@ -177,6 +179,8 @@ inline constexpr auto members<view::ViewRequest> = std::tuple{member("from", &vi
                                                               member("window", &view::ViewRequest::window),
                                                               sparse("rows", &view::ViewRequest::rows),
                                                               sparse("inspect", &view::ViewRequest::inspect),
+                                                              sparse("reuse", &view::ViewRequest::reuse),
+                                                              sparse("stages", &view::ViewRequest::stages),
                                                               sparse("panelsOnly", &view::ViewRequest::panelsOnly)};
 template<>
 inline constexpr auto members<view::RawRange> = std::tuple{member("from", &view::RawRange::from), member("to", &view::RawRange::to)};

@@ -14,6 +14,7 @@ namespace mdash {
 /// What a save knows while it resolves what the client meant, in the order in which clients expect the refusals.
 struct DashboardsService::Draft
 {
+    JsonValue model;
     QString title, uid;
     bool hasAlerts = false;
     QStringList tags;
@@ -96,6 +97,7 @@ Result<SavedDashboard> DashboardsService::save(const Principal &caller, const Sa
     if (const auto readable = checkTypes(model); !readable)
         return tl::unexpected(readable.error());
     Draft draft;
+    draft.model = model;
     draft.title = model["title"].text().trimmed();
     draft.uid = model["uid"].text();
     draft.id = idOf(model);
@@ -134,6 +136,10 @@ Result<SavedDashboard> DashboardsService::saveInTransaction(const Principal &cal
                     .and_then([&] { return write(caller, command, draft, *seq); });
     if (done && m_alerts && (draft.hasAlerts || (draft.existing && draft.existing->hasAlerts)))
         done = m_alerts->follow(transaction, caller.orgId, draft.entry, command.model, caller.login);
+    for (DashboardObserver *observer : m_observers)
+        done = done.and_then([&] { return observer->saved(transaction, caller, draft.entry, draft.model); });
+    if (done && command.beforeCommit)
+        done = command.beforeCommit(transaction, draft.entry);
     if (!done)
         return tl::unexpected(done.error());
     transaction.publish(u"dashboard"_s, draft.entry.uid);

@@ -5,6 +5,7 @@
 #include "features/content/foldersstore.h"
 #include "features/dashboards/dashboardalerts.h"
 #include "features/dashboards/dashboardmemory.h"
+#include "features/dashboards/dashboardobserver.h"
 #include "features/people/loginnamesstore.h"
 #include "features/permissions/permissionsservice.h"
 
@@ -28,6 +29,8 @@ struct SaveDashboard
     bool overwrite = false;
     int restoredFrom = 0;
     bool isProvisioning = false; // by a file of ours: rights and read-only do not count
+    /// The last step in the save's transaction, which an error undoes. Called again if the transaction is.
+    std::function<Result<void>(Transaction &, const DashboardEntry &)> beforeCommit{};
 };
 
 struct SavedDashboard
@@ -52,6 +55,7 @@ public:
     DashboardsService(Database &database, DashboardsStore &dashboards, FoldersStore &folders, ContentStore &content,
                       PermissionsService &permissions, DashboardMemory &memory, DashboardSettings settings);
     void add(DashboardAlerts &alerts) { m_alerts = &alerts; }
+    void add(DashboardObserver &observer) { m_observers.push_back(&observer); }
 
     /// While the database does not answer, callers whose session was checked just before get what they last saw here.
     [[nodiscard]] Result<DashboardView> get(const Principal &caller, const QString &uid);
@@ -98,6 +102,7 @@ private:
     LoginNamesStore m_logins{m_database};
     DashboardSettings m_settings;
     DashboardAlerts *m_alerts = nullptr;
+    std::vector<DashboardObserver *> m_observers;
 };
 
 } // namespace mdash

@@ -87,6 +87,8 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
     }
     request.inspect = json["inspect"].boolean();
     request.panelsOnly = json["panelsOnly"].boolean();
+    request.reuse = json["reuse"].boolean();
+    request.stages = json["stages"].boolean();
     return request;
 }
 

@@ -36,6 +36,8 @@ struct ViewRequest
     std::map<qint64, bool> openRows;
     bool inspect = false;
     bool panelsOnly = false;
+    bool reuse = false;
+    bool stages = false;
 };
 
 /// Fails with InvalidInput that names the member, what it is and what was expected; at most 500 panels.
