@@ -20,6 +20,7 @@
 #include "features/nodes/nodesfeature.h"
 #include "features/panels/panelsfeature.h"
 #include "features/passwordresets/passwordresetsfeature.h"
+#include "features/playlists/playlistsfeature.h"
 #include "features/provisioning/provisioningfeature.h"
 #include "features/queryhistory/queryhistoryfeature.h"
 #include "features/shorturls/shorturlsfeature.h"
@@ -41,11 +42,11 @@ struct NodeFeatureParts final
 struct WorkerFeatureParts final
     : PartList<WorkerBase, NodeFeatureParts, SecretsWorker, QuotasWorker, PeopleWorker, OrganisationsWorker, UsersWorker, TeamsWorker,
                SessionsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker, PermissionsWorker, ServiceAccountsWorker,
-               ContentWorker, FoldersWorker, DashboardsWorker, SearchWorker, AccessControlWorker, StarsWorker, ShortUrlsWorker,
-               DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker,
-               AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker,
-               RehearsalWorker, PanelsWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertTrialWorker,
-               IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, FrontendWorker>
+               ContentWorker, FoldersWorker, DashboardsWorker, SearchWorker, AccessControlWorker, StarsWorker, PlaylistsWorker,
+               ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker,
+               EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker,
+               AlertHistoryWorker, RehearsalWorker, PanelsWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker,
+               AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, FrontendWorker>
 {
     using PartList::PartList;
 };

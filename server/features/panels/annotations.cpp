@@ -52,23 +52,6 @@ std::vector<std::string> tagsOf(std::string_view keys, const Labels &labels)
     return tags;
 }
 
-/// The panels that an annotation shows on, if not all.
-std::vector<qint64> panelsOf(const AnnotationModel &annotation, const DashboardModel &dashboard)
-{
-    if (!annotation.excludesPanels)
-        return annotation.panels;
-    std::vector<qint64> shown;
-    const auto add = [&](const PanelModel &panel) {
-        if (!panel.isRow() && std::find(annotation.panels.begin(), annotation.panels.end(), panel.id) == annotation.panels.end())
-            shown.push_back(panel.id);
-    };
-    for (const PanelModel &panel : dashboard.panels) {
-        add(panel);
-        std::for_each(panel.panels.begin(), panel.panels.end(), add);
-    }
-    return shown;
-}
-
 AnnotationItem itemFor(const Labels &labels, const AnnotationModel &annotation)
 {
     AnnotationItem item;
@@ -102,6 +85,22 @@ void appendStretches(const Field &times, const Field &values, const AnnotationIt
 }
 
 } // namespace
+
+std::vector<qint64> panelsOf(const AnnotationModel &annotation, const DashboardModel &dashboard)
+{
+    if (!annotation.excludesPanels)
+        return annotation.panels;
+    std::vector<qint64> shown;
+    const auto add = [&](const PanelModel &panel) {
+        if (!panel.isRow() && std::find(annotation.panels.begin(), annotation.panels.end(), panel.id) == annotation.panels.end())
+            shown.push_back(panel.id);
+    };
+    for (const PanelModel &panel : dashboard.panels) {
+        add(panel);
+        std::for_each(panel.panels.begin(), panel.panels.end(), add);
+    }
+    return shown;
+}
 
 std::vector<PlannedAnnotation> planAnnotations(const DashboardModel &dashboard, const Scope &scope, const DataSourceList &sources, const TimeRange &range)
 {

@@ -25,6 +25,9 @@ struct PlannedAnnotation
     PlannedQuery planned;
 };
 
+/// The panels that an annotation shows on, if not all.
+[[nodiscard]] std::vector<qint64> panelsOf(const AnnotationModel &annotation, const DashboardModel &dashboard);
+
 /// The annotations of a dashboard that can be asked: those that are on and whose source speaks PromQL. @p scope has all variables.
 [[nodiscard]] std::vector<PlannedAnnotation> planAnnotations(const DashboardModel &dashboard, const Scope &scope, const DataSourceList &sources, const TimeRange &range);
 

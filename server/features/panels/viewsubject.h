@@ -1,11 +1,25 @@
 #pragma once
 
+#include "features/panels/annotations.h"
 #include "features/panels/modelcache.h"
 #include "features/panels/panelsources.h"
 #include "features/panels/viewrequest.h"
+#include "panels/layout.h"
 #include "panels/variables/builtins.h"
 
 namespace mdash {
+
+/// What sets snapshots, public dashboards and the views of members apart.
+struct ViewTerms
+{
+    bool isForVisitor = false; // who is told nothing of variables
+    bool asksSources = true;
+    bool showsAnnotations = true;
+    /// Annotations for which no data source is asked; the scope has all variables.
+    std::function<std::vector<AnnotationItem>(const Scope &)> storedAnnotations{};
+    /// Sees, and may change, what each panel is about to be drawn from.
+    std::function<void(const PanelInstance &, const Scope &, PanelPlan &, QueryResults &)> onAnswers{};
+};
 
 /// Who looks at what.
 struct ViewSubject
@@ -20,6 +34,7 @@ struct ViewSubject
     bool mayQuery = false; // may send query text, so that what he types is trusted
     QString orgName;       // if the dashboard names it
     std::vector<MissingSource> missingSources{};
+    ViewTerms terms{};
 };
 
 /// First day of the week of the dashboard, else of its reader, else Monday.

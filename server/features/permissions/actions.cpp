@@ -39,6 +39,7 @@ constexpr Action actions[] = {
     {"cluster:write", ServerAdmin, ""},
     {"dashboards.permissions:read", Admin, "dashboards:*", Right::Admin},
     {"dashboards.permissions:write", Admin, "dashboards:*", Right::Admin},
+    {"dashboards.public:write", Admin, "dashboards:*"},
     {"dashboards:create", Editor, "folders:*", Right::Edit},
     {"dashboards:delete", Editor, "dashboards:*", Right::Edit},
     {"dashboards:read", Viewer, "dashboards:*", Right::View},

@@ -1,0 +1,1 @@
+mdash_add_feature(STORE playlistsstore.cpp SERVICE playlistsservice.cpp ROUTES playlistsroutes.cpp)

@@ -1,0 +1,181 @@
+#include "features/playlists/playlistsroutes.h"
+
+#include "api/bodyreader.h"
+#include "features/content/slug.h"
+#include "platform/http/paging.h"
+
+#include <map>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+Result<Playlist> readPlaylistBody(const JsonDocument &document)
+{
+    BodyReader body(document.root());
+    Playlist playlist{0, body.text("uid"), body.requiredText("name"), body.text("interval"), {}, body.version("version")};
+    std::multimap<qint64, PlaylistItem> byOrder; // keeps equal ones as they came
+    for (const JsonValue &each : body.elements("items")) {
+        BodyReader item(each, u"items[%1]"_s.arg(byOrder.size()));
+        byOrder.emplace(item.integer("order"), PlaylistItem{item.text("type"), item.text("value"), item.text("title")});
+        if (const auto readable = item.done(); !readable)
+            return tl::unexpected(readable.error());
+    }
+    for (const auto &[order, item] : byOrder)
+        playlist.items.push_back(item);
+    return body.done().map([&] { return playlist; });
+}
+
+void writePlaylistItems(JsonWriter &json, const Playlist &playlist)
+{
+    json.beginArray();
+    for (int order = 1; const PlaylistItem &item : playlist.items) {
+        json.beginObject().member("id", order).member("playlistid", playlist.id).member("type", item.type).member("title", item.title);
+        json.member("value", item.value).member("order", order++).endObject();
+    }
+    json.endArray();
+}
+
+JsonWriter &beginPlaylist(JsonWriter &json, const Playlist &playlist)
+{
+    json.beginObject().member("id", playlist.id).member("uid", playlist.uid);
+    return json.member("name", playlist.name).member("interval", playlist.interval);
+}
+
+Response playlistAnswer(const Playlist &playlist)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        writePlaylistItems(beginPlaylist(json, playlist).member("version", playlist.version).key("items"), playlist);
+        json.endObject();
+    }));
+}
+
+Response playlistListAnswer(const std::vector<Playlist> &playlists, qint64 total)
+{
+    Response answer = Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginArray();
+        for (const Playlist &playlist : playlists)
+            beginPlaylist(json, playlist).endObject();
+        json.endArray();
+    }));
+    return answer.header("X-Total-Count", std::to_string(total));
+}
+
+/// Those of @p visible that the items name, in their order.
+std::vector<const SearchHit *> playedDashboards(const Playlist &playlist, const std::vector<SearchHit> &visible)
+{
+    QHash<std::pair<QString, QString>, std::vector<const SearchHit *>> named;
+    for (const SearchHit &hit : visible) {
+        named[{u"dashboard_by_uid"_s, hit.uid}].push_back(&hit);
+        named[{u"dashboard_by_id"_s, QString::number(hit.id)}].push_back(&hit);
+        for (const QString &tag : hit.tags)
+            named[{u"dashboard_by_tag"_s, tag}].push_back(&hit);
+    }
+    std::vector<const SearchHit *> played;
+    for (const PlaylistItem &item : playlist.items) {
+        if (std::ssize(played) < Paging::most)
+            std::ranges::copy(named[{item.type, item.value}], std::back_inserter(played));
+    }
+    return played;
+}
+
+} // namespace
+
+void PlaylistsRoutes::declare(Router &router)
+{
+    const Access reads = Access::to("playlists:read"), writes = Access::to("playlists:write");
+    router.add({Method::Get, "/api/playlists", reads, 0, handler(this, &PlaylistsRoutes::list)});
+    router.add({Method::Post, "/api/playlists", writes, 1_MiB, handler(this, &PlaylistsRoutes::create)});
+    router.add({Method::Get, "/api/playlists/:uid", reads, 0, handler(this, &PlaylistsRoutes::read)});
+    router.add({Method::Put, "/api/playlists/:uid", writes, 1_MiB, handler(this, &PlaylistsRoutes::update)});
+    router.add({Method::Delete, "/api/playlists/:uid", writes, 1_KiB, handler(this, &PlaylistsRoutes::remove)});
+    router.add({Method::Get, "/api/playlists/:uid/items", reads, 0, handler(this, &PlaylistsRoutes::items)});
+    router.add({Method::Get, "/api/playlists/:uid/dashboards", reads, 0, handler(this, &PlaylistsRoutes::dashboards)});
+}
+
+Result<Response> PlaylistsRoutes::list(const Request &request, const Principal &caller)
+{
+    if (const auto dashboard = request.query("dashboardUid"))
+        return naming(*dashboard, caller);
+    const Paging paging = Paging::of(request, request.queryInteger("limit", 0), Paging::most);
+    const QString text = request.query("query").value_or(QString());
+    return m_playlists.list(caller.orgId, text, paging.perPage, paging.offset()).and_then([&](const std::vector<Playlist> &found) {
+        return m_playlists.count(caller.orgId, text).map([&](qint64 total) { return playlistListAnswer(found, total); });
+    });
+}
+
+/// All that play the dashboard.
+Result<Response> PlaylistsRoutes::naming(const QString &dashboardUid, const Principal &caller)
+{
+    SearchQuery one;
+    one.folders = false;
+    one.dashboardUids << dashboardUid;
+    return m_search.search(caller, one).and_then([&](const std::vector<SearchHit> &hits) {
+        return m_playlists.list(caller.orgId, {}, Paging::unlimited, 0).map([&](std::vector<Playlist> all) {
+            std::erase_if(all, [&](const Playlist &each) { return playedDashboards(each, hits).empty(); });
+            return playlistListAnswer(all, std::ssize(all));
+        });
+    });
+}
+
+Result<Response> PlaylistsRoutes::read(const Request &request, const Principal &caller)
+{
+    return m_playlists.get(caller.orgId, request.param("uid")).map(playlistAnswer);
+}
+
+Result<Response> PlaylistsRoutes::items(const Request &request, const Principal &caller)
+{
+    return m_playlists.get(caller.orgId, request.param("uid")).map([](const Playlist &playlist) {
+        return Response::json(jsonBody([&](JsonWriter &json) { writePlaylistItems(json, playlist); }));
+    });
+}
+
+Result<Response> PlaylistsRoutes::dashboards(const Request &request, const Principal &caller)
+{
+    const auto playlist = m_playlists.get(caller.orgId, request.param("uid"));
+    if (!playlist)
+        return tl::unexpected(playlist.error());
+    SearchQuery all;
+    all.folders = false;
+    all.limit = Paging::unlimited;
+    return m_search.search(caller, all).map([&](const std::vector<SearchHit> &visible) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginArray();
+            for (int order = 1; const SearchHit *hit : playedDashboards(*playlist, visible)) {
+                json.beginObject().member("id", hit->id).member("uid", hit->uid).member("title", hit->title).member("slug", hit->slug);
+                json.member("uri", QString(u"db/"_s + hit->slug)).member("url", dashboardUrlOfSlug(m_subUrl, hit->uid, hit->slug));
+                json.member("order", order++).endObject();
+            }
+            json.endArray();
+        }));
+    });
+}
+
+Result<Response> PlaylistsRoutes::create(const Request &request, const Principal &caller)
+{
+    return request.json()
+        .and_then(readPlaylistBody)
+        .and_then([&](Playlist wanted) { return m_playlists.create(caller.orgId, std::move(wanted)); })
+        .map(playlistAnswer);
+}
+
+Result<Response> PlaylistsRoutes::update(const Request &request, const Principal &caller)
+{
+    return request.json()
+        .and_then(readPlaylistBody)
+        .and_then([&](Playlist wanted) {
+            wanted.uid = request.param("uid");
+            return m_playlists.update(caller.orgId, std::move(wanted));
+        })
+        .map(playlistAnswer);
+}
+
+Result<Response> PlaylistsRoutes::remove(const Request &request, const Principal &caller)
+{
+    return m_playlists.remove(caller.orgId, request.param("uid")).map([](const Playlist &) {
+        return Response::message("Playlist deleted");
+    });
+}
+
+} // namespace mdash

@@ -1,0 +1,100 @@
+#include "features/playlists/playlistsservice.h"
+
+#include "base/badrequest.h"
+#include "base/duration.h"
+#include "features/content/slug.h"
+#include "platform/crypto/random.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Also fills in the usual interval.
+Result<void> checkPlaylist(Playlist &playlist)
+{
+    constexpr qsizetype longestName = 255, longestInterval = 40, mostEntries = 5'000;
+    if (playlist.name.trimmed().isEmpty() || playlist.name.size() > longestName)
+        return badRequestData(u"name: expected 1 to %1 characters, got %2"_s.arg(longestName).arg(playlist.name.trimmed().size()));
+    if (playlist.interval.isEmpty())
+        playlist.interval = u"5m"_s;
+    if (playlist.interval.size() > longestInterval || parseDuration(playlist.interval.toStdString()).value_or(Millis()) < Millis(1'000))
+        return badRequestData(
+            u"interval: expected a duration from 1s on, such as 5m, got \"%1\""_s.arg(playlist.interval.left(longestInterval)));
+    if (std::ssize(playlist.items) > mostEntries)
+        return badRequestData(u"items: expected at most %1, got %2"_s.arg(mostEntries).arg(playlist.items.size()));
+    const QStringList types{u"dashboard_by_uid"_s, u"dashboard_by_tag"_s, u"dashboard_by_id"_s};
+    for (int index = 0; const PlaylistItem &item : playlist.items) {
+        // Clients may send items that have nothing but a title.
+        if (!item.type.isEmpty() && !types.contains(item.type))
+            return badRequestData(
+                u"items[%1].type: expected one of %2, got \"%3\""_s.arg(index).arg(types.join(u", "), item.type.left(40)));
+        ++index;
+    }
+    return {};
+}
+
+Result<Playlist> playlistIfWritten(bool isWritten, const Playlist &stored)
+{
+    if (!isWritten)
+        return fail(ErrorCode::PreconditionFailed, u"The playlist has been changed by someone else"_s, u"playlists.versionMismatch"_s);
+    return stored;
+}
+
+} // namespace
+
+Result<Playlist> PlaylistsService::get(OrgId orgId, const QString &uid)
+{
+    return m_store.find(orgId, uid).and_then([](std::optional<Playlist> found) -> Result<Playlist> {
+        if (!found)
+            return fail(ErrorCode::NotFound, u"Playlist not found"_s, u"playlists.notFound"_s);
+        return std::move(*found);
+    });
+}
+
+Result<Playlist> PlaylistsService::change(const std::function<Result<Playlist>()> &write, const BeforeCommit &beforeCommit)
+{
+    return m_database.transact([&](Transaction &transaction) {
+        return write().and_then([&](const Playlist &written) {
+            transaction.publish(u"playlist"_s, written.uid);
+            return (beforeCommit ? beforeCommit(written) : Result<void>()).map([&] { return written; });
+        });
+    });
+}
+
+Result<Playlist> PlaylistsService::create(OrgId orgId, Playlist wanted, const BeforeCommit &beforeCommit)
+{
+    if (wanted.uid.isEmpty())
+        wanted.uid = randomUid();
+    if (const auto problem = problemWithUid(wanted.uid))
+        return fail(ErrorCode::InvalidInput, *problem);
+    const auto write = [&]() -> Result<Playlist> {
+        const auto done = m_store.insert(orgId, wanted);
+        if (!done && done.error().code == ErrorCode::Conflict)
+            return fail(ErrorCode::Conflict, u"A playlist with the uid %1 already exists"_s.arg(wanted.uid));
+        return done.and_then([&] { return get(orgId, wanted.uid); });
+    };
+    return checkPlaylist(wanted).and_then([&] { return change(write, beforeCommit); });
+}
+
+Result<Playlist> PlaylistsService::update(OrgId orgId, Playlist wanted, const BeforeCommit &beforeCommit)
+{
+    const auto write = [&] {
+        return m_store.update(orgId, wanted).and_then([&](bool isWritten) {
+            return get(orgId, wanted.uid).and_then([&](const Playlist &stored) { return playlistIfWritten(isWritten, stored); });
+        });
+    };
+    return checkPlaylist(wanted).and_then([&] { return change(write, beforeCommit); });
+}
+
+Result<Playlist> PlaylistsService::remove(OrgId orgId, const QString &uid, int version, const BeforeCommit &beforeCommit)
+{
+    const auto write = [&] {
+        return get(orgId, uid).and_then([&](const Playlist &stored) {
+            return m_store.remove(orgId, uid, version).and_then([&](bool isWritten) { return playlistIfWritten(isWritten, stored); });
+        });
+    };
+    return change(write, beforeCommit);
+}
+
+} // namespace mdash

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "features/playlists/playlist.h"
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+/// Rows of playlist.
+class PlaylistsStore
+{
+public:
+    explicit PlaylistsStore(Database &database) : m_database(database) {}
+
+    [[nodiscard]] Result<std::vector<Playlist>> list(OrgId orgId, const QString &text, qint64 limit, qint64 offset);
+    [[nodiscard]] Result<qint64> count(OrgId orgId, const QString &text);
+    [[nodiscard]] Result<std::optional<Playlist>> find(OrgId orgId, const QString &uid);
+    Result<void> insert(OrgId orgId, const Playlist &playlist);
+    /// False if it is not there in its version; 0 stands for any.
+    Result<bool> update(OrgId orgId, const Playlist &playlist);
+    Result<bool> remove(OrgId orgId, const QString &uid, int version);
+
+private:
+    Database &m_database;
+};
+
+} // namespace mdash
