@@ -455,8 +455,6 @@ qtTrId("explore.notPermitted");
 qtTrId("explore.source");
 //% "Time range"
 qtTrId("explore.range");
-//% "Last %1"
-qtTrId("explore.last");
 //% "Own range"
 qtTrId("explore.custom");
 //% "Expected a time like now-6h before the end."
@@ -465,8 +463,6 @@ qtTrId("explore.rangeExpected");
 qtTrId("explore.zoomOut");
 //% "Query"
 qtTrId("explore.query");
-//% "Ctrl+Enter runs it."
-qtTrId("explore.queryHelp");
 //% "Run"
 qtTrId("explore.run");
 //% "Answer"
@@ -481,8 +477,6 @@ qtTrId("explore.table");
 //~ one %n series
 //~ other %n series
 qtTrId("explore.answered", n);
-//% "The first %1 of %2 series are shown."
-qtTrId("explore.cut");
 //% "Ask a data source"
 qtTrId("explore.ask");
 //% "Type a query and run it."
@@ -493,5 +487,3 @@ qtTrId("explore.nothing");
 qtTrId("explore.nothingDo");
 
 // explore, refused
-//% "The query was not answered"
-qtTrId("explore.refused");

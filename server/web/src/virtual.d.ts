@@ -17,3 +17,7 @@ declare module 'virtual:server-messages' {
   const texts: Record<string, string | string[]>
   export default texts
 }
+declare module 'virtual:unit-names' {
+  const units: [id: string, name: string, group: string][]
+  export default units
+}

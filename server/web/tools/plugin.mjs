@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { readCatalogue, shipped, usedIds } from './catalogue.mjs'
 import { iconMarkup, iconModule } from './icons.mjs'
 import { languagesOf, localeModule, pseudo } from './linguist.mjs'
-import { ICONS_FILE, TOKENS_FILE, TRANSLATIONS } from './paths.mjs'
+import { ICONS_FILE, TOKENS_FILE, TRANSLATIONS, UNITS_FILE } from './paths.mjs'
 import { readTokens, tokensCss, tokensModule } from './tokens.mjs'
 
 const SOURCES = join(import.meta.dirname, '../src')
@@ -36,6 +36,16 @@ function resources() {
       this.addWatchFile(TOKENS_FILE)
       return name.endsWith('.css') ? tokensCss(readTokens(TOKENS_FILE), command === 'build' ? usedProperties() : undefined) : tokensModule(readTokens(TOKENS_FILE))
     },
+  }
+}
+
+/** `virtual:unit-names`: what the editor lists, apart from what every dashboard loads of the table of units. */
+function unitNames() {
+  const names = () => JSON.parse(readFileSync(UNITS_FILE, 'utf8')).units.map(({ id, name, group }) => [id, name, group])
+  return {
+    name: 'mdash-unit-names',
+    resolveId: (id) => (id === 'virtual:unit-names' ? virtual(id) : undefined),
+    load: (id) => (id === virtual('virtual:unit-names') ? `export default ${JSON.stringify(names())}` : undefined),
   }
 }
 
@@ -159,4 +169,4 @@ function dashboardFiles(bundle) {
   return [...filesOf(bundle, page.fileName)].filter((file) => !known.has(file))
 }
 
-export const mdash = () => [resources(), messages(), locales(), early(), favicon(), logos()]
+export const mdash = () => [resources(), unitNames(), messages(), locales(), early(), favicon(), logos()]

@@ -8,7 +8,7 @@ const fieldDecoder = object({
 })
 const noticeDecoder = object({ severity: withDefault(string, 'info'), text: withDefault(string, '') })
 export const frameDecoder = object({
-  schema: object({ name: optional(string), refId: optional(string), fields: withDefault(array(fieldDecoder), []), meta: optional(object({ executedQueryString: optional(string), notices: optional(array(noticeDecoder)) })) }),
+  schema: object({ name: optional(string), refId: optional(string), fields: withDefault(array(fieldDecoder), []), meta: optional(object({ executedQueryString: optional(string), preferredVisualisationType: optional(string), notices: optional(array(noticeDecoder)) })) }),
   data: object({ values: withDefault(array(array(unknown)), []) }),
 })
 const resultDecoder = object({ status: withDefault(number, 200), error: optional(string), frames: withDefault(array(frameDecoder), []) })

@@ -32,11 +32,12 @@ export async function askFullView(model: DashboardModel, cell: PanelCell, signal
   return view
 }
 
-/** Opens Explore on the panel's first query, with its variables replaced. */
+/** Opens Explore on the panel's queries, with their variables replaced. */
 export async function explorePanel(model: DashboardModel, cell: PanelCell): Promise<void> {
   const { href } = location
-  const asked = (await askFullView(model, cell, new AbortController().signal))?.queries?.find((query) => query.expression)
+  const asked = (await askFullView(model, cell, new AbortController().signal))?.queries?.filter((query) => query.expression)
+  const queries = (asked ?? []).map(({ refId, sourceUid, expression }) => ({ refId, datasource: sourceUid, expr: expression }))
   if (location.href !== href) return
-  if (asked) navigate(addressOf({ source: asked.sourceUid ?? '', query: asked.expression ?? '', ...model.range.peek(), view: 'graph' }))
+  if (queries.length > 0) navigate(addressOf([{ queries, range: model.range.peek() }]))
   else toast(t('menu.nothingToExplore'), { state: 'info' })
 }

@@ -1,50 +1,104 @@
 import type { JSX } from 'preact'
-import { useMemo } from 'preact/hooks'
-import type { Frame } from '../../api/queries'
-import type { ApiError } from '../../api/result'
+import { useEffect } from 'preact/hooks'
 import { timeZone } from '../../app/session'
-import type { Instants } from '../../dashboards/time/range'
-import { dateTimeText } from '../../dashboards/time/zone'
-import { TablePanel } from '../../panels/table'
-import { TimeSeriesPanel } from '../../panels/timeseries/panel'
+import type { RangeText } from '../../dashboards/time/range'
+import { hasTable } from '../../panels/body'
+import { Drawing, DrawingArea } from '../../queries/drawing'
+import { choice, flag, under, type Setting } from '../../queries/form/setting'
+import { SettingFields, type Editing } from '../../queries/form/settingfields'
+import type { Preview } from '../../queries/preview'
+import { announce } from '../../ui/announce'
 import { Button } from '../../ui/button'
-import { countText } from '../../ui/format'
-import { t } from '../../ui/i18n'
-import { Blank, Failed, Loading } from '../../ui/states'
-import type { Exploring } from './place'
-import { graphOf, linesOf, MOST_SERIES, tableOf } from './views'
+import { msg, t, type PlainId } from '../../ui/i18n'
+import { Blank, Loading } from '../../ui/states'
+import { LogLines } from './loglines'
+import { PANEL_TYPES } from './panelof'
+import type { ViewKind } from './place'
+import downloadIcon from 'icon:download'
 
-export type Shown = { frames: Frame[] | undefined; error: ApiError | undefined; busy: boolean; range: Instants | undefined }
+const VIEWS: [ViewKind, PlainId][] = [
+  ['graph', msg('explore.graph')],
+  ['table', msg('explore.table')],
+  ['logs', msg('panelType.logs')],
+]
 
-type AnswerProps = { shown: Shown; view: Exploring['view']; query: string; onView: (view: Exploring['view']) => void }
+const LOOKS: Record<ViewKind, Setting[]> = {
+  graph: [
+    choice('style', msg('explore.style'), {
+      lines: msg('query.lines'),
+      stacked: msg('explore.stacked'),
+      bars: msg('explore.bars'),
+      points: msg('explore.points'),
+    }),
+  ],
+  table: [],
+  logs: under('logs', [
+    choice('sortOrder', msg('query.order'), { Descending: msg('query.newestFirst'), Ascending: msg('query.oldestFirst') }),
+    flag('showLabels', msg('query.labels')),
+    flag('wrapLogMessage', msg('explore.wrapLines')),
+  ]),
+}
 
-/** What came back: lines, a table, nothing, or why not. */
-export function Answer({ shown, view, query, onView }: AnswerProps): JSX.Element {
-  return (
-    <section class="card" aria-label={t('explore.answer')} aria-busy={shown.busy ? 'true' : undefined}>
-      <div class="card-head">
-        <span class="group" role="group" aria-label={t('explore.view')}>
-          <Button small label={t('explore.graph')} aria-pressed={view === 'graph' ? 'true' : 'false'} onClick={() => onView('graph')} />
-          <Button small label={t('explore.table')} aria-pressed={view === 'table' ? 'true' : 'false'} onClick={() => onView('table')} />
-        </span>
-        <span class="grow" />
-        {shown.frames && <span class="soft caption">{t('explore.answered', shown.frames.length)}</span>}
-      </div>
-      <div class={`explore-body ${view}`}><Body shown={shown} view={view} query={query} /></div>
-    </section>
+type BodyProps = { preview: Preview; kind: ViewKind; title: string; onRun: () => void; onRange: (range: RangeText) => void }
+type AnswerProps = BodyProps & { box: { current: HTMLDivElement | null }; look: Editing; onKind: (kind: ViewKind) => void }
+
+function Body({ preview: { view, busy, range }, kind, title, onRun, onRange }: BodyProps): JSX.Element {
+  if (!view && !busy)
+    return (
+      <Blank state="unknown" title={t('explore.ask')}>
+        {t('explore.askDo')}
+      </Blank>
+    )
+  if (view?.type !== PANEL_TYPES[kind]) return <Loading />
+  if (view.state === 'nodata' && !view.notices?.length)
+    return (
+      <Blank state="unknown" title={t('explore.nothing')}>
+        {t('explore.nothingDo')}
+      </Blank>
+    )
+  return view.logs && range ? (
+    <LogLines view={view} logs={view.logs} range={range} onRange={onRange} />
+  ) : (
+    <Drawing view={view} title={title} onRetry={onRun} />
   )
 }
 
-function Body({ shown, view, query }: Omit<AnswerProps, 'onView'>): JSX.Element {
-  const zone = timeZone.value
-  const graph = useMemo(() => (shown.frames && shown.range && view === 'graph' ? graphOf(shown.frames, shown.range) : undefined), [shown.frames, view])
-  const table = useMemo(() => (shown.frames && view === 'table' ? tableOf(shown.frames, (time) => dateTimeText(time, zone)) : undefined), [shown.frames, view, zone])
-  if (shown.error) return <Failed error={shown.error} {...(shown.error.kind === 'refused' ? { title: t('explore.refused') } : {})} />
-  if (!shown.frames) return shown.busy ? <Loading /> : <Blank state="unknown" title={t('explore.ask')}>{t('explore.askDo')}</Blank>
-  if (graph) {
-    const count = linesOf(shown.frames).length
-    return <>{count > MOST_SERIES && <p class="caption muted">{t('explore.cut', MOST_SERIES, countText(count))}</p>}<TimeSeriesPanel body={graph} title={query} panelKey="explore" /></>
-  }
-  if (table) return <TablePanel body={table} title={query} />
-  return <Blank state="unknown" title={t('explore.nothing')}>{t('explore.nothingDo')}</Blank>
+/** What came back: lines, a table, logs, nothing, or why not. */
+export function Answer({ box, look, onKind, ...body }: AnswerProps): JSX.Element {
+  const { preview, kind } = body
+  const { view } = preview
+  const count = view?.timeseries && t('explore.answered', view.count ?? view.timeseries.series.length)
+  const said = view && (view.error?.message ?? count ?? (view.state === 'nodata' ? t('explore.nothing') : t('explore.answer')))
+  useEffect(() => {
+    if (said) announce(said)
+  }, [said])
+  return (
+    <div class="card" role="group" aria-label={t('explore.answer')} aria-busy={preview.busy}>
+      <div class="step-head explore-looks">
+        <span class="group" role="group" aria-label={t('explore.view')}>
+          {VIEWS.map(([one, word]) => (
+            <Button key={one} small label={t(word)} aria-pressed={one === kind} onClick={() => onKind(one)} />
+          ))}
+        </span>
+        <span class="grow soft caption">{count}</span>
+        <SettingFields settings={LOOKS[kind]} {...look} />
+        {view && hasTable(view) && (
+          <Button
+            kind="ghost"
+            small
+            icon={downloadIcon}
+            name={t('menu.csv')}
+            onClick={() =>
+              void import('../../dashboards/csv').then(({ downloadView }) => downloadView(view, t('nav.explore'), timeZone.value))
+            }
+          />
+        )}
+      </div>
+      <div ref={box} class={`explore-body as-${kind}`}>
+        <DrawingArea preview={preview} onRange={body.onRange}>
+          <Body {...body} />
+        </DrawingArea>
+      </div>
+    </div>
+  )
 }

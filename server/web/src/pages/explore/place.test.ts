@@ -1,20 +1,23 @@
 import { describe, expect, it } from 'vitest'
-import { addressOf, exploringOf } from './place'
+import { addressOf, panesOf, type Pane } from './place'
 
-const read = (address: string): ReturnType<typeof exploringOf> => exploringOf(new URLSearchParams(address.replace(/^[^?]*\??/, '')))
+const read = (address: string): Pane[] => panesOf(new URLSearchParams(address.replace(/^[^?]*\??/, '')))
 
-describe('exploringOf', () => {
+describe('panesOf', () => {
   it('reads back what addressOf wrote', () => {
-    const state = { source: 'p', query: 'rate(x{a="b&c"}[5m])', from: 'now-6h', to: 'now', view: 'table' as const }
-    expect(read(addressOf(state))).toEqual(state)
+    const pane: Pane = { datasource: 'p', queries: [{ expr: 'rate(x{a="b&c"}[5m])' }], range: { from: 'now-6h', to: 'now' }, view: 'table' }
+    const panes = [pane, { ...pane, datasource: 'q' }]
+    expect(read(addressOf(panes))).toEqual(panes)
   })
   it.each([
-    ['?left={"datasource":"p","queries":[{"expr":"up"}],"range":{"from":"now-3h","to":"now"}}'], ['?panes={"x1":{"datasource":"p","queries":[{"refId":"A","expr":"up"}],"range":{"from":"now-3h","to":"now"}}}'],
-    ['?left={"queries":[{"datasource":{"uid":"p"},"expr":"up"}],"range":{"from":"now-3h","to":"now"}}'],
+    '?left={"datasource":"p","queries":[{"expr":"up"}],"range":{"from":"now-3h","to":"now"}}',
+    '?panes={"x1":{"datasource":"p","queries":[{"refId":"A","expr":"up"}],"range":{"from":"now-3h","to":"now"}}}',
+    '?left=["now-3h","now","p",{"expr":"up"},{"mode":"Metrics"},{"ui":[true]}]',
+    '?source=p&query=up&from=now-3h',
   ])('understands a shared link %s', (address) => {
-    expect(read(address)).toMatchObject({ source: 'p', query: 'up', from: 'now-3h', view: 'graph' })
+    expect(read(address)).toMatchObject([{ datasource: 'p', queries: [{ expr: 'up' }], range: { from: 'now-3h', to: 'now' } }])
   })
   it.each(['?left={', '?left=[]', '?panes=5', ''])('starts empty after %j', (address) => {
-    expect(read(address)).toMatchObject({ query: '', from: 'now-1h', to: 'now' })
+    expect(read(address)).toMatchObject([{ queries: [], range: { from: 'now-1h', to: 'now' } }])
   })
 })

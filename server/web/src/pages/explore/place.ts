@@ -1,29 +1,39 @@
-// The state of explore in its address: our own parameters, and the JSON that links of other programs carry.
-import { isRecord } from '../../api/decode'
+// The state of Explore in its address. It writes `panes`, and reads `left` and `right` and `source`, `query`, `view` as well.
+import type { RangeText } from '../../dashboards/time/range'
+import { objectAt, objectsAt, parsedJson, textAt, valueAt, type Json, type JsonObject } from '../../editor/json'
 
-export type Exploring = { source: string; query: string; from: string; to: string; view: 'graph' | 'table' }
+const VIEWS = ['graph', 'table', 'logs'] as const
+export type ViewKind = (typeof VIEWS)[number]
 
-const text = (value: unknown): string => (typeof value === 'string' ? value : '')
+/** Without a view, the data decides. */
+export type Pane = { datasource?: Json | undefined; queries: JsonObject[]; range: RangeText; view?: ViewKind | undefined }
 
-/** The first pane of `left={…}` or `panes={"x":{…}}`. */
-function linked(json: string): Partial<Exploring> {
-  let pane: unknown
-  try { pane = JSON.parse(json) } catch { return {} }
-  if (isRecord(pane) && pane['queries'] === undefined) pane = Object.values(pane)[0]
-  if (!isRecord(pane)) return {}
-  const queries = Array.isArray(pane['queries']) ? pane['queries'].filter(isRecord) : []
-  const range = isRecord(pane['range']) ? pane['range'] : {}
-  const source = pane['datasource'] ?? queries[0]?.['datasource']
-  return { source: isRecord(source) ? text(source['uid']) : text(source), query: text(queries[0]?.['expr']), from: text(range['from']) || 'now-1h', to: text(range['to']) || 'now' }
-}
-
-export function exploringOf(query: URLSearchParams): Exploring {
-  const link = query.get('panes') ?? query.get('left')
+function paneOf(written: Json | undefined): Pane {
+  if (Array.isArray(written)) {
+    const [from, to, datasource, ...rest] = written
+    return paneOf({ datasource, range: { from, to }, queries: objectsAt(rest).filter((one) => !one['ui'] && !one['mode']) })
+  }
   return {
-    source: query.get('source') ?? '', query: query.get('query') ?? '', from: query.get('from') ?? 'now-1h', to: query.get('to') ?? 'now', view: query.get('view') === 'table' ? 'table' : 'graph',
-    ...(link ? linked(link) : {}),
+    datasource: valueAt(written, 'datasource'),
+    queries: objectsAt(written, 'queries'),
+    range: { from: textAt(written, 'range.from') || 'now-1h', to: textAt(written, 'range.to') || 'now' },
+    view: VIEWS.find((view) => view === valueAt(written, 'view')),
   }
 }
 
-export const addressOf = (state: Exploring): string =>
-  `explore?${new URLSearchParams({ source: state.source, query: state.query, from: state.from, to: state.to, ...(state.view === 'table' ? { view: 'table' } : {}) })}`
+const jsonIn = (query: URLSearchParams, name: string): Json | undefined => parsedJson(query.get(name) ?? '')
+
+/** One or two. */
+export function panesOf(query: URLSearchParams): Pane[] {
+  const linked = [...Object.values(objectAt(jsonIn(query, 'panes'))), jsonIn(query, 'left'), jsonIn(query, 'right')].filter(Boolean)
+  if (linked.length > 0) return linked.slice(0, 2).map(paneOf)
+  const { source, query: expr, from, to, view } = Object.fromEntries(query)
+  return [paneOf({ datasource: source, queries: expr ? [{ expr }] : [], range: { from, to }, view })]
+}
+
+/** The parameter that holds no JSON, as happens to a link that was cut. */
+export const brokenParameter = (query: URLSearchParams): string | undefined =>
+  ['panes', 'left', 'right'].find((name) => query.get(name) && typeof jsonIn(query, name) !== 'object')
+
+export const addressOf = ([a, b]: Pane[]): string =>
+  `explore?${new URLSearchParams({ schemaVersion: '1', panes: JSON.stringify({ a, b }) })}`

@@ -31,7 +31,7 @@ export const withResult = (rule: Rule, refId: string): Rule => ({
   record: rule.record && { ...rule.record, from: refId },
 })
 
-export function nextRefId(steps: Step[]): string {
+export function nextRefId(steps: { refId: string }[]): string {
   for (let index = 0; ; index += 1) {
     const refId = String.fromCharCode(65 + (index % 26)) + (Math.floor(index / 26) || '')
     if (!steps.some((step) => step.refId === refId)) return refId

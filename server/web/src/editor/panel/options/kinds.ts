@@ -1,0 +1,91 @@
+// Every kind of panel with its options.
+import { choice, code, flag, isOffered, numeric, onlyWhen, several, text, worded, type Setting } from '../../../queries/form/setting'
+import { msg } from '../../../ui/i18n'
+import { listAt, objectAt, textAt, valueAt, withValue, type JsonObject } from '../../json'
+import { CHARTS } from './charts'
+import { FIGURES } from './figures'
+import { SCENES } from './scenes'
+import { ON, options, PANEL, PANEL_LINKS, REPEAT, section, type Section } from './standard'
+
+const display = (...settings: Setting[]): Section[] => [section(msg('option.display'), options(...settings))]
+const mostAt = (path: string): Setting => numeric(path, msg('query.limit'), { bounds: [1, 1000] })
+
+const STATES = several('stateFilter', msg('option.states'), {
+  alternatives: worded({
+    firing: msg('option.firing'),
+    pending: msg('option.pending'),
+    error: msg('option.error'),
+    noData: msg('option.noData'),
+    normal: msg('option.normal'),
+  }),
+  usual: ['firing', 'pending', 'error'],
+  shape: {
+    read: (stored) => stored && Object.keys(objectAt(stored)).filter((state) => valueAt(stored, [state])),
+    write: (states) => states && Object.fromEntries(listAt(states).map((state) => [state, true])),
+  },
+})
+
+const WITHOUT_QUERIES: Record<string, Section[]> = {
+  text: display(
+    choice('mode', msg('option.mode'), { markdown: msg('option.markdown'), html: msg('option.html'), code: msg('option.code') }),
+    code('content', msg('option.content')),
+  ),
+  dashlist: display(
+    flag('showStarred', msg('explore.starred'), ON),
+    flag('showRecentlyViewed', msg('option.recentlyViewed')),
+    flag('showSearch', msg('explore.search')),
+    ...onlyWhen(
+      ['showSearch', true],
+      [text('query', msg('query.name')), several('tags', msg('option.tags')), text('folderUID', msg('option.uidOfFolder'))],
+    ),
+    mostAt('maxItems'),
+    flag('showHeadings', msg('option.headings'), ON),
+    flag('keepTime', msg('option.keepTimeRange')),
+    flag('includeVars', msg('option.keepVariables')),
+  ),
+  alertlist: display(
+    choice('viewMode', msg('option.mode'), { list: msg('option.list'), stat: msg('query.count') }),
+    STATES,
+    text('alertName', msg('query.name')),
+    text('alertInstanceLabelFilter', msg('query.labels'), { example: '{team="core"}' }),
+    text('folder.uid', msg('option.uidOfFolder')),
+    mostAt('maxItems'),
+    choice('sortOrder', msg('query.order'), [
+      [1, msg('query.ascending')],
+      [2, msg('query.descending')],
+      [3, msg('option.importance')],
+      [4, msg('query.oldestFirst')],
+      [5, msg('query.newestFirst')],
+    ]),
+    choice('groupMode', msg('query.groupBy'), { default: msg('option.rule'), custom: msg('query.labels') }),
+    several('groupBy', msg('option.groupingLabels'), { when: ['groupMode', 'custom'] }),
+    flag('dashboardAlerts', msg('option.ofThisDashboard')),
+  ),
+  annolist: display(several('tags', msg('option.tags')), mostAt('limit')),
+}
+
+const LOGS = display(
+  flag('showTime', msg('option.time')),
+  flag('showLabels', msg('query.labels')),
+  flag('wrapLogMessage', msg('explore.wrapLines')),
+  choice('sortOrder', msg('query.order'), { Descending: msg('query.newestFirst'), Ascending: msg('query.oldestFirst') }),
+)
+
+export const KINDS = new Map(Object.entries({ ...CHARTS, ...FIGURES, logs: LOGS, ...SCENES, ...WITHOUT_QUERIES }))
+
+export const hasQueries = (kind: string): boolean => !Object.hasOwn(WITHOUT_QUERIES, kind)
+export const sectionsOf = (kind: string): Section[] => [PANEL, ...(KINDS.get(kind) ?? []), PANEL_LINKS, REPEAT]
+export const settingsOf = (kind: string): Setting[] => (KINDS.get(kind) ?? []).flatMap((part) => part.settings)
+
+/** Options stay for the way back, but those that the new kind would read as something else. */
+export function withKind(panel: JsonObject, type: string): JsonObject {
+  const before = settingsOf(textAt(panel, 'type'))
+  const clashes = (setting: Setting): boolean =>
+    setting.kind === 'choice' &&
+    !before.some((one) => one.path === setting.path && one.alternatives === setting.alternatives) &&
+    isOffered(setting, panel) &&
+    !setting.alternatives?.some(([value]) => value === valueAt(panel, setting.path))
+  return settingsOf(type)
+    .filter(clashes)
+    .reduce<JsonObject>((next, { path }) => withValue(next, path, undefined), { ...panel, type })
+}

@@ -1,0 +1,179 @@
+// Options that many kinds of panel share. Only what shared/panels reads is listed: tests/web/paneloptions.test.mjs tries each.
+import {
+  choice,
+  code,
+  colour,
+  flag,
+  list,
+  numeric,
+  several,
+  text,
+  under,
+  unit,
+  verbatim,
+  worded,
+  type Setting,
+} from '../../../queries/form/setting'
+import { msg, type PlainId } from '../../../ui/i18n'
+import { valueAt } from '../../json'
+import { MAPPINGS } from './mappings'
+
+export type Section = { title: PlainId; settings: Setting[] }
+
+export const DEFAULTS = 'fieldConfig.defaults'
+export const section = (title: PlainId, ...settings: Setting[][]): Section => ({ title, settings: settings.flat() })
+export const options = (...settings: Setting[]): Setting[] => under('options', settings)
+export const custom = (...settings: Setting[]): Setting[] => under(`${DEFAULTS}.custom`, settings)
+
+export const ON = { usual: true }
+export const OF_FIELDS = { topic: 'fields' }
+export const AUTO_ALWAYS_NEVER = { auto: msg('option.auto'), always: msg('option.always'), never: msg('option.never') }
+export const SORT_ORDERS = { none: msg('query.none'), asc: msg('query.ascending'), desc: msg('query.descending') }
+
+export const CALCULATIONS = [
+  ...worded({
+    lastNotNull: msg('option.lastValue'),
+    last: msg('option.last'),
+    firstNotNull: msg('option.firstValue'),
+    first: msg('option.first'),
+    min: msg('query.min'),
+    max: msg('query.max'),
+    mean: msg('option.mean'),
+    median: msg('option.median'),
+    sum: msg('option.total'),
+    count: msg('query.count'),
+    range: msg('query.range'),
+    delta: msg('option.increase'),
+    diff: msg('option.difference'),
+    diffperc: msg('option.differenceInPercent'),
+    stdDev: msg('option.standardDeviation'),
+    variance: msg('option.variance'),
+    changeCount: msg('option.changes'),
+    distinctCount: msg('option.distinctValues'),
+    allIsZero: msg('option.allZero'),
+    allIsNull: msg('option.allNull'),
+  }),
+  ...verbatim('p50 p90 p95 p99'),
+]
+
+const links = (label: PlainId, example: string): Setting =>
+  list(
+    'links',
+    label,
+    [
+      text('title', msg('explore.title')),
+      text('url', msg('option.url'), { example, wide: true }),
+      flag('targetBlank', msg('option.openInNew')),
+    ],
+    { add: [msg('option.addLink'), () => ({ title: '', url: '' })] },
+  )
+
+export const PANEL = section(msg('option.panel'), [
+  text('title', msg('explore.title'), { wide: true }),
+  code('description', msg('option.description')),
+  flag('transparent', msg('option.transparentBackground')),
+])
+export const PANEL_LINKS = section(msg('option.panelLinks'), [links(msg('option.links'), '/d/hosts')])
+export const REPEAT = section(msg('option.repeat'), [
+  choice('repeat', msg('option.repeatByVariable'), [['', msg('query.none')]], { topic: 'variables', wide: true }),
+  choice('repeatDirection', msg('option.direction'), { h: msg('option.horizontal'), v: msg('option.vertical') }),
+  numeric('maxPerRow', msg('option.mostInRow'), { usual: 4, bounds: [1, 24], when: ['repeatDirection', undefined, 'h'] }),
+])
+
+export const QUERY_OPTIONS = [
+  numeric('maxDataPoints', msg('option.maxDataPoints'), { bounds: [1, 1_000_000] }),
+  text('interval', msg('option.minInterval'), { example: '1m' }),
+  text('timeFrom', msg('option.relativeTime'), { example: '24h' }),
+  text('timeShift', msg('option.timeShift'), { example: '1w' }),
+  flag('hideTimeOverride', msg('option.hideTimeInfo')),
+]
+
+const COLOUR_MODES = [
+  ...worded({
+    'palette-classic': msg('option.palette'),
+    'palette-classic-by-name': msg('option.paletteBySeries'),
+    'palette-colorblind': msg('option.paletteForColour'),
+    thresholds: msg('option.fromThresholds'),
+    fixed: msg('option.singleColour'),
+    shades: msg('option.shadesOfColour'),
+    'continuous-GrYlRd': msg('option.greenYellowRed'),
+    'continuous-RdYlGr': msg('option.redYellowGreen'),
+    'continuous-BlYlRd': msg('option.blueYellowRed'),
+    'continuous-blues': msg('option.blues'),
+    'continuous-reds': msg('option.reds'),
+    'continuous-greens': msg('option.greens'),
+    'continuous-viridis': msg('option.viridis'),
+    'continuous-magma': msg('option.magma'),
+  }),
+]
+
+const STEPS = list(
+  'thresholds.steps',
+  msg('option.thresholdSteps'),
+  [
+    colour('color', msg('option.colour')),
+    numeric('value', msg('option.from'), { example: '−∞', shape: { read: (value) => value, write: (value) => value ?? null } }),
+  ],
+  {
+    usual: [
+      { color: 'green', value: null },
+      { color: 'red', value: 80 },
+    ],
+    order: { by: 'value' },
+    add: [
+      msg('option.addThreshold'),
+      (steps) => ({
+        color: 'orange',
+        value: steps.length > 0 ? Math.max(...steps.map((step) => Number(valueAt(step, 'value')) || 0)) + 10 : null,
+      }),
+    ],
+  },
+)
+
+/** The options of fields, but those with the paths in `without`. */
+export function standard(colourMode: 'palette-classic' | 'thresholds', without = ''): Section[] {
+  const part = (title: PlainId, ...settings: Setting[]): Section =>
+    section(
+      title,
+      under(
+        DEFAULTS,
+        settings.filter(({ path }) => !without.split(' ').includes(path.split('.')[0] ?? '')),
+      ),
+    )
+  return [
+    part(
+      msg('option.standardOptions'),
+      unit('unit', msg('option.unit')),
+      numeric('min', msg('query.min')),
+      numeric('max', msg('query.max')),
+      numeric('decimals', msg('option.decimals'), { bounds: [0, 15] }),
+      text('noValue', msg('option.noValue')),
+      text('displayName', msg('option.displayName'), { example: '${__field.labels.host}', wide: true }),
+      flag('fieldMinMax', msg('option.minAndMax')),
+      choice('color.mode', msg('option.colourScheme'), COLOUR_MODES, { usual: colourMode, wide: true }),
+      colour('color.fixedColor', msg('option.colour'), { when: ['color.mode', 'fixed', 'shades'] }),
+    ),
+    part(
+      msg('option.thresholds'),
+      STEPS,
+      choice('thresholds.mode', msg('option.thresholdsMode'), { absolute: msg('option.absolute'), percentage: msg('option.percentage') }),
+    ),
+    part(msg('option.valueMappings'), MAPPINGS),
+    part(msg('option.dataLinks'), links(msg('option.dataLinks'), '/d/host?var-host=${__field.labels.host}')),
+  ]
+}
+
+const LEGEND_PLACE = [
+  flag('showLegend', msg('option.showLegend'), ON),
+  choice('displayMode', msg('option.legendMode'), { list: msg('option.list'), table: msg('query.table') }),
+  choice('placement', msg('option.legendPlacement'), { bottom: msg('option.bottom'), right: msg('option.right') }),
+  numeric('width', msg('option.legendWidth'), { when: ['placement', 'right'] }),
+]
+export const legendOf = (...more: Setting[]): Section => section(msg('query.legend'), under('options.legend', [...LEGEND_PLACE, ...more]))
+export const LEGEND = legendOf(several('calcs', msg('option.legendValues'), { alternatives: CALCULATIONS, wide: true }))
+export const HIDDEN = flag('hideFrom.viz', msg('option.hideInDrawing'))
+export const ORIENTATION = choice('orientation', msg('option.orientation'), {
+  auto: msg('option.auto'),
+  horizontal: msg('option.horizontal'),
+  vertical: msg('option.vertical'),
+})

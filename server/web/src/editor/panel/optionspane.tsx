@@ -1,0 +1,141 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useLayoutEffect, useState } from 'preact/hooks'
+import { typeWords } from '../../dashboards/paneltype'
+import { PickField } from '../../pages/alerting/forms/fields'
+import { isChanged, isOffered, type Setting } from '../../queries/form/setting'
+import { SettingFields, type Editing } from '../../queries/form/settingfields'
+import { Check } from '../../ui/field'
+import { t, type PlainId } from '../../ui/i18n'
+import { Icon } from '../../ui/icon'
+import { listAt, objectsAt, textAt, type JsonObject } from '../json'
+import { KINDS, sectionsOf, withKind } from './options/kinds'
+import { section, type Section } from './options/standard'
+import { formOf, overridable, OVERRIDES, Overrides } from './overrides'
+import chevronDownIcon from 'icon:chevron-down'
+import searchIcon from 'icon:search'
+
+const OPEN_AT_FIRST = 3
+
+function OptionSection({
+  title,
+  count,
+  opens,
+  children,
+}: {
+  title: string
+  count: number
+  opens: boolean
+  children: ComponentChildren
+}): JSX.Element {
+  const [isOpen, setOpen] = useState(opens)
+  useLayoutEffect(() => setOpen(opens), [opens])
+  return (
+    <div class="option-section" role="group" aria-label={title}>
+      <h2>
+        <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          <Icon of={chevronDownIcon} class="i-s" />
+          <span class="grow">{title}</span>
+          {count > 0 && <span class="count calm">{count}</span>}
+        </button>
+      </h2>
+      {isOpen && children}
+    </div>
+  )
+}
+
+const wordsOf = ({ label, path, alternatives = [] }: Setting): string =>
+  [t(label), path.replace(/^(options|fieldConfig\.defaults)(\.custom)?/, ''), ...alternatives.map(([, word]) => word && t(word))].join(' ')
+
+type Listing = {
+  listed: Section[]
+  changed: Setting[]
+  overrides: JsonObject[]
+  hasOverrides: boolean
+  isShown: (override: JsonObject) => boolean
+}
+
+function listingOf(panel: JsonObject, sought: string, narrowed: Setting[] | undefined): Listing {
+  const kind = textAt(panel, 'type')
+  const sections = sectionsOf(kind)
+  const changed = sections.flatMap((part) => part.settings).filter((setting) => isOffered(setting, panel) && isChanged(setting, panel))
+  const words = sought.toLowerCase().split(/\s+/).filter(Boolean)
+  const fits = (...texts: string[]): boolean => words.every((word) => texts.join(' ').toLowerCase().includes(word))
+  const isListed = (setting: Setting, title: PlainId): boolean =>
+    isOffered(setting, panel) && (!narrowed || narrowed.includes(setting) || changed.includes(setting)) && fits(t(title), wordsOf(setting))
+  const listed = sections
+    .map(({ title, settings }) =>
+      section(
+        title,
+        settings.filter((setting) => isListed(setting, title)),
+      ),
+    )
+    .filter((part) => part.settings.length > 0)
+  const [overrides, properties, overridesTitle] = [objectsAt(panel, OVERRIDES), overridable(kind), t('option.overrides')]
+  const isShown = (override: JsonObject): boolean =>
+    words.length === 0 ||
+    !listAt(override, 'properties').length ||
+    fits(
+      overridesTitle,
+      textAt(override, 'matcher.options'),
+      ...listAt(override, 'properties').flatMap((one) => formOf(textAt(one, 'id'), properties).map(wordsOf)),
+    )
+  const hasOverrides = overrides.some(isShown) || (properties.length > 0 && !narrowed && fits(overridesTitle))
+  return { listed, changed, overrides, hasOverrides, isShown }
+}
+
+/** The kind of the panel and its options, to be searched or narrowed to what was changed. */
+export function OptionsPane({ value: panel, onValue }: Editing): JSX.Element {
+  const [sought, setSought] = useState('')
+  // What was changed when the list was narrowed stays in it: a field does not vanish while it is emptied.
+  const [narrowed, setNarrowed] = useState<Setting[]>()
+  const kind = textAt(panel, 'type')
+  const isFiltered = sought.trim() !== '' || narrowed !== undefined
+  const { listed, changed, overrides, hasOverrides, isShown } = listingOf(panel, sought, narrowed)
+  return (
+    <section class="options-pane" aria-label={t('option.panelOptions')}>
+      <div class="options-head step-list">
+        <PickField
+          label={t('option.kindOfPanel')}
+          value={kind}
+          options={[...KINDS.keys()].map((value) => ({ value, text: typeWords(value) }))}
+          onValue={(type) => onValue(withKind(panel, type))}
+        />
+        <label class="input">
+          <Icon of={searchIcon} />
+          <input
+            type="search"
+            aria-label={t('option.findOption')}
+            placeholder={t('option.findOption')}
+            value={sought}
+            onInput={(event) => setSought(event.currentTarget.value)}
+          />
+        </label>
+        <Check
+          label={t('option.onlyChangedOptions', changed.length + overrides.length)}
+          checked={narrowed !== undefined}
+          onChecked={(isOn) => setNarrowed(isOn ? changed : undefined)}
+        />
+        {listed.length === 0 && !hasOverrides && (
+          <p class="soft" role="status">
+            {t('option.noOptionFits')}
+          </p>
+        )}
+      </div>
+      {listed.map(({ title, settings }, at) => (
+        <OptionSection
+          key={`${title} ${isFiltered}`}
+          title={t(title)}
+          opens={isFiltered || at < OPEN_AT_FIRST}
+          count={settings.filter((setting) => changed.includes(setting)).length}
+        >
+          <SettingFields resets settings={settings} value={panel} onValue={onValue} />
+        </OptionSection>
+      ))}
+      {hasOverrides && (
+        <OptionSection title={t('option.overrides')} opens={isFiltered} count={overrides.length}>
+          <Overrides value={panel} onValue={onValue} isShown={isShown} />
+        </OptionSection>
+      )}
+    </section>
+  )
+}

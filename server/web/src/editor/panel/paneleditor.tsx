@@ -1,0 +1,196 @@
+import type { JSX } from 'preact'
+import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
+import { useShortcuts } from '../../app/shortcuts'
+import { typeWords } from '../../dashboards/paneltype'
+import type { RangeText } from '../../dashboards/time/range'
+import { hasTable } from '../../panels/body'
+import { Drawing, DrawingArea } from '../../queries/drawing'
+import { isChanged } from '../../queries/form/setting'
+import { SettingFields, type Editing } from '../../queries/form/settingfields'
+import { Suggestions } from '../../queries/form/suggestions'
+import { askingPart, usePreview, type Preview } from '../../queries/preview'
+import { QueryList } from '../../queries/querylist'
+import { QueryScope, type Scope } from '../../queries/scope'
+import { Button } from '../../ui/button'
+import { Check } from '../../ui/field'
+import { msg, t } from '../../ui/i18n'
+import { Loading } from '../../ui/states'
+import { listAt, objectsAt, textAt, type JsonObject } from '../json'
+import { namesIn, suggesting } from './datanames'
+import { hasQueries } from './options/kinds'
+import { QUERY_OPTIONS } from './options/standard'
+import { OptionsPane } from './optionspane'
+import { TransformationList } from './transformationlist'
+import refreshIcon from 'icon:refresh-cw'
+import '../../ui/tabs.css'
+import './paneleditor.css'
+
+export type PanelEditorProps = {
+  /** Classic JSON of today's schema. */
+  panel: JsonObject
+  /** Classic JSON without panels; its variables are those in the panel's scope. */
+  dashboard: JsonObject
+  /** The other panels, whose results this one may use. */
+  others?: JsonObject[]
+  view: RangeText & { variables: Record<string, string[]> }
+  /** Changes that follow each other with one `mergeKey` are one piece of typing. */
+  onChange: (panel: JsonObject, mergeKey?: string) => void
+  onRange?: (range: RangeText) => void
+  onClose?: () => void
+}
+
+const PAUSE_MS = 300
+
+/** What the sources are asked: it follows the panel after a pause, but not while the text of a query is being written. */
+function useAsked(panel: JsonObject, isWriting: boolean): { asked: JsonObject; round: number; run: () => void } {
+  const [{ asked, round }, set] = useState({ asked: askingPart(panel), round: 0 })
+  useEffect(() => {
+    const timer = isWriting ? undefined : setTimeout(() => set((before) => ({ ...before, asked: askingPart(panel) })), PAUSE_MS)
+    return () => clearTimeout(timer)
+  }, [JSON.stringify(askingPart(panel)), isWriting])
+  return { asked, round, run: () => set({ asked: askingPart(panel), round: round + 1 }) }
+}
+
+/** The panels whose results a panel uses, and theirs. */
+function usedPanels(panel: JsonObject, others: JsonObject[]): JsonObject[] {
+  const used = new Set([panel])
+  for (const user of used)
+    for (const other of others) if (objectsAt(user, 'targets').some((target) => target['panelId'] === other['id'])) used.add(other)
+  return [...used].slice(1)
+}
+
+type PartProps = { preview: Preview; onRun: () => void }
+
+function PreviewCard({ preview: { view, busy }, onRun, box }: PartProps & { box: { current: HTMLDivElement | null } }): JSX.Element {
+  const [tabular, setTabular] = useState(false)
+  const title = view?.title || typeWords(view?.type ?? '')
+  return (
+    <section
+      class="card panel-preview"
+      aria-label={t('option.preview')}
+      aria-busy={busy}
+      data-state={view?.state ?? 'loading'}
+      data-panel-type={view?.type}
+    >
+      <div class="row">
+        <b class="clip">{view?.title}</b>
+        <span class="grow muted caption">{view?.timeInfo}</span>
+        <Check label={t('option.asTable')} checked={tabular} onChecked={setTabular} />
+        <Button small icon={refreshIcon} label={t('option.runQueries')} keys="Ctrl Enter" onClick={onRun} />
+      </div>
+      <div ref={box} class="preview-body">
+        {view ? <Drawing view={view} title={title} tabular={tabular && hasTable(view)} onRetry={onRun} /> : <Loading />}
+      </div>
+    </section>
+  )
+}
+
+const TABS = [
+  { member: 'targets', label: msg('explore.queries') },
+  { member: 'transformations', label: msg('option.transformations') },
+]
+
+function DataPane({
+  preview,
+  onRun,
+  onWriting,
+  ...editing
+}: Editing & PartProps & { onWriting: (isWriting: boolean) => void }): JSX.Element {
+  const [open, setOpen] = useState(0)
+  const id = useId()
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return
+    setOpen(1 - open)
+    document.getElementById(id + (1 - open))?.focus()
+  }
+  const changed = QUERY_OPTIONS.filter((setting) => isChanged(setting, editing.value)).length
+  return (
+    <div class="data-pane">
+      <div class="tabs" role="tablist" onKeyDown={onKeyDown}>
+        {TABS.map(({ member, label }, at) => (
+          <button
+            key={member}
+            id={id + at}
+            type="button"
+            role="tab"
+            aria-selected={at === open}
+            tabIndex={at === open ? 0 : -1}
+            onClick={() => setOpen(at)}
+          >
+            {t(label)} <span class="count calm">{listAt(editing.value, member).length}</span>
+          </button>
+        ))}
+      </div>
+      <div
+        class="step-list"
+        role="tabpanel"
+        aria-labelledby={id + open}
+        onFocusIn={(event) => onWriting((event.target as Element).closest('.code-field') !== null)}
+        onFocusOut={() => onWriting(!document.hasFocus())}
+      >
+        {open === 0 ? (
+          <QueryList {...editing} facts={preview.facts} onRun={onRun} />
+        ) : (
+          <TransformationList {...editing} stages={preview.stages} />
+        )}
+        {open === 0 && (
+          <details>
+            <summary>
+              {t('option.queryOptions')} {changed > 0 && <span class="count calm">{changed}</span>}
+            </summary>
+            <SettingFields settings={QUERY_OPTIONS} {...editing} />
+          </details>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** One panel under edit: its preview, its data, its options. It keeps nothing of the panel: each change goes to `onChange`. */
+export function PanelEditor({
+  panel,
+  dashboard,
+  others = [],
+  view: { from, to, variables },
+  onChange,
+  onRange = () => {},
+}: PanelEditorProps): JSX.Element {
+  const box = useRef<HTMLDivElement | null>(null)
+  const [isWriting, setWriting] = useState(false)
+  const { asked, round, run } = useAsked(panel, isWriting)
+  const preview = usePreview(
+    {
+      panel: { ...panel, ...asked },
+      dashboard: { ...dashboard, panels: usedPanels(asked, others) },
+      range: { from, to },
+      variables,
+      round,
+    },
+    box,
+  )
+  useShortcuts(t('option.panel'), [{ keys: 'Ctrl+enter', label: t('option.runQueries'), run }])
+  const scope: Scope = {
+    variables: objectsAt(dashboard, 'templating.list'),
+    values: { ...variables, ...preview.values },
+    panels: others,
+    range: preview.range,
+  }
+  const names = scope.variables.map((variable) => textAt(variable, 'name'))
+  const suggest = useMemo(() => suggesting({ ...namesIn(preview.stages.at(-1)), variables: names }), [preview.stages, names.join()])
+  const optionsPane = useMemo(() => <OptionsPane value={panel} onValue={onChange} />, [panel, onChange])
+  return (
+    <div class="panel-editor">
+      <DrawingArea preview={preview} onRange={onRange}>
+        <div class="panel-work">
+          <PreviewCard preview={preview} onRun={run} box={box} />
+          <QueryScope.Provider value={scope}>
+            {hasQueries(textAt(panel, 'type')) && (
+              <DataPane value={panel} onValue={onChange} preview={preview} onRun={run} onWriting={setWriting} />
+            )}
+          </QueryScope.Provider>
+        </div>
+      </DrawingArea>
+      <Suggestions.Provider value={suggest}>{optionsPane}</Suggestions.Provider>
+    </div>
+  )
+}

@@ -1,0 +1,101 @@
+import type { JSX } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
+import type { LogLine, LogsBody, PanelView, TimeSeriesBody } from '../../api/panelview'
+import { absoluteText, type Instants, type RangeText } from '../../dashboards/time/range'
+import { PanelBody } from '../../panels/body'
+import { Drawing } from '../../queries/drawing'
+import { SearchedField } from '../../queries/form/controls'
+import { graphOfLines } from '../../queries/frameviews'
+import { Button } from '../../ui/button'
+import { TextField } from '../../ui/field'
+import { countText } from '../../ui/format'
+import { t } from '../../ui/i18n'
+import { plainChoices } from '../alerting/forms/fields'
+
+const BARS = 60
+const LEVEL_COLOURS: Record<string, string> = { critical: 'purple', error: 'red', warning: 'orange', info: 'green', debug: 'blue' }
+
+/** How the lines are spread over the range, by level. */
+function volumeOf(lines: LogLine[], range: Instants): TimeSeriesBody | undefined {
+  const step = (range.to - range.from) / BARS
+  const counts = new Map<string, number[]>()
+  for (const { level, time } of lines) {
+    const [bars, at] = [
+      counts.get(level) ?? Array.from({ length: BARS }, () => 0),
+      Math.min(BARS - 1, Math.max(0, Math.floor((time - range.from) / step))),
+    ]
+    bars[at] = (bars[at] ?? 0) + 1
+    counts.set(level, bars)
+  }
+  const times = Array.from({ length: BARS }, (_, at) => range.from + (at + 0.5) * step)
+  const graph = graphOfLines(
+    [...counts].map(([name, values]) => ({ name, times, values })),
+    range,
+  )
+  return (
+    graph && {
+      ...graph,
+      series: graph.series.map((one) => ({
+        ...one,
+        colour: LEVEL_COLOURS[one.name] ?? 'text',
+        draw: 'bars',
+        fill: 0.8,
+        points: 'never',
+        stack: { group: 'A', mode: 'normal' },
+      })),
+    }
+  )
+}
+
+const pairsOf = (line: LogLine): string[] =>
+  Object.entries({ ...line.labels, level: line.level }).map(([name, value]) => `${name}=${value}`)
+
+/** The lines that came, to be narrowed by text and by labels without asking again. */
+export function LogLines({
+  view,
+  logs,
+  range,
+  onRange,
+}: {
+  view: PanelView
+  logs: LogsBody
+  range: Instants
+  onRange: (range: RangeText) => void
+}): JSX.Element {
+  const [sought, setSought] = useState('')
+  const [chosen, setChosen] = useState<string[]>([])
+  const pairs = useMemo(() => plainChoices([...new Set(logs.lines.flatMap(pairsOf))].toSorted()), [logs])
+  const lines = useMemo(() => {
+    // Values of one label are alternatives.
+    const labelCount = new Set(chosen.map((pair) => pair.split('=')[0])).size
+    return logs.lines.filter(
+      (line) =>
+        line.text.toLowerCase().includes(sought.toLowerCase()) &&
+        pairsOf(line).filter((pair) => chosen.includes(pair)).length === labelCount,
+    )
+  }, [logs, sought, chosen])
+  const timeseries = useMemo(() => volumeOf(lines, range), [lines])
+  // Lines of the same millisecond may have been cut off, so that one is asked for again.
+  const oldest = logs.lines.reduce((least, line) => Math.min(least, line.time + 1), range.to)
+  return (
+    <>
+      <div class="explore-row">
+        <TextField label={t('explore.findInLines')} value={sought} onValue={setSought} />
+        <SearchedField multi label={t('explore.levelAndLabels')} options={pairs} selected={chosen} onSelect={(next) => setChosen(next)} />
+        <Button
+          label={t('explore.olderLines')}
+          onClick={() => onRange(absoluteText({ from: oldest - (range.to - range.from), to: oldest }))}
+        />
+        <span class="soft caption" role="status">
+          {t('explore.linesShown', countText(lines.length), countText(logs.lines.length))}
+        </span>
+      </div>
+      {timeseries && (
+        <div class="explore-volume">
+          <PanelBody view={{ ...view, timeseries }} title={t('explore.linesOverTime')} panelKey="volume" tabular={false} />
+        </div>
+      )}
+      <Drawing view={{ ...view, logs: { ...logs, lines } }} title={t('panelType.logs')} onRetry={() => {}} />
+    </>
+  )
+}

@@ -1,0 +1,130 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { addToHistory } from '../../api/queryhistory'
+import { may, user } from '../../app/session'
+import { useShortcuts } from '../../app/shortcuts'
+import { rangeProblem, resolveRange } from '../../dashboards/time/range'
+import { refreshMs } from '../../dashboards/urlstate'
+import { isSame, objectsAt, textAt, type JsonObject } from '../../editor/json'
+import { isBlank, newQuery, writtenText } from '../../queries/languages'
+import { usePreview, type Preview } from '../../queries/preview'
+import { QueryList } from '../../queries/querylist'
+import { NO_SCOPE, QueryScope } from '../../queries/scope'
+import { sourceOfTarget, withTargets } from '../../queries/targets'
+import { Button } from '../../ui/button'
+import { SelectField } from '../../ui/field'
+import { t } from '../../ui/i18n'
+import { plainChoices } from '../alerting/forms/fields'
+import { Answer } from './answer'
+import { HistoryDialog } from './history'
+import { fittingView, panelOf, queriesOf } from './panelof'
+import type { Pane, ViewKind } from './place'
+import { presentTime, RangeFields } from './rangefields'
+import { ToDashboardDialog } from './todashboard'
+import historyIcon from 'icon:history'
+import playIcon from 'icon:play'
+
+const PERIODS = ['5s', '10s', '30s', '1m', '5m']
+
+const titleOf = (all: JsonObject[]): string => all.map(writtenText).find(Boolean)?.replace(/\s+/g, ' ').slice(0, 80) ?? t('explore.answer')
+
+const sourceOfAll = (all: JsonObject[]): string => textAt(withTargets({}, all), 'datasource.uid')
+
+const draftOf = (pane: Pane): JsonObject => ({
+  targets: pane.queries.length > 0 ? queriesOf(pane) : [newQuery(sourceOfTarget({ datasource: pane.datasource }, {}), 'A')],
+})
+
+/** Runs what the address says, as the view that it names or that fits the data. */
+function useExplored(
+  pane: Pane,
+  queries: JsonObject[],
+  look: JsonObject,
+  box: { current: HTMLElement | null },
+): { preview: Preview; kind: ViewKind; again: () => void } {
+  const [round, setRound] = useState(0)
+  const [fitting, setFitting] = useState<{ to: JsonObject[]; kind: ViewKind }>()
+  const kind = pane.view ?? (fitting?.to === queries ? fitting.kind : fittingView(queries))
+  const canRun = !queries.every(isBlank) && !rangeProblem(pane.range, presentTime())
+  const preview = usePreview(
+    canRun ? { panel: panelOf(queries, kind, look), dashboard: {}, range: pane.range, variables: {}, round } : undefined,
+    box,
+  )
+  useLayoutEffect(() => {
+    if (!pane.view && preview.stages[0]?.length) setFitting({ to: queries, kind: fittingView(queries, preview.stages[0]) })
+  }, [preview.stages])
+  return { preview, kind, again: () => setRound((before) => before + 1) }
+}
+
+/** The period begins when the last answer has come. */
+function RefreshField({ isBusy, onRefresh }: { isBusy: boolean; onRefresh: () => void }): JSX.Element {
+  const [period, setPeriod] = useState('')
+  useEffect(() => {
+    const timer = period && !isBusy ? setInterval(() => document.hidden || onRefresh(), refreshMs(period) ?? 0) : undefined
+    return () => clearInterval(timer)
+  }, [period, isBusy])
+  return (
+    <SelectField
+      label={t('explore.refresh')}
+      value={period}
+      onValue={setPeriod}
+      options={[{ value: '', text: t('explore.off') }, ...plainChoices(PERIODS)]}
+    />
+  )
+}
+
+type PaneProps = { pane: Pane; name: string; onPane: (pane: Pane) => void; children: ComponentChildren }
+
+/** Queries and their answer. What is typed reaches the address, the history and the sources when it is run. */
+export function ExplorePane({ pane, name, onPane, children }: PaneProps): JSX.Element {
+  const queries = useMemo(() => queriesOf(pane), [JSON.stringify([pane.datasource, pane.queries])])
+  const [draft, setDraft] = useState(() => draftOf(pane))
+  useLayoutEffect(() => setDraft(draftOf(pane)), [queries])
+  const [look, setLook] = useState<JsonObject>({})
+  const [dialog, setDialog] = useState<'history' | 'dashboard'>()
+  const box = useRef<HTMLDivElement | null>(null)
+  const { preview, kind, again } = useExplored(pane, queries, look, box)
+  const written = objectsAt(draft, 'targets')
+  const run = (change: Partial<Pane> = {}): void => {
+    const next = change.queries ?? written
+    const datasource = sourceOfAll(next)
+    if (!isSame(next, queries) && !next.every(isBlank) && user.value) void addToHistory(datasource, next)
+    setDraft({ targets: next })
+    setDialog(undefined)
+    onPane({ ...pane, datasource, queries: next, ...(datasource !== sourceOfAll(queries) && { view: undefined }), ...change })
+    if (!change.view) again()
+  }
+  useShortcuts(t('nav.explore'), [{ keys: 'Ctrl+enter', label: t('explore.run'), run }])
+  return (
+    <section class="step-list" aria-label={name}>
+      <div class="explore-row">
+        <RangeFields range={pane.range} onRange={(range) => run({ range })} />
+        <RefreshField isBusy={preview.busy} onRefresh={again} />
+        <Button kind="primary" icon={playIcon} label={t('explore.run')} keys="Ctrl Enter" onClick={() => run()} />
+        <span class="grow" />
+        {children}
+      </div>
+      <QueryScope.Provider value={{ ...NO_SCOPE, range: resolveRange(pane.range, presentTime()) ?? undefined }}>
+        <QueryList value={draft} onValue={(next) => setDraft(next)} facts={preview.facts} onRun={run}>
+          {user.value && <Button icon={historyIcon} label={t('explore.history')} onClick={() => setDialog('history')} />}
+          {(may('dashboards:write') || may('dashboards:create')) && (
+            <Button label={t('explore.addToDashboard')} onClick={() => setDialog('dashboard')} />
+          )}
+        </QueryList>
+      </QueryScope.Provider>
+      <Answer
+        box={box}
+        preview={preview}
+        kind={kind}
+        title={titleOf(queries)}
+        look={{ value: look, onValue: (next) => setLook(next) }}
+        onKind={(view) => run({ view })}
+        onRun={again}
+        onRange={(range) => onPane({ ...pane, range })}
+      />
+      {dialog === 'history' && <HistoryDialog onRun={(next) => run({ queries: next })} onClose={() => setDialog(undefined)} />}
+      {dialog === 'dashboard' && (
+        <ToDashboardDialog panel={{ ...panelOf(written, kind, look), title: titleOf(written) }} onClose={() => setDialog(undefined)} />
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,65 @@
+// A pane of Explore is drawn as a panel, the same that "Add to dashboard" hands on.
+import type { Frame } from '../../api/queries'
+import { objectAt, textAt, withValue, type JsonObject } from '../../editor/json'
+import { languageOfQuery, newQuery } from '../../queries/languages'
+import { PROMQL } from '../../queries/languages/prometheus'
+import { sourceOfTarget, withTargets } from '../../queries/targets'
+import { nextRefId } from '../alerting/editor/steps'
+import type { Pane, ViewKind } from './place'
+
+/** Each with a name and a source. Links may give the text of any language as `expr`. */
+export function queriesOf({ datasource, queries }: Pick<Pane, 'datasource' | 'queries'>): JsonObject[] {
+  const names = queries.map((query) => ({ refId: textAt(query, 'refId') }))
+  return queries.map((query) => {
+    const [refId, source] = [textAt(query, 'refId') || nextRefId(names), sourceOfTarget({ datasource }, query)]
+    names.push({ refId })
+    const named = { ...query, refId, datasource: source }
+    const language = languageOfQuery(named)
+    const path = language?.text?.path
+    if (!path || path in query || !query['expr']) return named
+    const written = { ...newQuery(source, refId), ...withValue(named, 'expr', undefined), [path]: query['expr'] }
+    return language.builder?.switched(written, false) ?? written
+  })
+}
+
+const isSeries = ({ schema: { fields, meta } }: Frame): boolean =>
+  meta?.preferredVisualisationType !== 'table' && ['time', 'number'].every((type) => fields.some((field) => field.type === type))
+const isOfMoment = (query: JsonObject): boolean =>
+  (query['instant'] === true && !query['range']) || query['queryType'] === 'instant' || query['format'] === 'table'
+
+export function fittingView(queries: JsonObject[], frames: Frame[] = []): ViewKind {
+  if (frames.some((frame) => frame.schema.meta?.preferredVisualisationType === 'logs')) return 'logs'
+  if (queries.length > 0 && queries.every(isOfMoment)) return 'table'
+  return frames.some(isSeries) || frames.every((frame) => !frame.data.values[0]?.length) ? 'graph' : 'table'
+}
+
+export const PANEL_TYPES = { graph: 'timeseries', table: 'table', logs: 'logs' }
+
+const STACKED = { stacking: { mode: 'normal', group: 'A' } }
+const STYLES: Record<string, JsonObject> = {
+  bars: { drawStyle: 'bars', fillOpacity: 100, ...STACKED },
+  points: { drawStyle: 'points' },
+  stacked: { fillOpacity: 50, ...STACKED },
+}
+
+/** A table of PromQL has the newest value of each series, with its labels as columns. */
+const forTable = (query: JsonObject): JsonObject =>
+  languageOfQuery(query) === PROMQL && query['format'] !== 'table' ? { ...query, instant: true, range: false, format: 'table' } : query
+
+export function panelOf(queries: JsonObject[], view: ViewKind, look: JsonObject): JsonObject {
+  const own: Record<ViewKind, JsonObject> = {
+    graph: {
+      options: { tooltip: { mode: 'multi', sort: 'desc' } },
+      fieldConfig: { defaults: { unit: 'short', custom: STYLES[textAt(look, 'style')] }, overrides: [] },
+    },
+    table: {
+      transformations: [
+        { id: 'labelsToFields', options: {} },
+        { id: 'merge', options: {} },
+      ],
+      fieldConfig: { defaults: { custom: { filterable: true } }, overrides: [] },
+    },
+    logs: { options: { showTime: true, ...objectAt(look, 'logs') } },
+  }
+  return withTargets({ type: PANEL_TYPES[view], ...own[view] }, view === 'table' ? queries.map(forTable) : queries)
+}

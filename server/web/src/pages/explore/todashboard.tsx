@@ -1,0 +1,55 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { search } from '../../api/search'
+import { may } from '../../app/session'
+import { openInEditor } from '../../editor/handover'
+import { textAt, type JsonObject } from '../../editor/json'
+import { SearchedField } from '../../queries/form/controls'
+import { Button } from '../../ui/button'
+import { Dialog } from '../../ui/dialog'
+import { TextField } from '../../ui/field'
+import { t } from '../../ui/i18n'
+import { Failed } from '../../ui/states'
+import { useAnswer } from '../../ui/typing'
+
+/** Hands the panel to the editor of a new or a chosen dashboard; nothing is saved here. */
+export function ToDashboardDialog({ panel, onClose }: { panel: JsonObject; onClose: () => void }): JSX.Element {
+  const [title, setTitle] = useState(textAt(panel, 'title'))
+  const [query, setQuery] = useState('')
+  const fresh = may('dashboards:create') ? [{ value: '', text: t('explore.newDashboard') }] : []
+  const [chosen, setChosen] = useState(fresh[0])
+  const found = useAnswer({ query, type: 'dash-db' as const, limit: 100, permission: 'Edit' }, search)
+  const hits = [...fresh, ...(found.value ?? []).map((hit) => ({ value: hit.uid, text: hit.title, hint: hit.folderTitle ?? '' }))]
+  const all = chosen && !hits.some((one) => one.value === chosen.value) ? [chosen, ...hits] : hits
+  const open = (
+    <Button
+      kind="primary"
+      label={t('explore.openInEditor')}
+      disabledReason={chosen ? undefined : t('explore.chooseDashboard')}
+      onClick={() => openInEditor({ ...panel, title }, chosen?.value || undefined)}
+    />
+  )
+  return (
+    <Dialog
+      title={t('explore.addToDashboard')}
+      onClose={onClose}
+      buttons={
+        <>
+          <Button label={t('query.close')} onClick={onClose} />
+          {open}
+        </>
+      }
+    >
+      <TextField label={t('explore.title')} value={title} onValue={setTitle} />
+      <SearchedField
+        asks
+        label={t('explore.dashboard')}
+        options={all}
+        selected={chosen ? [chosen.value] : []}
+        onSearch={setQuery}
+        onSelect={([uid]) => setChosen(all.find((one) => one.value === uid))}
+      />
+      {found.error && <Failed error={found.error} />}
+    </Dialog>
+  )
+}

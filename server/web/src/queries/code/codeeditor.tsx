@@ -1,0 +1,78 @@
+// CodeMirror in a shadow root: there it brings its styles as a constructed sheet, which the content security policy allows.
+import { acceptCompletion, closeBrackets, closeBracketsKeymap, closeCompletion } from '@codemirror/autocomplete'
+import { history, historyKeymap, insertNewlineKeepIndent } from '@codemirror/commands'
+import { Transaction } from '@codemirror/state'
+import { EditorView, keymap, placeholder } from '@codemirror/view'
+import type { JSX } from 'preact'
+import { useContext, useLayoutEffect, useRef } from 'preact/hooks'
+import { CodeVocabulary, runsQuery, type CodeProps } from '../codefield'
+import { appearance } from './appearance'
+import { completion } from './completion'
+
+const KEYS = keymap.of([
+  ...closeBracketsKeymap,
+  ...historyKeymap,
+  { key: 'Enter', run: insertNewlineKeepIndent },
+  // Without a list of completions, Tab leaves the field.
+  { key: 'Tab', run: acceptCompletion },
+  ...['Mod-Enter', 'Shift-Enter'].map((key) => ({ key, run: closeCompletion, preventDefault: true })),
+])
+
+/** Outside the shadow root nobody sees that this is typing, and would take letters for shortcuts. */
+function keepTyping(event: KeyboardEvent): void {
+  if (!event.ctrlKey && !event.metaKey && !runsQuery(event) && event.key !== 'Tab') event.stopPropagation()
+}
+
+/** With `cursor`, it takes the focus and goes on there. */
+export default function CodeEditor({
+  language,
+  label,
+  example = '',
+  value,
+  onChange,
+  cursor,
+}: CodeProps & { cursor: number | undefined }): JSX.Element {
+  const host = useRef<HTMLDivElement>(null)
+  const editor = useRef<EditorView | null>(null)
+  const vocabulary = useContext(CodeVocabulary)
+  const newest = useRef({ onChange, vocabulary })
+  newest.current = { onChange, vocabulary }
+  useLayoutEffect(() => {
+    if (!host.current) return undefined
+    const root = host.current.shadowRoot ?? host.current.attachShadow({ mode: 'open' })
+    const extensions = [
+      KEYS,
+      history(),
+      language === 'text' ? [] : closeBrackets(),
+      placeholder(example),
+      appearance(language),
+      completion(language, () => newest.current.vocabulary),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+      EditorView.updateListener.of(({ transactions, state }) => {
+        if (transactions.some((one) => one.docChanged && !one.annotation(Transaction.remote))) newest.current.onChange(state.doc.toString())
+      }),
+    ]
+    const view = new EditorView({ root, parent: root, doc: value, selection: { anchor: cursor ?? 0 }, extensions })
+    view.dom.addEventListener('keydown', keepTyping)
+    if (cursor !== undefined) view.focus()
+    editor.current = view
+    return () => view.destroy()
+  }, [language, label, example])
+  useLayoutEffect(() => {
+    const view = editor.current
+    if (view && !view.state.doc.eq(view.state.toText(value)))
+      view.dispatch({
+        changes: { from: 0, to: view.state.doc.length, insert: value },
+        annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
+      })
+  }, [value])
+  return (
+    <div class="field">
+      <span class="label" aria-hidden="true">
+        {label}
+      </span>
+      <div ref={host} class="grow" />
+    </div>
+  )
+}

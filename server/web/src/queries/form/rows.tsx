@@ -1,0 +1,71 @@
+// What every list of an editor has: rows that are added, moved and removed, and a focus that follows.
+import type { JSX } from 'preact'
+import { useEffect, useRef } from 'preact/hooks'
+import { moved } from '../../editor/json'
+import { Button } from '../../ui/button'
+import { t } from '../../ui/i18n'
+import chevronDownIcon from 'icon:chevron-down'
+import xIcon from 'icon:x'
+
+export type Rows<Item> = {
+  /** For the element whose children of the class `listed` are the rows; the focus falls back on its last `.adds`. */
+  box: { current: HTMLDivElement | null }
+  add: (item: Item, at?: number) => void
+  remove: (at: number) => void
+  move: (from: number, to: number) => void
+  count: number
+}
+
+export function useRows<Item>(items: Item[], onItems: (items: Item[]) => void): Rows<Item> {
+  const box = useRef<HTMLDivElement | null>(null)
+  const next = useRef<(() => HTMLElement | null | undefined) | null>(null)
+  useEffect(() => {
+    next.current?.()?.focus()
+    next.current = null
+  }, [items])
+  const inRow = (at: number, selector: string): HTMLElement | null | undefined =>
+    box.current?.querySelectorAll(':scope > .listed')[at]?.querySelector(selector)
+  const change = (changed: Item[], focused: typeof next.current): void => {
+    next.current = focused
+    onItems(changed)
+  }
+  return {
+    box,
+    count: items.length,
+    add: (item, at = items.length) => change(items.toSpliced(at, 0, item), () => inRow(at, 'input, select, .input') ?? inRow(at, 'button')),
+    remove: (at) => change(items.toSpliced(at, 1), () => [...(box.current?.querySelectorAll<HTMLElement>('.adds') ?? [])].at(-1)),
+    move: (from, to) => change(moved(items, from, to), () => inRow(to, to < from ? '.moves-up' : '.moves-down')),
+  }
+}
+
+type ActProps<Item> = { rows: Rows<Item>; at: number; name: string }
+
+export function MoveButtons<Item>({ rows, at, name }: ActProps<Item>): JSX.Element | null {
+  if (rows.count < 2) return null
+  return (
+    <>
+      <Button
+        kind="ghost"
+        small
+        class="moves-up"
+        icon={chevronDownIcon}
+        name={t('option.moveUp', name)}
+        disabledReason={at === 0 ? t('option.itIsFirst') : undefined}
+        onClick={() => rows.move(at, at - 1)}
+      />
+      <Button
+        kind="ghost"
+        small
+        class="moves-down"
+        icon={chevronDownIcon}
+        name={t('option.moveDown', name)}
+        disabledReason={at === rows.count - 1 ? t('option.itIsLast') : undefined}
+        onClick={() => rows.move(at, at + 1)}
+      />
+    </>
+  )
+}
+
+export function RemoveButton<Item>({ rows, at, name }: ActProps<Item>): JSX.Element {
+  return <Button kind="ghost" small icon={xIcon} name={t('option.remove', name)} onClick={() => rows.remove(at)} />
+}

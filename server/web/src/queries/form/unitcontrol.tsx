@@ -1,0 +1,28 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { textAt } from '../../editor/json'
+import { t } from '../../ui/i18n'
+import { SearchedField, type ControlProps } from './controls'
+import units from 'virtual:unit-names'
+
+const KNOWN = units.map(([value, name, hint]) => ({ value, text: name, hint }))
+
+/** A unit of the engine's table, or what was typed: that is written behind the number. */
+export default function UnitControl({ label, value, onValue }: ControlProps): JSX.Element {
+  const [typed, setTyped] = useState('')
+  const isListed = KNOWN.some((one) => one.value === typed)
+  const known = KNOWN.map((one) =>
+    one.value === typed && !one.text.toLowerCase().includes(typed.toLowerCase()) ? { ...one, text: `${one.text} (${typed})` } : one,
+  )
+  const own = typed && !isListed ? [{ value: typed, text: typed, hint: t('option.ownUnit') }] : []
+  return (
+    <SearchedField
+      asks
+      label={label}
+      options={[...known, ...own]}
+      selected={value ? [textAt(value)] : []}
+      onSearch={setTyped}
+      onSelect={([chosen]) => onValue(chosen)}
+    />
+  )
+}

@@ -1,0 +1,142 @@
+// PostgreSQL, MySQL and MariaDB. The builder keeps its parts in `sql`; the source runs `rawSql` alone.
+import { listAt, objectAt, objectsAt, textAt, type Json, type JsonObject } from '../../editor/json'
+import { msg, type PlainId } from '../../ui/i18n'
+import { choice, code, list, numeric, text, under, verbatim, type Setting } from '../form/setting'
+import { columnOf } from '../lookup'
+import type { Source, SourceRef } from '../sources'
+import { FORMATS, type QueryLanguage } from './language'
+
+export const SQL_WORDS =
+  'SELECT DISTINCT FROM WHERE AND OR NOT IN IS NULL LIKE BETWEEN AS JOIN LEFT ON GROUP ORDER BY HAVING DESC LIMIT WITH UNION CASE WHEN THEN ELSE END'
+const AGGREGATES = 'AVG COUNT MAX MIN SUM'
+
+const isMysql = ({ type }: SourceRef): boolean => !type.includes('postgres')
+const literal = (value: string, source: SourceRef): string => `'${value.replace(isMysql(source) ? /['\\]/g : /'/g, '$&$&')}'`
+
+function quoted(name: string, source: SourceRef): string {
+  if (/^(\*|\$\w+|\$\{[\w:]+\}|"[^"]*"|`[^`]*`)$/.test(name)) return name
+  const mark = isMysql(source) ? '`' : '"'
+  return mark + name.replaceAll(mark, mark + mark) + mark
+}
+
+function conditionText(filter: JsonObject, source: SourceRef): string {
+  const [column, operator, value] = [quoted(textAt(filter, 'column'), source), textAt(filter, 'operator') || '=', textAt(filter, 'value')]
+  if (operator.startsWith('IS')) return `${column} ${operator}`
+  if (!operator.endsWith('IN')) return `${column} ${operator} ${literal(value, source)}`
+  const values = value.split(',').map((one) => one.trim())
+  return `${column} ${operator} (${values.map((one) => (/^\$\w+$/.test(one) ? `\${${one.slice(1)}:sqlstring}` : literal(one, source))).join(', ')})`
+}
+
+function columnText(column: JsonObject, source: SourceRef): string {
+  const [first, ...more] = listAt(column, 'parameters').map((one) => textAt(one, 'name'))
+  const [name, aggregate, alias] = [quoted(first || '*', source), textAt(column, 'name'), textAt(column, 'alias')]
+  return (aggregate ? `${aggregate}(${[name, ...more].join(', ')})` : name) + (alias && ` AS ${quoted(alias, source)}`)
+}
+
+export function sqlText(query: JsonObject, source: SourceRef): string {
+  if (!query['table']) return ''
+  const sql = objectAt(query, 'sql')
+  const nameAt = (root: Json, path: string): string => textAt(root, path) && quoted(textAt(root, path), source)
+  const [time, order, condition] = [nameAt(sql, 'timeColumn'), nameAt(sql, 'orderBy.property.name'), textAt(sql, 'whereString')]
+  const columns = objectsAt(sql, 'columns').map((column) => columnText(column, source))
+  const groups = listAt(sql, 'groupBy').map((group) => nameAt(group, 'property.name'))
+  const isAggregated = objectsAt(sql, 'columns').some((column) => column['name'])
+  const isOverTime = time !== '' && query['format'] !== 'table' && columns.length > 0 && !columns.includes('*')
+  const moment = isAggregated ? `$__timeGroupAlias(${time}, $__interval)` : `${time} AS time`
+  const filters = objectsAt(sql, 'filters').filter((filter) => filter['column'])
+  const clause = (word: string, parts: (string | false)[], between = ', '): string[] =>
+    parts.some(Boolean) ? [`${word} ${parts.filter(Boolean).join(between)}`] : []
+  const table = textAt(query, 'table')
+    .split('.')
+    .map((part) => quoted(part, source))
+  return [
+    ...clause('SELECT', [isOverTime && moment, ...new Set([...groups, ...columns]), columns.length + groups.length === 0 && '*']),
+    ...clause('FROM', [isMysql(source) && table.length === 1 && nameAt(query, 'dataset'), ...table], '.'),
+    ...clause(
+      'WHERE',
+      [time && `$__timeFilter(${time})`, ...filters.map((filter) => conditionText(filter, source)), condition && `(${condition})`],
+      ' AND ',
+    ),
+    ...clause('GROUP BY', [isOverTime && isAggregated && '1', ...groups]),
+    ...clause('ORDER BY', [order ? order + (sql['orderByDirection'] === 'DESC' ? ' DESC' : '') : isOverTime && '1']),
+    ...clause('LIMIT', [textAt(sql, 'limit')]),
+  ].join('\n')
+}
+
+const asked = (source: Source, rawSql: string): Promise<string[]> =>
+  columnOf(source, { rawSql: `${rawSql} ORDER BY 1 LIMIT 10000`, format: 'table' })
+const ownSchema = (source: Source): string => (isMysql(source) ? 'database()' : 'current_schema()')
+
+const tablesOf = (source: Source): Promise<string[]> =>
+  asked(
+    source,
+    `SELECT concat(CASE WHEN table_schema = ${ownSchema(source)} THEN '' ELSE concat(table_schema, '.') END, table_name) ` +
+      `FROM information_schema.tables WHERE table_schema NOT IN ('information_schema', 'pg_catalog', 'mysql', 'performance_schema', 'sys')`,
+  )
+
+function columnsOf(source: Source, table: string): Promise<string[]> {
+  const [name = '', schema] = table.replace(/["`]/g, '').split('.').toReversed()
+  return asked(
+    source,
+    `SELECT column_name FROM information_schema.columns WHERE table_name = ${literal(name, source)} ` +
+      `AND table_schema = ${schema ? literal(schema, source) : ownSchema(source)}`,
+  )
+}
+
+async function sqlWords(source: Source, before: string, whole: string): Promise<string[]> {
+  if (/\b(?:from|join)\s+\S*$/i.test(before)) return tablesOf(source)
+  const columns = await Promise.all([...whole.matchAll(/\b(?:from|join)\s+([\w."`]+)/gi)].map(([, table = '']) => columnsOf(source, table)))
+  return [...columns.flat(), ...`${SQL_WORDS} ${AGGREGATES}`.split(' ')]
+}
+
+const columnName = (path: string, label: PlainId = msg('query.column')): Setting => text(path, label, { topic: 'columns' })
+
+export const SQL: QueryLanguage = {
+  fresh: () => ({ editorMode: 'builder', format: 'time_series', rawSql: '' }),
+  text: code('rawSql', msg('explore.query'), {
+    language: 'sql',
+    example: 'SELECT created AS time, amount FROM orders WHERE $__timeFilter(created) ORDER BY 1',
+  }),
+  settings: [choice('format', msg('query.format'), FORMATS)],
+  builder: {
+    isOn: (query) => query['editorMode'] === 'builder',
+    switched: (query, isOn) => ({ ...query, editorMode: isOn ? 'builder' : 'code', rawQuery: !isOn }),
+    textOf: sqlText,
+    settings: [
+      text('table', msg('query.table'), { topic: 'tables' }),
+      ...under('sql', [
+        columnName('timeColumn', msg('query.timeColumn')),
+        list(
+          'columns',
+          msg('query.columns'),
+          [
+            columnName('parameters.0.name'),
+            choice('name', msg('query.aggregation'), [['', msg('query.none')], ...verbatim(AGGREGATES)]),
+            text('alias', msg('query.alias')),
+          ],
+          { add: [msg('query.addColumn'), () => ({ type: 'function', parameters: [{ type: 'functionParameter' }] })] },
+        ),
+        list(
+          'filters',
+          msg('query.filters'),
+          [
+            columnName('column'),
+            choice('operator', msg('query.operator'), [...verbatim('= <> < <= > >= LIKE IN'), ['NOT IN'], ['IS NULL'], ['IS NOT NULL']]),
+            text('value', msg('query.value'), { topic: 'variables' }),
+          ],
+          { add: [msg('query.addFilter'), () => ({})] },
+        ),
+        list('groupBy', msg('query.groupBy'), [columnName('property.name')], {
+          add: [msg('query.addGrouping'), () => ({ type: 'groupBy', property: { type: 'string' } })],
+        }),
+        text('whereString', msg('query.furtherCondition')),
+        columnName('orderBy.property.name', msg('query.orderBy')),
+        choice('orderByDirection', msg('query.order'), { ASC: msg('query.ascending'), DESC: msg('query.descending') }),
+        numeric('limit', msg('query.limit'), { bounds: [0, 1_000_000] }),
+      ]),
+    ],
+  },
+  macros: '$__time $__timeFilter $__timeFrom $__timeTo $__timeGroup $__timeGroupAlias $__unixEpochFilter $__unixEpochGroupAlias',
+  words: sqlWords,
+  suggest: (source, query, topic) => (topic === 'tables' ? tablesOf(source) : columnsOf(source, textAt(query, 'table'))),
+}

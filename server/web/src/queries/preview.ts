@@ -1,0 +1,144 @@
+// A panel that is not saved, drawn by the node. Within one run the range, the width and the queries stand still, so the node answers
+// from its memory and no data source is asked.
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { send } from '../api/client'
+import { array } from '../api/decode'
+import type { Line, PanelView, QueryInfo } from '../api/panelview'
+import { frameDecoder, type Frame } from '../api/queries'
+import { reader } from '../app/session'
+import { absoluteText, type Instants, type RangeText } from '../dashboards/time/range'
+import { objectsAt, textAt, type JsonObject } from '../editor/json'
+import { readView, type StreamEnd } from '../live/viewstream'
+import { t } from '../ui/i18n'
+import { isBlank } from './languages'
+import { sourceOfTarget } from './targets'
+
+export type PreviewQuestion = {
+  panel: JsonObject
+  /** Around the panel: variables, the zone, and `panels` whose results it uses. */
+  dashboard: JsonObject
+  range: RangeText
+  variables: Record<string, string[]>
+  /** Another number asks the sources again. */
+  round: number
+}
+
+export type Preview = {
+  view?: PanelView
+  /** The first rows of the data before the first transformation and after each. */
+  stages: Frame[][]
+  facts?: QueryInfo[] | undefined
+  values: Record<string, string[]>
+  range?: Instants
+  zone?: string
+  busy: boolean
+}
+
+type Run = { id: string; width: number; height: number; range?: Instants | undefined; staged?: string }
+
+/** The members of a panel that decide what its sources are asked. */
+export const askingPart = ({ datasource, targets, interval, maxDataPoints, timeFrom, timeShift }: JsonObject): JsonObject => ({
+  datasource,
+  targets,
+  interval,
+  maxDataPoints,
+  timeFrom,
+  timeShift,
+})
+
+function requestOf({ panel, dashboard, range, variables }: PreviewQuestion, run: Run, stages: boolean): object {
+  const id = Number(panel['id']) || 1
+  const marked = (one: JsonObject): JsonObject => ({
+    ...one,
+    libraryPanel: undefined,
+    targets: objectsAt(one, 'targets')
+      .filter((target) => !isBlank({ ...target, datasource: sourceOfTarget(one, target) }))
+      .map((target) => ({ ...target, requestId: run.id })),
+  })
+  const repeats = objectsAt(dashboard, 'templating.list').some((variable) => variable['name'] === panel['repeat'])
+  return {
+    dashboard: {
+      schemaVersion: 41,
+      ...dashboard,
+      annotations: undefined,
+      panels: [{ ...panel, id }, ...objectsAt(dashboard, 'panels')].map(marked),
+    },
+    // A panel's own relative time holds only while the range is relative.
+    ...(run.range && !panel['timeFrom'] ? absoluteText(run.range) : range),
+    ...reader.peek(),
+    variables,
+    panels: [{ id, width: run.width, height: run.height, ...(repeats && { repeatIndex: 0 }) }],
+    reuse: true,
+    stages,
+  }
+}
+
+async function askPreview(question: PreviewQuestion, run: Run, signal: AbortSignal): Promise<Partial<Preview>> {
+  const data = JSON.stringify([question.panel['transformations'], question.panel['type'], question.panel['repeat']])
+  const stages = run.staged !== data
+  const values: Preview['values'] = {}
+  const answer: Partial<Preview> = { values, ...(stages && { stages: [] }) }
+  let message = t('panel.unanswered')
+  const onLine = (line: Line | { kind: 'stages'; stages: unknown }): void => {
+    if (line.kind === 'dashboard') {
+      run.range ??= line.range
+      Object.assign(answer, { range: run.range, zone: line.timezone })
+    } else if (line.kind === 'variable') values[line.name] = line.current.value
+    else if (line.kind === 'error') message = line.message
+    else if (line.kind === 'panel' && line.view) Object.assign(answer, { view: line.view }, stages && { facts: line.view.queries })
+    else if (line.kind === 'stages') {
+      const read = array(array(frameDecoder))(line.stages, 'stages')
+      if (read.ok) answer.stages = read.value
+    }
+  }
+  const ask = (): Promise<StreamEnd> =>
+    readView(send('api/panels/preview', { method: 'POST', body: requestOf(question, run, stages), signal }), onLine, signal)
+  let end = await ask()
+  if (end.kind === 'moved') end = await ask()
+  if (end.kind === 'end') run.staged = data
+  answer.view ??= {
+    type: textAt(question.panel, 'type'),
+    title: '',
+    state: 'error',
+    error: { messageId: '', message: end.kind === 'refused' ? end.message : message },
+  }
+  return answer
+}
+
+const NOTHING: Preview = { stages: [], values: {}, busy: false }
+
+/** Follows the question, for a drawing as large as `box`. A change of options waits for the answer that is on its way; a new run ends it. */
+export function usePreview(question: PreviewQuestion | undefined, box: { current: HTMLElement | null }): Preview {
+  const [preview, setPreview] = useState(NOTHING)
+  const newest = useRef(question)
+  newest.current = question
+  const follow = useRef(() => {})
+  const key = question && JSON.stringify([askingPart(question.panel), question.range, question.variables, question.round])
+  useLayoutEffect(() => {
+    setPreview((before) => (key ? { ...before, busy: true } : NOTHING))
+    if (!key) return undefined
+    const control = new AbortController()
+    const run: Run = {
+      id: Math.random().toString(36).slice(2),
+      width: box.current?.clientWidth || 1000,
+      height: box.current?.clientHeight || 400,
+    }
+    let [isAsking, isOutdated] = [false, false]
+    const catchUp = async (): Promise<void> => {
+      for (isAsking = true; isOutdated && newest.current;) {
+        isOutdated = false
+        const answer = await askPreview(newest.current, run, control.signal)
+        if (control.signal.aborted) return
+        setPreview((before) => ({ ...before, ...answer, busy: false }))
+      }
+      isAsking = false
+    }
+    follow.current = () => {
+      isOutdated = true
+      if (!isAsking) void catchUp()
+    }
+    return () => control.abort()
+  }, [key])
+  useLayoutEffect(() => follow.current(), [JSON.stringify(question)])
+  return preview
+}

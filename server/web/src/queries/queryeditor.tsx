@@ -1,0 +1,157 @@
+import type { JSX } from 'preact'
+import { useContext, useState } from 'preact/hooks'
+import { listAt, textAt, withValue, type JsonObject } from '../editor/json'
+import { PickField } from '../pages/alerting/forms/fields'
+import { Button } from '../ui/button'
+import { Dialog } from '../ui/dialog'
+import { t } from '../ui/i18n'
+import { CodeVocabulary, runsQuery, type Vocabulary } from './codefield'
+import { ObjectField, SettingFields, type Editing } from './form/settingfields'
+import { Suggestions, type Suggest } from './form/suggestions'
+import { LabelBrowser } from './labelbrowser'
+import { languageOf } from './languages'
+import type { Builder, QueryLanguage } from './languages/language'
+import { QueryScope, variableNames } from './scope'
+import { EXPRESSION, OTHER_PANEL, sourceBehind, type Source, type SourceRef } from './sources'
+import searchIcon from 'icon:search'
+
+type LanguageProps = Editing & { language: QueryLanguage; source: Source }
+
+const BUILT_IN_VARIABLES = '$__interval $__interval_ms $__from $__to'
+
+function BuilderOrText({
+  language,
+  builder,
+  path,
+  source,
+  value: query,
+  onValue,
+}: LanguageProps & { builder: Builder; path: string }): JSX.Element {
+  const written = textAt(query, path)
+  // Half-typed parts cannot be read back from their text, so they are held while that text stands.
+  const [held, setHeld] = useState<JsonObject>()
+  const parts = !builder.read ? query : held && builder.textOf(held, source) === written ? held : builder.read(written)
+  const isOn = parts !== undefined && builder.isOn(query)
+  const built = parts ? builder.textOf(parts, source) : ''
+  const change = (next: JsonObject, typedAt?: string): void => {
+    setHeld(next)
+    onValue(withValue(builder.read ? query : next, path, builder.textOf(next, source)), typedAt)
+  }
+  const [isAsking, setAsking] = useState(false)
+  const turn = (): void => {
+    setAsking(false)
+    onValue(withValue(builder.switched(query, !isOn), path, built))
+  }
+  const losesText = !builder.read && written.trim() !== '' && written !== built
+  return (
+    <>
+      <span class="group" role="group" aria-label={t('query.editWith')}>
+        <Button
+          small
+          label={t('query.builder')}
+          aria-pressed={isOn}
+          disabledReason={parts ? undefined : t('query.beyondBuilder')}
+          onClick={() => isOn || (losesText ? setAsking(true) : turn())}
+        />
+        <Button small label={t('query.text')} aria-pressed={!isOn} onClick={() => isOn && turn()} />
+      </span>
+      {isOn ? (
+        <SettingFields settings={[...builder.settings, ...language.settings]} value={parts} onValue={change} />
+      ) : (
+        <TextForm language={language} source={source} value={query} onValue={onValue} />
+      )}
+      {isOn && built && <pre class="query-text mono">{built}</pre>}
+      {isAsking && (
+        <Dialog
+          title={t('query.switchToBuilder')}
+          onClose={() => setAsking(false)}
+          buttons={
+            <>
+              <Button label={t('query.keepText')} onClick={() => setAsking(false)} />
+              <Button kind="danger" label={t('query.replaceText')} onClick={turn} />
+            </>
+          }
+        >
+          <p>{t('query.textIsLost')}</p>
+        </Dialog>
+      )}
+    </>
+  )
+}
+
+function TextForm({ language, source, value, onValue }: LanguageProps): JSX.Element {
+  const [isBrowsing, setBrowsing] = useState(false)
+  const title = language.browser && t(language.browser)
+  const use = (expr: string): void => {
+    setBrowsing(false)
+    onValue({ ...value, expr })
+  }
+  return (
+    <>
+      <SettingFields settings={language.text ? [language.text, ...language.settings] : language.settings} value={value} onValue={onValue} />
+      {title && <Button small icon={searchIcon} label={title} onClick={() => setBrowsing(true)} />}
+      {title && isBrowsing && <LabelBrowser title={title} source={source} onUse={use} onClose={() => setBrowsing(false)} />}
+    </>
+  )
+}
+
+type QueryEditorProps = {
+  datasource: SourceRef
+  query: JsonObject
+  onChange: Editing['onValue']
+  onRun?: () => void
+  /** Names of the queries that an expression may use. */
+  inputs?: string[]
+}
+
+/** One query in the form of its source's language. Variables and the range come from the `QueryScope` around it. */
+export function QueryEditor({ datasource, query, onChange, onRun, inputs = [] }: QueryEditorProps): JSX.Element {
+  const scope = useContext(QueryScope)
+  const source = sourceBehind(datasource, scope)
+  const language = languageOf(source)
+  if (!language) return <ObjectField value={query} onValue={onChange} />
+  const { builder, words, macros } = language
+  const own = source.uid === EXPRESSION.uid ? inputs.map((name) => `$${name}`) : (macros?.split(' ') ?? [])
+  const vocabulary: Vocabulary = {
+    source,
+    variables: [...variableNames(scope), ...own, ...BUILT_IN_VARIABLES.split(' ')],
+    ...(words && { words: (before, whole) => words(source, before, whole) }),
+  }
+  const suggest: Suggest = (topic, owner) =>
+    topic === 'queries' ? inputs : topic === 'variables' ? variableNames(scope) : (language.suggest?.(source, query, topic, owner) ?? [])
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (!runsQuery(event) || !onRun) return
+    event.preventDefault()
+    onRun()
+  }
+  // Graphite's targets may carry a second text with other targets filled in, which an edit makes stale.
+  const props: LanguageProps = {
+    language,
+    source,
+    value: query,
+    onValue: (next, typedAt) => onChange(withValue(next, 'targetFull', undefined), typedAt),
+  }
+  return (
+    <CodeVocabulary.Provider value={vocabulary}>
+      <Suggestions.Provider value={suggest}>
+        <div class="step-body" role="presentation" onKeyDown={onKeyDown}>
+          {source.uid === OTHER_PANEL.uid && (
+            <PickField
+              label={t('query.useResultsOf')}
+              value={textAt(query, 'panelId')}
+              onValue={(id) => onChange({ ...query, panelId: Number(id) })}
+              options={scope.panels
+                .filter((one) => listAt(one, 'targets').length > 0)
+                .map((one) => ({ value: textAt(one, 'id'), text: textAt(one, 'title') || `#${textAt(one, 'id')}` }))}
+            />
+          )}
+          {builder && language.text ? (
+            <BuilderOrText key={source.type} {...props} builder={builder} path={language.text.path} />
+          ) : (
+            <TextForm {...props} />
+          )}
+        </div>
+      </Suggestions.Provider>
+    </CodeVocabulary.Provider>
+  )
+}

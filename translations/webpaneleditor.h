@@ -1,0 +1,1074 @@
+// Ids and English texts of the panel editor, the query editors and Explore; the notation is explained in web.h.
+
+//% "Add to dashboard"
+qtTrId("explore.addToDashboard");
+//% "Bars"
+qtTrId("explore.bars");
+//% "Choose a dashboard."
+qtTrId("explore.chooseDashboard");
+//% "Close this pane"
+qtTrId("explore.closeThisPane");
+//% "Comment"
+qtTrId("explore.comment");
+//% "Copy link with fixed time"
+qtTrId("explore.copyFixed");
+//% "Copy link"
+qtTrId("explore.copyLink");
+//% "Copy short link with fixed time"
+qtTrId("explore.copyShortFixed");
+//% "Copy short link"
+qtTrId("explore.copyShortLink");
+//% "Dashboard"
+qtTrId("explore.dashboard");
+//% "Delete"
+qtTrId("explore.delete");
+//% "Find in lines"
+qtTrId("explore.findInLines");
+//% "History"
+qtTrId("explore.history");
+//% "Left pane"
+qtTrId("explore.leftPane");
+//% "Level and labels"
+qtTrId("explore.levelAndLabels");
+//% "Lines over time"
+qtTrId("explore.linesOverTime");
+//% "Lines: %1 of %2"
+qtTrId("explore.linesShown");
+//% "The link is incomplete."
+qtTrId("explore.linkBroken");
+//% "Link copied"
+qtTrId("explore.linkCopied");
+//% "Expected JSON in its parameter “%1”."
+qtTrId("explore.linkExpected");
+//% "New dashboard"
+qtTrId("explore.newDashboard");
+//% "Newer"
+qtTrId("explore.newer");
+//% "No queries found"
+qtTrId("explore.noQueriesFound");
+//% "Off"
+qtTrId("explore.off");
+//% "Older"
+qtTrId("explore.older");
+//% "Older lines"
+qtTrId("explore.olderLines");
+//% "Open in the editor"
+qtTrId("explore.openInEditor");
+//% "Points"
+qtTrId("explore.points");
+//% "Queries"
+qtTrId("explore.queries");
+//% "Refresh"
+qtTrId("explore.refresh");
+//% "Right pane"
+qtTrId("explore.rightPane");
+//% "Same time range"
+qtTrId("explore.sameTimeRange");
+//% "Search"
+qtTrId("explore.search");
+//% "Share"
+qtTrId("explore.share");
+//% "Split"
+qtTrId("explore.split");
+//% "Stacked"
+qtTrId("explore.stacked");
+//% "Starred"
+qtTrId("explore.starred");
+//% "Starred only"
+qtTrId("explore.starredOnly");
+//% "Style"
+qtTrId("explore.style");
+//% "Title"
+qtTrId("explore.title");
+//% "Wrap lines"
+qtTrId("explore.wrapLines");
+//% "Absolute"
+qtTrId("option.absolute");
+//% "Add element"
+qtTrId("option.addElement");
+//% "Add field from calculation"
+qtTrId("option.addFieldFrom");
+//% "Add layer"
+qtTrId("option.addLayer");
+//% "Add link"
+qtTrId("option.addLink");
+//% "Add mapping"
+qtTrId("option.addMapping");
+//% "Add override"
+qtTrId("option.addOverride");
+//% "Add property"
+qtTrId("option.addProperty");
+//% "Add series"
+qtTrId("option.addSeries");
+//% "Add threshold"
+qtTrId("option.addThreshold");
+//% "Add transformation"
+qtTrId("option.addTransformation");
+//% "Africa"
+qtTrId("option.africa");
+//% "After"
+qtTrId("option.after");
+//% "Alignment"
+qtTrId("option.alignment");
+//% "All conditions"
+qtTrId("option.allConditions");
+//% "All null"
+qtTrId("option.allNull");
+//% "All series"
+qtTrId("option.allSeries");
+//% "All zero"
+qtTrId("option.allZero");
+//% "Always"
+qtTrId("option.always");
+//% "Any condition"
+qtTrId("option.anyCondition");
+//% "Areas"
+qtTrId("option.areas");
+//% "As JSON"
+qtTrId("option.asJson");
+//% "As labels"
+qtTrId("option.asLabels");
+//% "As table"
+qtTrId("option.asTable");
+//% "Auto"
+qtTrId("option.auto");
+//% "Axis"
+qtTrId("option.axis");
+//% "Axis label"
+qtTrId("option.axisLabel");
+//% "Axis placement"
+qtTrId("option.axisPlacement");
+//% "Axis width"
+qtTrId("option.axisWidth");
+//% "Background"
+qtTrId("option.background");
+//% "Bar width"
+qtTrId("option.barWidth");
+//% "Base"
+qtTrId("option.base");
+//% "Before"
+qtTrId("option.before");
+//% "Before and after"
+qtTrId("option.beforeAndAfter");
+//% "Below zero"
+qtTrId("option.belowZero");
+//% "Blue, yellow, red"
+qtTrId("option.blueYellowRed");
+//% "Blues"
+qtTrId("option.blues");
+//% "Boolean"
+qtTrId("option.boolean");
+//% "Bottom"
+qtTrId("option.bottom");
+//% "Expected a number from %1 to %2."
+qtTrId("option.boundsExpected");
+//% "Bucket count"
+qtTrId("option.bucketCount");
+//% "Bucket offset"
+qtTrId("option.bucketOffset");
+//% "Bucket size"
+qtTrId("option.bucketSize");
+//% "Buckets"
+qtTrId("option.buckets");
+//% "Calculate from data"
+qtTrId("option.calculateFromData");
+//% "Calculation"
+qtTrId("option.calculation");
+//% "Calculations"
+qtTrId("option.calculations");
+//% "Candles"
+qtTrId("option.candles");
+//% "Cell type"
+qtTrId("option.cellType");
+//% "Cells"
+qtTrId("option.cells");
+//% "Centre"
+qtTrId("option.centre");
+//% "Changes"
+qtTrId("option.changes");
+//% "Circle"
+qtTrId("option.circle");
+//% "Close field"
+qtTrId("option.closeField");
+//% "Code"
+qtTrId("option.code");
+//% "Colour"
+qtTrId("option.colour");
+//% "Colour by change"
+qtTrId("option.colourByChange");
+//% "Colour field"
+qtTrId("option.colourField");
+//% "Colour mode"
+qtTrId("option.colourMode");
+//% "Colour scheme"
+qtTrId("option.colourScheme");
+//% "Colour the whole row"
+qtTrId("option.colourWholeRow");
+//% "Coloured background"
+qtTrId("option.colouredBackground");
+//% "Coloured text"
+qtTrId("option.colouredText");
+//% "Colours"
+qtTrId("option.colours");
+//% "Column filter"
+qtTrId("option.columnFilter");
+//% "Column width"
+qtTrId("option.columnWidth");
+//% "Combine series"
+qtTrId("option.combineSeries");
+//% "Concatenate fields"
+qtTrId("option.concatenateFields");
+//% "Connect null values"
+qtTrId("option.connectNullValues");
+//% "Constant"
+qtTrId("option.constant");
+//% "contains"
+qtTrId("option.contains");
+//% "Content"
+qtTrId("option.content");
+//% "Convert field type"
+qtTrId("option.convertFieldType");
+//% "Coordinates"
+qtTrId("option.coordinates");
+//% "Countries"
+qtTrId("option.countries");
+//% "Cumulative"
+qtTrId("option.cumulative");
+//% "Dashed"
+qtTrId("option.dashed");
+//% "Dashed and areas"
+qtTrId("option.dashedAndAreas");
+//% "Data links"
+qtTrId("option.dataLinks");
+//% "Decimals"
+qtTrId("option.decimals");
+//% "Decimals of the axis"
+qtTrId("option.decimalsOfAxis");
+//% "Degree"
+qtTrId("option.degree");
+//% "Description"
+qtTrId("option.description");
+//% "Difference"
+qtTrId("option.difference");
+//% "Difference in percent"
+qtTrId("option.differenceInPercent");
+//% "Direction"
+qtTrId("option.direction");
+//% "Display"
+qtTrId("option.display");
+//% "Display name"
+qtTrId("option.displayName");
+//% "Display text"
+qtTrId("option.displayText");
+//% "Distance"
+qtTrId("option.distance");
+//% "Distinct values"
+qtTrId("option.distinctValues");
+//% "Diverging"
+qtTrId("option.diverging");
+//% "does not contain"
+qtTrId("option.doesNotContain");
+//% "Donut"
+qtTrId("option.donut");
+//% "Dotted"
+qtTrId("option.dotted");
+//% "Draw other fields"
+qtTrId("option.drawOtherFields");
+//% "East Asia"
+qtTrId("option.eastAsia");
+//% "Elements"
+qtTrId("option.elements");
+//% "Ellipse"
+qtTrId("option.ellipse");
+//% "Error"
+qtTrId("option.error");
+//% "Europe"
+qtTrId("option.europe");
+//% "Exclude"
+qtTrId("option.exclude");
+//% "Exponent"
+qtTrId("option.exponent");
+//% "Exponential"
+qtTrId("option.exponential");
+//% "Extract fields"
+qtTrId("option.extractFields");
+//% "Falling"
+qtTrId("option.falling");
+//% "Fields by"
+qtTrId("option.fieldsBy");
+//% "Fill down to"
+qtTrId("option.fillDownTo");
+//% "Fill opacity"
+qtTrId("option.fillOpacity");
+//% "Filter by query"
+qtTrId("option.filterByQuery");
+//% "Filter fields by name"
+qtTrId("option.filterFieldsBy");
+//% "Filter rows by value"
+qtTrId("option.filterRowsBy");
+//% "Find an option"
+qtTrId("option.findOption");
+//% "Firing"
+qtTrId("option.firing");
+//% "First"
+qtTrId("option.first");
+//% "At most the first 100 rows are shown."
+qtTrId("option.firstRows");
+//% "First value"
+qtTrId("option.firstValue");
+//% "Fit to data"
+qtTrId("option.fitToData");
+//% "Format text"
+qtTrId("option.formatText");
+//% "Format time"
+qtTrId("option.formatTime");
+//% "Frame"
+qtTrId("option.frame");
+//% "A frame per series"
+qtTrId("option.framePerSeries");
+//% "From"
+qtTrId("option.from");
+//% "From thresholds"
+qtTrId("option.fromThresholds");
+//% "Gauge style"
+qtTrId("option.gaugeStyle");
+//% "Geohash"
+qtTrId("option.geohash");
+//% "Gradient"
+qtTrId("option.gradient");
+//% "Graph"
+qtTrId("option.graph");
+//% "Graph styles"
+qtTrId("option.graphStyles");
+//% "Green, yellow, red"
+qtTrId("option.greenYellowRed");
+//% "Greens"
+qtTrId("option.greens");
+//% "Grid"
+qtTrId("option.grid");
+//% "Grid lines"
+qtTrId("option.gridLines");
+//% "Group to nested tables"
+qtTrId("option.groupToNested");
+//% "Group width"
+qtTrId("option.groupWidth");
+//% "Grouping labels"
+qtTrId("option.groupingLabels");
+//% "Grouping to matrix"
+qtTrId("option.groupingToMatrix");
+//% "Headings"
+qtTrId("option.headings");
+//% "Height"
+qtTrId("option.height");
+//% "Hide from"
+qtTrId("option.hideFrom");
+//% "Hide in the drawing"
+qtTrId("option.hideInDrawing");
+//% "Hide in the legend"
+qtTrId("option.hideInLegend");
+//% "Hide in the table"
+qtTrId("option.hideInTable");
+//% "Hide in the tooltip"
+qtTrId("option.hideInTooltip");
+//% "Hide time info"
+qtTrId("option.hideTimeInfo");
+//% "Hide up to"
+qtTrId("option.hideUpTo");
+//% "High field"
+qtTrId("option.highField");
+//% "Horizontal"
+qtTrId("option.horizontal");
+//% "HTML"
+qtTrId("option.html");
+//% "Hue"
+qtTrId("option.hue");
+//% "Ignored"
+qtTrId("option.ignored");
+//% "Image"
+qtTrId("option.image");
+//% "Importance"
+qtTrId("option.importance");
+//% "Include"
+qtTrId("option.include");
+//% "Increase"
+qtTrId("option.increase");
+//% "Inner"
+qtTrId("option.inner");
+//% "Interpolation"
+qtTrId("option.interpolation");
+//% "is not null"
+qtTrId("option.isNotNull");
+//% "is null"
+qtTrId("option.isNull");
+//% "It is the first."
+qtTrId("option.itIsFirst");
+//% "It is the last."
+qtTrId("option.itIsLast");
+//% "Join by field"
+qtTrId("option.joinByField");
+//% "Join by labels"
+qtTrId("option.joinByLabels");
+//% "Keep fields"
+qtTrId("option.keepFields");
+//% "Keep time"
+qtTrId("option.keepTime");
+//% "Keep the time range"
+qtTrId("option.keepTimeRange");
+//% "Keep the variables"
+qtTrId("option.keepVariables");
+//% "Keys and values"
+qtTrId("option.keysAndValues");
+//% "Kind of panel"
+qtTrId("option.kindOfPanel");
+//% "Label"
+qtTrId("option.label");
+//% "Label that names values"
+qtTrId("option.labelThatNames");
+//% "Labels to fields"
+qtTrId("option.labelsToFields");
+//% "Large"
+qtTrId("option.large");
+//% "Last"
+qtTrId("option.last");
+//% "Last value"
+qtTrId("option.lastValue");
+//% "Latitude"
+qtTrId("option.latitude");
+//% "Layers"
+qtTrId("option.layers");
+//% "Layout"
+qtTrId("option.layout");
+//% "Least column width"
+qtTrId("option.leastColumnWidth");
+//% "Left"
+qtTrId("option.left");
+//% "Left operand"
+qtTrId("option.leftOperand");
+//% "Legend mode"
+qtTrId("option.legendMode");
+//% "Legend placement"
+qtTrId("option.legendPlacement");
+//% "Legend values"
+qtTrId("option.legendValues");
+//% "Legend width"
+qtTrId("option.legendWidth");
+//% "Line style"
+qtTrId("option.lineStyle");
+//% "Line width"
+qtTrId("option.lineWidth");
+//% "Linear"
+qtTrId("option.linear");
+//% "Lines and areas"
+qtTrId("option.linesAndAreas");
+//% "Links"
+qtTrId("option.links");
+//% "List"
+qtTrId("option.list");
+//% "List of names"
+qtTrId("option.listOfNames");
+//% "Location"
+qtTrId("option.location");
+//% "Logarithmic"
+qtTrId("option.logarithmic");
+//% "Long"
+qtTrId("option.long");
+//% "Longitude"
+qtTrId("option.longitude");
+//% "Look up places"
+qtTrId("option.lookUpPlaces");
+//% "Low field"
+qtTrId("option.lowField");
+//% "Magma"
+qtTrId("option.magma");
+//% "Manual"
+qtTrId("option.manual");
+//% "Map"
+qtTrId("option.map");
+//% "Mappings"
+qtTrId("option.mappings");
+//% "Markdown"
+qtTrId("option.markdown");
+//% "Markers"
+qtTrId("option.markers");
+//% "matches"
+qtTrId("option.matches");
+//% "Max data points"
+qtTrId("option.maxDataPoints");
+//% "Mean"
+qtTrId("option.mean");
+//% "Median"
+qtTrId("option.median");
+//% "Medium"
+qtTrId("option.medium");
+//% "Merge equal values"
+qtTrId("option.mergeEqualValues");
+//% "Merge series and tables"
+qtTrId("option.mergeSeriesAnd");
+//% "Min and max per field"
+qtTrId("option.minAndMax");
+//% "Min interval"
+qtTrId("option.minInterval");
+//% "Mode"
+qtTrId("option.mode");
+//% "Most in a row"
+qtTrId("option.mostInRow");
+//% "Move %1 down"
+qtTrId("option.moveDown");
+//% "Move %1 up"
+qtTrId("option.moveUp");
+//% "Moving window"
+qtTrId("option.movingWindow");
+//% "Name of the first field"
+qtTrId("option.nameOfFirst");
+//% "Name of the frame"
+qtTrId("option.nameOfFrame");
+//% "Name of the others"
+qtTrId("option.nameOfOthers");
+//% "Name of a place"
+qtTrId("option.nameOfPlace");
+//% "Never"
+qtTrId("option.never");
+//% "No data"
+qtTrId("option.noData");
+//% "No option fits."
+qtTrId("option.noOptionFits");
+//% "No value"
+qtTrId("option.noValue");
+//% "Normal"
+qtTrId("option.normal");
+//% "North America"
+qtTrId("option.northAmerica");
+//% "Number"
+qtTrId("option.number");
+//% "Oceania"
+qtTrId("option.oceania");
+//% "Of this dashboard only"
+qtTrId("option.ofThisDashboard");
+//% "One series"
+qtTrId("option.oneSeries");
+//% "Only changed options, %1"
+qtTrId("option.onlyChangedOptions");
+//% "Only for queries"
+qtTrId("option.onlyForQueries");
+//% "Opacity"
+qtTrId("option.opacity");
+//% "Open field"
+qtTrId("option.openField");
+//% "Open in a new tab"
+qtTrId("option.openInNew");
+//% "Options from query results"
+qtTrId("option.optionsFromQuery");
+//% "Organize fields"
+qtTrId("option.organizeFields");
+//% "Orientation"
+qtTrId("option.orientation");
+//% "Outer, of tables"
+qtTrId("option.outerOfTables");
+//% "Outer, of time series"
+qtTrId("option.outerOfTime");
+//% "Override %1"
+qtTrId("option.override");
+//% "Overrides"
+qtTrId("option.overrides");
+//% "Own colour"
+qtTrId("option.ownColour");
+//% "Own unit"
+qtTrId("option.ownUnit");
+//% "Pages"
+qtTrId("option.pages");
+//% "Palette"
+qtTrId("option.palette");
+//% "Palette by series name"
+qtTrId("option.paletteBySeries");
+//% "Palette for colour blindness"
+qtTrId("option.paletteForColour");
+//% "Panel"
+qtTrId("option.panel");
+//% "Panel links"
+qtTrId("option.panelLinks");
+//% "Panel options"
+qtTrId("option.panelOptions");
+//% "Partition by values"
+qtTrId("option.partitionByValues");
+//% "Path"
+qtTrId("option.path");
+//% "Pattern"
+qtTrId("option.pattern");
+//% "Pending"
+qtTrId("option.pending");
+//% "Percentage"
+qtTrId("option.percentage");
+//% "Pie"
+qtTrId("option.pie");
+//% "Places"
+qtTrId("option.places");
+//% "Point shape"
+qtTrId("option.pointShape");
+//% "Point size"
+qtTrId("option.pointSize");
+//% "Polynomial"
+qtTrId("option.polynomial");
+//% "Prepare time series"
+qtTrId("option.prepareTimeSeries");
+//% "Preview"
+qtTrId("option.preview");
+//% "Query options"
+qtTrId("option.queryOptions");
+//% "Recently viewed"
+qtTrId("option.recentlyViewed");
+//% "Rectangle"
+qtTrId("option.rectangle");
+//% "Red, yellow, green"
+qtTrId("option.redYellowGreen");
+//% "Reds"
+qtTrId("option.reds");
+//% "Reduce"
+qtTrId("option.reduce");
+//% "Reduce each row"
+qtTrId("option.reduceEachRow");
+//% "Reduce fields"
+qtTrId("option.reduceFields");
+//% "Regression"
+qtTrId("option.regression");
+//% "Regular expression"
+qtTrId("option.regularExpression");
+//% "Relative time"
+qtTrId("option.relativeTime");
+//% "Remove %1"
+qtTrId("option.remove");
+//% "Rename by pattern"
+qtTrId("option.renameByPattern");
+//% "Rename to"
+qtTrId("option.renameTo");
+//% "Repeat"
+qtTrId("option.repeat");
+//% "Repeat by variable"
+qtTrId("option.repeatByVariable");
+//% "Replace all fields"
+qtTrId("option.replaceAllFields");
+//% "Reset %1"
+qtTrId("option.reset");
+//% "Reverse"
+qtTrId("option.reverse");
+//% "Right"
+qtTrId("option.right");
+//% "Right operand"
+qtTrId("option.rightOperand");
+//% "Rising"
+qtTrId("option.rising");
+//% "Route"
+qtTrId("option.route");
+//% "Row height"
+qtTrId("option.rowHeight");
+//% "Row number"
+qtTrId("option.rowNumber");
+//% "Rows"
+qtTrId("option.rows");
+//% "Rows to fields"
+qtTrId("option.rowsToFields");
+//% "Rule"
+qtTrId("option.rule");
+//% "Run queries"
+qtTrId("option.runQueries");
+//% "Scale"
+qtTrId("option.scale");
+//% "Segments"
+qtTrId("option.segments");
+//% "Sequential"
+qtTrId("option.sequential");
+//% "Series mapping"
+qtTrId("option.seriesMapping");
+//% "Series to rows"
+qtTrId("option.seriesToRows");
+//% "Shades of a colour"
+qtTrId("option.shadesOfColour");
+//% "Share of all rows"
+qtTrId("option.shareOfAll");
+//% "Show change in percent"
+qtTrId("option.showChangeIn");
+//% "Show every row"
+qtTrId("option.showEveryRow");
+//% "Show footer"
+qtTrId("option.showFooter");
+//% "Show header"
+qtTrId("option.showHeader");
+//% "Show legend"
+qtTrId("option.showLegend");
+//% "Show more"
+qtTrId("option.showMore");
+//% "Show points"
+qtTrId("option.showPoints");
+//% "Show thresholds"
+qtTrId("option.showThresholds");
+//% "Show unfilled area"
+qtTrId("option.showUnfilledArea");
+//% "Show values"
+qtTrId("option.showValues");
+//% "Since open"
+qtTrId("option.sinceOpen");
+//% "Since prior close"
+qtTrId("option.sincePriorClose");
+//% "Single colour"
+qtTrId("option.singleColour");
+//% "Size"
+qtTrId("option.size");
+//% "Size field"
+qtTrId("option.sizeField");
+//% "Size in"
+qtTrId("option.sizeIn");
+//% "Size of names"
+qtTrId("option.sizeOfNames");
+//% "Size of values"
+qtTrId("option.sizeOfValues");
+//% "Small"
+qtTrId("option.small");
+//% "Smooth"
+qtTrId("option.smooth");
+//% "Smoothing"
+qtTrId("option.smoothing");
+//% "Soft max"
+qtTrId("option.softMax");
+//% "Soft min"
+qtTrId("option.softMin");
+//% "Solid"
+qtTrId("option.solid");
+//% "Solid background"
+qtTrId("option.solidBackground");
+//% "Sort by"
+qtTrId("option.sortBy");
+//% "South America"
+qtTrId("option.southAmerica");
+//% "South Asia"
+qtTrId("option.southAsia");
+//% "Sparkline"
+qtTrId("option.sparkline");
+//% "Spatial operations"
+qtTrId("option.spatialOperations");
+//% "Special"
+qtTrId("option.special");
+//% "Square"
+qtTrId("option.square");
+//% "Stacking"
+qtTrId("option.stacking");
+//% "Stacking group"
+qtTrId("option.stackingGroup");
+//% "Standard deviation"
+qtTrId("option.standardDeviation");
+//% "Standard options"
+qtTrId("option.standardOptions");
+//% "States"
+qtTrId("option.states");
+//% "States of the USA"
+qtTrId("option.statesOfUsa");
+//% "Step after"
+qtTrId("option.stepAfter");
+//% "Step before"
+qtTrId("option.stepBefore");
+//% "Switch %1 off"
+qtTrId("option.switchOff");
+//% "Symmetric logarithm"
+qtTrId("option.symmetricLogarithm");
+//% "Tags"
+qtTrId("option.tags");
+//% "Text field"
+qtTrId("option.textField");
+//% "That meet"
+qtTrId("option.thatMeet");
+//% "Threshold labels"
+qtTrId("option.thresholdLabels");
+//% "Threshold markers"
+qtTrId("option.thresholdMarkers");
+//% "Threshold steps"
+qtTrId("option.thresholdSteps");
+//% "Thresholds"
+qtTrId("option.thresholds");
+//% "Thresholds mode"
+qtTrId("option.thresholdsMode");
+//% "Time"
+qtTrId("option.time");
+//% "Time buckets"
+qtTrId("option.timeBuckets");
+//% "Time buckets by"
+qtTrId("option.timeBucketsBy");
+//% "Time series to table"
+qtTrId("option.timeSeriesTo");
+//% "Time shift"
+qtTrId("option.timeShift");
+//% "To"
+qtTrId("option.to");
+//% "Tooltip"
+qtTrId("option.tooltip");
+//% "Tooltip mode"
+qtTrId("option.tooltipMode");
+//% "Tooltip order"
+qtTrId("option.tooltipOrder");
+//% "Top"
+qtTrId("option.top");
+//% "Total"
+qtTrId("option.total");
+//% "Trailing"
+qtTrId("option.trailing");
+//% "Transform"
+qtTrId("option.transform");
+//% "Transformations"
+qtTrId("option.transformations");
+//% "Transformations join, filter, rename and calculate what the queries return, before it is drawn."
+qtTrId("option.transformationsAbout");
+//% "Transparent background"
+qtTrId("option.transparentBackground");
+//% "Transpose"
+qtTrId("option.transpose");
+//% "Two operands"
+qtTrId("option.twoOperands");
+//% "UID of the folder"
+qtTrId("option.uidOfFolder");
+//% "Unit"
+qtTrId("option.unit");
+//% "Unit of the axis"
+qtTrId("option.unitOfAxis");
+//% "Unit of edges"
+qtTrId("option.unitOfEdges");
+//% "Unit of nodes"
+qtTrId("option.unitOfNodes");
+//% "URL"
+qtTrId("option.url");
+//% "Use as"
+qtTrId("option.useAs");
+//% "Value and name"
+qtTrId("option.valueAndName");
+//% "Value buckets"
+qtTrId("option.valueBuckets");
+//% "Value buckets by"
+qtTrId("option.valueBucketsBy");
+//% "Value mappings"
+qtTrId("option.valueMappings");
+//% "Value options"
+qtTrId("option.valueOptions");
+//% "Variance"
+qtTrId("option.variance");
+//% "Vertical"
+qtTrId("option.vertical");
+//% "View"
+qtTrId("option.view");
+//% "Viridis"
+qtTrId("option.viridis");
+//% "Volume"
+qtTrId("option.volume");
+//% "Volume field"
+qtTrId("option.volumeField");
+//% "Wide"
+qtTrId("option.wide");
+//% "Width"
+qtTrId("option.width");
+//% "World"
+qtTrId("option.world");
+//% "X field"
+qtTrId("option.xField");
+//% "Y field"
+qtTrId("option.yField");
+//% "Zero in the centre"
+qtTrId("option.zeroInCentre");
+//% "Zoom"
+qtTrId("option.zoom");
+//% "Zoom buttons"
+qtTrId("option.zoomButtons");
+//% "Add column"
+qtTrId("query.addColumn");
+//% "Add expression"
+qtTrId("query.addExpression");
+//% "Add field"
+qtTrId("query.addField");
+//% "Add filter"
+qtTrId("query.addFilter");
+//% "Add function"
+qtTrId("query.addFunction");
+//% "Add grouping"
+qtTrId("query.addGrouping");
+//% "Add metric"
+qtTrId("query.addMetric");
+//% "Add query"
+qtTrId("query.addQuery");
+//% "Aggregation"
+qtTrId("query.aggregation");
+//% "Alias"
+qtTrId("query.alias");
+//% "Arguments"
+qtTrId("query.arguments");
+//% "Ascending"
+qtTrId("query.ascending");
+//% "The builder cannot show this query."
+qtTrId("query.beyondBuilder");
+//% "Both"
+qtTrId("query.both");
+//% "Builder"
+qtTrId("query.builder");
+//% "Choose a metric or the value of a label."
+qtTrId("query.chooseFirst");
+//% "Clear"
+qtTrId("query.clear");
+//% "Close"
+qtTrId("query.close");
+//% "Column"
+qtTrId("query.column");
+//% "Columns"
+qtTrId("query.columns");
+//% "Condition"
+qtTrId("query.condition");
+//% "Conditions"
+qtTrId("query.conditions");
+//% "Count"
+qtTrId("query.count");
+//% "CSV"
+qtTrId("query.csv");
+//% "Delay"
+qtTrId("query.delay");
+//% "Descending"
+qtTrId("query.descending");
+//% "Duplicate %1"
+qtTrId("query.duplicate");
+//% "Edit with"
+qtTrId("query.editWith");
+//% "Expression"
+qtTrId("query.expression");
+//% "Points: %1, in %2 ms"
+qtTrId("query.facts");
+//% "Field"
+qtTrId("query.field");
+//% "Fields"
+qtTrId("query.fields");
+//% "Filters"
+qtTrId("query.filters");
+//% "Format"
+qtTrId("query.format");
+//% "Frames"
+qtTrId("query.frames");
+//% "Function"
+qtTrId("query.function");
+//% "Functions"
+qtTrId("query.functions");
+//% "Further condition"
+qtTrId("query.furtherCondition");
+//% "Group by"
+qtTrId("query.groupBy");
+//% "Hidden"
+qtTrId("query.hidden");
+//% "Hide"
+qtTrId("query.hide");
+//% "Hide %1"
+qtTrId("query.hideNamed");
+//% "Id of the input"
+qtTrId("query.idOfInput");
+//% "Inspect %1"
+qtTrId("query.inspect");
+//% "Instant"
+qtTrId("query.instant");
+//% "Interval"
+qtTrId("query.interval");
+//% "Joined by"
+qtTrId("query.joinedBy");
+//% "Keep the text"
+qtTrId("query.keepText");
+//% "Label browser"
+qtTrId("query.labelBrowser");
+//% "Labels"
+qtTrId("query.labels");
+//% "Legend"
+qtTrId("query.legend");
+//% "Limit"
+qtTrId("query.limit");
+//% "Line limit"
+qtTrId("query.lineLimit");
+//% "Lines"
+qtTrId("query.lines");
+//% "%1 of %2"
+qtTrId("query.listed");
+//% "Lucene query"
+qtTrId("query.luceneQuery");
+//% "Max"
+qtTrId("query.max");
+//% "Measurement"
+qtTrId("query.measurement");
+//% "Metrics"
+qtTrId("query.metrics");
+//% "Metrics browser"
+qtTrId("query.metricsBrowser");
+//% "Min"
+qtTrId("query.min");
+//% "Min step"
+qtTrId("query.minStep");
+//% "Name"
+qtTrId("query.name");
+//% "Expected an unused name."
+qtTrId("query.nameExpected");
+//% "Query %1"
+qtTrId("query.named");
+//% "Newest first"
+qtTrId("query.newestFirst");
+//% "None"
+qtTrId("query.none");
+//% "Oldest first"
+qtTrId("query.oldestFirst");
+//% "Operation"
+qtTrId("query.operation");
+//% "Operator"
+qtTrId("query.operator");
+//% "Order"
+qtTrId("query.order");
+//% "Order by"
+qtTrId("query.orderBy");
+//% "Percentiles"
+qtTrId("query.percentiles");
+//% "Range"
+qtTrId("query.range");
+//% "Replace the text"
+qtTrId("query.replaceText");
+//% "Retention policy"
+qtTrId("query.retentionPolicy");
+//% "Scenario"
+qtTrId("query.scenario");
+//% "Sent to %1"
+qtTrId("query.sentTo");
+//% "Series"
+qtTrId("query.series");
+//% "Spread"
+qtTrId("query.spread");
+//% "Start value"
+qtTrId("query.startValue");
+//% "Step"
+qtTrId("query.step");
+//% "Steps off"
+qtTrId("query.stepsOff");
+//% "Steps on"
+qtTrId("query.stepsOn");
+//% "Switch to the builder"
+qtTrId("query.switchToBuilder");
+//% "Table"
+qtTrId("query.table");
+//% "Tag"
+qtTrId("query.tag");
+//% "Text"
+qtTrId("query.text");
+//% "The builder writes the query anew. What was changed as text is lost."
+qtTrId("query.textIsLost");
+//% "Time column"
+qtTrId("query.timeColumn");
+//% "Type"
+qtTrId("query.type");
+//% "Use"
+qtTrId("query.use");
+//% "Use as rate"
+qtTrId("query.useAsRate");
+//% "Use the results of"
+qtTrId("query.useResultsOf");
+//% "Value"
+qtTrId("query.value");
+//% "Value off"
+qtTrId("query.valueOff");
+//% "Value on"
+qtTrId("query.valueOn");
+//% "Values"
+qtTrId("query.values");
+//% "Values of %1"
+qtTrId("query.valuesOf");
+//% "With its transformations"
+qtTrId("query.withItsTransformations");
