@@ -30,7 +30,17 @@ const within = (name, bytes, limit) => {
   assert.ok(bytes <= limit * KB, `${name}: ${bytes} bytes, at most ${limit} kB`)
 }
 
+/** The scripts that hold these texts, with all that they import, but those of the dashboard page. */
+function beyondDashboard(...texts) {
+  const code = new Map(scripts(all).map((file) => [file, readFileSync(join(DIST, file), 'utf8')]))
+  const files = new Set(texts.map((text) => scripts(all).find((file) => code.get(file).includes(text)) ?? assert.fail(`no script holds ${text}`)))
+  for (const file of files) for (const [, name] of code.get(file).matchAll(/(?:from|import)"\.\/([^"]+)"/g)) files.add(`public/build/${name}`)
+  return [...files].filter((file) => !dashboard.has(file))
+}
+
 describe('budgets', () => {
+  it('edits a panel within the gate', () => within('script of the editor', sum(beyondDashboard('edit.undo', 'panel-editor', 'cm-scroller', 'option.ownUnit')), 200))
+  it('explores within the gate', () => within('script of Explore', sum(beyondDashboard('explore-panes', 'cm-scroller', 'table-scroll', 'log-line')), 200))
   it('signs in with little script', () => within('script to sign in', sum(scripts(login)), 25))
   it('opens a dashboard within the gate', () => within('script to open a dashboard', sum(scripts(dashboard)), 90))
   it('styles a dashboard within the gate', () => within('style of a dashboard', sum(styles(dashboard)), 15))

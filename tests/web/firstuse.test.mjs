@@ -164,9 +164,9 @@ describe('Explore', () => {
     await page.goto(`${node.url}/d/d`)
     await ready(page, 'dashboard')
     await page.locator('[data-key="1"] [aria-haspopup=menu]').click()
-    const [answer] = await Promise.all([page.waitForResponse(/ds\/query/), page.getByRole('menuitem', { name: 'Explore' }).click()])
-    const [first, second] = (await answer.json()).results.A.frames[0].data.values[0]
-    assert.deepEqual([await page.inputValue('textarea'), second - first], ['sum(up{job="itself"}) or vector(1)', 15_000])
+    const [answer] = await Promise.all([page.waitForResponse((one) => one.request().postData()?.includes('vector(1)')), page.getByRole('menuitem', { name: 'Explore' }).click()])
+    assert.match(await answer.text(), /"step":15000\b/)
+    assert.equal(await page.textContent('.cm-content'), 'sum(up{job="itself"}) or vector(1)')
     await drag(page)
     assert.match(await page.getByLabel('From', { exact: true }).inputValue(), /^\d{4}-\d\d-\d\d \d\d:/)
   })

@@ -55,7 +55,6 @@ function requestOf({ panel, dashboard, range, variables }: PreviewQuestion, run:
       .filter((target) => !isBlank({ ...target, datasource: sourceOfTarget(one, target) }))
       .map((target) => ({ ...target, requestId: run.id })),
   })
-  const repeats = objectsAt(dashboard, 'templating.list').some((variable) => variable['name'] === panel['repeat'])
   return {
     dashboard: {
       schemaVersion: 41,
@@ -67,23 +66,36 @@ function requestOf({ panel, dashboard, range, variables }: PreviewQuestion, run:
     ...(run.range && !panel['timeFrom'] ? absoluteText(run.range) : range),
     ...reader.peek(),
     variables,
-    panels: [{ id, width: run.width, height: run.height, ...(repeats && { repeatIndex: 0 }) }],
+    panels: [{ id, width: run.width, height: run.height, ...(textAt(panel, 'repeat') && { repeatIndex: 0 }) }],
     reuse: true,
     stages,
   }
 }
 
+async function readPreview(body: object, onLine: (line: Line) => void, signal: AbortSignal): Promise<StreamEnd> {
+  const ask = (): Promise<StreamEnd> => readView(send('api/panels/preview', { method: 'POST', body, signal }), onLine, signal)
+  const end = await ask()
+  return end.kind === 'moved' ? ask() : end
+}
+
+/** By the node's clock and the dashboard's calendar. The node keeps no answers about a range that moves. */
+async function presentRange({ dashboard, range }: PreviewQuestion, signal: AbortSignal): Promise<Instants | undefined> {
+  const body = { dashboard: { ...dashboard, panels: [], templating: undefined, annotations: undefined }, ...range, ...reader.peek() }
+  const lines: Line[] = []
+  await readPreview(body, (line) => lines.push(line), signal)
+  return lines.find((line) => line.kind === 'dashboard')?.range
+}
+
 async function askPreview(question: PreviewQuestion, run: Run, signal: AbortSignal): Promise<Partial<Preview>> {
+  run.range ??= await presentRange(question, signal)
   const data = JSON.stringify([question.panel['transformations'], question.panel['type'], question.panel['repeat']])
   const stages = run.staged !== data
   const values: Preview['values'] = {}
   const answer: Partial<Preview> = { values, ...(stages && { stages: [] }) }
   let message = t('panel.unanswered')
   const onLine = (line: Line | { kind: 'stages'; stages: unknown }): void => {
-    if (line.kind === 'dashboard') {
-      run.range ??= line.range
-      Object.assign(answer, { range: run.range, zone: line.timezone })
-    } else if (line.kind === 'variable') values[line.name] = line.current.value
+    if (line.kind === 'dashboard') Object.assign(answer, { range: line.range, zone: line.timezone })
+    else if (line.kind === 'variable') values[line.name] = line.current.value
     else if (line.kind === 'error') message = line.message
     else if (line.kind === 'panel' && line.view) Object.assign(answer, { view: line.view }, stages && { facts: line.view.queries })
     else if (line.kind === 'stages') {
@@ -91,10 +103,7 @@ async function askPreview(question: PreviewQuestion, run: Run, signal: AbortSign
       if (read.ok) answer.stages = read.value
     }
   }
-  const ask = (): Promise<StreamEnd> =>
-    readView(send('api/panels/preview', { method: 'POST', body: requestOf(question, run, stages), signal }), onLine, signal)
-  let end = await ask()
-  if (end.kind === 'moved') end = await ask()
+  const end = await readPreview(requestOf(question, run, stages), onLine, signal)
   if (end.kind === 'end') run.staged = data
   answer.view ??= {
     type: textAt(question.panel, 'type'),

@@ -46,6 +46,9 @@ const STYLES: Record<string, JsonObject> = {
 const forTable = (query: JsonObject): JsonObject =>
   languageOfQuery(query) === PROMQL && query['format'] !== 'table' ? { ...query, instant: true, range: false, format: 'table' } : query
 
+const forGraph = (query: JsonObject): JsonObject =>
+  languageOfQuery(query) === PROMQL ? { ...query, instant: false, range: true, format: 'time_series' } : query
+
 export function panelOf(queries: JsonObject[], view: ViewKind, look: JsonObject): JsonObject {
   const own: Record<ViewKind, JsonObject> = {
     graph: {
@@ -61,5 +64,8 @@ export function panelOf(queries: JsonObject[], view: ViewKind, look: JsonObject)
     },
     logs: { options: { showTime: true, ...objectAt(look, 'logs') } },
   }
-  return withTargets({ type: PANEL_TYPES[view], ...own[view] }, view === 'table' ? queries.map(forTable) : queries)
+  return withTargets(
+    { type: PANEL_TYPES[view], ...own[view] },
+    view === 'table' ? queries.map(forTable) : queries.every(isOfMoment) ? queries.map(forGraph) : queries,
+  )
 }

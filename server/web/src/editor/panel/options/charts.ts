@@ -172,7 +172,7 @@ const states = (...more: Setting[]): Section[] => [
     custom(HIDDEN),
   ),
   legendOf(),
-  ...standard('thresholds'),
+  ...standard('thresholds', 'links'),
 ]
 
 const matchedField = (path: string, label: PlainId): Setting =>
@@ -200,10 +200,14 @@ export const CHARTS: Record<string, Section[]> = {
       custom(HIDDEN),
     ),
     LEGEND,
-    ...standard('palette-classic'),
+    ...standard('palette-classic', 'links'),
     AXIS,
   ],
-  histogram: [section(msg('option.buckets'), options(...HISTOGRAM)), legendOf(), ...standard('palette-classic')],
+  histogram: [
+    section(msg('option.buckets'), options(...HISTOGRAM)),
+    legendOf(),
+    ...standard('palette-classic', 'min max fieldMinMax thresholds mappings links'),
+  ],
   heatmap: HEATMAP,
   'state-timeline': states(...options(flag('mergeValues', msg('option.mergeEqualValues'), ON)), ...custom(CONNECT)),
   'status-history': states(),

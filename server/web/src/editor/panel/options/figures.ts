@@ -150,6 +150,6 @@ export const FIGURES: Record<string, Section[]> = {
         alternatives: worded({ value: msg('query.value'), percent: msg('option.percentage') }),
       }),
     ),
-    ...standard('palette-classic'),
+    ...standard('palette-classic', 'links'),
   ],
 }

@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest'
+import { selectorOf } from '../labels'
+import { graphiteParts, graphiteText } from './graphite'
+import { influxText } from './influx'
+import { sqlText } from './sql'
+
+describe('the SQL builder', () => {
+  it('aggregates over time', () => {
+    const sql = { timeColumn: 'at', columns: [{ name: 'AVG', parameters: [{ name: 'load' }] }], groupBy: [{ property: { name: 'host' } }] }
+    expect(sqlText({ table: 'ops.cpu', sql }, { type: 'postgres', uid: '' }).split('\n')).toEqual([
+      'SELECT $__timeGroupAlias("at", $__interval), "host", AVG("load")',
+      'FROM "ops"."cpu"',
+      'WHERE $__timeFilter("at")',
+      'GROUP BY 1, "host"',
+      'ORDER BY 1',
+    ])
+  })
+  it.each([
+    ['postgres', 'SELECT *\nFROM "a""`b"\nWHERE "c" = \'it\'\'s\\\''],
+    ['mysql', "SELECT *\nFROM `a\"``b`\nWHERE `c` = 'it''s\\\\'"],
+  ])('keeps names and values text for %s', (type, expected) => {
+    expect(sqlText({ table: 'a"`b', sql: { filters: [{ column: 'c', value: "it's\\" }] } }, { type, uid: '' })).toBe(expected)
+  })
+})
+
+describe('the Graphite builder', () => {
+  it.each(['a.{b,c}.*', "alias(scale(a.{b,c}, 2), 'x, (y')", 'divideSeries(a.b, sumSeries(c.*))', "sumSeries(seriesByTag('a=b', 'c=d'))"])(
+    'writes %s as it read it',
+    (target) => {
+      expect(graphiteText(graphiteParts(target) ?? {})).toBe(target)
+    },
+  )
+  it.each(['scale(a.b', 'a.b | scale(2)', 'f(a) | g(b)'])('leaves %s to the text', (target) => {
+    expect(graphiteParts(target)).toBeUndefined()
+  })
+})
+
+describe('the InfluxQL builder', () => {
+  it('gives the text to go on with', () => {
+    const select = [
+      [
+        { type: 'field', params: ['idle'] },
+        { type: 'percentile', params: [95] },
+      ],
+    ]
+    const groupBy = [
+      { type: 'fill', params: ['none'] },
+      { type: 'tag', params: ['host::tag'] },
+    ]
+    expect(influxText({ measurement: 'cpu', select, groupBy, tags: [{ key: 'dc', value: "o'x" }] })).toBe(
+      `SELECT percentile("idle", 95) FROM "cpu" WHERE ("dc" = 'o\\'x') AND $timeFilter GROUP BY "host"::tag fill(none)`,
+    )
+  })
+})
+
+describe('the metrics browser', () => {
+  it('escapes what was chosen', () => {
+    expect(selectorOf({ __name__: ['a.b'], job: ['x"'], host: ['1.2', '3'] })).toBe('{__name__="a.b", job="x\\"", host=~"1\\\\.2|3"}')
+  })
+})

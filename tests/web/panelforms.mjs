@@ -1,0 +1,5 @@
+// The editor's own lists of options. They are TypeScript: a test loads this file through Vite.
+export { withValue } from '../../server/web/src/editor/json'
+export { KINDS, settingsOf } from '../../server/web/src/editor/panel/options/kinds'
+export { TRANSFORMATIONS } from '../../server/web/src/editor/panel/options/transformations'
+export { withShown } from '../../server/web/src/queries/form/setting'

@@ -1,0 +1,296 @@
+// Explore and the panel editor against a real node and a real Prometheus, which also has a stand-in for a Loki beside it.
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { after, afterEach, before, describe, it } from 'node:test'
+import { startNode } from './node.mjs'
+import { startPrometheus } from './prometheus.mjs'
+import { PHONE, axe, launch, open, picture, ready } from './support.mjs'
+
+const WIDE = { width: 1440, height: 900 }
+let browser, node, prometheus, page, errors
+
+const loki = createServer((request, response) => {
+  const line = (age, text) => [`${Date.now() - age * 60_000}000000`, text]
+  const streams = [
+    { stream: { app: 'shop' }, values: [line(1, 'level=error <b>card</b> declined'), line(20, 'level=info paid')] },
+    { stream: { app: 'mail' }, values: [line(30, 'level=info sent')] },
+  ]
+  const data = request.url.includes('/labels')
+    ? ['app']
+    : request.url.includes('/values')
+      ? ['mail', 'shop']
+      : { resultType: 'streams', result: streams }
+  response.writeHead(200, { 'Content-Type': 'application/json' }).end(JSON.stringify({ status: 'success', data }))
+})
+
+async function api(path, data) {
+  const answer = await page.request.fetch(`${node.url}/api/${path}`, { method: data ? 'POST' : 'GET', data })
+  assert.ok(answer.ok(), await answer.text())
+  return answer.json()
+}
+
+const role = (kind, name, within = page) => within.getByRole(kind, { name, exact: typeof name === 'string' })
+const field = (name, within = page) => within.getByLabel(name, { exact: true })
+const press = (name, within) => role('button', name, within).click()
+const sees = (words, within = page.locator('main')) => within.getByText(words).first().waitFor()
+const code = (within = page) => within.locator('.cm-content[aria-label="Query"]')
+const panes = () => Object.values(JSON.parse(new URL(page.url()).searchParams.get('panes')))
+
+async function pick(button, option, within) {
+  await press(button, within)
+  await role('option', option, page.locator('.popover')).click()
+}
+
+async function complete(typed, offered) {
+  await page.keyboard.type(typed)
+  await page.locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)').getByText(offered, { exact: true }).click()
+}
+
+async function explore(query = '') {
+  await page.goto(`${node.url}/explore?${query}`)
+  await ready(page, 'explore')
+}
+
+async function looksRight(name, viewport = WIDE, colorScheme = 'light') {
+  await page.setViewportSize(viewport)
+  await page.emulateMedia({ colorScheme })
+  await page.waitForFunction(() => document.documentElement.scrollWidth <= innerWidth)
+  errors.push(...(await axe(page)))
+  await picture(page, name)
+  await page.setViewportSize(WIDE)
+}
+
+before(async () => {
+  ;[browser, node, prometheus] = await Promise.all([
+    launch(),
+    startNode(),
+    startPrometheus(),
+    once(loki.listen(0, '127.0.0.1'), 'listening'),
+  ])
+  ;({ page, errors } = await open({ browser, mock: node }, '/explore', {
+    viewport: WIDE,
+    permissions: ['clipboard-read', 'clipboard-write'],
+  }))
+  page.setDefaultTimeout(15_000)
+  const add = (uid, type, more) => api('datasources', { uid, name: uid, type, access: 'proxy', ...more })
+  await add('prom', 'prometheus', { url: prometheus.url, isDefault: true, jsonData: { timeInterval: '1s' } })
+  await add('logs', 'loki', { url: `http://127.0.0.1:${loki.address().port}` })
+  await add('test', 'testdata')
+})
+afterEach(() => assert.deepEqual(errors.splice(0), []))
+after(() => Promise.all([browser?.close(), node?.stop(), prometheus?.remove(), loki.close()]))
+
+describe('Explore', () => {
+  it('completes metrics, labels and values, and shows the answer as lines and as a table', async () => {
+    await explore('from=now-5m')
+    await code().click()
+    await complete('go_gorout', 'go_goroutines')
+    await complete('{j', 'job')
+    await complete('="', 'itself')
+    await page.keyboard.press('Control+Enter')
+    await role('application', /go_goroutines/).waitFor()
+    assert.equal(panes()[0].queries[0].expr, 'go_goroutines{job="itself"}')
+    await press('Table')
+    await role('cell', 'itself').waitFor()
+    await page.goBack()
+    await role('application', /go_goroutines/).waitFor()
+  })
+
+  it('finds a metric in the browser of a second pane, which follows the range of the first', async () => {
+    await press('Split')
+    const right = role('region', 'Right pane')
+    await press('Metrics browser', right)
+    await role('textbox', 'Metrics').fill('cpu process')
+    await role('listbox', 'Metrics').selectOption('process_cpu_seconds_total')
+    await role('listbox', 'Labels').selectOption('job')
+    await role('listbox', 'Values of job').selectOption('itself')
+    await sees('Total user and system CPU time')
+    await looksRight('explore-browser')
+    await press('Use as rate')
+    await field('Time range', right).selectOption('Last 15 minutes')
+    await role('application', /rate\(process_cpu_seconds_total\{job="itself"\}/, right).waitFor()
+    assert.deepEqual(
+      panes().map(({ range }) => range.from),
+      ['now-15m', 'now-15m'],
+    )
+    await looksRight('explore-split', WIDE, 'dark')
+  })
+
+  it('shares both panes by a short link', async () => {
+    const shared = panes()
+    await press('Share')
+    await role('menuitem', 'Copy short link').click()
+    await sees('Link copied', page)
+    await page.goto(await page.evaluate(() => navigator.clipboard.readText()))
+    await role('region', 'Right pane').waitFor()
+    assert.deepEqual(panes(), shared)
+  })
+
+  it('says what the source says about a bad query, and runs one of the history in its place', async () => {
+    await explore('source=prom&query=rate((&from=now-5m')
+    await sees('parse error')
+    await press('History')
+    const entry = page.getByRole('listitem').filter({ hasText: 'go_goroutines' })
+    await press('Starred', entry)
+    await entry.locator('[aria-pressed=true]').waitFor()
+    await looksRight('explore-history', PHONE)
+    await press('Run', entry)
+    await role('application', /go_goroutines/).waitFor()
+  })
+
+  it('completes LogQL, and shows logs that can be narrowed', async () => {
+    await field('Data source').selectOption('logs')
+    await code().click()
+    await complete('{', 'app')
+    await complete('="s', 'shop')
+    await page.keyboard.press('Shift+Enter')
+    await sees('<b>card</b> declined')
+    assert.equal(panes()[0].queries[0].expr, '{app="shop"}')
+    await looksRight('explore-logs', { width: 820, height: 1000 })
+    await field('Find in lines').fill('PAID')
+    await sees('Lines: 1 of 3')
+  })
+
+  it('mixes sources and an expression, and hands them to a new dashboard', async () => {
+    await explore(`left=${JSON.stringify({ datasource: 'prom', queries: [{ expr: 'vector(1)' }] })}`)
+    await press('Add query')
+    await field('Data source', role('group', 'Query B')).selectOption('test')
+    await press('Add expression')
+    await press('Run')
+    await sees('3 series')
+    assert.equal(panes()[0].datasource, '-- Mixed --')
+    await press('Add to dashboard')
+    await press('Open in the editor')
+    await page.waitForURL(/new/)
+    await role('application', /vector\(1\)/).waitFor()
+  })
+})
+
+describe('the panel editor', () => {
+  const PANEL = {
+    id: 1,
+    type: 'timeseries',
+    title: 'Threads',
+    gridPos: { x: 0, y: 0, w: 12, h: 8 },
+    datasource: { type: 'prometheus', uid: 'prom' },
+    foreign: [1],
+    targets: [{ refId: 'A', expr: 'go_threads{job="$job"}', legendFormat: 'threads', foreign: 2 }],
+    fieldConfig: { defaults: { custom: { foreign: 3 } }, overrides: [] },
+  }
+  const OTHER = {
+    id: 2,
+    type: 'stat',
+    title: 'Other',
+    gridPos: { x: 12, y: 0, w: 12, h: 8 },
+    datasource: { uid: 'test' },
+    targets: [{ refId: 'A', alias: 'borrowed' }],
+  }
+  const preview = () => role('region', 'Preview')
+  const find = (words) => field('Find an option').fill(words)
+  const askedOfPrometheus = async () =>
+    (await (await fetch(`${prometheus.url}/metrics`)).text()).match(/^prometheus_http_requests_total.*\/api\/v1\/(query|series|label).*$/gm)
+
+  /** Milliseconds from a key in the field to the frame after the preview has changed. */
+  const timeToDraw = (input, value) =>
+    input.evaluate(async (element, typed) => {
+      const began = performance.now()
+      element.value = typed
+      element.dispatchEvent(new Event('input', { bubbles: true }))
+      while (!document.querySelector('.preview-body').textContent.includes(typed) && performance.now() - began < 5000)
+        await new Promise(requestAnimationFrame)
+      return performance.now() - began
+    }, value)
+
+  it('draws a changed option within 100 ms, and asks no source for it', async (test) => {
+    const job = { name: 'job', type: 'query', datasource: PANEL.datasource, query: 'label_values(up, job)', refresh: 2 }
+    await api('dashboards/db', {
+      dashboard: {
+        uid: 'e',
+        title: 'Edited',
+        schemaVersion: 41,
+        time: { from: 'now-5m', to: 'now' },
+        templating: { list: [job] },
+        panels: [PANEL, OTHER],
+      },
+    })
+    await page.goto(`${node.url}/d/e?editPanel=1`)
+    await sees(/^threads$/, preview())
+    await looksRight('panel-editor')
+    const asked = await askedOfPrometheus()
+    const times = []
+    for (let round = 0; round < 15; round += 1) times.push(await timeToDraw(field('Display name'), `name ${round}`))
+    times.sort((a, b) => a - b)
+    test.diagnostic(`an option is drawn after ${Math.round(times[7])} ms (median), ${Math.round(times[0])} ms at best`)
+    // The best: other parts of the tests share the processor.
+    assert.ok(times[0] <= 100, times.join())
+    assert.deepEqual(await askedOfPrometheus(), asked)
+  })
+
+  it('finds options, lists the changed ones, and takes a change back', async () => {
+    await find('line wid')
+    await field('Line width').fill('99')
+    await sees('Expected a number from 0 to 20.')
+    await field('Line width').fill('3')
+    await find('')
+    await field('Only changed options, 3').check()
+    await press('Reset Display name')
+    assert.deepEqual(await page.locator('.option-section label').allTextContents(), ['Title', 'Display name', 'Line width'])
+    await field('Only changed options, 2').uncheck()
+  })
+
+  it('uses the results of another panel', async () => {
+    await press('Add query')
+    await field('Data source', role('group', 'Query B')).selectOption('-- Dashboard --')
+    await field('Use the results of').selectOption('Other')
+    await sees('borrowed', preview())
+    await press('Remove B')
+  })
+
+  it('shows the data before and after a transformation', async () => {
+    await role('tab', /Transformations/).click()
+    await pick('Add transformation', 'Organize fields')
+    await field('Rename to', role('group', 'threads')).fill('workers')
+    await press('Before and after')
+    await role('columnheader', /threads/, role('group', 'Before')).waitFor()
+    await role('columnheader', /workers/, role('group', 'After')).waitFor()
+  })
+
+  it('changes the kind, and draws overrides and mappings', async () => {
+    await field('Kind of panel').selectOption('Stat')
+    await find('overrides')
+    await press('Add override')
+    await field('Field', role('group', 'Override 1')).fill('workers')
+    await pick('Add property', 'Unit')
+    await pick('Unit', /^Percent \(0–100/)
+    await sees('%', preview())
+    await find('mappings')
+    await press('Add mapping')
+    await field('Type', role('group', 'Mappings 1')).selectOption('Range')
+    await field('From').fill('1')
+    await field('Display text').fill('busy')
+    await sees('busy', preview())
+    await find('threshold steps')
+    await press('Add threshold')
+    await field('From', role('group', 'Threshold steps 3')).fill('5')
+    await find('')
+    await page.getByLabel('Only changed options').check()
+    await looksRight('panel-editor-changed', WIDE, 'dark')
+    await looksRight('panel-editor-phone', PHONE)
+  })
+
+  it('saves what was changed, and keeps what it does not know', async () => {
+    await page.keyboard.press('Control+s')
+    await Promise.all([page.waitForResponse(/dashboards\/db/), press('Save', page.getByRole('dialog'))])
+    const [saved] = (await api('dashboards/uid/e')).dashboard.panels
+    const { defaults, overrides } = saved.fieldConfig
+    assert.deepEqual([saved.type, saved.foreign, saved.datasource], ['stat', PANEL.foreign, PANEL.datasource])
+    assert.deepEqual(saved.targets, [{ ...PANEL.targets[0], datasource: PANEL.datasource }])
+    assert.deepEqual(defaults.custom, { foreign: 3, lineWidth: 3 })
+    assert.deepEqual(
+      defaults.thresholds.steps.map(({ value }) => value),
+      [null, 5, 80],
+    )
+    assert.deepEqual(overrides, [{ matcher: { id: 'byName', options: 'workers' }, properties: [{ id: 'unit', value: 'percent' }] }])
+  })
+})
