@@ -78,6 +78,8 @@ struct DashboardMeta
     QString folderUid, folderTitle, folderUrl;
     bool provisioned = false;
     QString provisionedExternalId; // the file
+    QString storedVersion; // the dialect, if it is stored in schema v2
+    QString apiVersion; // that was asked for
     AnnotationsPermissions annotationsPermissions;
     std::optional<qint64> staleForSeconds; // how old it is, while the database is away
     bool hasPublicDashboard = false;
@@ -109,6 +111,8 @@ inline constexpr auto members<DashboardMeta> = std::tuple{member("type", &Dashbo
                                                           member("folderUrl", &DashboardMeta::folderUrl),
                                                           member("provisioned", &DashboardMeta::provisioned),
                                                           member("provisionedExternalId", &DashboardMeta::provisionedExternalId),
+                                                          sparse("storedVersion", &DashboardMeta::storedVersion),
+                                                          sparse("apiVersion", &DashboardMeta::apiVersion),
                                                           member("annotationsPermissions", &DashboardMeta::annotationsPermissions),
                                                           member("staleForSeconds", &DashboardMeta::staleForSeconds),
                                                           member("hasPublicDashboard", &DashboardMeta::hasPublicDashboard),

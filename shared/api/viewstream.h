@@ -30,6 +30,9 @@ struct ViewRequest
     std::optional<std::vector<WantedPanel>> panels; // what is visible, in order. Absent: every panel instance
     std::optional<WindowSize> window; // instead of panels, when the layout is not known yet: only what stands in the first window
     std::map<std::string, bool> rows; // by id: those that the viewer opened or closed against what is saved
+    std::map<std::string, std::string> tabs; // the chosen ones: slugs by parameter, see PlacedTab
+    std::string reveal; // a panel, `7` or its clone `7-2`, whose rows and tabs of schema v2 are opened
+    bool everyTab = false; // all tabs as rows, one under another
     bool inspect = false;
     bool panelsOnly = false; // leave out the dashboard and variable lines: a refresh or a later part of the same page
     bool reuse = false; // previews: what was asked before over the same range is not asked again
@@ -39,6 +42,10 @@ struct ViewRequest
 struct RawRange
 {
     std::string from, to; // as the dashboard or the viewer said
+};
+struct QuickRange
+{
+    std::string display, from, to;
 };
 struct ShownRange
 {
@@ -51,6 +58,14 @@ struct PlacedRow
     std::int64_t id = 0;
     std::optional<int> repeatIndex;
 };
+struct PlacedTab
+{
+    std::string parameter, slug; // that choose it in an address
+};
+struct PlacedAutoGrid
+{
+    int columns = 0, minWidth = 0, rowHeight = 0; // the most columns; pixels
+};
 struct Placed
 {
     std::int64_t id = 0;
@@ -62,6 +77,10 @@ struct Placed
     std::optional<int> panels; // how many a collapsed row hides
     std::optional<PlacedRow> row; // that it stands under
     bool transparent = false;
+    std::optional<PlacedTab> tab{}; // a row that is a tab; `collapsed` unless it is the chosen one
+    std::optional<PlacedAutoGrid> autoGrid{}; // how a row or tab arranges its panels
+    bool fillScreen = false;
+    std::optional<bool> shownWithData{}; // the panel is shown only if it has data, or only if it has none
 };
 
 struct DashboardFolder
@@ -80,6 +99,7 @@ struct DashboardLine
     ShownRange range;
     std::string timezone, refresh;
     std::vector<std::string> refreshChoices;
+    std::vector<QuickRange> quickRanges; // offered instead of the usual ones
     std::optional<int> weekStart; // 0 is Sunday; absent: Monday
     int fiscalStart = 0; // month in which fiscal years begin; 0 is January
     int graphTooltip = 0; // 1 shared crosshair, 2 shared tooltip
@@ -87,6 +107,7 @@ struct DashboardLine
     Links links;
     std::vector<std::string> variables; // whose lines follow, hidden ones too: the page is ready when all have come
     std::vector<Placed> layout; // sent again when a repeat's variable resolves later; the newest counts
+    bool sections = false; // rows and tabs hold each other; one of height 0 has no heading
     std::vector<Notice> notices;
     std::vector<MissingSource> missingSources;
     std::optional<DashboardFolder> folder;
@@ -106,6 +127,7 @@ struct VariableLine
 {
     std::string kind = "variable";
     std::string name, label, type;
+    std::optional<std::int64_t> section; // the row or tab in which alone it holds
     int hide = 0; // 0 shown, 1 no label, 2 hidden
     std::string state = "loading";
     bool multi = false, includeAll = false;
@@ -169,27 +191,33 @@ template<>
 inline constexpr auto members<view::WindowSize> =
     std::tuple{member("width", &view::WindowSize::width), member("height", &view::WindowSize::height)};
 template<>
-inline constexpr auto members<view::ViewRequest> = std::tuple{member("from", &view::ViewRequest::from),
-                                                              member("to", &view::ViewRequest::to),
-                                                              sparse("timezone", &view::ViewRequest::timezone),
-                                                              sparse("browserZone", &view::ViewRequest::browserZone),
-                                                              sparse("weekStart", &view::ViewRequest::weekStart),
-                                                              sparse("variables", &view::ViewRequest::variables),
-                                                              member("panels", &view::ViewRequest::panels),
-                                                              member("window", &view::ViewRequest::window),
-                                                              sparse("rows", &view::ViewRequest::rows),
-                                                              sparse("inspect", &view::ViewRequest::inspect),
-                                                              sparse("reuse", &view::ViewRequest::reuse),
-                                                              sparse("stages", &view::ViewRequest::stages),
-                                                              sparse("panelsOnly", &view::ViewRequest::panelsOnly)};
+inline constexpr auto members<view::ViewRequest> =
+    std::tuple{member("from", &view::ViewRequest::from),           member("to", &view::ViewRequest::to),
+               sparse("timezone", &view::ViewRequest::timezone),   sparse("browserZone", &view::ViewRequest::browserZone),
+               sparse("weekStart", &view::ViewRequest::weekStart), sparse("variables", &view::ViewRequest::variables),
+               member("panels", &view::ViewRequest::panels),       member("window", &view::ViewRequest::window),
+               sparse("rows", &view::ViewRequest::rows),           sparse("tabs", &view::ViewRequest::tabs),
+               sparse("reveal", &view::ViewRequest::reveal),       sparse("everyTab", &view::ViewRequest::everyTab),
+               sparse("inspect", &view::ViewRequest::inspect),     sparse("reuse", &view::ViewRequest::reuse),
+               sparse("stages", &view::ViewRequest::stages),       sparse("panelsOnly", &view::ViewRequest::panelsOnly)};
 template<>
 inline constexpr auto members<view::RawRange> = std::tuple{member("from", &view::RawRange::from), member("to", &view::RawRange::to)};
+template<>
+inline constexpr auto members<view::QuickRange> =
+    std::tuple{member("display", &view::QuickRange::display), member("from", &view::QuickRange::from), member("to", &view::QuickRange::to)};
 template<>
 inline constexpr auto members<view::ShownRange> =
     std::tuple{member("from", &view::ShownRange::from), member("to", &view::ShownRange::to), member("raw", &view::ShownRange::raw)};
 template<>
 inline constexpr auto members<view::PlacedRow> =
     std::tuple{member("id", &view::PlacedRow::id), member("repeatIndex", &view::PlacedRow::repeatIndex)};
+template<>
+inline constexpr auto members<view::PlacedTab> =
+    std::tuple{member("parameter", &view::PlacedTab::parameter), member("slug", &view::PlacedTab::slug)};
+template<>
+inline constexpr auto members<view::PlacedAutoGrid> =
+    std::tuple{member("columns", &view::PlacedAutoGrid::columns), member("minWidth", &view::PlacedAutoGrid::minWidth),
+               member("rowHeight", &view::PlacedAutoGrid::rowHeight)};
 template<>
 inline constexpr auto members<view::Placed> = std::tuple{member("id", &view::Placed::id),
                                                          member("repeatIndex", &view::Placed::repeatIndex),
@@ -202,6 +230,10 @@ inline constexpr auto members<view::Placed> = std::tuple{member("id", &view::Pla
                                                          member("collapsed", &view::Placed::collapsed),
                                                          member("panels", &view::Placed::panels),
                                                          member("row", &view::Placed::row),
+                                                         member("tab", &view::Placed::tab),
+                                                         member("autoGrid", &view::Placed::autoGrid),
+                                                         sparse("fillScreen", &view::Placed::fillScreen),
+                                                         member("shownWithData", &view::Placed::shownWithData),
                                                          sparse("transparent", &view::Placed::transparent)};
 template<>
 inline constexpr auto members<view::DashboardFolder> =
@@ -217,6 +249,7 @@ inline constexpr auto members<view::DashboardLine> = std::tuple{member("kind", &
                                                                 member("timezone", &view::DashboardLine::timezone),
                                                                 member("refresh", &view::DashboardLine::refresh),
                                                                 member("refreshChoices", &view::DashboardLine::refreshChoices),
+                                                                sparse("quickRanges", &view::DashboardLine::quickRanges),
                                                                 member("weekStart", &view::DashboardLine::weekStart),
                                                                 member("graphTooltip", &view::DashboardLine::graphTooltip),
                                                                 sparse("fiscalStart", &view::DashboardLine::fiscalStart),
@@ -225,6 +258,7 @@ inline constexpr auto members<view::DashboardLine> = std::tuple{member("kind", &
                                                                 member("links", &view::DashboardLine::links),
                                                                 member("variables", &view::DashboardLine::variables),
                                                                 member("layout", &view::DashboardLine::layout),
+                                                                sparse("sections", &view::DashboardLine::sections),
                                                                 sparse("notices", &view::DashboardLine::notices),
                                                                 member("folder", &view::DashboardLine::folder),
                                                                 member("canEdit", &view::DashboardLine::canEdit),
@@ -241,7 +275,8 @@ inline constexpr auto members<view::VariableLine> =
     std::tuple{member("kind", &view::VariableLine::kind, "variable"),
                member("name", &view::VariableLine::name),
                member("label", &view::VariableLine::label),
-               member("type", &view::VariableLine::type, "query|custom|constant|interval|datasource|textbox|adhoc"),
+               member("type", &view::VariableLine::type, "query|custom|constant|interval|datasource|textbox|adhoc|switch|groupby"),
+               member("section", &view::VariableLine::section),
                member("hide", &view::VariableLine::hide),
                member("state", &view::VariableLine::state, "loading|ready|error"),
                sparse("multi", &view::VariableLine::multi),

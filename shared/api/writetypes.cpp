@@ -6,6 +6,7 @@
 #include "api/alertrules.h"
 #include "api/cluster.h"
 #include "api/content.h"
+#include "api/dashboardconversion.h"
 #include "api/frontendsession.h"
 #include "api/people.h"
 #include "api/typescript.h"
@@ -26,7 +27,7 @@ int main(int count, char *arguments[])
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();
     types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport>();
-    types.add<FrontendSession, MissingSourceList, SourceChoiceList>();
+    types.add<FrontendSession, MissingSourceList, SourceChoiceList, DashboardConversion>();
     types.add<NotificationList, NotificationDetails, NotificationSettlement, NotificationGroupList>();
     types.add<view::ViewRequest, view::DashboardLine, view::VariableLine, view::PanelLine, view::AnnotationsLine, view::MovedLine,
               view::ErrorLine, view::EndLine>();

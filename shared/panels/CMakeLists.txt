@@ -1,6 +1,8 @@
 mdash_add_library(mdash_panels
     SOURCES
-        capabilities.cpp layout.cpp
+        capabilities.cpp layout.cpp placedpanels.cpp sectionlayout.cpp showrule.cpp
+        schemav2/classicchanges.cpp schemav2/dialects.cpp schemav2/fromclassic.cpp schemav2/toclassic.cpp schemav2/v2controls.cpp
+        schemav2/v2elements.cpp schemav2/v2objects.cpp upgrade/dashboardforms.cpp variables/grouping.cpp
         variables/builtins.cpp variables/interpolate.cpp variables/interpolateformats.cpp variables/reference.cpp
         variables/scope.cpp variables/variablechoice.cpp variables/variableoptions.cpp variables/variableresolver.cpp
         queries/datasourcelist.cpp queries/labelfilters.cpp queries/missingsources.cpp queries/querylexer.cpp queries/querytext.cpp

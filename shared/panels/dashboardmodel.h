@@ -37,6 +37,7 @@ struct Target
 
 /// How many columns the grid of a dashboard has.
 inline constexpr int gridColumns = 24;
+inline constexpr std::size_t longestPanelTitle = 2'000; // bytes
 
 struct GridPos
 {
@@ -61,6 +62,32 @@ struct LinkModel
     bool includeVariables = false;
     bool keepTime = false;
     bool newTab = false;
+};
+
+/// When a panel, row or tab is shown.
+struct ShowRule
+{
+    struct Test
+    {
+        enum class Kind { Equals, Matches, HasData, RangeBelow };
+        Kind kind = Kind::Equals;
+        bool isNegated = false;
+        std::string variable;
+        std::string value; // a text, a regular expression or a duration
+    };
+    std::vector<Test> tests; // none: always
+    bool needsAll = true;
+    bool hides = false; // when the tests hold
+};
+
+/// Panels of equal size in as many columns as fit. Pixels.
+struct AutoGrid
+{
+    int columns = 3; // at most
+    int minWidth = 448;
+    int rowHeight = 320;
+
+    [[nodiscard]] int gridRows() const { return (rowHeight + 37) / 38; }
 };
 
 /// A panel or a row after upgrade: current type names and option shapes only.
@@ -95,10 +122,18 @@ struct PanelModel
     bool collapsed = false;         // rows
     std::vector<PanelModel> panels; // of a collapsed row
 
+    // Of schema v2, whose rows and tabs are sections: both have the type `row`, and what is in them names them.
+    qint64 section = 0; // that it stands in; 0 = none
+    ShowRule rule;
+    bool isTab = false;
+    bool hidesHeader = false;
+    bool fillsScreen = false;
+    std::optional<AutoGrid> autoGrid;
+
     [[nodiscard]] bool isRow() const { return type == "row"; }
 };
 
-enum class VariableKind { Query, Custom, Constant, Interval, DataSource, TextBox, AdHoc, Unknown };
+enum class VariableKind { Query, Custom, Constant, Interval, DataSource, TextBox, AdHoc, Switch, GroupBy, Unknown };
 
 struct VariableOption
 {
@@ -111,8 +146,11 @@ struct VariableOption
 struct VariableModel
 {
     enum class Refresh { Never, OnLoad, OnTimeRange };
+    enum class StaticOrder { Before, After, Sorted };
 
     std::string name;
+    std::string key; // in addresses and requests: the name, with `-2`, `-3` where sections have equal ones
+    qint64 section = 0; // in which alone it holds; 0 = everywhere
     std::string label;
     std::string description;
     VariableKind kind = VariableKind::Unknown;
@@ -131,6 +169,9 @@ struct VariableModel
     std::vector<VariableOption> options; // as saved
     std::vector<std::string> currentValues; // as saved; `$__all` stands for All
     std::vector<std::string> currentTexts;
+    std::vector<VariableOption> staticOptions; // beside those that the query finds
+    StaticOrder staticOrder = StaticOrder::Before;
+    bool hasJsonValues = false; // of a custom variable: its query is a list of objects
     std::vector<std::string> baseFilters; // of ad-hoc filters: those that always count, as labelfilters.h writes them
     bool autoInterval = false;
     int autoCount = 30;
@@ -158,6 +199,7 @@ struct TimeSettings
     std::string timezone; // "", "browser", "utc" or an IANA name
     std::string refresh;  // "30s"; empty = off
     std::vector<std::string> refreshChoices;
+    std::vector<JsonValue> quickRanges; // {display, from, to}
     std::string nowDelay;
     std::string weekStart;
     int fiscalStart = 0; // month; 0 is January
@@ -178,6 +220,8 @@ struct DashboardModel
     bool editable = true;
     int graphTooltip = 0; // 0 off, 1 shared crosshair, 2 shared tooltip
     int savedSchemaVersion = 0;
+    bool isV2 = false;
+    bool hasSections = false; // rows or tabs of schema v2
     TimeSettings time;
     std::vector<VariableModel> variables;
     std::vector<AnnotationModel> annotations;

@@ -2,7 +2,7 @@
 set(parsers
     features/alerting/evaluation/alerttemplate.cpp features/alerting/evaluation/alertvalues.cpp
     features/alerting/routing/labelmatcher.cpp features/alerting/routing/matchertext.cpp
-    features/live/linemetrics.cpp features/provisioning/references.cpp features/provisioning/yamlvalue.cpp
+    features/live/linemetrics.cpp features/yaml/references.cpp features/yaml/yamlvalue.cpp
     features/queries/csvrow.cpp features/queries/expressions/mathparser.cpp features/queries/testdata/csvframe.cpp
     features/selfmetrics/selfquery.cpp features/selfmetrics/selfqueryfunctions.cpp
     platform/http/clientaddress.cpp platform/http/uri.cpp platform/net/mailmessage.cpp

@@ -6,13 +6,17 @@
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/live/linemetrics.h"
-#include "features/provisioning/yamlvalue.h"
 #include "features/queries/expressions/mathparser.h"
 #include "features/queries/testdata/csvframe.h"
 #include "features/selfmetrics/selfquery.h"
+#include "features/yaml/yamlvalue.h"
 #include "panels/queries/labelfilters.h"
 #include "panels/queries/missingsources.h"
+#include "panels/schemav2/conversions.h"
+#include "panels/sectionlayout.h"
+#include "panels/upgrade/dashboardforms.h"
 #include "panels/upgrade/upgrade.h"
+#include "panels/variables/grouping.h"
 #include "panels/views/viewhtml.h"
 #include "platform/config/expander.h"
 #include "platform/config/inifile.h"
@@ -53,6 +57,7 @@ void queries(std::string_view text)
         ignore = interpolateQuery(text, scope, language);
     for (const QueryLanguage language : {PromQl, LogQl})
         ignore = withLabelFilters(text, {{"env", "=~", {"a|b"}}}, language);
+    ignore = groupedBy(text, {"env"});
     ignore = readLabelFilter(text);
     ignore = interpolateUrl(text, scope);
 }
@@ -105,8 +110,16 @@ void json(std::string_view text)
         return;
     const auto document = JsonDocument::parse(*spliced);
     require(document && document->root()["id"].integer() == 7 && rawMember(*spliced, "id") == "7");
-    if (const auto model = upgradeDashboard(text))
+    if (const auto model = upgradeDashboard(text)) {
         ignore = namedSources(**model);
+        VariableResolver variables(*model, {});
+        ignore = variables.advance();
+        ignore = layOutSections(**model, variables, {});
+    }
+    if (const auto flat = flatDashboard(document->root(), *spliced))
+        require(JsonDocument::parse(*flat).has_value());
+    ignore = dashboardSpecAs(document->root(), "v2alpha1");
+    ignore = v2::withClassicChanges(v2::readSpec(document->root()), document->root());
 }
 
 void addresses(std::string_view text)

@@ -240,8 +240,9 @@ void DashboardsPage::exportTo(const QString &folder)
     const auto dashboards = selected();
     std::vector<Order> orders;
     for (const ContentHit &each : dashboards)
-        orders.push_back(
-            {each.title, {.path = pathOf(each)}, [folder, each](const ApiAnswer &answer) { return writeFile(folder, each, answer); }});
+        orders.push_back({each.title, {.path = pathOf(each) + "?apiVersion=stored"_L1}, [folder, each](const ApiAnswer &answer) {
+                              return writeFile(folder, each, answer);
+                          }});
     runOrders(m_client, m_jobs, this, tr("Export %1 to %2").arg(namesOf(dashboards), folder), orders, {});
 }
 
@@ -259,7 +260,7 @@ void DashboardsPage::deleteSelected()
     std::vector<Order> orders;
     for (const ContentHit &each : std::exchange(m_toDelete, {})) {
         orders.push_back(
-            {each.title, {.path = pathOf(each)}, [deleted, each](const ApiAnswer &answer) -> Result<void> {
+            {each.title, {.path = pathOf(each) + "?apiVersion=stored"_L1}, [deleted, each](const ApiAnswer &answer) -> Result<void> {
                  return fileTextOf(viewOf(answer.body)).map([&](const std::string &text) {
                      deleted->push_back(
                          {{.dashboard = {text}, .folderUid = each.folderUid, .overwrite = false, .message = tr("Deletion undone")},

@@ -1,5 +1,7 @@
 #include "features/dashboards/dashboardimport.h"
 
+#include "panels/schemav2/conversions.h"
+#include "panels/upgrade/dashboardforms.h"
 #include "panels/upgrade/dashboardupgrades.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -65,10 +67,27 @@ Result<std::string> withLibraryPanels(std::string text)
     return dashboard.json();
 }
 
+/// An export of schema v2 names its inputs by labels. One without a value stays open, and means the default source of its type.
+std::string withExportedSources(const JsonValue &model, const std::vector<ImportInput> &inputs)
+{
+    JsonTree spec(model);
+    std::map<std::string, std::string> uids;
+    for (const auto &[label, source] : v2::exportedSources(spec)) {
+        for (const ImportInput &input : inputs) {
+            if (input.name == label || (input.name == "*" && input.pluginId == source.type && !uids.contains(label)))
+                uids[label] = input.value;
+        }
+    }
+    v2::chooseExportedSources(spec, uids);
+    return uids.empty() ? model.json() : spec.json();
+}
+
 } // namespace
 
 Result<std::string> withInputs(const JsonValue &model, const std::vector<ImportInput> &inputs)
 {
+    if (dashboardFormOf(model).isV2 && !model["__inputs"].exists())
+        return withExportedSources(model, inputs);
     Values values;
     for (const JsonValue &declared : model["__inputs"].elements()) {
         const std::string reference = "${" + std::string(declared["name"].string()) + "}";
@@ -90,8 +109,13 @@ Result<std::string> withInputs(const JsonValue &model, const std::vector<ImportI
 
 Result<SavedDashboard> DashboardImport::import(const Principal &caller, const ImportDashboard &command)
 {
-    auto model = withInputs(command.model, command.inputs)
-                     .and_then([](const std::string &text) { return withTopLevelMembers(text, {{"id", "null"}}); });
+    const auto flat =
+        flatDashboard(command.model, command.model.json()).and_then([](const std::string &text) { return JsonDocument::parse(text); });
+    if (!flat)
+        return tl::unexpected(flat.error());
+    auto model = withInputs(flat->root(), command.inputs).and_then([](const std::string &text) {
+        return withTopLevelMembers(text, {{"id", "null"}});
+    });
     if (!model)
         return fail(ErrorCode::InvalidInput, u"Failed to save dashboard: "_s + model.error().detail);
     SaveDashboard save;

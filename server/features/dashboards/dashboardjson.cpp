@@ -3,7 +3,10 @@
 #include "api/content.h"
 #include "api/describedjson.h"
 #include "base/timestamp.h"
+#include "base/utf8.h"
 #include "features/content/slug.h"
+#include "features/dashboards/converteddashboard.h"
+#include "panels/upgrade/dashboardforms.h"
 #include "platform/http/response.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -57,13 +60,19 @@ DashboardMeta metaOf(const DashboardView &view, const Principal &caller, const Q
 
 } // namespace
 
-std::string dashboardAnswer(const DashboardView &view, const Principal &caller, const QString &subUrl)
+Result<std::string> dashboardAnswer(const DashboardView &view, const Principal &caller, const QString &subUrl, const QString &apiVersion)
 {
+    const auto body = storedDashboardAs(view.body, apiVersion);
+    if (!body)
+        return tl::unexpected(body.error());
+    DashboardMeta meta = metaOf(view, caller, subUrl);
+    meta.storedVersion = fromUtf8(storedDialectOf(*view.body));
+    meta.apiVersion = apiVersion == "stored"_L1 ? meta.storedVersion : apiVersion;
     std::string text; // as DashboardReport, without a copy of the dashboard
-    text.reserve(view.body->size() + 1024);
+    text.reserve((*body)->size() + 1024);
     JsonWriter json(text);
-    writeJson(json.beginObject().key("meta"), metaOf(view, caller, subUrl));
-    json.rawMember("dashboard", *view.body).endObject();
+    writeJson(json.beginObject().key("meta"), meta);
+    json.rawMember("dashboard", **body).endObject();
     return text;
 }
 

@@ -4,8 +4,9 @@
 
 namespace mdash {
 
-/// `{"meta":…,"dashboard":…}`; the dashboard is the stored text, untouched.
-[[nodiscard]] std::string dashboardAnswer(const DashboardView &view, const Principal &caller, const QString &subUrl);
+/// `{"meta":…,"dashboard":…}`; the dashboard is as storedDashboardAs() gives it, and fails as that does.
+[[nodiscard]] Result<std::string> dashboardAnswer(const DashboardView &view, const Principal &caller, const QString &subUrl,
+                                                  const QString &apiVersion);
 /// Answer of a save.
 [[nodiscard]] std::string savedAnswer(const SavedDashboard &saved, const QString &subUrl);
 /// One version, without the data unless @p data is given.

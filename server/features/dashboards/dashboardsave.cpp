@@ -84,11 +84,11 @@ Result<void> checkTypes(const JsonValue &model)
 Result<SavedDashboard> DashboardsService::save(const Principal &caller, const SaveDashboard &command)
 {
     if (command.parsed.exists())
-        return save(caller, command, command.parsed);
+        return saveAnyForm(caller, command, command.parsed);
     const auto document = parseModel(command.model);
     if (!document)
         return tl::unexpected(document.error());
-    return save(caller, command, document->root());
+    return saveAnyForm(caller, command, document->root());
 }
 
 Result<SavedDashboard> DashboardsService::save(const Principal &caller, const SaveDashboard &command, const JsonValue &model)

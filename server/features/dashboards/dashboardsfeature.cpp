@@ -1,7 +1,7 @@
 #include "features/dashboards/dashboardsfeature.h"
 
 #include "base/textfile.h"
-#include "panels/upgrade/dashboardfile.h"
+#include "features/dashboards/dashboardtext.h"
 #include "platform/cluster/eventbus.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -17,7 +17,7 @@ int versionsToKeep(const Settings &settings)
 /// The configured home dashboard, or the one that is built in.
 std::string readHome(const QString &configured)
 {
-    const auto json = readTextFile(configured.isEmpty() ? u":/dashboards/home.json"_s : configured, 16).and_then(dashboardInFile);
+    const auto json = readTextFile(configured.isEmpty() ? u":/dashboards/home.json"_s : configured, 16).and_then(dashboardInText);
     if (json)
         return *json;
     qWarning().noquote() << "[dashboards] default_home_dashboard_path:" << configured

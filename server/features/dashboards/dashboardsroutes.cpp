@@ -3,10 +3,12 @@
 #include "api/bodyreader.h"
 #include "base/timestamp.h"
 #include "features/content/slug.h"
+#include "features/dashboards/converteddashboard.h"
 #include "features/dashboards/dashboarddifference.h"
 #include "features/dashboards/dashboarderrors.h"
 #include "features/dashboards/dashboardjson.h"
-#include "panels/upgrade/dashboardfile.h"
+#include "features/dashboards/requestbody.h"
+#include "panels/upgrade/dashboardforms.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -36,6 +38,21 @@ Result<std::vector<ImportInput>> readInputs(BodyReader &body)
     return inputs;
 }
 
+/// With or without its group.
+QString wantedApiVersion(const Request &request)
+{
+    return request.query("apiVersion").value_or(QString()).section(u'/', -1);
+}
+
+/// Whether a file was posted as it is, without a command around it.
+bool isDashboardAlone(const JsonValue &body)
+{
+    if (body.member("dashboard").exists())
+        return false;
+    const DashboardForm form = dashboardFormOf(body);
+    return form.isV2 || form.resource.exists();
+}
+
 } // namespace
 
 DashboardsRoutes::DashboardsRoutes(DashboardsService &dashboards, DashboardImport &importer, HomeDashboardOf homeOf, QString subUrl, std::string home)
@@ -49,6 +66,7 @@ void DashboardsRoutes::declare(Router &router)
     const Access writes = Access::to("dashboards:create|dashboards:write");
     router.add({Method::Post, "/api/dashboards/db", writes, 16_MiB, handler(this, &DashboardsRoutes::save)});
     router.add({Method::Post, "/api/dashboards/import", writes, 32_MiB, handler(this, &DashboardsRoutes::import)});
+    router.add({Method::Post, "/api/dashboards/convert", reads, 32_MiB, handler(this, &DashboardsRoutes::convert)});
     router.add({Method::Post, "/api/dashboards/trim", Access::signedIn(), 16_MiB, handler(this, &DashboardsRoutes::trim)});
     router.add({Method::Post, "/api/dashboards/calculate-diff", writes, 16_MiB, handler(this, &DashboardsRoutes::difference)});
     router.add({Method::Get, "/api/dashboards/home", Access::signedIn(), 0, handler(this, &DashboardsRoutes::home)});
@@ -70,17 +88,18 @@ Result<DashboardView> DashboardsRoutes::named(const Request &request, const Prin
 
 Result<Response> DashboardsRoutes::save(const Request &request, const Principal &caller)
 {
-    const auto body = request.json();
+    const auto body = jsonOrYamlOf(request);
     if (!body)
         return tl::unexpected(body.error());
     BodyReader root(body->root());
-    const JsonValue model = root.requiredObject("dashboard");
+    const JsonValue model = isDashboardAlone(body->root()) ? body->root() : root.requiredObject("dashboard");
     SaveDashboard command;
     readPlace(root, command);
     command.message = root.text("message");
     if (auto readable = root.done(); !readable)
         return tl::unexpected(readable.error());
-    command.model = rawMember(request.body, "dashboard"); // as it was sent: order, number forms and unknown members stay
+    if (!hasYamlBody(request))
+        command.model = rawMember(request.body, "dashboard"); // as it was sent: order, number forms and unknown members stay
     if (command.model.empty() || !simdjson::validate_utf8(command.model))
         command.model = model.json(); // the member's name was spelled otherwise, or the body came in another encoding
     command.parsed = model;
@@ -89,7 +108,9 @@ Result<Response> DashboardsRoutes::save(const Request &request, const Principal 
 
 Result<Response> DashboardsRoutes::read(const Request &request, const Principal &caller)
 {
-    return named(request, caller).map([&](const DashboardView &view) { return Response::json(dashboardAnswer(view, caller, m_subUrl)); });
+    return named(request, caller)
+        .and_then([&](const DashboardView &view) { return dashboardAnswer(view, caller, m_subUrl, wantedApiVersion(request)); })
+        .map([](std::string answer) { return Response::json(std::move(answer)); });
 }
 
 Result<Response> DashboardsRoutes::remove(const Request &request, const Principal &caller)
@@ -125,12 +146,12 @@ Result<Response> DashboardsRoutes::home(const Request &, const Principal &caller
 
 Result<Response> DashboardsRoutes::import(const Request &request, const Principal &caller)
 {
-    const auto body = request.json();
+    const auto body = jsonOrYamlOf(request);
     if (!body)
         return tl::unexpected(body.error());
     const JsonValue root = body->root();
     ImportDashboard command;
-    command.model = withoutEnvelope(root.member("dashboard"));
+    command.model = isDashboardAlone(root) ? root : root.member("dashboard");
     if (!command.model.isObject())
         return fail(ErrorCode::Unprocessable, u"Dashboard must be set"_s);
     BodyReader reader(root);
@@ -151,6 +172,20 @@ Result<Response> DashboardsRoutes::import(const Request &request, const Principa
             json.member("path", root.member("path").string()).member("removed", false).endObject();
         }));
     });
+}
+
+Result<Response> DashboardsRoutes::convert(const Request &request, const Principal &caller)
+{
+    const auto body = request.json();
+    if (!body)
+        return tl::unexpected(body.error());
+    const JsonValue dashboard = body->root().member("dashboard");
+    if (caller.role < OrgRole::Editor && dashboard.string().size() > 1_MiB) // reading YAML is slow
+        return fail(ErrorCode::TooLarge,
+                    u"dashboard has %1 bytes of text: at most 1 MiB is read for viewers"_s.arg(dashboard.string().size()));
+    return (dashboard.isString() ? dashboardInText(dashboard.string()) : flatDashboard(dashboard, dashboard.json()))
+        .and_then([&](const std::string &flat) { return conversionAnswer(flat, body->root().member("to").text()); })
+        .map([](std::string answer) { return Response::json(std::move(answer)); });
 }
 
 Result<Response> DashboardsRoutes::trim(const Request &request, const Principal &)
@@ -190,8 +225,12 @@ Result<Response> DashboardsRoutes::version(const Request &request, const Princip
     if (!view)
         return tl::unexpected(view.error());
     const int number = request.param("version").toInt();
-    return m_dashboards.version(caller, *view, number).map([&](const std::pair<DashboardVersion, std::string> &found) {
-        return Response::json(jsonBody([&](JsonWriter &json) { writeVersion(json, found.first, view->record.entry.uid, &found.second); }));
+    auto found = m_dashboards.version(caller, *view, number);
+    if (!found)
+        return tl::unexpected(found.error());
+    const auto stored = std::make_shared<const std::string>(std::move(found->second));
+    return storedDashboardAs(stored, wantedApiVersion(request)).map([&](const DashboardBodies::Body &data) {
+        return Response::json(jsonBody([&](JsonWriter &json) { writeVersion(json, found->first, view->record.entry.uid, data.get()); }));
     });
 }
 

@@ -24,6 +24,7 @@ private:
     Result<Response> remove(const Request &request, const Principal &caller);
     Result<Response> home(const Request &request, const Principal &caller);
     Result<Response> import(const Request &request, const Principal &caller);
+    Result<Response> convert(const Request &request, const Principal &caller);
     Result<Response> trim(const Request &request, const Principal &caller);
     Result<Response> versions(const Request &request, const Principal &caller);
     Result<Response> version(const Request &request, const Principal &caller);

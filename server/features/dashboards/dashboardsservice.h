@@ -21,7 +21,7 @@ inline constexpr QLatin1StringView configuredHomeUid("~home");
 
 struct SaveDashboard
 {
-    std::string model; // the dashboard's JSON object as it came
+    std::string model; // the dashboard's JSON object as it came, in any form of dashboardforms.h
     JsonValue parsed{}; // the same, where the caller has parsed it already
     std::optional<QString> folderUid; // wins over folderId; with neither, a dashboard that is named by its id stays where it is
     std::optional<FolderId> folderId; // 0 is General
@@ -78,6 +78,9 @@ public:
 
 private:
     [[nodiscard]] Result<SavedDashboard> save(const Principal &caller, const SaveDashboard &command, const JsonValue &model);
+    Result<SavedDashboard> saveAnyForm(const Principal &caller, const SaveDashboard &command, const JsonValue &model);
+    /// What to store for @p classic: where it is the view of a dashboard of schema v2, that dashboard with the view's changes.
+    Result<std::string> keepingSchemaV2(const Principal &caller, const std::string &classic, bool overwrite);
     struct Draft;
     Result<DashboardView> view(const Principal &caller, std::optional<DashboardRecord> record);
     Result<DashboardView> withLogins(DashboardView view);

@@ -14,7 +14,7 @@ std::vector<LabelFilter> filtersFor(const PlanInput &input, const DataSourceEntr
         }
     };
     for (const VariableModel &variable : input.dashboard.variables) {
-        if (variable.kind != VariableKind::AdHoc)
+        if (variable.kind != VariableKind::AdHoc || (variable.section != 0 && !input.scope.find(variable.name)))
             continue;
         const std::string uid = interpolate(variable.datasource.uid, input.scope, "csv");
         const DataSourceEntry *own = input.sources.find({uid.substr(0, uid.find(',')), variable.datasource.type});

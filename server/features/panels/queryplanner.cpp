@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "features/panels/panelfilters.h"
 #include "panels/queries/querytext.h"
+#include "panels/variables/grouping.h"
 #include "panels/variables/interpolate.h"
 
 #include <algorithm>
@@ -265,7 +266,7 @@ private:
         const QueryLanguage language = source ? queryLanguageOf(source->type) : QueryLanguage::Expression;
         auto model = interpolateJson(target.model, m_input.scope, language, ours);
         if (model && source)
-            model = filtered(std::move(*model), *source);
+            model = filtered(withGrouping(std::move(*model), m_input.dashboard, m_input.scope, m_input.sources, *source), *source);
         if (!model) {
             m_plan.errors.emplace_back(target.refId, model.error());
             return std::nullopt;

@@ -33,6 +33,12 @@ view::Placed placed(const PanelInstance &instance, const std::string &title)
     if (instance.row)
         place.row = {instance.row->id, instance.row->repeatIndex};
     place.transparent = panel.transparent;
+    if (!instance.tabParameter.empty())
+        place.tab = view::PlacedTab{instance.tabParameter, instance.tabSlug};
+    if (panel.autoGrid)
+        place.autoGrid = {panel.autoGrid->columns, panel.autoGrid->minWidth, panel.autoGrid->rowHeight};
+    place.fillScreen = panel.fillsScreen;
+    place.shownWithData = instance.shownWithData;
     return place;
 }
 
@@ -61,6 +67,9 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
     line.timezone = head.timezone;
     line.refresh = model.time.refresh;
     line.refreshChoices = model.time.refreshChoices.empty() ? refreshChoices : model.time.refreshChoices;
+    for (const JsonValue &range : model.time.quickRanges)
+        line.quickRanges.push_back(
+            {std::string(range["display"].string()), std::string(range["from"].string()), std::string(range["to"].string("now"))});
     if (head.weekStart != Qt::Monday)
         line.weekStart = head.weekStart % 7; // 0 is Sunday
     line.fiscalStart = model.time.fiscalStart;
@@ -69,7 +78,8 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
     line.links = head.links;
     line.missingSources = head.missingSources;
     for (const VariableModel &variable : model.variables)
-        line.variables.push_back(variable.name);
+        line.variables.push_back(variable.key);
+    line.sections = model.hasSections;
     for (std::size_t i = 0; i < layout.instances.size(); ++i)
         line.layout.push_back(placed(layout.instances[i], titles[i]));
     for (const auto *notices : {&model.notices, &layout.notices}) {
@@ -88,7 +98,9 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
 std::string variableLine(const VariableModel &variable, const ResolvedVariable &resolved)
 {
     view::VariableLine line;
-    line.name = variable.name;
+    line.name = variable.key;
+    if (variable.section != 0)
+        line.section = variable.section;
     line.label = variable.label.empty() ? variable.name : variable.label;
     line.type = variable.typeName;
     line.hide = variable.hide;

@@ -1,5 +1,7 @@
 #include "features/panels/viewrequest.h"
 
+#include "panels/sectionlayout.h"
+
 #include <algorithm>
 #include <charconv>
 
@@ -26,7 +28,7 @@ Result<WantedPanel> readPanel(const JsonValue &json)
     if (panel.id <= 0)
         return wrong(u"panels[].id"_s, json["id"], u"the id of a panel"_s);
     if (json["repeatIndex"].isNumber())
-        panel.repeatIndex = static_cast<int>(std::clamp<qint64>(json["repeatIndex"].integer(), 0, 10'000));
+        panel.repeatIndex = static_cast<int>(std::clamp<qint64>(json["repeatIndex"].integer(), 0, largestRepeatIndex));
     panel.width = static_cast<int>(std::clamp(json["width"].number(panel.width), 20.0, 8'000.0));
     panel.height = static_cast<int>(std::clamp(json["height"].number(panel.height), 20.0, 8'000.0));
     panel.etag = json["etag"].string();
@@ -63,6 +65,16 @@ void readVariables(const JsonValue &json, ViewRequest &request)
     }
 }
 
+void readTabs(const JsonValue &json, ViewRequest &request)
+{
+    for (const auto &[parameter, slug] : json["tabs"].members())
+        request.tabs.emplace(parameter, slug.string());
+    request.everyTab = json["everyTab"].boolean();
+    const QString panel = QString::fromStdString(textOf(json["reveal"])).remove("panel-"_L1);
+    request.reveal = panel.section(u'-', 0, 0).toLongLong();
+    request.revealedClone = panel.section(u'-', 1, 1).toInt();
+}
+
 } // namespace
 
 Result<ViewRequest> readViewRequest(const JsonValue &json)
@@ -78,6 +90,7 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
     if (json["window"].isObject())
         request.window = {std::clamp(json["window"]["width"].number(1'000), 100.0, 20'000.0), std::clamp(json["window"]["height"].number(1'000), 100.0, 20'000.0)};
     readVariables(json["variables"], request);
+    readTabs(json, request);
     if (auto read = readPanels(json["panels"], request); !read)
         return tl::unexpected(read.error());
     for (const auto &[id, open] : json["rows"].members()) {

@@ -34,6 +34,10 @@ struct ViewRequest
     std::optional<std::vector<WantedPanel>> panels; // in order; absent: all, or those of the window
     std::optional<std::pair<double, double>> window; // width and height in pixels: only what stands in the first window
     std::map<qint64, bool> openRows;
+    std::map<std::string, std::string> tabs; // see SectionChoice
+    qint64 reveal = 0;
+    std::optional<int> revealedClone;
+    bool everyTab = false;
     bool inspect = false;
     bool panelsOnly = false;
     bool reuse = false;

@@ -1,6 +1,8 @@
 #include "features/panels/viewrun.h"
 
+#include "base/utf8.h"
 #include "panels/fields/viewmacros.h"
+#include "panels/sectionlayout.h"
 #include "panels/variables/interpolate.h"
 #include "panels/views/view.h"
 
@@ -15,24 +17,13 @@ constexpr std::size_t mostQueriesAtOnce = 16;       // of one request, under way
 constexpr std::size_t mostBytes = 256u << 20; // of answers that wait to be drawn
 constexpr double gridStep = 38;               // pixels from one row of the grid to the next, as on the page
 
-std::pair<qint64, int> placeOf(const PanelInstance &instance)
-{
-    return {instance.panel->id, instance.repeatIndex.value_or(-1)};
-}
-
 /// What the dashboard says of its variables until they are resolved: for the first titles, which nothing waits for.
 void setSavedValues(Scope &scope, const DashboardModel &model)
 {
     for (const VariableModel &variable : model.variables) {
-        if (!variable.currentValues.empty() && variable.kind != VariableKind::AdHoc)
+        if (!variable.currentValues.empty() && variable.section == 0 && variable.kind != VariableKind::AdHoc)
             scope.set(variable.name, ScopeValue{.values = variable.currentValues, .texts = variable.currentTexts});
     }
-}
-
-void setScoped(Scope &scope, const PanelInstance &instance)
-{
-    for (const auto &[name, value] : instance.scoped)
-        scope.set(name, value);
 }
 
 } // namespace
@@ -73,12 +64,34 @@ void ViewRun::onVariables()
 {
     if (m_isOver)
         return;
-    m_layout = layOut(model(), [this](const std::string &name) { return variables().repeatValues(name); }, m_subject.request.openRows);
+    placePanels();
+    if (!m_layout.isSettled) // else tabs would come and go
+        return;
     writeDashboard();
     writeVariables();
     addJobs();
     askForAnnotations();
     startJobs();
+}
+
+void ViewRun::placePanels()
+{
+    const ViewRequest &request = m_subject.request;
+    if (!model().hasSections) {
+        m_layout = layOut(
+            model(), [this](const std::string &name) { return variables().repeatValues(name); }, request.openRows);
+        return;
+    }
+    m_layout =
+        layOutSections(model(), variables(),
+                       {request.openRows, request.tabs, PanelInstance::Row{request.reveal, request.revealedClone}, request.everyTab,
+                        m_subject.range.to - m_subject.range.from, request.window ? std::optional(request.window->first) : std::nullopt});
+    if (!request.panels || !variables().isDone())
+        return;
+    std::vector<PanelInstance::Row> wanted;
+    for (const WantedPanel &panel : *request.panels)
+        wanted.push_back({panel.id, panel.repeatIndex});
+    m_named = findInSections(model(), variables(), wanted);
 }
 
 void ViewRun::writeVariables()
@@ -132,11 +145,10 @@ DashboardHead ViewRun::head()
 
 std::string ViewRun::titleOf(const PanelInstance &instance) const
 {
-    Scope scope(&variables().scope());
-    setScoped(scope, instance);
+    const Scope scope = scopeOfInstance(instance, variables());
     Scope display(&scope);
     setDisplayBuiltIns(display, m_builtInValues, Millis(1'000));
-    return interpolate(instance.panel->title, display, "text");
+    return repairedUtf8(interpolate(instance.panel->title, display, "text").substr(0, longestPanelTitle));
 }
 
 std::vector<view::Link> ViewRun::links()
@@ -215,25 +227,35 @@ void ViewRun::startJobs()
 
 const PanelInstance *ViewRun::instanceOf(const WantedPanel &wanted) const
 {
-    const auto found = std::find_if(m_layout.instances.begin(), m_layout.instances.end(), [&](const PanelInstance &instance) {
-        return placeOf(instance) == std::pair(wanted.id, wanted.repeatIndex.value_or(-1));
-    });
-    return found == m_layout.instances.end() ? nullptr : &*found;
+    for (const auto *instances : {&m_layout.instances, &m_named}) {
+        const auto found = std::ranges::find_if(*instances, [&wanted](const PanelInstance &instance) {
+            return instance.panel->id == wanted.id && instance.repeatIndex == wanted.repeatIndex;
+        });
+        if (found != instances->end())
+            return &*found;
+    }
+    return nullptr;
 }
 
 /// Whether every variable that the panel, its repeat or its row's repeat names is done.
 bool ViewRun::isReady(const PanelInstance &instance) const
 {
+    if (variables().isDone())
+        return true;
     const auto found = m_subject.dashboard->names.find(instance.panel);
     std::vector<std::string> names = found == m_subject.dashboard->names.end() ? std::vector<std::string>() : found->second;
     if (std::find(names.begin(), names.end(), "__all_variables") != names.end())
-        return variables().isDone();
+        return false;
     names.push_back(instance.panel->repeat);
     for (const PanelModel &panel : model().panels) {
         if (instance.row && panel.id == instance.row->id)
             names.push_back(panel.repeat);
     }
-    return variables().isDone(names);
+    for (const VariableModel &variable : model().variables) {
+        if (variable.kind == VariableKind::GroupBy) // no text names it
+            names.push_back(variable.name);
+    }
+    return variables().isDone(names, instance.panel->section);
 }
 
 /// Starts the panel if its variables have values. One that is not in the layout in the end needs no line.
@@ -247,8 +269,7 @@ void ViewRun::start(std::size_t index)
         return;
     job.state = Job::State::Asking;
     job.instance = *instance;
-    job.scope = std::make_unique<Scope>(&variables().scope());
-    setScoped(*job.scope, *instance);
+    job.scope = std::make_unique<Scope>(scopeOfInstance(*instance, variables()));
     job.plan.time.range = m_subject.range;
     if (index >= mostPanels) {
         job.plan.errors.emplace_back(std::string(), Error{ErrorCode::TooLarge, u"Only %1 panels are drawn at once: open fewer rows or choose fewer values."_s.arg(mostPanels),
@@ -256,6 +277,8 @@ void ViewRun::start(std::size_t index)
     } else if (!showsNoData(instance->panel->type) && !instance->panel->isRow()) {
         plan(job);
     }
+    if (!instance->notice.empty())
+        job.plan.notices.push_back(instance->notice);
     findSources(job);
     job.missing = job.questions.size();
     if (job.questions.empty())

@@ -42,6 +42,7 @@ private:
     };
 
     void onVariables();
+    void placePanels();
     void writeVariables();
     void writeDashboard();
     [[nodiscard]] DashboardHead head();
@@ -80,6 +81,7 @@ private:
     std::shared_ptr<VariableRun> m_variables;
     std::set<std::size_t> m_writtenVariables;
     Layout m_layout;
+    std::vector<PanelInstance> m_named; // that the request names, also in closed sections; once all variables are known
     std::string m_dashboardLine; // the newest that was written
     std::vector<Job> m_jobs;
     std::set<std::pair<qint64, int>> m_known; // panel instances that have a job; index -1: no clone

@@ -1,4 +1,4 @@
 mdash_add_feature(
     STORE provisioningstore.cpp
-    SERVICE provisionedkind.cpp provisioningfiles.cpp provisioningservice.cpp provisioningturn.cpp references.cpp yamlvalue.cpp
+    SERVICE provisionedkind.cpp provisioningfiles.cpp provisioningservice.cpp provisioningturn.cpp
     ROUTES provisioningfeature.cpp provisioningroutes.cpp)

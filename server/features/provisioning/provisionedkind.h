@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/provisioning/yamlvalue.h"
+#include "features/yaml/yamlvalue.h"
 #include "model/principal.h"
 
 #include <functional>

@@ -2,16 +2,26 @@
 
 #include "base/textfile.h"
 #include "features/datasources/datasourcetypes.h"
-#include "features/provisioning/references.h"
 #include "features/provisioning/yamlfields.h"
+#include "features/yaml/references.h"
 
 #include <QCryptographicHash>
 #include <QDirIterator>
+#include <QRegularExpression>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
+
+/// Dashboards in YAML lie among providers and other manifests. By the text, so that one with a mistake is named, not deleted.
+Result<bool> isYamlDashboard(const QString &path)
+{
+    static const QRegularExpression dashboard(
+        uR"(^[^#\n]*apiVersion\W+dashboard\.grafana\.app/|^(panels|rows|elements|schemaVersion|dashboard):)"_s,
+        QRegularExpression::MultilineOption);
+    return readTextFile(path, 16, "#").map([](const std::string &text) { return QString::fromStdString(text).contains(dashboard); });
+}
 
 QStringList yamlFilesIn(const QString &folder)
 {
@@ -145,6 +155,8 @@ Result<std::vector<DashboardProvider>> readDashboardProviders(const QString &roo
 {
     std::vector<DashboardProvider> providers;
     for (const QString &path : yamlFilesIn(root + u"/dashboards"_s)) {
+        if (isYamlDashboard(path).value_or(false))
+            continue;
         const auto entries = YamlValue::parseFile(path, environment).and_then([&](const YamlValue &document) {
             return checkKeys(document, path, {u"providers"_s}).and_then([&] { return document["providers"].list(); });
         });
@@ -163,9 +175,11 @@ Result<std::vector<DashboardProvider>> readDashboardProviders(const QString &roo
 QStringList dashboardFilesOf(const DashboardProvider &provider)
 {
     QStringList paths;
-    QDirIterator it(provider.path, {u"*.json"_s}, QDir::Files, QDirIterator::Subdirectories);
-    while (it.hasNext())
-        paths.append(QDir(provider.path).relativeFilePath(it.next()));
+    QDirIterator it(provider.path, {u"*.json"_s, u"*.yaml"_s, u"*.yml"_s}, QDir::Files, QDirIterator::Subdirectories);
+    while (it.hasNext()) {
+        if (const QString path = it.next(); path.endsWith(".json"_L1, Qt::CaseInsensitive) || isYamlDashboard(path).value_or(true))
+            paths.append(QDir(provider.path).relativeFilePath(path));
+    }
     paths.sort();
     return paths;
 }

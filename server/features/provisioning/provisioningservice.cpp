@@ -1,5 +1,6 @@
 #include "features/provisioning/provisioningservice.h"
 
+#include "features/dashboards/dashboardtext.h"
 #include "panels/upgrade/dashboardfile.h"
 #include "platform/crypto/digest.h"
 
@@ -276,7 +277,7 @@ Result<ProvisioningService::File> ProvisioningService::readFile(const DashboardP
     if (!content.open(QIODevice::ReadOnly) || content.size() > largest)
         return fail(ErrorCode::InvalidInput, u"it cannot be read or is larger than 16 MiB"_s);
     const QByteArray bytes = content.readAll();
-    auto dashboard = dashboardInFile(bytes.toStdString());
+    auto dashboard = (path.endsWith(".json"_L1, Qt::CaseInsensitive) ? dashboardInFile : dashboardInText)(bytes.toStdString());
     if (!dashboard)
         return tl::unexpected(dashboard.error());
     File file{.path = path, .content = *std::move(dashboard)};

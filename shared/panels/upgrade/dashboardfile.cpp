@@ -1,6 +1,7 @@
 #include "panels/upgrade/dashboardfile.h"
 
 #include "base/textfile.h"
+#include "panels/upgrade/dashboardforms.h"
 
 #include <QJsonDocument>
 
@@ -21,17 +22,7 @@ Error withLine(Error error, const std::string &text)
     return error;
 }
 
-bool isEnvelope(const JsonValue &json)
-{
-    return json["dashboard"].isObject() && !json["title"].exists();
-}
-
 } // namespace
-
-JsonValue withoutEnvelope(const JsonValue &json)
-{
-    return isEnvelope(json) ? json["dashboard"] : json;
-}
 
 Result<std::string> dashboardInFile(std::string_view bytes)
 {
@@ -41,9 +32,7 @@ Result<std::string> dashboardInFile(std::string_view bytes)
         return tl::unexpected(text ? withLine(document.error(), *text) : text.error());
     if (!document->root().isObject())
         return fail(ErrorCode::InvalidInput, u"expected a JSON object"_s);
-    if (isEnvelope(document->root()))
-        return std::string(rawMember(*text, "dashboard"));
-    return text;
+    return flatDashboard(document->root(), *text);
 }
 
 } // namespace mdash

@@ -21,6 +21,9 @@ void upgradeSettings(JsonTree &dashboard);
 /// Panels: see panelupgrades.h.
 void upgradePanels(JsonTree &dashboard, int schemaVersion);
 
+/// Whether panels of today's schema have a member @p name; legacy ones had their options among those.
+[[nodiscard]] bool isPanelMember(std::string_view name);
+
 /// Calls @p visit with every panel and row: top level and inside collapsed rows.
 template<class Visit>
 void forEachPanel(JsonTree &dashboard, Visit visit)

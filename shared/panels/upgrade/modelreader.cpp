@@ -1,12 +1,30 @@
 #include "panels/upgrade/modelreader.h"
 
+#include "base/utf8.h"
 #include "panels/queries/labelfilters.h"
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace mdash {
 namespace {
+
+// What is read of one dashboard: many times what people make, and little enough that no view of it takes long.
+constexpr std::size_t mostModelPanels = 5'000, mostModelVariables = 500, mostModelTargets = 1'000, mostModelExtras = 200;
+
+/// The first @p most of @p list; a notice tells of others.
+std::vector<JsonValue> firstOfList(const JsonValue &list, std::size_t most, std::string_view what, DashboardModel &model)
+{
+    std::vector<JsonValue> elements = list.elements();
+    if (elements.size() <= most)
+        return elements;
+    if (model.notices.size() < 20)
+        model.notices.push_back(
+            QStringLiteral("There are %1 %3; the first %2 are read").arg(elements.size()).arg(most).arg(fromUtf8(what)).toStdString());
+    elements.resize(most);
+    return elements;
+}
 
 std::string textOf(const JsonValue &json)
 {
@@ -54,10 +72,10 @@ GridPos gridOf(const JsonValue &json)
     return grid;
 }
 
-std::vector<LinkModel> linksOf(const JsonValue &json)
+std::vector<LinkModel> linksOf(const JsonValue &json, DashboardModel &model)
 {
     std::vector<LinkModel> links;
-    for (const JsonValue &element : json.elements()) {
+    for (const JsonValue &element : firstOfList(json, mostModelExtras, "links", model)) {
         LinkModel link;
         link.kind = element["type"].string() == "dashboards" ? LinkModel::Kind::Dashboards : LinkModel::Kind::Url;
         link.title = textOf(element["title"]);
@@ -74,10 +92,10 @@ std::vector<LinkModel> linksOf(const JsonValue &json)
     return links;
 }
 
-std::vector<Target> targetsOf(const JsonValue &panel, const SourceRef &ofPanel)
+std::vector<Target> targetsOf(const JsonValue &panel, const SourceRef &ofPanel, DashboardModel &model)
 {
     std::vector<Target> targets;
-    for (const JsonValue &element : panel["targets"].elements()) {
+    for (const JsonValue &element : firstOfList(panel["targets"], mostModelTargets, "queries in one panel", model)) {
         if (!element.isObject())
             continue;
         Target target{textOf(element["refId"]), readDataSource(element["datasource"]), element["hide"].boolean(), element};
@@ -88,23 +106,56 @@ std::vector<Target> targetsOf(const JsonValue &panel, const SourceRef &ofPanel)
     return targets;
 }
 
-PanelModel panelOf(const JsonValue &json)
+ShowRule showRuleOf(const JsonValue &json, DashboardModel &model)
+{
+    using Kind = ShowRule::Test::Kind;
+    ShowRule rule{{}, json["condition"].string() != "or", json["visibility"].string() == "hide"};
+    for (const JsonValue &item : firstOfList(json["items"], mostModelExtras, "conditions in one rule", model)) {
+        const JsonValue spec = item["spec"];
+        const std::string_view kind = item["kind"].string(), comparison = spec["operator"].string();
+        const std::string value = spec["value"].isNumber() || spec["value"].isBool() ? spec["value"].json() : textOf(spec["value"]);
+        const bool isPattern = comparison == "matches" || comparison == "notMatches";
+        if (kind == "ConditionalRenderingVariable")
+            rule.tests.push_back(
+                {isPattern ? Kind::Matches : Kind::Equals, comparison.starts_with("not"), textOf(spec["variable"]), value});
+        else if (kind == "ConditionalRenderingData")
+            rule.tests.push_back({Kind::HasData, value != "true", {}, {}});
+        else if (kind == "ConditionalRenderingTimeRangeSize")
+            rule.tests.push_back({Kind::RangeBelow, false, {}, value});
+    }
+    return rule;
+}
+
+void readPlacement(const JsonValue &json, PanelModel &panel, DashboardModel &model)
+{
+    panel.section = json["section"].integer();
+    panel.rule = showRuleOf(json["rule"], model);
+    panel.isTab = json["tab"].boolean();
+    panel.hidesHeader = json["hideHeader"].boolean();
+    panel.fillsScreen = json["fillScreen"].boolean();
+    if (const JsonValue grid = json["autoGrid"]; grid.isObject())
+        panel.autoGrid = {rounded(grid["columns"], 1, 1, gridColumns), rounded(grid["minWidth"], 1, 1, 4'000),
+                          rounded(grid["rowHeight"], 1, 1, 4'000)};
+    model.hasSections = model.hasSections || panel.isRow();
+}
+
+PanelModel panelOf(const JsonValue &json, DashboardModel &model)
 {
     PanelModel panel;
     panel.id = json["id"].integer();
     panel.type = textOf(json["type"]);
     panel.sourceType = textOf(json["sourceType"]);
-    panel.title = textOf(json["title"]);
+    panel.title = repairedUtf8(json["title"].string().substr(0, longestPanelTitle));
     panel.description = textOf(json["description"]);
     panel.grid = gridOf(json["gridPos"]);
     panel.alert = json["alert"];
     panel.transparent = json["transparent"].boolean();
     panel.datasource = readDataSource(json["datasource"]);
-    panel.targets = targetsOf(json, panel.datasource);
+    panel.targets = targetsOf(json, panel.datasource, model);
     panel.options = json["options"];
     panel.fieldConfig = json["fieldConfig"];
     panel.transformations = json["transformations"].elements();
-    panel.links = linksOf(json["links"]);
+    panel.links = linksOf(json["links"], model);
     panel.repeat = textOf(json["repeat"]);
     panel.repeatsVertically = json["repeatDirection"].string() == "v";
     panel.maxPerRow = rounded(json["maxPerRow"], 4, 1, 24);
@@ -116,17 +167,25 @@ PanelModel panelOf(const JsonValue &json)
     panel.hideTimeOverride = json["hideTimeOverride"].boolean();
     panel.collapsed = json["collapsed"].boolean();
     if (panel.isRow()) {
-        for (const JsonValue &inner : json["panels"].elements())
-            panel.panels.push_back(panelOf(inner));
+        for (const JsonValue &inner : firstOfList(json["panels"], mostModelPanels, "panels in one row", model))
+            panel.panels.push_back(panelOf(inner, model));
     }
+    if (model.isV2)
+        readPlacement(json["v2"], panel, model);
     return panel;
 }
 
 VariableKind kindOf(std::string_view type)
 {
-    static constexpr std::array<std::pair<std::string_view, VariableKind>, 7> kinds = {{{"query", VariableKind::Query},
-        {"custom", VariableKind::Custom}, {"constant", VariableKind::Constant}, {"interval", VariableKind::Interval},
-        {"datasource", VariableKind::DataSource}, {"textbox", VariableKind::TextBox}, {"adhoc", VariableKind::AdHoc}}};
+    static constexpr std::array<std::pair<std::string_view, VariableKind>, 9> kinds = {{{"query", VariableKind::Query},
+                                                                                        {"custom", VariableKind::Custom},
+                                                                                        {"constant", VariableKind::Constant},
+                                                                                        {"interval", VariableKind::Interval},
+                                                                                        {"datasource", VariableKind::DataSource},
+                                                                                        {"textbox", VariableKind::TextBox},
+                                                                                        {"adhoc", VariableKind::AdHoc},
+                                                                                        {"switch", VariableKind::Switch},
+                                                                                        {"groupby", VariableKind::GroupBy}}};
     const auto found = std::find_if(kinds.begin(), kinds.end(), [type](const auto &kind) { return kind.first == type; });
     return found == kinds.end() ? VariableKind::Unknown : found->second;
 }
@@ -173,6 +232,42 @@ void readQuery(const JsonValue &json, VariableModel &variable)
     JsonWriter(variable.queryJson).value(variable.query);
 }
 
+std::vector<VariableOption> listedOptionsOf(const JsonValue &json)
+{
+    std::vector<VariableOption> options;
+    for (const JsonValue &option : json.elements()) {
+        const auto values = valuesOf(option.isObject() ? option["value"] : option);
+        const auto texts = valuesOf(option["text"]);
+        if (!values.empty())
+            options.push_back({texts.empty() || texts.front().empty() ? values.front() : texts.front(), values.front()});
+    }
+    return options;
+}
+
+void readChoices(const JsonValue &json, VariableModel &variable)
+{
+    using Order = VariableModel::StaticOrder;
+    variable.options = listedOptionsOf(json["options"]);
+    variable.currentValues = valuesOf(json["current"]["value"]);
+    variable.currentTexts = valuesOf(json["current"]["text"]);
+    variable.staticOptions = listedOptionsOf(json["staticOptions"]);
+    const std::string_view order = json["staticOptionsOrder"].string();
+    variable.staticOrder = order == "after" ? Order::After : order == "sorted" ? Order::Sorted : Order::Before;
+    variable.hasJsonValues = json["valuesFormat"].string() == "json";
+    if (variable.hasJsonValues) {
+        if (const auto listed = JsonDocument::parse(variable.query))
+            variable.options = listedOptionsOf(listed->root());
+    }
+    if (variable.kind == VariableKind::Switch && variable.options.size() != 2)
+        variable.options = {{"true", "true"}, {"false", "false"}};
+    if (variable.kind == VariableKind::GroupBy) {
+        variable.multi = json["multi"].boolean(true);
+        std::erase(variable.currentValues, "");
+        if (variable.currentValues.empty())
+            variable.currentValues = valuesOf(json["defaultValue"]["value"]);
+    }
+}
+
 VariableModel variableOf(const JsonValue &json)
 {
     VariableModel variable;
@@ -181,7 +276,7 @@ VariableModel variableOf(const JsonValue &json)
     variable.description = textOf(json["description"]);
     variable.typeName = textOf(json["type"]);
     variable.kind = kindOf(variable.typeName);
-    variable.hide = rounded(json["hide"], 0, 0, 2);
+    variable.hide = json["hide"].integer() == 3 ? 0 : rounded(json["hide"], 0, 0, 2); // 3: in a menu, which the page has not
     variable.multi = json["multi"].boolean();
     variable.includeAll = json["includeAll"].boolean();
     variable.skipUrlSync = json["skipUrlSync"].boolean();
@@ -192,14 +287,7 @@ VariableModel variableOf(const JsonValue &json)
     const auto refresh = json["refresh"].integer(1);
     variable.refresh = refresh == 2 ? VariableModel::Refresh::OnTimeRange : refresh == 0 ? VariableModel::Refresh::Never : VariableModel::Refresh::OnLoad;
     variable.datasource = readDataSource(json["datasource"]);
-    for (const JsonValue &option : json["options"].elements()) {
-        const auto values = valuesOf(option["value"]);
-        const auto texts = valuesOf(option["text"]);
-        if (!values.empty())
-            variable.options.push_back({texts.empty() ? values.front() : texts.front(), values.front()});
-    }
-    variable.currentValues = valuesOf(json["current"]["value"]);
-    variable.currentTexts = valuesOf(json["current"]["text"]);
+    readChoices(json, variable);
     if (variable.kind == VariableKind::AdHoc) {
         variable.currentValues = filtersOf(json["filters"]);
         variable.baseFilters = filtersOf(json["baseFilters"]);
@@ -274,15 +362,22 @@ void readModel(DashboardModel &model)
     model.graphTooltip = rounded(root["graphTooltip"], 0, 0, 2);
     model.savedSchemaVersion = rounded(root["schemaVersion"], 0, 0, 10'000);
     model.time = timeOf(root);
-    for (const JsonValue &variable : root["templating"]["list"].elements()) {
-        if (!variable["name"].string().empty())
-            model.variables.push_back(variableOf(variable));
+    model.time.quickRanges = firstOfList(root["timepicker"]["quick_ranges"], mostModelExtras, "quick ranges", model);
+    std::map<std::string, int> namesakes;
+    for (const JsonValue &json : firstOfList(root["templating"]["list"], mostModelVariables, "variables", model)) {
+        if (json["name"].string().empty())
+            continue;
+        VariableModel &variable = model.variables.emplace_back(variableOf(json));
+        variable.section = model.isV2 ? json["v2"]["section"].integer() : 0;
+        variable.key = variable.name;
+        if (const int count = ++namesakes[variable.name]; count > 1 && variable.section != 0)
+            variable.key.append(1, '-').append(std::to_string(count));
     }
-    for (const JsonValue &annotation : root["annotations"]["list"].elements())
+    for (const JsonValue &annotation : firstOfList(root["annotations"]["list"], mostModelExtras, "annotation queries", model))
         model.annotations.push_back(annotationOf(annotation));
-    model.links = linksOf(root["links"]);
-    for (const JsonValue &panel : root["panels"].elements())
-        model.panels.push_back(panelOf(panel));
+    model.links = linksOf(root["links"], model);
+    for (const JsonValue &panel : firstOfList(root["panels"], mostModelPanels, "panels", model))
+        model.panels.push_back(panelOf(panel, model));
 }
 
 } // namespace mdash

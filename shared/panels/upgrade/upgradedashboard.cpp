@@ -8,9 +8,9 @@
 namespace mdash {
 namespace {
 
-std::string nextRefId(const std::set<std::string, std::less<>> &used)
+std::string nextRefId(const std::set<std::string, std::less<>> &used, int &i)
 {
-    for (int i = 0;; ++i) {
+    for (;; ++i) {
         std::string id = i < 26 ? std::string(1, static_cast<char>('A' + i)) : "Q" + std::to_string(i);
         if (!used.contains(id))
             return id;
@@ -28,8 +28,9 @@ void assignRefIds(JsonTree &panel)
         if (target.isObject() && (id.empty() || !used.insert(std::string(id)).second))
             nameless.push_back(&target);
     }
+    int tried = 0;
     for (JsonTree *target : nameless) {
-        const std::string id = nextRefId(used);
+        const std::string id = nextRefId(used, tried);
         target->set("refId", id);
         used.insert(id);
     }

@@ -107,6 +107,8 @@ void resolveElements(JsonTree &dashboard)
         const auto found = models.find(panel["libraryPanel"]["uid"].text());
         if (found == models.end())
             return;
+        if (panel["type"].text() == "library-panel-ref")
+            panel.remove("type");
         for (const auto &[key, value] : found->second.members()) {
             const bool ofPlace = key == "gridPos" || key == "id" || key == "libraryPanel";
             if (!ofPlace)

@@ -1,6 +1,9 @@
 #include "panels/upgrade/panelupgrades.h"
 
+#include "panels/upgrade/dashboardupgrades.h"
+
 #include <array>
+#include <set>
 
 namespace mdash {
 namespace {
@@ -64,6 +67,40 @@ std::string_view currentType(std::string_view type)
 
 } // namespace
 
+bool isPanelMember(std::string_view name)
+{
+    static const std::set<std::string_view> names{"id",
+                                                  "type",
+                                                  "sourceType",
+                                                  "title",
+                                                  "description",
+                                                  "gridPos",
+                                                  "transparent",
+                                                  "datasource",
+                                                  "targets",
+                                                  "options",
+                                                  "fieldConfig",
+                                                  "transformations",
+                                                  "links",
+                                                  "repeat",
+                                                  "repeatDirection",
+                                                  "maxPerRow",
+                                                  "minSpan",
+                                                  "interval",
+                                                  "maxDataPoints",
+                                                  "timeFrom",
+                                                  "timeShift",
+                                                  "timeCompare",
+                                                  "hideTimeOverride",
+                                                  "cacheTimeout",
+                                                  "queryCachingTTL",
+                                                  "pluginVersion",
+                                                  "libraryPanel",
+                                                  "alert",
+                                                  "v2"};
+    return names.contains(name);
+}
+
 void upgradePanel(JsonTree &panel)
 {
     const std::string type(panel["type"].text());
@@ -71,8 +108,11 @@ void upgradePanel(JsonTree &panel)
         return;
     if (!panel.has("sourceType"))
         panel.set("sourceType", type);
-    if (const Step step = legacyStep(panel))
+    if (const Step step = legacyStep(panel)) {
         step(panel);
+        // Else an upgraded panel that is saved would be upgraded again, over what was changed since.
+        std::erase_if(panel.writableMembers(), [](const auto &member) { return !isPanelMember(member.first); });
+    }
     panel.set("type", currentType(panel["type"].text()));
     for (const Step step : {upgradeFieldOptions, upgradeMappings, upgradeThresholds, upgradeLegend, upgradeTableCells, upgradeTransformations})
         step(panel);

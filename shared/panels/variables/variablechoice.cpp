@@ -3,6 +3,8 @@
 #include "panels/queries/labelfilters.h"
 
 #include <algorithm>
+#include <unordered_map>
+#include <unordered_set>
 
 namespace mdash {
 namespace {
@@ -24,13 +26,40 @@ VariableChoice allOf()
     return {{std::string(allChoice)}, {"All"}, true, true};
 }
 
-void append(VariableChoice &choice, const VariableOption &option)
+/// Gathers a choice, in a time that is linear also when thousands of thousands are chosen.
+class ChoiceGathering
 {
-    if (std::find(choice.values.begin(), choice.values.end(), option.value) != choice.values.end())
-        return;
-    choice.values.push_back(option.value);
-    choice.texts.push_back(option.text);
-}
+public:
+    ChoiceGathering(const Options &options, std::size_t wanted) : m_options(options)
+    {
+        constexpr std::size_t worthAnIndex = 16;
+        if (wanted < worthAnIndex)
+            return;
+        for (const auto member : {&VariableOption::value, &VariableOption::text}) {
+            for (const VariableOption &option : options)
+                m_index.emplace(option.*member, &option);
+        }
+    }
+
+    [[nodiscard]] const VariableOption *find(std::string_view text) const
+    {
+        const auto found = m_index.find(text);
+        return found != m_index.end() ? found->second : m_index.empty() ? findOption(m_options, text) : nullptr;
+    }
+
+    void append(VariableChoice &choice, const VariableOption &option)
+    {
+        if (!m_taken.insert(option.value).second)
+            return;
+        choice.values.push_back(option.value);
+        choice.texts.push_back(option.text);
+    }
+
+private:
+    const Options &m_options;
+    std::unordered_map<std::string_view, const VariableOption *> m_index;
+    std::unordered_set<std::string> m_taken;
+};
 
 bool asksForAll(const VariableModel &variable, const std::vector<std::string> &values, const Options &options)
 {
@@ -44,13 +73,14 @@ VariableChoice requestedChoice(const VariableModel &variable, const Options &opt
 {
     if (asksForAll(variable, requested, options))
         return allOf();
-    const bool fixed = variable.kind == VariableKind::DataSource;
+    const bool fixed = variable.kind == VariableKind::DataSource || variable.kind == VariableKind::Switch;
     VariableChoice choice;
+    ChoiceGathering gathering(options, requested.size());
     for (const std::string &value : requested) {
-        const VariableOption *option = findOption(options, value);
+        const VariableOption *option = gathering.find(value);
         if (!option && (fixed || value == allChoice))
             continue;
-        append(choice, option ? *option : VariableOption{value, value});
+        gathering.append(choice, option ? *option : VariableOption{value, value});
         choice.trusted = choice.trusted && option;
         if (!variable.multi)
             break;
@@ -63,9 +93,10 @@ VariableChoice savedChoice(const VariableModel &variable, const Options &options
     if (asksForAll(variable, variable.currentValues, options))
         return allOf();
     VariableChoice choice;
+    ChoiceGathering gathering(options, variable.currentValues.size());
     for (const std::string &value : variable.currentValues) {
-        if (const VariableOption *option = findOption(options, value))
-            append(choice, *option);
+        if (const VariableOption *option = gathering.find(value))
+            gathering.append(choice, *option);
         if (!variable.multi && !choice.values.empty())
             break;
     }
@@ -97,6 +128,23 @@ VariableChoice filterChoice(const VariableModel &variable, const std::optional<s
     return choice;
 }
 
+/// Of a group-by variable: names of labels, also none. One that the dashboard does not offer counts as typed.
+VariableChoice groupingChoice(const VariableModel &variable, const Options &options, const std::vector<std::string> &labels)
+{
+    constexpr std::size_t mostLabels = 100;
+    VariableChoice choice;
+    ChoiceGathering gathering(options, labels.size());
+    for (const std::string &label : labels) {
+        if (!isLabelName(label) || choice.values.size() == (variable.multi ? mostLabels : 1))
+            continue;
+        const VariableOption *option = gathering.find(label);
+        gathering.append(choice, option ? *option : VariableOption{label, label});
+        choice.trusted = choice.trusted && option;
+    }
+    choice.trusted = choice.trusted || labels == variable.currentValues;
+    return choice;
+}
+
 } // namespace
 
 VariableChoice choose(const VariableModel &variable, const Options &options, const std::optional<std::vector<std::string>> &requested)
@@ -105,6 +153,8 @@ VariableChoice choose(const VariableModel &variable, const Options &options, con
         return freeChoice(variable, requested);
     if (variable.kind == VariableKind::AdHoc)
         return filterChoice(variable, requested);
+    if (variable.kind == VariableKind::GroupBy)
+        return groupingChoice(variable, options, requested.value_or(variable.currentValues));
     if (requested && !requested->empty()) {
         VariableChoice choice = requestedChoice(variable, options, *requested);
         if (!choice.values.empty())
@@ -117,7 +167,8 @@ VariableChoice choose(const VariableModel &variable, const Options &options, con
         return allOf();
     if (options.empty())
         return {{""}, {"None"}, false, true};
-    return {{options.front().value}, {options.front().text}, false, true};
+    const VariableOption &usual = variable.kind == VariableKind::Switch ? options.back() : options.front(); // a switch is off
+    return {{usual.value}, {usual.text}, false, true};
 }
 
 ScopeValue scopeValueOf(const VariableModel &variable, const VariableChoice &choice, const Options &options)

@@ -134,6 +134,18 @@ std::vector<VariableOption> customOptions(std::string_view definition)
     return options;
 }
 
+std::vector<VariableOption> withStaticOptions(std::vector<VariableOption> found, const VariableModel &variable)
+{
+    const std::vector<VariableOption> &own = variable.staticOptions;
+    if (own.empty())
+        return found;
+    found.insert(variable.staticOrder == VariableModel::StaticOrder::Before ? found.begin() : found.end(), own.begin(), own.end());
+    keepFirstOfEachValue(found);
+    if (variable.staticOrder == VariableModel::StaticOrder::Sorted)
+        sortOptions(found, variable.sort);
+    return found;
+}
+
 std::vector<VariableOption> intervalOptions(const VariableModel &variable)
 {
     std::vector<VariableOption> options;

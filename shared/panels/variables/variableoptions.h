@@ -26,4 +26,7 @@ namespace mdash {
 /// Fails with InvalidInput if @p regex is none.
 [[nodiscard]] Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> &values, std::string_view regex, int sort);
 
+/// @p found with the static options of @p variable before, after or sorted among them.
+[[nodiscard]] std::vector<VariableOption> withStaticOptions(std::vector<VariableOption> found, const VariableModel &variable);
+
 } // namespace mdash

@@ -42,12 +42,23 @@ std::vector<VariableOption> savedOptions(const VariableModel &variable)
 } // namespace
 
 VariableResolver::VariableResolver(DashboardModelPtr dashboard, VariableContext context)
-    : m_dashboard(std::move(dashboard)), m_context(std::move(context)), m_resolved(m_dashboard->variables.size()), m_scope(m_context.builtIns)
+    : m_dashboard(std::move(dashboard)), m_context(std::move(context)), m_resolved(m_dashboard->variables.size())
 {
+    m_scopes.try_emplace(0, m_context.builtIns);
+    for (const PanelModel &panel : m_dashboard->panels) {
+        if (m_dashboard->hasSections && panel.isRow() && m_scopes.contains(panel.section)) {
+            m_scopes.try_emplace(panel.id, &scope(panel.section));
+            m_outerSections.emplace(panel.id, panel.section);
+        }
+    }
+    for (std::size_t i = 0; i < m_resolved.size(); ++i)
+        m_indexes.try_emplace({m_dashboard->variables[i].section, m_dashboard->variables[i].name}, i);
     for (std::size_t i = 0; i < m_resolved.size(); ++i) {
+        const VariableModel &variable = m_dashboard->variables[i];
         std::vector<std::size_t> needed;
-        for (const std::string &name : namesIn(m_dashboard->variables[i])) {
-            if (const auto index = indexOf(name); index && *index != i)
+        for (const std::string &name : namesIn(variable)) {
+            if (const auto index = meantBy(name, name == variable.name ? outerOf(variable.section) : variable.section);
+                index && *index != i)
                 needed.push_back(*index);
         }
         m_dependencies.push_back(std::move(needed));
@@ -63,15 +74,14 @@ void VariableResolver::findCircles()
     std::vector<bool> open(count, true);
     for (bool changed = true; changed;) {
         changed = false;
+        std::vector<bool> needed(count, false);
+        for (std::size_t i = 0; i < count; ++i) {
+            for (const std::size_t other : m_dependencies[i])
+                needed[other] = needed[other] || open[i];
+        }
         for (std::size_t i = 0; i < count; ++i) {
             const auto isOpen = [&open](std::size_t other) { return open[other]; };
-            const auto needsI = [&](std::size_t other) {
-                return open[other] && std::count(m_dependencies[other].begin(), m_dependencies[other].end(), i) > 0;
-            };
-            bool needed = false;
-            for (std::size_t other = 0; other < count && !needed; ++other)
-                needed = needsI(other);
-            if (open[i] && (!needed || std::none_of(m_dependencies[i].begin(), m_dependencies[i].end(), isOpen))) {
+            if (open[i] && (!needed[i] || std::none_of(m_dependencies[i].begin(), m_dependencies[i].end(), isOpen))) {
                 open[i] = false;
                 changed = true;
             }
@@ -83,16 +93,34 @@ void VariableResolver::findCircles()
     }
 }
 
-std::optional<std::size_t> VariableResolver::indexOf(std::string_view name) const
+qint64 VariableResolver::outerOf(qint64 section) const
+{
+    const auto found = m_outerSections.find(section);
+    return found == m_outerSections.end() ? 0 : found->second;
+}
+
+const Scope &VariableResolver::scope(qint64 section) const
+{
+    return m_scopes.at(m_scopes.contains(section) ? section : 0);
+}
+
+std::optional<std::size_t> VariableResolver::meantBy(std::string_view name, qint64 section) const
+{
+    if (const auto found = m_indexes.find({section, name}); found != m_indexes.end())
+        return found->second;
+    return section == 0 ? std::nullopt : meantBy(name, outerOf(section));
+}
+
+std::optional<std::size_t> VariableResolver::indexOf(std::string_view key) const
 {
     const auto &variables = m_dashboard->variables;
-    const auto found = std::find_if(variables.begin(), variables.end(), [name](const auto &variable) { return variable.name == name; });
+    const auto found = std::find_if(variables.begin(), variables.end(), [key](const auto &variable) { return variable.key == key; });
     return found == variables.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - variables.begin()));
 }
 
-std::optional<std::vector<ScopeValue>> VariableResolver::repeatValues(std::string_view name) const
+std::optional<std::vector<ScopeValue>> VariableResolver::repeatValues(std::string_view name, qint64 section) const
 {
-    const auto index = indexOf(name);
+    const auto index = meantBy(name, section);
     if (!index || !m_resolved[*index].isDone())
         return std::nullopt;
     const ResolvedVariable &resolved = m_resolved[*index];
@@ -120,10 +148,10 @@ bool VariableResolver::isDone() const
     return std::all_of(m_resolved.begin(), m_resolved.end(), [](const auto &variable) { return variable.isDone(); });
 }
 
-bool VariableResolver::isDone(const std::vector<std::string> &names) const
+bool VariableResolver::isDone(const std::vector<std::string> &names, qint64 section) const
 {
-    return std::all_of(names.begin(), names.end(), [this](const std::string &name) {
-        const auto index = indexOf(name);
+    return std::all_of(names.begin(), names.end(), [&](const std::string &name) {
+        const auto index = meantBy(name, section);
         return !index || m_resolved[*index].isDone();
     });
 }
@@ -154,13 +182,22 @@ void VariableResolver::start(std::size_t index, std::vector<VariableQuestion> &q
     const VariableModel &variable = m_dashboard->variables[index];
     switch (variable.kind) {
     case VariableKind::Custom:
-        settle(index, customOptions(interpolate(variable.query, m_scope)));
+        if (variable.hasJsonValues || (variable.query.empty() && m_dashboard->isV2))
+            settle(index, variable.options);
+        else
+            settle(index, customOptions(interpolate(variable.query, scope(variable.section))));
+        return;
+    case VariableKind::Switch:
+    case VariableKind::GroupBy:
+        if (variable.options.empty())
+            break;
+        settle(index, variable.options);
         return;
     case VariableKind::Interval:
         settle(index, intervalOptions(variable));
         return;
     case VariableKind::DataSource:
-        settle(index, dataSourceOptions(m_context.sources, variable.query, interpolate(variable.regex, m_scope, "regex")));
+        settle(index, dataSourceOptions(m_context.sources, variable.query, interpolate(variable.regex, scope(variable.section), "regex")));
         return;
     case VariableKind::Constant:
     case VariableKind::TextBox:
@@ -173,7 +210,7 @@ void VariableResolver::start(std::size_t index, std::vector<VariableQuestion> &q
     case VariableKind::Query:
         break;
     }
-    auto question = questionOf(index);
+    auto question = variable.kind == VariableKind::GroupBy ? filterQuestion(index, {}) : questionOf(index);
     if (!question) {
         settle(index, tl::unexpected(question.error()));
         return;
@@ -184,7 +221,7 @@ void VariableResolver::start(std::size_t index, std::vector<VariableQuestion> &q
 
 Result<DataSourceEntry> VariableResolver::sourceOf(const VariableModel &variable) const
 {
-    const auto uid = interpolateChoice(variable.datasource.uid, m_scope);
+    const auto uid = interpolateChoice(variable.datasource.uid, scope(variable.section));
     if (!uid)
         return tl::unexpected(uid.error());
     const SourceRef wanted{*uid, variable.datasource.type};
@@ -215,7 +252,7 @@ Result<VariableQuestion> VariableResolver::questionOf(std::size_t index) const
         return fail(ErrorCode::NotImplemented, u"The query is for data sources of type %1, but its data source is of type %2."_s.arg(
             QString::fromStdString(variable.datasource.type), QString::fromStdString(source->type)), u"panels.unsupportedSource"_s);
     }
-    auto query = interpolateJson(variable.queryJson, m_scope, queryLanguageOf(source->type));
+    auto query = interpolateJson(variable.queryJson, scope(variable.section), queryLanguageOf(source->type));
     if (!query)
         return tl::unexpected(query.error());
     return VariableQuestion{index, std::move(*source), std::move(*query)};
@@ -224,22 +261,26 @@ Result<VariableQuestion> VariableResolver::questionOf(std::size_t index) const
 void VariableResolver::answer(std::size_t index, const Result<std::vector<std::string>> &values)
 {
     const VariableModel &variable = m_dashboard->variables[index];
-    if (values)
-        settle(index, queryOptions(*values, interpolate(variable.regex, m_scope, "regex"), variable.sort));
-    else
-        settle(index, tl::unexpected(values.error()));
+    auto options = values ? queryOptions(*values, interpolate(variable.regex, scope(variable.section), "regex"), variable.sort)
+                          : tl::unexpected(values.error());
+    if (options && variable.kind == VariableKind::GroupBy)
+        std::erase_if(*options, [](const VariableOption &option) { return option.value == "__name__"; });
+    settle(index, std::move(options));
 }
 
 /// Whether the choice may have words in it that a viewer typed into another variable: those of a definition, of the text for All,
 /// and of a query that can answer with what it was asked. Names and values of labels are stored ones.
 bool VariableResolver::repeatsTyped(const VariableModel &variable, const VariableChoice &choice) const
 {
-    if (choice.all && !typedName(variable.allValue, m_scope).empty())
+    if (choice.all && !typedName(variable.allValue, scope(variable.section)).empty())
         return true;
     const auto asksFor = [&variable](std::string_view function) { return variable.queryJson.find(function) != std::string::npos; };
-    const bool isStored = variable.kind == VariableKind::Query && (asksFor("label_values(") || asksFor("label_names(") || asksFor("metrics("));
+    const QueryLanguage language = queryLanguageOf(sourceOf(variable).value_or(DataSourceEntry()).type);
+    const bool hasLabels = language == QueryLanguage::PromQl || language == QueryLanguage::LogQl;
+    const bool isStored =
+        variable.kind == VariableKind::Query && hasLabels && (asksFor("label_values(") || asksFor("label_names(") || asksFor("metrics("));
     const bool isMade = variable.kind == VariableKind::Custom || variable.kind == VariableKind::Query;
-    return isMade && !isStored && !typedName(variable.queryJson, m_scope).empty();
+    return isMade && !isStored && !typedName(variable.queryJson, scope(variable.section)).empty();
 }
 
 /// What the viewer asked for, and of a data source what is saved, where other words stand for an option: `default` for the
@@ -247,7 +288,7 @@ bool VariableResolver::repeatsTyped(const VariableModel &variable, const Variabl
 std::optional<std::vector<std::string>> VariableResolver::requestedOf(const VariableModel &variable) const
 {
     std::optional<std::vector<std::string>> values;
-    if (const auto requested = m_context.requested.find(variable.name); requested != m_context.requested.end())
+    if (const auto requested = m_context.requested.find(variable.key); requested != m_context.requested.end())
         values = requested->second;
     else if (variable.kind == VariableKind::DataSource)
         values = variable.currentValues;
@@ -273,7 +314,8 @@ void VariableResolver::settle(std::size_t index, Result<std::vector<VariableOpti
         resolved.options = std::move(*options);
     else
         resolved.error = options.error().detail.toStdString();
-    const std::vector<VariableOption> known = options ? resolved.options : savedOptions(variable);
+    resolved.options = withStaticOptions(std::move(resolved.options), variable);
+    const std::vector<VariableOption> known = options ? resolved.options : withStaticOptions(savedOptions(variable), variable);
     resolved.choice = choose(variable, known, requestedOf(variable));
     resolved.choice.trusted = resolved.choice.trusted && !repeatsTyped(variable, resolved.choice);
     ScopeValue value = scopeValueOf(variable, resolved.choice, known);
@@ -281,12 +323,12 @@ void VariableResolver::settle(std::size_t index, Result<std::vector<VariableOpti
     // What stands in place of an option is the text of one, not a regular expression that fits many.
     value.multi = value.multi || (!value.trusted && variable.kind != VariableKind::TextBox);
     if (value.verbatim)
-        value.values = {interpolate(variable.allValue, m_scope)};
+        value.values = {interpolate(variable.allValue, scope(variable.section))};
     if (variable.kind == VariableKind::Interval && !value.values.empty() && value.values.front().starts_with("$__auto")) {
         value.inUrl = value.values.front();
         value.values = {automaticInterval(variable)};
     }
-    m_scope.set(variable.name, std::move(value));
+    m_scopes[variable.section].set(variable.name, std::move(value));
 }
 
 std::string VariableResolver::automaticInterval(const VariableModel &variable) const

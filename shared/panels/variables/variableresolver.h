@@ -57,17 +57,21 @@ public:
     [[nodiscard]] const std::vector<ResolvedVariable> &variables() const { return m_resolved; }
     [[nodiscard]] bool isDone() const;
     /// True if every variable that @p names mentions has a value, or failed, or is none.
-    [[nodiscard]] bool isDone(const std::vector<std::string> &names) const;
-    /// Values of what is resolved, over the built-ins.
-    [[nodiscard]] const Scope &scope() const { return m_scope; }
-    [[nodiscard]] std::optional<std::size_t> indexOf(std::string_view name) const;
+    [[nodiscard]] bool isDone(const std::vector<std::string> &names, qint64 section = 0) const;
+    /// Values of what is resolved and holds in @p section, over the built-ins.
+    [[nodiscard]] const Scope &scope(qint64 section = 0) const;
+    /// By VariableModel::key.
+    [[nodiscard]] std::optional<std::size_t> indexOf(std::string_view key) const;
+    /// The variable that @p name means in @p section: its own, or one further out.
+    [[nodiscard]] std::optional<std::size_t> meantBy(std::string_view name, qint64 section) const;
     /// The values that a repeat over @p name makes: those chosen, or every option for All. nullopt if it has none (yet).
-    [[nodiscard]] std::optional<std::vector<ScopeValue>> repeatValues(std::string_view name) const;
+    [[nodiscard]] std::optional<std::vector<ScopeValue>> repeatValues(std::string_view name, qint64 section = 0) const;
     /// What asks for the labels that ad-hoc filter @p index can name or, with @p label, for the values of that one.
     /// Fails with InvalidInput if @p label is none, else as finding a data source does.
     [[nodiscard]] Result<VariableQuestion> filterQuestion(std::size_t index, const std::string &label) const;
 
 private:
+    [[nodiscard]] qint64 outerOf(qint64 section) const;
     void findCircles();
     [[nodiscard]] bool dependenciesDone(std::size_t index) const;
     void start(std::size_t index, std::vector<VariableQuestion> &questions);
@@ -82,7 +86,9 @@ private:
     VariableContext m_context;
     std::vector<std::vector<std::size_t>> m_dependencies;
     std::vector<ResolvedVariable> m_resolved;
-    Scope m_scope;
+    std::map<qint64, Scope> m_scopes; // by section, each behind those within it; 0 is the dashboard
+    std::map<qint64, qint64> m_outerSections;
+    std::map<std::pair<qint64, std::string_view>, std::size_t> m_indexes; // by section and name
 };
 
 } // namespace mdash

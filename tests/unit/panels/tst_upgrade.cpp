@@ -53,7 +53,7 @@ private Q_SLOTS:
     void upgradeDashboard_refuses_data()
     {
         QTest::addColumn<QByteArray>("json");
-        for (const char *json : {"", "[]", "7", "{", "{'apiVersion':'dashboard.grafana.app/v2alpha1','spec':{}}", "{'title':'x','elements':{'panel-1':{}}}"})
+        for (const char *json : {"", "[]", "7", "{"})
             QTest::newRow(json) << QByteArray(json);
     }
     void upgradeDashboard_refuses()

@@ -2,7 +2,7 @@
 
 #include "features/alerting/routing/integrationdraft.h"
 #include "features/alerting/rules/alertrule.h"
-#include "features/provisioning/yamlvalue.h"
+#include "features/yaml/yamlvalue.h"
 
 namespace mdash {
 

@@ -1,8 +1,8 @@
-#include "features/provisioning/yamlvalue.h"
+#include "features/yaml/yamlvalue.h"
 
 #include "base/json.h"
 #include "base/textfile.h"
-#include "features/provisioning/references.h"
+#include "features/yaml/references.h"
 
 #include <QRegularExpression>
 
@@ -296,10 +296,10 @@ Result<qint64> YamlValue::integer(qint64 fallback) const
     return isNumber ? Result<qint64>(number) : Result<qint64>(failExpecting(u"a whole number"_s));
 }
 
-Result<std::string> YamlValue::json() const
+Result<std::string> YamlValue::json(std::size_t largest) const
 {
     std::string out;
-    return writeJson(out, 0).map([&] { return std::move(out); });
+    return writeJson(out, 0, largest).map([&] { return std::move(out); });
 }
 
 Result<void> YamlValue::writeScalar(std::string &out) const
@@ -320,12 +320,11 @@ Result<void> YamlValue::writeScalar(std::string &out) const
     return {};
 }
 
-Result<void> YamlValue::writeJson(std::string &out, int depth) const
+Result<void> YamlValue::writeJson(std::string &out, int depth, std::size_t largest) const
 {
-    constexpr std::size_t largest = 1 << 20; // aliases can make a small file a large value
     constexpr int deepest = 64;
-    if (out.size() > largest || depth > deepest)
-        return failExpecting(u"at most 1 MiB and 64 levels"_s);
+    if (out.size() > largest || depth > deepest) // aliases can make a small file a large value
+        return failExpecting(u"at most %1 MiB and 64 levels"_s.arg(largest >> 20));
     if (!exists()) {
         out += "null";
     } else if (m_node->IsScalar()) {
@@ -334,9 +333,7 @@ Result<void> YamlValue::writeJson(std::string &out, int depth) const
         const bool isMap = m_node->IsMap();
         out += isMap ? '{' : '[';
         bool first = true;
-        const auto next = [&](const YamlValue &value) {
-            return value.writeJson(out, depth + 1);
-        };
+        const auto next = [&](const YamlValue &value) { return value.writeJson(out, depth + 1, largest); };
         for (const auto &[key, value] : members()) {
             out += first ? "" : ",";
             first = false;

@@ -1,4 +1,4 @@
-#include "features/provisioning/references.h"
+#include "features/yaml/references.h"
 
 #include "platform/config/expander.h"
 

@@ -53,8 +53,8 @@ public:
     [[nodiscard]] Result<QString> text(const QString &fallback = {}) const;
     [[nodiscard]] Result<bool> boolean(bool fallback) const;
     [[nodiscard]] Result<qint64> integer(qint64 fallback) const;
-    /// As compact JSON; numbers, true, false and null keep their kind, quoted scalars are strings. At most 1 MiB.
-    [[nodiscard]] Result<std::string> json() const;
+    /// As compact JSON; numbers, true, false and null keep their kind, quoted scalars are strings. At most @p largest bytes.
+    [[nodiscard]] Result<std::string> json(std::size_t largest = 1 << 20) const;
 
     [[nodiscard]] tl::unexpected<Error> failExpecting(const QString &what) const;
 
@@ -64,7 +64,7 @@ private:
     [[nodiscard]] static Result<std::vector<YamlValue>> parseAll(const std::string &text, const Document &document);
     [[nodiscard]] Result<std::string> scalar() const;
     Result<void> writeScalar(std::string &out) const;
-    Result<void> writeJson(std::string &out, int depth) const;
+    Result<void> writeJson(std::string &out, int depth, std::size_t largest) const;
 
     std::shared_ptr<const Document> m_document;
     std::shared_ptr<const YAML::Node> m_node;

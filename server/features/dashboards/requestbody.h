@@ -1,0 +1,21 @@
+#pragma once
+
+#include "features/dashboards/dashboardtext.h"
+#include "platform/http/request.h"
+
+namespace mdash {
+
+[[nodiscard]] inline bool hasYamlBody(const Request &request)
+{
+    return request.header("content-type").substr(0, request.header("content-type").find(';')).ends_with("yaml");
+}
+
+/// As Request::json(); a body whose content type says so is YAML.
+[[nodiscard]] inline Result<JsonDocument> jsonOrYamlOf(const Request &request)
+{
+    if (!hasYamlBody(request))
+        return request.json();
+    return jsonOfYaml(request.body).and_then([](const std::string &json) { return JsonDocument::parse(json); });
+}
+
+} // namespace mdash
