@@ -389,17 +389,17 @@ qtTrId("sessions.endOthers");
 qtTrId("import.source");
 //% "File"
 qtTrId("import.file");
-//% "Or drop a file on this page."
+//% "JSON or YAML, classic or schema v2. Or drop a file on this page."
 qtTrId("import.fileHelp");
 //% "Or paste the JSON of a dashboard"
 qtTrId("import.paste");
 //% "This is not JSON: %1"
 qtTrId("import.notJson");
-//% "This is JSON, but not a dashboard: it has neither panels nor a title."
+//% "This is not a dashboard: it has neither panels nor a title."
 qtTrId("import.notDashboard");
-//% "This is a dashboard of schema v2. Export it in the classic form."
-qtTrId("import.schemaV2");
-//% "The file is larger than 10 MB."
+//% "This cannot be read: %1"
+qtTrId("import.unreadable");
+//% "The file is larger than 16 MiB."
 qtTrId("import.tooLarge");
 //% "What will work"
 qtTrId("import.report");

@@ -1,18 +1,15 @@
 import { defineConfig } from 'vitest/config'
+import { chunkGroups } from './tools/chunks.mjs'
 import { mdash } from './tools/plugin.mjs'
+import { slimUplot } from './tools/slimuplot.mjs'
 
 const node = process.env.MDASH_NODE_URL ?? 'http://127.0.0.1:3000'
 const proxied = ['/api', '/logout', '/public', '/healthz', '/livez', '/readyz', '/metrics']
 
-const CORE = /node_modules\/@?preact|icon:(eye|x|chevron-down)$|preload-helper|src\/ui\/(i18n|announce|glyph|icon|button|banner)\.|src\/api\/(client|connection|decode|result)\.|src\/app\/(theme|language)|virtual:tokens\.css|base\.css/
-const PARTS = /icon:(?!folder|layout-dashboard|arrow-right|play|plus|file-text|database|pause|activity)|src\/ui\/(states|exacttext|clipboard|choice|menu|popover|toast)\.|src\/api\/search\.|src\/pages\/star\./
-const LISTS = /icon:|src\/ui\/(card|format|dialog|table|usedata|tabs|tree)\.|src\/api\/(folders|dashboards|datasources)\./
-const DRAWING = /node_modules\/uplot|virtual:tokens$|resources\/units\.json|src\/panels\/(timeseries\/|absent|contrast|durationtext|environment|legend|linked|numbertext|palette|size|spark|tips|units)|src\/dashboards\/(time\/|environment|staleness|urlstate)/
-
 export default defineConfig({
   // Relative, so that the node can serve the same files below any path.
   base: './',
-  plugins: mdash(),
+  plugins: [...mdash(), slimUplot()],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   build: {
     target: 'es2022',
@@ -24,8 +21,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: { index: 'index.html', login: 'login.html' },
-      // Small parts that several pages share travel in one file; what the sign-in page needs stays out of it.
-      output: { codeSplitting: { groups: [{ name: 'core', test: CORE, priority: 2 }, { name: 'parts', test: PARTS, priority: 1 }, { name: 'lists', test: LISTS, priority: 1 }, { name: 'drawing', test: DRAWING, priority: 1 }] } },
+      output: { codeSplitting: { groups: chunkGroups } },
     },
   },
   server: {

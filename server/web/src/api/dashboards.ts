@@ -15,6 +15,8 @@ export type Saved = Decoded<typeof savedDecoder>
 const path = (uid: string): string => `api/dashboards/uid/${encodeURIComponent(uid)}`
 
 export const getDashboard = (uid: string, signal?: AbortSignal): Promise<Result<StoredDashboard>> => request(path(uid), storedDecoder, signal ? { signal } : {})
+/** `stored`: in whichever schema it has; one of schema v2 says its `apiVersion`. */
+export const getDashboardAs = (uid: string, apiVersion: 'stored' | 'v1' | 'v2'): Promise<Result<StoredDashboard>> => request(`${path(uid)}?apiVersion=${apiVersion}`, storedDecoder)
 export const deleteDashboard = (uid: string): Promise<Result<null>> => request(path(uid), ignored, { method: 'DELETE' })
 
 export type SaveOptions = { folderUid?: string; message?: string; overwrite?: boolean }
@@ -23,9 +25,15 @@ export const saveDashboard = (dashboard: Record<string, unknown>, options: SaveO
 
 /** Moves by saving the same text under another folder; fails with `conflict` if somebody saved in between. */
 export async function moveDashboard(uid: string, folderUid: string, message: string): Promise<Result<Saved>> {
-  const stored = await getDashboard(uid)
+  const stored = await getDashboardAs(uid, 'stored')
   return stored.ok ? saveDashboard(stored.value.dashboard, { folderUid, message }) : stored
 }
+
+const conversionDecoder = object({ dashboard: record(unknown), lost: array(string), inputs: withDefault(array(object({ name: string, label: string, pluginId: string })), []) })
+export type Conversion = Decoded<typeof conversionDecoder>
+/** `dashboard`: any form, or the text of a JSON or YAML file. */
+export const convertDashboard = (dashboard: unknown, to: 'classic' | 'upgraded' | 'v2' | 'stored'): Promise<Result<Conversion>> =>
+  request('api/dashboards/convert', conversionDecoder, { method: 'POST', body: { dashboard, to } })
 
 export type ImportInput = { name: string; type: string; pluginId: string; value: string }
 export const importDashboard = (dashboard: Record<string, unknown>, inputs: ImportInput[], folderUid: string, overwrite: boolean): Promise<Result<Decoded<typeof importedDecoder>>> =>

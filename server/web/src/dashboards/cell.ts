@@ -31,6 +31,12 @@ export function createCell(key: PanelKey, placed: Placed): PanelCell {
 
 export const statusOf = (cell: PanelCell): PanelStatus => cell.view.value?.state ?? 'loading'
 
+/** Whether its rule hides the panel for having data, or for having none. It is still asked for, and an error is always shown. */
+export function isRuledOut(cell: PanelCell): boolean {
+  const [wanted, state] = [cell.placed.value.shownWithData, statusOf(cell)]
+  return wanted !== undefined && state !== 'error' && wanted === (state === 'nodata')
+}
+
 /** Takes an answer in. An error after good data keeps that data, to be shown below the error. */
 export function receive(cell: PanelCell, view: PanelView, now: number) {
   if (view.state === 'error') {

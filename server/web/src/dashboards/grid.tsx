@@ -2,30 +2,20 @@ import type { JSX } from 'preact'
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
 import { kiosk } from '../app/kiosk'
 import { prefetchKinds } from '../panels/body'
-import { Icon } from '../ui/icon'
 import { t } from '../ui/i18n'
-import { Blank } from '../ui/states'
+import { later } from '../ui/later'
+import { Blank, Loading } from '../ui/states'
 import { Button } from '../ui/button'
 import type { PanelCell } from './cell'
 import { useDashboard } from './context'
 import { useNear } from './near'
 import { Panel } from './panel'
-import chevronIcon from 'icon:chevron-right'
+import { Row } from './row'
 
 /** Reading order: from top to bottom, then from left to right. */
 export const inReadingOrder = (cells: PanelCell[]) => cells.toSorted((a, b) => a.placed.value.y - b.placed.value.y || a.placed.value.x - b.placed.value.x)
 
-function Row({ cell }: { cell: PanelCell }): JSX.Element {
-  const { session } = useDashboard()
-  const { id, title, collapsed, panels, y, repeatIndex } = cell.placed.value
-  const open = session.rows.value[id] ?? !collapsed
-  return (
-    <div class="grid-row" data-row-id={id} data-repeat-index={repeatIndex} style={{ '--y': y }}>
-      <h2><button type="button" aria-expanded={open} onClick={() => session.toggleRow(id, !open)}><Icon of={chevronIcon} class={open ? 'i-s turned' : 'i-s'} />{title || t('row.untitled')}</button></h2>
-      {!open && (panels ?? 0) > 0 && <span class="caption muted">{t('row.panels', panels ?? 0)}</span>}
-    </div>
-  )
-}
+const useSections = later(() => import('./sections'))
 
 /** Fits the rows of the grid into the window, for walls: kiosk=full. */
 function useFit(root: { current: HTMLElement | null }, rows: number, fit: boolean) {
@@ -64,15 +54,19 @@ export function Grid(): JSX.Element {
   const alone = url.value.viewPanel
   const ordered = useMemo(() => inReadingOrder(cells), [cells])
   const one = alone === null ? undefined : cells.find((cell) => cell.key === alone)
-  const fit = kiosk.value === 'full' && !one
+  const isNested = session.dashboard.value?.sections && !one
+  const Sections = useSections(isNested)
+  const isWaiting = isNested && !Sections
+  const fit = kiosk.value === 'full' && !one && !isWaiting
   const rows = Math.max(1, ...cells.map((cell) => cell.placed.value.y + cell.placed.value.h))
   useReturn(root, alone)
-  useNear(root, session, [cells, one])
+  useNear(root, session, [cells, one, isWaiting])
   useFit(root, rows, fit)
   useLayoutEffect(() => prefetchKinds(cells.map((cell) => cell.placed.value.type)), [cells])
   if (alone !== null && !one && session.ready.value) {
     return <Blank state="unknown" title={t('dash.noPanel')} acts={<Button label={t('menu.back')} onClick={() => change({ viewPanel: null })} />} />
   }
+  if (isNested && cells.length) return Sections ? <div class="sections" data-density="compact" ref={root}><Sections cells={cells} /></div> : <Loading />
   return (
     <div class={one ? 'grid-alone' : 'grid'} data-density="compact" ref={root}>
       {one ? <Panel key={one.key} cell={one} alone /> : ordered.map((cell) => (cell.placed.value.type === 'row' ? <Row key={`row ${cell.key}`} cell={cell} /> : <Panel key={cell.key} cell={cell} />))}

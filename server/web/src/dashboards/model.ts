@@ -7,7 +7,7 @@ import type { Annotation, Placed } from '../api/panelview'
 import { navigate, place } from '../app/router'
 import { reader, timeZone } from '../app/session'
 import type { News } from '../live/dashboardnews'
-import { createAsk, takeEarlyView } from '../live/viewstream'
+import { createAsk, takeEarlyView, type Ask } from '../live/viewstream'
 import { missingCode } from '../panels/body'
 import type { PanelEnvironment } from '../panels/environment'
 import { isPhone } from '../ui/phone'
@@ -19,7 +19,7 @@ import { DashboardSession } from './session'
 import { absoluteText, between, resolveRange, shareable, shift, zoomOut, type Instants, type RangeText } from './time/range'
 import { isRelative } from './time/timetext'
 import { isZone, zoneName } from './time/zone'
-import { readUrl, refreshMs, writeUrl, type DashboardUrl, type UrlChange } from './urlstate'
+import { readTabs, readUrl, refreshMs, writeUrl, type DashboardUrl, type UrlChange } from './urlstate'
 
 /** Under which the node shows the home dashboard of its settings, which is not stored. */
 export const HOME_UID = '~home'
@@ -64,10 +64,10 @@ export type DashboardModel = {
 
 const fallback: RangeText = { from: 'now-6h', to: 'now' }
 
-function createSession(uid: string): DashboardSession {
+function createSession(uid: string, ask: Ask | undefined): DashboardSession {
   const early = takeEarlyView(uid, location.search)
   return new DashboardSession({
-    ask: createAsk(uid, (path, options) => send(path, { ...options, patient: false, headers: { Accept: 'application/x-ndjson' } }), early, (response) => noteAnswer(response, performance.now() - (early?.began ?? 0), Date.now())),
+    ask: ask ?? createAsk(uid, (path, options) => send(path, { ...options, patient: false, headers: { Accept: 'application/x-ndjson' } }), early, (response) => noteAnswer(response, performance.now() - (early?.began ?? 0), Date.now())),
     queue: createDrawQueue(), now: () => Date.now(),
     later: (ms, run) => { const timer = setTimeout(run, ms); return () => clearTimeout(timer) },
     window: () => ({ width: innerWidth, height: innerHeight }),
@@ -90,8 +90,9 @@ function followInstants(session: DashboardSession, range: ReadonlySignal<RangeTe
   })
 }
 
-export function openDashboard(uid: string): DashboardModel {
-  const session = createSession(uid)
+/** `ask` stands in for the view of the stored dashboard. */
+export function openDashboard(uid: string, ask?: Ask): DashboardModel {
+  const session = createSession(uid, ask)
   const url = computed(() => readUrl(place.value.query))
   const range = computed(() => url.value.range ?? session.dashboard.value?.range.raw ?? fallback)
   const zone = computed(() => {
@@ -121,17 +122,21 @@ export function openDashboard(uid: string): DashboardModel {
   return model
 }
 
-/** A change of range, zone or variables in the address, also by Back, asks for everything anew; the address of another page does not. */
+/** A change of range, zone, tabs or variables in the address, also by Back, asks for everything anew; the address of another page does not. */
 function followUrl({ session, url }: DashboardModel): () => void {
   const ours = () => place.value.path.split('/')[1]
   const uid = ours()
   let before = ''
+  let revealed = ''
   return effect(() => {
-    const { range, timezone, variables } = url.value
-    const wanted = JSON.stringify([range, timezone, variables, reader.value])
-    if (wanted === before || ours() !== uid) return
+    const { range, timezone, variables, viewPanel } = url.value
+    const [tabs, reveal] = [readTabs(place.value.query), viewPanel ?? '']
+    const wanted = JSON.stringify([range, timezone, variables, tabs, reader.value])
+    const mayOpenTab = reveal !== revealed && session.dashboard.peek()?.sections
+    if ((wanted === before && !mayOpenTab) || ours() !== uid) return
     before = wanted
-    untracked(() => session.open({ range, timezone, variables }))
+    revealed = reveal
+    untracked(() => session.open({ range, timezone, variables, sections: { tabs, reveal } }))
   })
 }
 

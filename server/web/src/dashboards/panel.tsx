@@ -7,7 +7,7 @@ import { Blank, Loading } from '../ui/states'
 import { Button } from '../ui/button'
 import { Icon } from '../ui/icon'
 import { t } from '../ui/i18n'
-import { statusOf, type PanelCell } from './cell'
+import { isRuledOut, statusOf, type PanelCell } from './cell'
 import { useDashboard } from './context'
 import { PanelError } from './panelerror'
 import { PanelMenu } from './panelmenu'
@@ -117,7 +117,7 @@ export function Panel({ cell, alone = false }: { cell: PanelCell; alone?: boolea
       ref={section} role="group" class={`panel${placed.value.transparent ? ' transparent' : ''}${late ? ' late' : ''}${alone ? ' alone' : ''}`} style={alone ? {} : { '--x': x, '--y': y, '--w': w, '--h': h }}
       data-panel-id={placed.value.id} data-repeat-index={placed.value.repeatIndex} data-panel-type={view?.type ?? placed.value.type} data-state={state} data-key={cell.key}
       data-series={state === 'done' && view?.count !== undefined ? view.count : undefined} data-error={errorText(view)} aria-labelledby={titleId(cell)}
-      aria-busy={state === 'loading' ? 'true' : undefined}
+      aria-busy={state === 'loading' ? 'true' : undefined} hidden={!alone && isRuledOut(cell)}
       onPointerEnter={() => { pointed.value = cell.key }} onPointerLeave={() => { if (pointed.peek() === cell.key) pointed.value = null }}
     >
       <Head cell={cell} tabular={tabular} onTabular={() => setTabular(!tabular)} />

@@ -11,6 +11,7 @@ export type Choice = {
   range: RangeText | null
   timezone: string | null
   variables: Record<string, string[]>
+  sections?: Pick<ViewRequest, 'tabs' | 'reveal'>
 }
 
 export type Refusal = { status: number; messageId: string; message: string }
@@ -74,8 +75,9 @@ export class DashboardSession {
 
   /** Asks for everything anew: first opening, another range, other variables. Data that is on the screen stays until new data comes. */
   open(choice: Choice) {
+    const isOtherTab = JSON.stringify(choice.sections?.tabs) !== JSON.stringify(this.#choice.sections?.tabs)
     this.#choice = choice
-    this.#whole()
+    this.#whole(isOtherTab)
   }
 
   /** Asks for the panels near the window again, and for variables that found nothing. Does nothing while variables are on their way. */
@@ -144,20 +146,20 @@ export class DashboardSession {
   }
 
   #base(): ViewRequest {
-    const { range, timezone, variables } = this.#choice
+    const { range, timezone, variables, sections } = this.#choice
     return {
-      from: range?.from ?? '', to: range?.to ?? '', ...(timezone ? { timezone } : {}), ...this.#around.reader(), variables,
+      from: range?.from ?? '', to: range?.to ?? '', ...(timezone ? { timezone } : {}), ...this.#around.reader(), variables, ...sections,
       ...(Object.keys(this.rows.value).length ? { rows: this.rows.value } : {}),
     }
   }
 
-  #whole() {
+  #whole(isOtherLayout = false) {
     this.#abortAll()
     this.#cancelRetry?.()
     this.#wholeSoon = false
     this.#round += 1
     this.#variablesKnown = false
-    const known = this.dashboard.value !== null
+    const known = this.dashboard.value !== null && !isOtherLayout
     const cells = known ? this.#wanted() : []
     void this.#run(known ? { ...this.#base(), panels: this.#take(cells) } : { ...this.#base(), window: this.#around.window() }, cells, true)
   }

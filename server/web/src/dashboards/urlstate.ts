@@ -24,7 +24,10 @@ export function readUrl(params: URLSearchParams): DashboardUrl {
   }
 }
 
-export type UrlChange = Partial<DashboardUrl> & { /** Empty text: the plain kiosk; null: none */ kiosk?: string | null }
+/** The chosen tabs: `dtab=<slug>`, and within rows and tabs `<their slugs>-dtab=<slug>`. */
+export const readTabs = (params: URLSearchParams): Record<string, string> => Object.fromEntries([...params].filter(([key]) => key.endsWith('dtab')))
+
+export type UrlChange = Partial<DashboardUrl> & { tab?: { parameter: string; slug: string }; /** Empty text: the plain kiosk; null: none */ kiosk?: string | null }
 
 function set(params: URLSearchParams, key: string, value: string | null) {
   if (value === null) params.delete(key)
@@ -44,6 +47,7 @@ export function writeUrl(search: string, change: UrlChange): string {
     set(params, 'viewPanel', change.viewPanel)
     params.delete('panelId')
   }
+  if (change.tab) params.set(change.tab.parameter, change.tab.slug)
   if (change.kiosk !== undefined) set(params, 'kiosk', change.kiosk)
   for (const [name, values] of Object.entries(change.variables ?? {})) {
     params.delete(`var-${name}`)

@@ -92,7 +92,8 @@ function Quick({ onDone }: { onDone: () => void }): JSX.Element {
   const model = useDashboard()
   const [search, setSearch] = useState('')
   const now = model.range.value
-  const all = useMemo(() => quickRanges.map((range) => ({ range, words: rangeWords(range) ?? `${range.from} – ${range.to}` })), [])
+  const offered: (RangeText & { display?: string })[] = model.session.dashboard.value?.quickRanges ?? quickRanges
+  const all = useMemo(() => offered.map(({ display, ...range }) => ({ range, words: display || (rangeWords(range) ?? `${range.from} – ${range.to}`) })), [offered])
   const found = all.filter(({ words, range }) => `${words} ${range.from}`.toLowerCase().includes(search.trim().toLowerCase()))
   const pick = (range: RangeText) => { model.setRange(range); onDone() }
   return (

@@ -77,6 +77,14 @@ function TextVariable({ variable, name }: { variable: VariableLine; name: string
   )
 }
 
+/** Its first option is on, its second off. */
+function SwitchVariable({ variable, name }: { variable: VariableLine; name: string }): JSX.Element {
+  const { setVariable, url } = useDashboard()
+  const [on = '', off = ''] = variable.options.map((option) => option.value)
+  const isOn = (url.value.variables[variable.name]?.find((value) => value === on || value === off) ?? variable.current.value[0]) === on
+  return <label class="check"><input type="checkbox" role="switch" aria-label={name} aria-checked={isOn} checked={isOn} onChange={() => setVariable(variable.name, [isOn ? off : on])} /></label>
+}
+
 const useFilters = later(() => import('./filters'))
 
 function FilterVariable(props: { variable: VariableLine; name: string }): JSX.Element | null {
@@ -84,7 +92,7 @@ function FilterVariable(props: { variable: VariableLine; name: string }): JSX.El
   return Filters && <Filters {...props} />
 }
 
-const kinds: Partial<Record<VariableLine['type'], (props: { variable: VariableLine; name: string }) => JSX.Element | null>> = { textbox: TextVariable, adhoc: FilterVariable }
+const kinds: Partial<Record<VariableLine['type'], (props: { variable: VariableLine; name: string }) => JSX.Element | null>> = { textbox: TextVariable, adhoc: FilterVariable, switch: SwitchVariable }
 
 function Variable({ variable }: { variable: VariableLine }): JSX.Element {
   const name = variable.label || variable.name
@@ -98,9 +106,9 @@ function Variable({ variable }: { variable: VariableLine }): JSX.Element {
   )
 }
 
-/** A control for each variable that is not hidden, in the order of the dashboard. */
-export function Variables(): JSX.Element | null {
-  const shown = useDashboard().session.variables.value.filter((variable) => variable.hide !== 2 && variable.type !== 'constant')
+/** A control for each variable that is not hidden, in the order of the dashboard: its own, or those of a row or tab. */
+export function Variables({ section }: { section?: number }): JSX.Element | null {
+  const shown = useDashboard().session.variables.value.filter((variable) => variable.section === section && variable.hide !== 2 && variable.type !== 'constant')
   if (!shown.length) return null
   return <div class="vars" role="group" aria-label={t('variable.bar')}>{shown.map((variable) => <Variable key={variable.name} variable={variable} />)}</div>
 }

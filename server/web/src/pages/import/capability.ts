@@ -4,9 +4,9 @@ import type { Settings } from '../../app/session'
 
 export type Capabilities = NonNullable<Settings['dashboardCapabilities']>
 export type Need = { kind: 'panel' | 'datasource' | 'variable' | 'transformation'; name: string; count: number; supported: boolean }
-export type Input = { name: string; label: string; type: string; pluginId: string; description: string; value: string }
+export type Input = { name: string; label: string; type: string; pluginId: string; description: string; value: string; isOptional?: boolean }
 export type Report = { title: string; uid: string | undefined; panels: number; needs: Need[]; inputs: Input[]; dashboard: Record<string, unknown> }
-export type ReadError = { problem: 'notJson' | 'notDashboard' | 'schemaV2'; detail: string }
+export type ReadError = { problem: 'notJson' | 'notDashboard' | 'unreadable'; detail: string }
 
 const text = (value: unknown): string => (typeof value === 'string' ? value : '')
 const list = (value: unknown): Record<string, unknown>[] => (Array.isArray(value) ? value.filter(isRecord) : [])
@@ -38,22 +38,8 @@ function count(kind: Need['kind'], names: (string | undefined)[], supported: str
   return [...counts].map(([name, times]) => ({ kind, name, count: times, supported: supported === undefined || supported.includes(name) }))
 }
 
-/** The dashboard in an API answer, in a resource of the first schema (where the resource's name is its uid), or as it is. */
-function unwrapped(parsed: unknown): unknown {
-  if (!isRecord(parsed)) return parsed
-  if (isRecord(parsed['dashboard'])) return parsed['dashboard']
-  if (!isRecord(parsed['spec'])) return parsed
-  const metadata = parsed['metadata']
-  return { uid: isRecord(metadata) ? metadata['name'] : undefined, ...parsed['spec'] }
-}
-
-/** Reads pasted or uploaded text: a dashboard, or an API answer or export that wraps one. */
-export function readDashboard(source: string, claims: Capabilities | undefined): Report | ReadError {
-  let parsed: unknown
-  try { parsed = JSON.parse(source.trim()) } catch (problem) { return { problem: 'notJson', detail: problem instanceof Error ? problem.message : String(problem) } }
-  if (isRecord(parsed) && isRecord(parsed['spec']) && text(parsed['apiVersion']).includes('v2')) return { problem: 'schemaV2', detail: text(parsed['apiVersion']) }
-  const dashboard = unwrapped(parsed)
-  if (isRecord(dashboard) && isRecord(dashboard['elements']) && dashboard['panels'] === undefined) return { problem: 'schemaV2', detail: '' }
+/** Of a classic dashboard. */
+export function reportOn(dashboard: unknown, claims: Capabilities | undefined): Report | ReadError {
   if (!isRecord(dashboard) || (!Array.isArray(dashboard['panels']) && !Array.isArray(dashboard['rows']) && text(dashboard['title']) === '')) return { problem: 'notDashboard', detail: '' }
   const panels = panelsOf(dashboard)
   const targets = panels.flatMap((panel) => [panel, ...list(panel['targets'])])
@@ -63,7 +49,7 @@ export function readDashboard(source: string, claims: Capabilities | undefined):
   return {
     title: text(dashboard['title']), uid: text(dashboard['uid']) || undefined, panels: panels.length, inputs: inputsOf(dashboard), dashboard,
     needs: [
-      ...count('panel', panels.map((panel) => text(panel['type'])), claims?.panels), ...count('datasource', targets.map(sourceType), claims?.datasources),
+      ...count('panel', panels.filter((panel) => !panel['libraryPanel']).map((panel) => text(panel['type'])), claims?.panels), ...count('datasource', targets.map(sourceType), claims?.datasources),
       ...count('variable', variables.map((variable) => text(variable['type'])), claims?.variables), ...count('transformation', transformations.map((one) => text(one['id'])), claims?.transformations),
     ],
   }

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import type { MissingSource } from '../../api/panelview'
 import { chooseSources, findMissingSources, importDashboard, type ImportInput } from '../../api/dashboards'
 import { search } from '../../api/search'
@@ -18,24 +18,29 @@ import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
 import { NotPermitted } from '../notpermitted'
 import { folderOptions, folderTree } from '../browse/foldertree'
-import { isReadError, readDashboard, type Input, type ReadError, type Report } from './capability'
+import { isReadError, type Input, type ReadError, type Report } from './capability'
 import { fileText } from './filetext'
+import { readSource } from './readsource'
 import { CapabilityReport } from './report'
 import '../datasources/datasources.css'
 import './import.css'
 
-const MAX_BYTES = 10_000_000
+const MAX_BYTES = 16 * 2 ** 20
+/** A longer text would make the field that shows it slow. */
+const MAX_SHOWN = 200_000
 
 function problemText(error: ReadError): string {
   if (error.problem === 'notJson') return t('import.notJson', error.detail)
-  return error.problem === 'schemaV2' ? t('import.schemaV2') : t('import.notDashboard')
+  return error.problem === 'unreadable' ? t('import.unreadable', error.detail) : t('import.notDashboard')
 }
 
 /** Paste or choose a file, see what will be missing, choose a folder, import. */
 export default function ImportPage(): JSX.Element {
   const [source, setSource] = useState('')
   const [fileError, setFileError] = useState<string | undefined>(undefined)
-  const report = useMemo(() => (source.trim() ? readDashboard(source, settings.value?.dashboardCapabilities) : undefined), [source, settings.value])
+  const claims = settings.value?.dashboardCapabilities
+  const reading = useData(`${Boolean(claims)} ${source}`, async () => ({ ok: true, value: { source, report: source.trim() ? await readSource(source, claims) : undefined } }))
+  const report = reading.value?.source === source ? reading.value.report : undefined
   const error = fileError ?? (report && isReadError(report) ? problemText(report) : undefined)
   const read = async (file: File | undefined): Promise<void> => {
     if (!file) return
@@ -50,8 +55,8 @@ export default function ImportPage(): JSX.Element {
         {sessionKnown.value && !mayOpen('import') ? <NotPermitted>{t('import.notPermitted')}</NotPermitted> : <div class="source-form" onDragOver={(event) => event.preventDefault()} onDrop={(event) => { event.preventDefault(); void read(event.dataTransfer?.files[0]) }}>
           <Card title={t('import.source')}>
             <div class="card-body form">
-              <Field label={t('import.file')} help={t('import.fileHelp')}>{(ids) => <input {...ids} type="file" accept=".json,application/json" onChange={(event) => void read(event.currentTarget.files?.[0])} />}</Field>
-              <Field label={t('import.paste')} error={error}>{(ids) => <textarea {...ids} class="input mono" rows={8} value={source} spellcheck={false} onInput={(event) => { setFileError(undefined); setSource(event.currentTarget.value) }} />}</Field>
+              <Field label={t('import.file')} help={t('import.fileHelp')}>{(ids) => <input {...ids} type="file" accept=".json,.yaml,.yml,application/json" onChange={(event) => void read(event.currentTarget.files?.[0])} />}</Field>
+              <Field label={t('import.paste')} error={error}>{(ids) => <textarea {...ids} class="input mono" rows={8} value={source.length > MAX_SHOWN ? '' : source} placeholder={source.slice(0, 500)} spellcheck={false} onInput={(event) => { setFileError(undefined); setSource(event.currentTarget.value) }} />}</Field>
             </div>
           </Card>
           {report && !isReadError(report) && <Target key={source} report={report} />}
@@ -74,7 +79,7 @@ function Target({ report }: { report: Report }): JSX.Element {
   const [busy, setBusy] = useState(false)
   const folders = useData('folders', (signal) => search({ type: 'dash-folder', limit: 1000 }, signal))
   const places = [{ value: '', text: t('browse.root') }, ...folderOptions(folderTree(folders.value ?? []))]
-  const missing = report.inputs.find((input) => !values[input.name])
+  const missing = report.inputs.find((input) => !values[input.name] && !input.isOptional)
   const found = useData('missing-sources', (signal) => findMissingSources(report.dashboard, signal))
   const [chosen, setChosen] = useState<MissingSource[] | undefined>(undefined)
   const lacking = chosen ?? found.value?.missing ?? []

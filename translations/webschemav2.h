@@ -1,0 +1,22 @@
+// Ids and English texts of tabs, and of dashboards in either schema; the notation is explained in web.h.
+
+//% "Tabs"
+qtTrId("tab.list");
+//% "Tab %1"
+qtTrId("tab.untitled");
+//% "This tab has no panels to show."
+qtTrId("tab.empty");
+//% "Export in another form…"
+qtTrId("exportAs.open");
+//% "Export the dashboard"
+qtTrId("exportAs.title");
+//% "Form"
+qtTrId("exportAs.form");
+//% "Schema v2"
+qtTrId("exportAs.v2");
+//% "Classic"
+qtTrId("exportAs.classic");
+//% "The file will differ."
+qtTrId("exportAs.lost");
+//% "Download"
+qtTrId("exportAs.download");
