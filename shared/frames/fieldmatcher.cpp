@@ -122,4 +122,17 @@ bool FieldMatcher::matchesValue(const Column &column) const
     return *number == m_value;
 }
 
+FrameMatcher::FrameMatcher(const JsonValue &json) : m_json(json), m_pattern(Regex::fromDashboard(json["options"].string())) {}
+
+bool FrameMatcher::matches(const std::string &name, const std::string &refId, std::size_t index) const
+{
+    const std::string_view id = m_json["id"].string();
+    if (id == "byIndex")
+        return m_json["options"].integer() == static_cast<qint64>(index);
+    if (id != "byName" && id != "byRefId")
+        return true;
+    const std::string &text = id == "byName" ? name : refId;
+    return text == m_json["options"].string() || (m_pattern && m_pattern->matches(text));
+}
+
 } // namespace mdash

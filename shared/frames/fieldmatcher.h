@@ -35,4 +35,17 @@ private:
     double m_value = 0;
 };
 
+/// Decides which frames a filter is about: byRefId, byName or byIndex. Without one of these it is about all.
+class FrameMatcher
+{
+public:
+    explicit FrameMatcher(const JsonValue &json);
+
+    [[nodiscard]] bool matches(const std::string &name, const std::string &refId, std::size_t index) const;
+
+private:
+    JsonValue m_json;
+    Result<Regex> m_pattern;
+};
+
 } // namespace mdash

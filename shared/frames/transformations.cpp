@@ -17,10 +17,35 @@ struct Known
     Transform transform;
 };
 
+Result<Frames> unchangedFrames(Frames frames, const TransformContext &)
+{
+    return frames;
+}
+
+/// Series over time become the columns of one frame.
+Result<Frames> ensureColumns(Frames frames, const TransformContext &context)
+{
+    const auto hasTime = [](const Frame &frame) { return std::ranges::count(frame.fields, FieldType::Time, &Field::type) > 0; };
+    if (frames.size() < 2 || !std::ranges::all_of(frames, hasTime))
+        return frames;
+    return joinByField(std::move(frames), context);
+}
+
 /// Old names stand beside the present ones.
-constexpr std::array<Known, 30> known{{{"organize", organize},
+constexpr std::array<Known, 41> known{{{"organize", organize},
                                        {"filterFieldsByName", filterFieldsByName},
-                                       {"filterFields", filterFieldsByName},
+                                       {"filterFields", filterFields},
+                                       {"filterFrames", filterFrames},
+                                       {"order", organize},
+                                       {"rename", organize},
+                                       {"noop", unchangedFrames},
+                                       {"ensureColumns", ensureColumns},
+                                       {"groupToNestedTable", groupToNestedTable},
+                                       {"heatmap", heatmapCells},
+                                       {"regression", regression},
+                                       {"smoothing", smoothing},
+                                       {"fieldLookup", fieldLookup},
+                                       {"spatial", spatial},
                                        {"filterByRefId", filterByRefId},
                                        {"renameByRegex", renameByRegex},
                                        {"convertFieldType", convertFieldType},

@@ -2,6 +2,8 @@
 
 #include "frames/numbertext.h"
 
+#include <cmath>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -91,6 +93,17 @@ std::string keyOf(const Column &column, std::size_t row)
 std::string wordOf(const Column &column, std::size_t row)
 {
     return wordOf(valueAt(column, row));
+}
+
+std::vector<std::pair<double, double>> finitePairs(const Column &x, const Column &y)
+{
+    std::vector<std::pair<double, double>> pairs;
+    for (std::size_t row = 0; row < x.size(); ++row) {
+        const std::pair pair(x.asNumber(row).value_or(std::nan("")), y.asNumber(row).value_or(std::nan("")));
+        if (std::isfinite(pair.first) && std::isfinite(pair.second))
+            pairs.push_back(pair);
+    }
+    return pairs;
 }
 
 Frame withRows(const Frame &frame, const std::vector<std::size_t> &order)

@@ -54,6 +54,14 @@ Result<Frames> extractFields(Frames frames, const TransformContext &context);
 Result<Frames> histogram(Frames frames, const TransformContext &context);
 Result<Frames> configFromData(Frames frames, const TransformContext &context);
 Result<Frames> timeSeriesTable(Frames frames, const TransformContext &context);
+Result<Frames> groupToNestedTable(Frames frames, const TransformContext &context);
+Result<Frames> filterFields(Frames frames, const TransformContext &context);
+Result<Frames> filterFrames(Frames frames, const TransformContext &context);
+Result<Frames> heatmapCells(Frames frames, const TransformContext &context);
+Result<Frames> regression(Frames frames, const TransformContext &context);
+Result<Frames> smoothing(Frames frames, const TransformContext &context);
+Result<Frames> fieldLookup(Frames frames, const TransformContext &context);
+Result<Frames> spatial(Frames frames, const TransformContext &context);
 
 /// The most cells that a step may give; larger results fail with TooLarge before they cost memory.
 inline constexpr std::size_t mostCells = 1'000'000;
@@ -72,6 +80,9 @@ void applySetting(FieldConfig &config, std::string_view role, const Reduced &val
 [[nodiscard]] std::string keyOf(const Column &column, std::size_t row);
 /// A value as people would write it.
 [[nodiscard]] std::string wordOf(const Column &column, std::size_t row);
+/// The rows in which both columns have a finite number.
+[[nodiscard]] std::vector<std::pair<double, double>> finitePairs(const Column &x, const Column &y);
+
 /// @p frame with only the rows of @p order, in that order.
 [[nodiscard]] Frame withRows(const Frame &frame, const std::vector<std::size_t> &order);
 /// The field that people call @p name: by its shown name, of @p names, or its own. None for an empty name.

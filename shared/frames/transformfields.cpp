@@ -140,6 +140,41 @@ Result<Frames> filterFieldsByName(Frames frames, const TransformContext &context
     return frames;
 }
 
+Result<Frames> filterFields(Frames frames, const TransformContext &context)
+{
+    std::string error;
+    const auto include = FieldMatcher::read(context.options["include"], error);
+    const auto exclude = FieldMatcher::read(context.options["exclude"], error);
+    if (!error.empty())
+        return fail(ErrorCode::InvalidInput, QString::fromStdString(error));
+    if (!include && !exclude)
+        return filterFieldsByName(std::move(frames), context);
+    const auto shown = fieldDisplayNames(frames);
+    for (std::size_t i = 0; i < frames.size(); ++i) {
+        std::vector<Field> kept;
+        for (std::size_t k = 0; k < shown[i].size(); ++k) {
+            if ((!include || include->matches(frames[i], k, shown[i][k])) && !(exclude && exclude->matches(frames[i], k, shown[i][k])))
+                kept.push_back(frames[i].fields[k]);
+        }
+        frames[i].fields = std::move(kept);
+    }
+    dropEmpty(frames);
+    return frames;
+}
+
+Result<Frames> filterFrames(Frames frames, const TransformContext &context)
+{
+    const FrameMatcher include(context.options["include"]);
+    const FrameMatcher exclude(context.options["exclude"]);
+    const bool excludes = context.options["exclude"]["id"].isString();
+    Frames kept;
+    for (std::size_t i = 0; i < frames.size(); ++i) {
+        if (include.matches(frames[i].name, frames[i].refId, i) && !(excludes && exclude.matches(frames[i].name, frames[i].refId, i)))
+            kept.push_back(std::move(frames[i]));
+    }
+    return kept;
+}
+
 Result<Frames> filterByRefId(Frames frames, const TransformContext &context)
 {
     for (const bool keeps : {true, false}) {

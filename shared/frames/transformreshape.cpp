@@ -310,6 +310,7 @@ Result<Frames> timeSeriesTable(Frames frames, const TransformContext &context)
                 row.fields.push_back(plainField(name, Column::strings({value})));
             row.fields.push_back(plainField("Trend #" + frame.refId,
                                             columnOf({reduce(field.values, own["stat"].string("lastNotNull"))})));
+            row.fields.back().values.setNested(0, std::make_shared<Frame>(Frame{{}, {}, {}, {frame.fields[*time], field}}));
             if (!rowsByRefId.contains(frame.refId))
                 order.push_back(frame.refId);
             rowsByRefId[frame.refId].push_back(std::move(row));

@@ -1,3 +1,4 @@
+#include "frames/fieldmatcher.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -119,15 +120,35 @@ struct Aggregation
 {
     std::size_t field;
     std::vector<std::string> reducers; // empty: the field is a key
+    bool staysNested;
 };
 
-std::vector<Aggregation> aggregationsOf(const std::vector<std::string> &names, const Frame &frame,
-                                        const JsonValue &fields)
+/// What @p options say about each field: the first of `rules` that matches it, else the member of `fields` with its name.
+std::vector<JsonValue> groupingRules(const std::vector<std::string> &shown, const Frame &frame, const JsonValue &options)
+{
+    const JsonValue fields = options["fields"];
+    std::vector<JsonValue> found(shown.size());
+    for (const JsonValue &rule : options["rules"].elements()) {
+        std::string error;
+        const auto matcher = FieldMatcher::read(rule["matcher"], error);
+        for (std::size_t i = 0; matcher && i < shown.size(); ++i) {
+            if (!found[i].exists() && matcher->matches(frame, i, shown[i]))
+                found[i] = rule;
+        }
+    }
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+        if (!found[i].exists())
+            found[i] = fields[shown[i]].exists() ? fields[shown[i]] : fields[frame.fields[i].name];
+    }
+    return found;
+}
+
+std::vector<Aggregation> aggregationsOf(const std::vector<JsonValue> &rules)
 {
     std::vector<Aggregation> found;
-    for (std::size_t i = 0; i < names.size(); ++i) {
-        const JsonValue own = fields[names[i]].exists() ? fields[names[i]] : fields[frame.fields[i].name];
-        Aggregation aggregation{i, {}};
+    for (std::size_t i = 0; i < rules.size(); ++i) {
+        const JsonValue &own = rules[i];
+        Aggregation aggregation{i, {}, own["keepNestedField"].boolean()};
         for (const JsonValue &reducer : own["aggregations"].elements()) {
             if (isReducer(reducer.string()))
                 aggregation.reducers.emplace_back(reducer.string());
@@ -192,6 +213,44 @@ Frame groupedFrame(const Frame &frame, const std::vector<std::string> &names,
         }
     }
     return result;
+}
+
+/// The number of rows of each group, behind which they stand with the fields that were neither grouped by nor aggregated.
+Field nestedRows(const Frame &frame, const std::vector<std::string> &shown, const std::vector<Aggregation> &aggregations)
+{
+    Frame rest{{}, frame.refId, {}, {}};
+    rest.meta.type = "table";
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+        if (std::ranges::none_of(aggregations, [&](const Aggregation &one) { return one.field == i && !one.staysNested; }))
+            rest.fields.emplace_back(frame.fields[i]).config.displayName = shown[i];
+    }
+    Field field = plainField("Rows", Column(FieldType::Number));
+    field.config.unit = "none";
+    field.config.decimals = 0;
+    for (const std::vector<std::size_t> &rows : groupedRows(frame, aggregations)) {
+        field.values.setNested(field.values.size(), std::make_shared<Frame>(withRows(rest, rows)));
+        field.values.append(static_cast<double>(rows.size()));
+    }
+    return field;
+}
+
+Result<Frames> groupedFrames(const Frames &frames, const JsonValue &options, bool nests)
+{
+    constexpr std::size_t cellsPerNestedField = 10; // what it weighs
+    const auto shown = fieldDisplayNames(frames);
+    Frames grouped;
+    for (std::size_t i = 0; i < frames.size(); ++i) {
+        const std::vector<Aggregation> aggregations = aggregationsOf(groupingRules(shown[i], frames[i], options));
+        if (std::ranges::none_of(aggregations, [](const Aggregation &one) { return one.reducers.empty(); }))
+            continue;
+        Frame &result = grouped.emplace_back(groupedFrame(frames[i], shown[i], aggregations));
+        if (!nests)
+            continue;
+        if (const auto fits = checkSize(result.rows(), shown[i].size() * cellsPerNestedField); !fits)
+            return tl::unexpected(fits.error());
+        result.fields.push_back(nestedRows(frames[i], shown[i], aggregations));
+    }
+    return grouped.empty() ? frames : grouped;
 }
 
 } // namespace
@@ -271,16 +330,12 @@ Result<Frames> filterByValue(Frames frames, const TransformContext &context)
 
 Result<Frames> groupBy(Frames frames, const TransformContext &context)
 {
-    const auto names = fieldDisplayNames(frames);
-    Frames grouped;
-    for (std::size_t i = 0; i < frames.size(); ++i) {
-        const std::vector<Aggregation> aggregations = aggregationsOf(names[i], frames[i], context.options["fields"]);
-        const bool hasKey =
-            std::ranges::any_of(aggregations, [](const Aggregation &one) { return one.reducers.empty(); });
-        if (hasKey)
-            grouped.push_back(groupedFrame(frames[i], names[i], aggregations));
-    }
-    return grouped.empty() ? frames : grouped;
+    return groupedFrames(frames, context.options, false);
+}
+
+Result<Frames> groupToNestedTable(Frames frames, const TransformContext &context)
+{
+    return groupedFrames(frames, context.options, true);
 }
 
 } // namespace mdash

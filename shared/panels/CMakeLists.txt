@@ -15,5 +15,7 @@ mdash_add_library(mdash_panels
         views/view.cpp views/viewaxes.cpp views/viewbars.cpp views/viewheatmap.cpp views/viewhtml.cpp views/viewhtmltokens.cpp
         views/viewlegend.cpp views/viewlists.cpp views/viewlogs.cpp views/viewregions.cpp views/viewslices.cpp views/viewspans.cpp
         views/viewstats.cpp views/viewtable.cpp views/viewtext.cpp views/viewtimeseries.cpp
+        views/datarows.cpp views/graphlayout.cpp views/markstyle.cpp views/viewcandles.cpp views/viewcanvas.cpp views/viewgeomap.cpp
+        views/viewnodegraph.cpp views/viewtrend.cpp views/viewxy.cpp upgrade/upgradeworldmap.cpp
     LINKS mdash_frames mdash_model
     PRIVATE_LINKS md4c-html)

@@ -10,9 +10,15 @@ namespace mdash {
 namespace {
 
 /// Panel types of old dashboards and of plug-ins, and what the upgrade makes of them.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 8> legacyPanels = {{{"graph", "timeseries"},
-    {"singlestat", "stat"}, {"grafana-singlestat-panel", "stat"}, {"table-old", "table"}, {"text2", "text"},
-    {"grafana-piechart-panel", "piechart"}, {"natel-discrete-panel", "state-timeline"}, {"grafana-polystat-panel", "stat"}}};
+constexpr std::array<std::pair<std::string_view, std::string_view>, 9> legacyPanels = {{{"graph", "timeseries"},
+                                                                                        {"singlestat", "stat"},
+                                                                                        {"grafana-singlestat-panel", "stat"},
+                                                                                        {"table-old", "table"},
+                                                                                        {"text2", "text"},
+                                                                                        {"grafana-worldmap-panel", "geomap"},
+                                                                                        {"grafana-piechart-panel", "piechart"},
+                                                                                        {"natel-discrete-panel", "state-timeline"},
+                                                                                        {"grafana-polystat-panel", "stat"}}};
 
 bool contains(const std::vector<std::string_view> &list, std::string_view one)
 {
@@ -42,7 +48,7 @@ Capabilities dashboardCapabilities(std::vector<std::string> dataSources)
     capabilities.dataSources = std::move(dataSources);
     for (const std::string_view builtIn : {"__expr__", "mixed", "dashboard"})
         capabilities.dataSources.emplace_back(builtIn);
-    capabilities.variables = {"query", "custom", "constant", "interval", "datasource", "textbox", "adhoc"};
+    capabilities.variables = {"query", "custom", "constant", "interval", "datasource", "textbox", "adhoc", "switch", "groupby"};
     capabilities.transformations = knownTransformations();
     if (!contains(capabilities.transformations, "seriesToColumns"))
         capabilities.transformations.push_back("seriesToColumns");

@@ -93,6 +93,20 @@ void setRange(PanelField &field, const Extent &all)
         field.max = std::max(field.min, field.max);
 }
 
+void resolveThresholds(std::vector<ThresholdStep> &steps, const ViewContext &context)
+{
+    for (std::size_t i = 1; i < steps.size(); ++i) {
+        if (steps[i].expression.empty())
+            continue;
+        bool isNumber = false;
+        const double value = QByteArray::fromStdString(context.withValues(steps[i].expression)).toDouble(&isNumber);
+        if (isNumber && std::isfinite(value))
+            steps[i].from = value;
+    }
+    if (!std::ranges::is_sorted(steps, {}, &ThresholdStep::from))
+        std::ranges::stable_sort(steps, {}, &ThresholdStep::from);
+}
+
 /// What the panel calls the field with the options it has so far.
 std::string shownName(const PanelField &field, const std::string &frameName, const ViewContext &context)
 {
@@ -111,6 +125,29 @@ const PanelField *PanelFrame::first(FieldType type) const
             return &field;
     }
     return nullptr;
+}
+
+const PanelField *PanelFrame::named(std::string_view wanted) const
+{
+    const auto found = std::ranges::find_if(fields, [&](const PanelField &one) { return one.name == wanted || one.field.name == wanted; });
+    return wanted.empty() || found == fields.end() ? nullptr : &*found;
+}
+
+Frame PanelFrame::plain() const
+{
+    Frame copy{name, refId, {}, {}};
+    for (const PanelField &field : fields) {
+        copy.fields.push_back(field.field);
+        if (!field.isTime())
+            copy.fields.back().config.displayName = field.name;
+    }
+    return copy;
+}
+
+std::optional<double> PanelField::numberAt(std::size_t row) const
+{
+    const auto number = field.values.asNumber(row);
+    return number && std::isfinite(*number) ? number : std::nullopt;
 }
 
 std::string ViewContext::replaced(std::string_view text) const
@@ -153,6 +190,7 @@ PanelFrames resolveFieldOptions(const Frames &frames, const JsonValue &fieldConf
                 name = shownName(field, frame.name, context);
             }
             setRange(field, all);
+            resolveThresholds(field.options.thresholds.steps, context);
             field.name = std::move(name);
             target.fields.push_back(std::move(field));
         }

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "frames/frame.h"
+#include "frames/jsonnumber.h"
 #include "frames/valueformat.h"
 #include "panels/fields/viewcontext.h"
 #include "panels/fields/viewmappings.h"
@@ -18,6 +19,7 @@ struct ThresholdStep
 {
     double from = 0; // minus infinity for the first
     view::Colour colour;
+    std::string expression{}; // with variables; where it gives a number, that counts
 };
 
 struct Thresholds
@@ -33,9 +35,10 @@ struct ColourMode
 {
     std::string id; // fixed, thresholds, palette-classic, palette-classic-by-name, shades, continuous-…
     view::Colour fixed = "text";
+    view::Colour gradientTo = "super-light-blue"; // of the least value; `fixed` is that of the greatest
     std::string seriesBy = "last"; // the value that gives a series its colour
 
-    [[nodiscard]] bool byValue() const { return id == "thresholds" || id.starts_with("continuous-"); }
+    [[nodiscard]] bool byValue() const { return id == "thresholds" || id == "gradient" || id.starts_with("continuous-"); }
 };
 
 /// A link before its macros are replaced.
@@ -91,6 +94,8 @@ struct PanelField
 
     [[nodiscard]] bool isNumber() const { return field.type() == FieldType::Number; }
     [[nodiscard]] bool isTime() const { return field.type() == FieldType::Time; }
+    /// Only what is finite.
+    [[nodiscard]] std::optional<double> numberAt(std::size_t row) const;
 };
 
 struct PanelFrame
@@ -103,6 +108,10 @@ struct PanelFrame
     [[nodiscard]] std::size_t rows() const { return fields.empty() ? 0 : fields.front().field.values.size(); }
     /// The first field of that type, or nullptr.
     [[nodiscard]] const PanelField *first(FieldType type) const;
+    /// The field with that shown or own name, or nullptr.
+    [[nodiscard]] const PanelField *named(std::string_view wanted) const;
+    /// Without the panel's options, but with the names they give.
+    [[nodiscard]] Frame plain() const;
 };
 
 using PanelFrames = std::vector<PanelFrame>;
@@ -118,8 +127,5 @@ struct FieldDefaults
 [[nodiscard]] PanelFrames resolveFieldOptions(const Frames &frames, const JsonValue &fieldConfig,
                                               const FieldDefaults &defaults, const ViewContext &context,
                                               std::vector<Notice> &notices);
-
-/// A number, or a text that is one.
-[[nodiscard]] std::optional<double> numberIn(const JsonValue &json);
 
 } // namespace mdash

@@ -3,7 +3,6 @@
 #include "panels/fields/viewcolours.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <limits>
 
@@ -27,6 +26,8 @@ void readColour(ColourMode &colour, const JsonValue &json)
         colour.id = json["mode"].string();
     if (json["fixedColor"].isString())
         colour.fixed = colourNamed(json["fixedColor"].string());
+    if (json["gradientColorTo"].isString())
+        colour.gradientTo = colourNamed(json["gradientColorTo"].string());
     if (json["seriesBy"].isString())
         colour.seriesBy = json["seriesBy"].string();
 }
@@ -44,18 +45,6 @@ std::string readText(const JsonValue &json)
 
 } // namespace
 
-std::optional<double> numberIn(const JsonValue &json)
-{
-    if (json.isNumber())
-        return json.number();
-    const std::string_view text = json.string();
-    double number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (text.empty() || error != std::errc{} || end != text.data() + text.size())
-        return std::nullopt;
-    return number;
-}
-
 const view::Colour &Thresholds::colourAt(double value, double ratio) const
 {
     const double place = percentage ? ratio * 100 : value;
@@ -72,8 +61,8 @@ Thresholds readThresholds(const JsonValue &json)
     Thresholds thresholds;
     thresholds.percentage = json["mode"].string() == "percentage";
     for (const JsonValue &step : json["steps"].elements())
-        thresholds.steps.push_back(
-            {numberIn(step["value"]).value_or(lowest), colourNamed(step["color"].string("green"))});
+        thresholds.steps.push_back({numberIn(step["value"]).value_or(lowest), colourNamed(step["color"].string("green")),
+                                    std::string(step["valueExpr"].string())});
     if (!json["steps"].exists())
         thresholds.steps = {{lowest, "green"}, {80, "red"}};
     else if (thresholds.steps.empty())

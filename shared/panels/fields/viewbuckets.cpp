@@ -1,7 +1,7 @@
 #include "panels/fields/viewbuckets.h"
 
-#include "base/duration.h"
 #include "base/timeformat.h"
+#include "frames/cellcounts.h"
 #include "frames/numbertext.h"
 #include "panels/fields/viewjoin.h"
 #include "panels/fields/viewvalue.h"
@@ -14,9 +14,6 @@
 
 namespace mdash {
 namespace {
-
-constexpr std::size_t mostBucketRows = 400;
-constexpr std::size_t mostBucketColumns = 1'000;
 
 /// One bucket before the columns are made: its field and the limit that its name says.
 struct Row
@@ -102,65 +99,48 @@ std::vector<view::Bucket> rowBuckets(const std::vector<Row> &rows, const ViewInp
     return buckets;
 }
 
-/// Where values are counted: equal stretches from `start`, `size` wide.
-struct Spread
+BucketGrid gridOf(CellCounts counted, const ViewInput &input)
 {
-    double start = 0;
-    double size = 1;
-    std::size_t count = 1;
-
-    [[nodiscard]] std::optional<std::size_t> placeOf(double value) const
-    {
-        const double place = std::floor((value - start) / size);
-        if (!(place >= 0) || place >= static_cast<double>(count))
-            return std::nullopt;
-        return static_cast<std::size_t>(place);
+    const Spread &across = counted.across;
+    const Spread &up = counted.up;
+    BucketGrid grid;
+    std::vector<std::int64_t> times;
+    for (std::size_t i = 0; i < across.count; ++i)
+        times.push_back(static_cast<std::int64_t>(across.start + across.size * static_cast<double>(i)));
+    grid.x = columnsAt(times, 1, static_cast<std::int64_t>(across.size), input.context);
+    const ValueFormat format(input.options()["yAxis"]["unit"].string(), {}, input.context.format());
+    for (std::size_t j = 0; j < up.count; ++j) {
+        const double from = up.start + up.size * static_cast<double>(j);
+        grid.y.push_back({format.format(from + up.size).joined(), from, from + up.size});
     }
-};
-
-double roundSize(double span, double count)
-{
-    const double raw = span / std::max(count, 1.0);
-    if (!(raw > 0) || !std::isfinite(raw))
-        return 1;
-    const double power = std::pow(10, std::floor(std::log10(raw)));
-    for (const double step : {1.0, 2.0, 2.5, 5.0, 10.0}) {
-        if (step * power >= raw)
-            return step * power;
-    }
-    return raw;
+    grid.cells = std::move(counted.counts);
+    return grid;
 }
 
-Spread timeSpread(const JsonValue &buckets, const ViewContext &context)
+/// The cells of the transformation `heatmap`, if @p frame still has them all.
+std::optional<CellCounts> cellsOfFrame(const PanelFrame &frame)
 {
-    const double from = static_cast<double>(context.range.from.time_since_epoch().count());
-    const double span = std::max(static_cast<double>(context.range.length().count()), 1.0);
-    const std::string_view value = buckets["value"].string();
-    double size = span / 60;
-    if (buckets["mode"].string() == "count")
-        size = span / std::clamp(numberIn(buckets["value"]).value_or(60), 1.0, 1000.0);
-    else if (const auto length = parseDuration(value); length && length->count() > 0)
-        size = static_cast<double>(length->count());
-    size = std::max(size, span / static_cast<double>(mostBucketColumns));
-    const double start = std::floor(from / size) * size;
-    return {start, size, static_cast<std::size_t>(std::ceil((from + span - start) / size)) + 1};
-}
-
-Spread valueSpread(const JsonValue &buckets, double least, double greatest)
-{
-    double size = roundSize(greatest - least, 20);
-    const auto asked = numberIn(buckets["value"]);
-    if (asked && *asked > 0)
-        size = buckets["mode"].string() == "count" ? roundSize(greatest - least, *asked) : *asked;
-    size = std::max(size, (greatest - least) / static_cast<double>(mostBucketRows - 1));
-    const double start = std::floor(least / size) * size;
-    return {start, size, static_cast<std::size_t>(std::floor((greatest - start) / size)) + 1};
+    const PanelField *x = frame.named("xMin");
+    const PanelField *y = frame.named("yMin");
+    const PanelField *count = frame.named("Count");
+    if (!x || !y || !count || !count->isNumber() || !x->field.config.intervalMs || !y->field.config.intervalMs || frame.rows() == 0)
+        return std::nullopt;
+    std::size_t height = 1;
+    while (height < frame.rows() && x->numberAt(height) == x->numberAt(0))
+        ++height;
+    if (frame.rows() % height != 0)
+        return std::nullopt;
+    return CellCounts{{x->numberAt(0).value_or(0), *x->field.config.intervalMs, frame.rows() / height},
+                      {y->numberAt(0).value_or(0), *y->field.config.intervalMs, height},
+                      count->field.values.numbers()};
 }
 
 } // namespace
 
 std::optional<BucketGrid> givenBuckets(const ViewInput &input)
 {
+    if (auto cells = input.frames.empty() ? std::nullopt : cellsOfFrame(input.frames.front()))
+        return gridOf(*std::move(cells), input);
     const std::vector<Row> rows = rowsOf(input.frames);
     if (rows.empty())
         return std::nullopt;
@@ -203,28 +183,9 @@ std::optional<BucketGrid> countedBuckets(const ViewInput &input)
     }
     if (points.empty())
         return std::nullopt;
-    const auto [least, greatest] = std::ranges::minmax_element(points, {}, &std::pair<double, double>::second);
-    const JsonValue calculation = input.options()["calculation"];
-    const Spread across = timeSpread(calculation["xBuckets"], input.context);
-    const Spread up = valueSpread(calculation["yBuckets"], least->second, greatest->second);
-    BucketGrid grid;
-    std::vector<std::int64_t> times;
-    for (std::size_t i = 0; i < across.count; ++i)
-        times.push_back(static_cast<std::int64_t>(across.start + across.size * static_cast<double>(i)));
-    grid.x = columnsAt(times, 1, static_cast<std::int64_t>(across.size), input.context);
-    const ValueFormat format(input.options()["yAxis"]["unit"].string(), {}, input.context.format());
-    for (std::size_t j = 0; j < up.count; ++j) {
-        const double from = up.start + up.size * static_cast<double>(j);
-        grid.y.push_back({format.format(from + up.size).joined(), from, from + up.size});
-    }
-    grid.cells.assign(across.count * up.count, 0);
-    for (const auto &[time, value] : points) {
-        const auto column = across.placeOf(time);
-        const auto row = up.placeOf(value);
-        if (column && row)
-            grid.cells[*column * up.count + *row] += 1;
-    }
-    return grid;
+    const auto millis = [](TimePoint time) { return static_cast<double>(time.time_since_epoch().count()); };
+    return gridOf(countedCells(points, input.options()["calculation"], millis(input.context.range.from), millis(input.context.range.to)),
+                  input);
 }
 
 } // namespace mdash

@@ -59,7 +59,7 @@ constexpr std::array<Named, 12> words{{{"white", "#ffffff"},
 struct Ramp
 {
     std::string_view mode;
-    std::array<std::string_view, 3> stops; // the last may be empty
+    std::array<std::string_view, 5> stops; // the last ones may be empty
 };
 
 constexpr std::array<Ramp, 16> ramps{{{"continuous-GrYlRd", {"green", "yellow", "red"}},
@@ -72,11 +72,11 @@ constexpr std::array<Ramp, 16> ramps{{{"continuous-GrYlRd", {"green", "yellow", 
                                       {"continuous-reds", {"super-light-red", "red", "dark-red"}},
                                       {"continuous-greens", {"super-light-green", "green", "dark-green"}},
                                       {"continuous-purples", {"super-light-purple", "purple", "dark-purple"}},
-                                      {"continuous-viridis", {"dark-purple", "green", "yellow"}},
-                                      {"continuous-magma", {"dark-purple", "red", "super-light-yellow"}},
-                                      {"continuous-plasma", {"dark-blue", "red", "yellow"}},
-                                      {"continuous-inferno", {"dark-purple", "orange", "super-light-yellow"}},
-                                      {"continuous-cividis", {"dark-blue", "light-blue", "yellow"}},
+                                      {"continuous-viridis", {"#440154", "#3b528b", "#21918c", "#5ec962", "#fde725"}},
+                                      {"continuous-magma", {"#000004", "#51127c", "#b73779", "#fc8961", "#fcfdbf"}},
+                                      {"continuous-plasma", {"#0d0887", "#7e03a8", "#cc4778", "#f89540", "#f0f921"}},
+                                      {"continuous-inferno", {"#000004", "#57106e", "#bc3754", "#f98e09", "#fcffa4"}},
+                                      {"continuous-cividis", {"#00224e", "#434e6c", "#7d7c78", "#bcae6c", "#fee838"}},
                                       {"continuous-oranges", {"super-light-orange", "orange", "dark-orange"}}}};
 
 using Rgb = std::array<double, 3>;
@@ -176,6 +176,22 @@ view::Colour seriesColourByName(std::string_view name)
     return seriesColour(hash % colours);
 }
 
+view::Colour paletteColour(std::string_view mode, std::size_t index, std::string_view name)
+{
+    // Okabe and Ito's, with the colour of text for their black.
+    static constexpr std::array safe{"#0072b2", "#e69f00", "#009e73", "#cc79a7", "#56b4e9", "#d55e00", "#f0e442", "text"};
+    if (mode == "palette-colorblind")
+        return safe[index % safe.size()];
+    return mode == "palette-classic-by-name" ? seriesColourByName(name) : seriesColour(index);
+}
+
+view::Colour blendedColour(const view::Colour &from, const view::Colour &to, double ratio)
+{
+    if (hexOf(from).empty() || hexOf(to).empty()) // only the theme knows them
+        return ratio < 0.5 ? from : to;
+    return toHex(mixed(rgbOf(from), rgbOf(to), ratio));
+}
+
 view::Colour shadeOf(const view::Colour &base, std::size_t index)
 {
     static constexpr std::array<double, 7> steps{0, 0.25, -0.25, 0.5, -0.5, 0.7, -0.65}; // towards white, towards black
@@ -195,7 +211,7 @@ view::Colour continuousColour(std::string_view mode, double ratio)
 {
     const auto found = std::ranges::find(ramps, mode, &Ramp::mode);
     const Ramp &ramp = found == ramps.end() ? ramps.front() : *found;
-    const std::size_t last = ramp.stops[2].empty() ? 1 : 2;
+    const std::size_t last = ramp.stops.size() - 1 - static_cast<std::size_t>(std::ranges::count(ramp.stops, std::string_view()));
     const double place = (std::isnan(ratio) ? 0 : std::clamp(ratio, 0.0, 1.0)) * static_cast<double>(last);
     const std::size_t below = std::min(static_cast<std::size_t>(place), last - 1);
     return toHex(mixed(rgbOf(ramp.stops[below]), rgbOf(ramp.stops[below + 1]), place - static_cast<double>(below)));

@@ -16,6 +16,12 @@ namespace mdash {
 [[nodiscard]] view::Colour seriesColour(std::size_t index);
 /// A colour that goes with a name, the same on every page.
 [[nodiscard]] view::Colour seriesColourByName(std::string_view name);
+/// The colour of series number @p index, called @p name, in a mode that begins with `palette-`.
+[[nodiscard]] view::Colour paletteColour(std::string_view mode, std::size_t index, std::string_view name);
+
+/// The colour at @p ratio (0…1) between two.
+[[nodiscard]] view::Colour blendedColour(const view::Colour &from, const view::Colour &to, double ratio);
+
 /// A shade of @p base for series number @p index, from dark to light and round again.
 [[nodiscard]] view::Colour shadeOf(const view::Colour &base, std::size_t index);
 

@@ -273,4 +273,15 @@ view::Times compactTimes(std::vector<std::int64_t> times)
     return view::EvenTimes{times.front(), step, times.size()};
 }
 
+std::vector<std::int64_t> expandedTimes(const view::Times &times)
+{
+    const auto *even = std::get_if<view::EvenTimes>(&times);
+    if (!even)
+        return std::get<1>(times);
+    std::vector<std::int64_t> single;
+    for (std::size_t row = 0; row < even->count; ++row)
+        single.push_back(even->start + even->step * static_cast<std::int64_t>(row));
+    return single;
+}
+
 } // namespace mdash

@@ -41,4 +41,7 @@ bool reduceToColumns(JoinedSeries &joined, std::size_t columns);
 /// @p times as start, step and count if they are evenly spaced.
 [[nodiscard]] view::Times compactTimes(std::vector<std::int64_t> times);
 
+/// The reverse of compactTimes().
+[[nodiscard]] std::vector<std::int64_t> expandedTimes(const view::Times &times);
+
 } // namespace mdash

@@ -85,10 +85,8 @@ view::Colour rowColour(const SingleValue &single, std::size_t index, const ViewI
     const FieldOptions &options = single.field->options;
     if (const auto mapped = options.mappings.find(single.value); mapped && !mapped->colour.empty())
         return {};
-    if (options.colour.id == "palette-classic")
-        return seriesColour(index);
-    if (options.colour.id == "palette-classic-by-name")
-        return seriesColourByName(single.name);
+    if (options.colour.id.starts_with("palette-"))
+        return paletteColour(options.colour.id, index, single.name);
     return options.colour.id == "shades" ? shadeOf(options.colour.fixed, index) : view::Colour();
 }
 

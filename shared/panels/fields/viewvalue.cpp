@@ -109,10 +109,10 @@ view::Colour ValueDisplay::colourOf(double number, double ratio) const
         return colour.fixed;
     if (colour.id == "shades")
         return shadeOf(colour.fixed, m_field.series);
-    if (colour.id == "palette-classic")
-        return mdash::seriesColour(m_field.series);
-    if (colour.id == "palette-classic-by-name")
-        return seriesColourByName(m_field.name);
+    if (colour.id.starts_with("palette-"))
+        return paletteColour(colour.id, m_field.series, m_field.name);
+    if (colour.id == "gradient")
+        return blendedColour(colour.gradientTo, colour.fixed, ratio);
     if (isContinuous(colour.id))
         return continuousColour(colour.id, ratio);
     return m_field.options.thresholds.colourAt(number, ratio);

@@ -17,6 +17,7 @@ void upgradeOldHeatmap(JsonTree &panel);   // heatmap with dataFormat -> heatmap
 void upgradeOldPie(JsonTree &panel);       // grafana-piechart-panel -> piechart
 void upgradeDiscrete(JsonTree &panel);     // natel-discrete-panel -> state-timeline
 void upgradePolystat(JsonTree &panel);     // grafana-polystat-panel -> stat
+void upgradeWorldmap(JsonTree &panel); // grafana-worldmap-panel -> geomap
 void upgradeOldText(JsonTree &panel);      // text with mode and content beside the options
 
 // The steps for current types whose shape has changed.

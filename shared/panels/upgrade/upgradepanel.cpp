@@ -33,10 +33,16 @@ bool hasOldTableShape(const JsonTree &panel)
 /// The step that turns a legacy panel into a current one; nullptr if it is current.
 Step legacyStep(const JsonTree &panel)
 {
-    static constexpr std::array<std::pair<std::string_view, Step>, 9> steps = {{
-        {"graph", upgradeAnyGraph}, {"singlestat", upgradeSinglestat}, {"grafana-singlestat-panel", upgradeSinglestat}, {"table-old", upgradeOldTable},
-        {"grafana-piechart-panel", upgradeOldPie}, {"natel-discrete-panel", upgradeDiscrete},
-        {"grafana-polystat-panel", upgradePolystat}, {"text2", upgradeOldText}, {"heatmap-old", upgradeOldHeatmap}}};
+    static constexpr std::array<std::pair<std::string_view, Step>, 10> steps = {{{"graph", upgradeAnyGraph},
+                                                                                 {"singlestat", upgradeSinglestat},
+                                                                                 {"grafana-singlestat-panel", upgradeSinglestat},
+                                                                                 {"table-old", upgradeOldTable},
+                                                                                 {"grafana-piechart-panel", upgradeOldPie},
+                                                                                 {"natel-discrete-panel", upgradeDiscrete},
+                                                                                 {"grafana-worldmap-panel", upgradeWorldmap},
+                                                                                 {"grafana-polystat-panel", upgradePolystat},
+                                                                                 {"text2", upgradeOldText},
+                                                                                 {"heatmap-old", upgradeOldHeatmap}}};
     const std::string_view type = panel["type"].text();
     for (const auto &[name, step] : steps) {
         if (name == type)

@@ -22,7 +22,7 @@ struct PanelKind
     bool needsData = true;
 };
 
-constexpr std::array<PanelKind, 16> kinds{{{"timeseries", buildTimeSeries, "palette-classic"},
+constexpr std::array<PanelKind, 22> kinds{{{"timeseries", buildTimeSeries, "palette-classic"},
                                            {"stat", buildStat, "thresholds"},
                                            {"gauge", buildGauge, "thresholds"},
                                            {"bargauge", buildBarGauge, "thresholds"},
@@ -35,6 +35,12 @@ constexpr std::array<PanelKind, 16> kinds{{{"timeseries", buildTimeSeries, "pale
                                            {"state-timeline", buildStateTimeline, "thresholds"},
                                            {"status-history", buildStatusHistory, "thresholds"},
                                            {"logs", buildLogs, "thresholds"},
+                                           {"trend", buildTrend, "palette-classic"},
+                                           {"xychart", buildXyChart, "palette-classic"},
+                                           {"candlestick", buildCandlestick, "palette-classic"},
+                                           {"geomap", buildGeomap, "thresholds"},
+                                           {"nodeGraph", buildNodeGraph, "palette-classic"},
+                                           {"canvas", buildCanvas, "thresholds"},
                                            {"dashlist", buildDashboardList, "thresholds", false},
                                            {"alertlist", buildAlertList, "thresholds", false},
                                            {"annolist", buildAnnotationList, "thresholds", false}}};

@@ -56,6 +56,19 @@ bool agree(const view::Axis &a, const view::Axis &b)
 
 } // namespace
 
+view::Axis horizontalAxis(const PanelField &field, const ViewContext &context)
+{
+    const ValueDisplay display(field, context);
+    view::Axis axis = axisOf(field, display);
+    axis.id = "x";
+    axis.unit = display.unit();
+    if (axis.label.empty())
+        axis.label = field.name;
+    if (placementOf(field) == "hidden")
+        axis.side = "hidden";
+    return axis;
+}
+
 std::string AxisSet::axisFor(const PanelField &field, const ValueDisplay &display)
 {
     view::Axis axis = axisOf(field, display);

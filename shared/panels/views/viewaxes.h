@@ -8,6 +8,9 @@
 
 namespace mdash {
 
+/// The axis of a field along which others are drawn, labelled with its name unless it has a label.
+[[nodiscard]] view::Axis horizontalAxis(const PanelField &field, const ViewContext &context);
+
 /// Collects the axes of a chart: fields that agree in unit and scale share one.
 class AxisSet
 {

@@ -20,10 +20,8 @@ constexpr std::size_t mostSeries = 200;
 /// The field along which the bars stand: as asked, else the first text, else the first time.
 const PanelField *categoryField(const PanelFrame &frame, std::string_view asked)
 {
-    for (const PanelField &field : frame.fields) {
-        if (!asked.empty() && (field.name == asked || field.field.name == asked))
-            return &field;
-    }
+    if (const PanelField *field = frame.named(asked))
+        return field;
     const PanelField *text = frame.first(FieldType::String);
     return text ? text : frame.first(FieldType::Time);
 }
@@ -78,15 +76,8 @@ const PanelFrame *frameWithBars(const PanelFrames &frames)
 Frames plainFrames(const PanelFrames &frames)
 {
     Frames plain;
-    for (const PanelFrame &frame : frames) {
-        Frame copy{frame.name, frame.refId, {}, {}};
-        for (const PanelField &field : frame.fields) {
-            copy.fields.push_back(field.field);
-            if (!field.isTime())
-                copy.fields.back().config.displayName = field.name;
-        }
-        plain.push_back(std::move(copy));
-    }
+    for (const PanelFrame &frame : frames)
+        plain.push_back(frame.plain());
     return plain;
 }
 

@@ -37,6 +37,15 @@ void buildLogs(const ViewInput &input, PanelView &view);
 void buildDashboardList(const ViewInput &input, PanelView &view);
 void buildAlertList(const ViewInput &input, PanelView &view);
 void buildAnnotationList(const ViewInput &input, PanelView &view);
+void buildTrend(const ViewInput &input, PanelView &view);
+void buildXyChart(const ViewInput &input, PanelView &view);
+void buildCandlestick(const ViewInput &input, PanelView &view);
+void buildGeomap(const ViewInput &input, PanelView &view);
+void buildNodeGraph(const ViewInput &input, PanelView &view);
+void buildCanvas(const ViewInput &input, PanelView &view);
+
+/// For data that the panel's kind cannot draw: a table under @p reason, the start of a sentence. "No data" if there are no rows.
+void showUnfitAsTable(const ViewInput &input, const std::string &reason, PanelView &view);
 
 /// @p value if it is one of @p known, else @p fallback.
 [[nodiscard]] std::string oneOf(std::string_view value, std::initializer_list<std::string_view> known,

@@ -189,6 +189,11 @@ void buildStat(const ViewInput &input, PanelView &view)
             item.change = changeOf(*single.field);
         body.items.push_back(std::move(item));
     }
+    const auto isNameless = [](const view::StatItem &item) { return item.name.empty(); };
+    if (body.textMode == "name" && !body.items.empty() && std::ranges::all_of(body.items, isNameless)) {
+        body.textMode = "value";
+        view.notices.push_back({"info", "The series have no names to show; their values are shown."});
+    }
     finish(std::move(body), input, view);
 }
 

@@ -1,3 +1,4 @@
+#include "panels/fields/viewjoin.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
 #include "panels/views/viewbuilders.h"
@@ -40,7 +41,7 @@ std::string cellKind(const CustomOptions &custom)
         return "gauge-lcd";
     if (type == "json-view")
         return "json";
-    return oneOf(type, {"color-text", "color-background-solid", "image"}, "auto");
+    return oneOf(type, {"color-text", "color-background-solid", "image", "sparkline"}, "auto");
 }
 
 std::string typeName(FieldType type)
@@ -127,6 +128,20 @@ std::vector<std::size_t> sortedRows(const std::vector<Shown> &columns, std::size
     return order;
 }
 
+bool isNestedTable(const Frame *frame)
+{
+    return frame && frame->meta.type == "table";
+}
+
+/// @p series has a time and a number.
+view::Numbers cellSparkline(const Frame &series)
+{
+    constexpr std::size_t stretches = 50;
+    JoinedSeries line = joinOnTime({{&series.fields.at(0).values, &series.fields.at(1).values, std::nullopt, false}});
+    reduceToColumns(line, stretches);
+    return std::move(line.values.at(0));
+}
+
 view::Cell cellOf(const Shown &column, const PanelFrame &frame, std::size_t row, const ViewContext &context)
 {
     const Column &values = column.field->field.values;
@@ -142,6 +157,13 @@ view::Cell cellOf(const Shown &column, const PanelFrame &frame, std::size_t row,
         cell.background = shown.colour;
     if (isGauge && shown.number)
         cell.ratio = shown.ratio;
+    if (const Frame *series = values.nested(row);
+        series && !isNestedTable(series) && (column.cell == "auto" || column.cell == "sparkline")) {
+        cell.spark = cellSparkline(*series);
+        cell.colour = shown.colour;
+        if (column.field->options.custom["cellOptions.hideValue"].boolean())
+            cell.text.clear();
+    }
     cell.links = linksFor({frame, *column.field, row, std::nullopt}, context);
     return cell;
 }
@@ -156,6 +178,42 @@ void colourRow(std::vector<view::Cell> &row, const std::vector<Shown> &columns)
                 cell.background = row[i].background;
         }
         return;
+    }
+}
+
+std::vector<view::Cell> tableRowOf(const std::vector<Shown> &columns, const PanelFrame &frame, std::size_t row, const ViewContext &context)
+{
+    std::vector<view::Cell> cells;
+    cells.reserve(columns.size());
+    for (const Shown &column : columns)
+        cells.push_back(cellOf(column, frame, row, context));
+    colourRow(cells, columns);
+    return cells;
+}
+
+/// The tables behind the cells of @p body, whose rows stand in @p order. Together they have as many cells as one table may have.
+void addNestedTables(const std::vector<Shown> &outer, const std::vector<std::size_t> &order, const ViewInput &input, view::TableBody &body)
+{
+    Frames frames;
+    for (std::size_t i = 0; i < body.rows.size() && frames.size() < mostTableRows; ++i) {
+        for (std::size_t k = 0; k < outer.size(); ++k) {
+            if (const Frame *frame = outer[k].field->field.values.nested(order[i]); isNestedTable(frame) && frame->rows() > 0) {
+                body.rows[i][k].nested = frames.size();
+                frames.push_back(*frame);
+            }
+        }
+    }
+    if (frames.empty())
+        return;
+    std::vector<Notice> saidBefore;
+    for (const PanelFrame &frame : resolveFieldOptions(frames, input.panel.fieldConfig, {}, input.context, saidBefore)) {
+        view::TableBody &table = body.nested.emplace_back();
+        const std::vector<Shown> columns = columnsOf(frame, input.context);
+        for (const Shown &column : columns)
+            table.columns.push_back(columnOf(*column.field, column.cell));
+        table.total = frame.rows();
+        for (std::size_t row = 0; row < std::min({table.total, mostTableRows, mostTableCells / frames.size() / frame.fields.size()}); ++row)
+            table.rows.push_back(tableRowOf(columns, frame, row, input.context));
     }
 }
 
@@ -245,14 +303,9 @@ void buildTable(const ViewInput &input, PanelView &view)
     const std::vector<std::size_t> order = sortedRows(columns, frame.rows(), input, body);
     body.total = order.size();
     const std::size_t shown = std::min({order.size(), mostTableRows, mostTableCells / std::max<std::size_t>(columns.size(), 1)});
-    for (std::size_t i = 0; i < shown; ++i) {
-        std::vector<view::Cell> row;
-        row.reserve(columns.size());
-        for (const Shown &column : columns)
-            row.push_back(cellOf(column, frame, order[i], input.context));
-        colourRow(row, columns);
-        body.rows.push_back(std::move(row));
-    }
+    for (std::size_t i = 0; i < shown; ++i)
+        body.rows.push_back(tableRowOf(columns, frame, order[i], input.context));
+    addNestedTables(columns, order, input, body);
     if (order.size() > shown)
         view.notices.push_back({"warning", "The first " + std::to_string(shown) + " of " +
                                                std::to_string(order.size()) + " rows are shown."});
@@ -261,6 +314,15 @@ void buildTable(const ViewInput &input, PanelView &view)
     if (body.rows.empty())
         view.state = view::PanelState::NoData;
     view.body = std::move(body);
+}
+
+void showUnfitAsTable(const ViewInput &input, const std::string &reason, PanelView &view)
+{
+    buildTable(input, view);
+    if (view.state == view::PanelState::NoData)
+        return;
+    view.state = view::PanelState::Unsupported;
+    view.error = view::PanelError{"panel.unfitData", reason + "; the data is shown as a table.", {}, {}};
 }
 
 } // namespace mdash

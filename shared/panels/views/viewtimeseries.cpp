@@ -3,6 +3,7 @@
 #include "panels/fields/viewlong.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
+#include "panels/views/markstyle.h"
 #include "panels/views/viewaxes.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/views/viewlegend.h"
@@ -37,19 +38,6 @@ std::vector<Candidate> candidatesIn(const PanelFrames &frames)
         }
     }
     return found;
-}
-
-std::vector<double> dashOf(const JsonValue &style)
-{
-    const std::string_view fill = style["fill"].string("solid");
-    if (fill != "dash" && fill != "dot")
-        return {};
-    std::vector<double> dash;
-    for (const JsonValue &length : style["dash"].elements())
-        dash.push_back(std::clamp(length.number(), 0.0, 1000.0));
-    if (dash.empty())
-        dash = fill == "dot" ? std::vector<double>{0, 10} : std::vector<double>{10, 10};
-    return dash;
 }
 
 std::variant<bool, double> spanNullsOf(const CustomOptions &custom, std::optional<double> bridge)

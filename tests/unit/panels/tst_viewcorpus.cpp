@@ -104,7 +104,8 @@ private Q_SLOTS:
             const QByteArray what = QByteArray::fromStdString(panel->type + " " + panel->title + ": " + json.substr(0, 300));
             QVERIFY2(JsonDocument::parse(json), what.constData());
             QCOMPARE(json, jsonOf(buildPanelView(*panel, frames, PanelFixture::context()))); // equal input, equal output
-            const bool known = supported.contains(panel->type);
+            const bool isUnfit = view.error && view.error->messageId == "panel.unfitData"; // series have no places and no edges
+            const bool known = supported.contains(panel->type) && !isUnfit;
             QVERIFY2((view.state == view::PanelState::Unsupported) == !known, what.constData());
             const bool anyData = panel->type != "logs" && panel->options["reduceOptions"]["fields"].string().empty();
             if (known && panel->type != "text" && anyData && !frames.empty() && panel->transformations.empty())

@@ -11,13 +11,12 @@ function made(columns: Column[], rows: Cell[][]): TableBody {
   return { columns, rows, total: rows.length, showHeader: true }
 }
 
-function ofTimeSeries(body: NonNullable<PanelView['timeseries']>, zone: string): TableBody {
-  const x = xValues(body.x)
+function ofSeries(body: NonNullable<PanelView['timeseries']>, along: Column, x: number[], xText: (at: number) => string): TableBody {
   const rows = x.map((at, i): Cell[] => [
-    { t: dateTimeText(at, zone), v: at },
+    { t: xText(at), v: at },
     ...body.series.map((series): Cell => { const value = series.values[i] ?? null; return { t: formatValue(value, series.unit), v: value } }),
   ])
-  return made([column('Time', 'time'), ...body.series.map((series) => column(series.name, 'number'))], rows)
+  return made([along, ...body.series.map((series) => column(series.name, 'number'))], rows)
 }
 
 function ofHeatmap(body: NonNullable<PanelView['heatmap']>): TableBody {
@@ -31,7 +30,9 @@ function ofHeatmap(body: NonNullable<PanelView['heatmap']>): TableBody {
 /** Table of what a view shows; null when there is nothing to tabulate. */
 export function asTable(view: PanelView, zone: string): TableBody | null {
   if (view.table) return view.table
-  if (view.timeseries) return ofTimeSeries(view.timeseries, zone)
+  if (view.timeseries) return ofSeries(view.timeseries, column('Time', 'time'), xValues(view.timeseries.x), (at) => dateTimeText(at, zone))
+  const { trend } = view
+  if (trend) return ofSeries(trend.chart, column(trend.axis.label ?? '', 'number'), trend.x.map(Number), (at) => formatValue(at, trend.axis.unit))
   if (view.stats) return made([column('Name', 'string'), column('Value', 'number')], view.stats.items.map((item) => [text(item.name), { t: `${item.prefix ?? ''}${item.text}${item.suffix ?? ''}`, v: item.number }]))
   if (view.slices) return made([column('Name', 'string'), column('Value', 'number')], view.slices.items.map((item) => [text(item.name), { t: item.text, v: item.number }]))
   if (view.bars) {
@@ -44,12 +45,12 @@ export function asTable(view: PanelView, zone: string): TableBody | null {
       row.spans.map((span): Cell[] => [text(row.name), { t: dateTimeText(span.from, zone), v: span.from }, { t: dateTimeText(span.to, zone), v: span.to }, text(span.text)])))
   }
   if (view.logs) return made([column('Time', 'time'), column('Level', 'string'), column('Line', 'string')], view.logs.lines.map((line) => [{ t: dateTimeText(line.time, zone, 'ms'), v: line.time }, text(line.level), text(line.text)]))
-  return null
+  return (view.xy ?? view.map ?? view.graph ?? view.canvas)?.data ?? null
 }
 
 const quoted = (value: string) => (/[",\r\n]/.test(value) ? `"${value.replace(/"/g, '""')}"` : value)
 /** A text that a spreadsheet would take for a formula is told to be text. */
-const harmless = (value: string) => (/^[=+@\t\r]/.test(value) || /^-(?!\d)/.test(value) ? `'${value}` : value)
+const harmless = (value: string) => (/^(?:\s*[=+@-]|[\t\r])/.test(value) && !/^-\d+(?:\.\d+)?$/.test(value) ? `'${value}` : value)
 
 /** RFC 4180, UTF-8: plain numbers where there are numbers, ISO times. */
 export function csvOf(table: TableBody): string {

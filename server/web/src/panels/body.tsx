@@ -19,6 +19,12 @@ const later = {
   spans: () => import('./spans').then((module) => module.SpansPanel),
   logs: () => import('./logs').then((module) => module.LogsPanel),
   list: () => import('./lists').then((module) => module.ListPanel),
+  trend: () => import('./trend').then((module) => module.TrendPanel),
+  candles: () => import('./candles').then((module) => module.CandlesPanel),
+  xy: () => import('./figures/xy').then((module) => module.XyPanel),
+  map: () => import('./figures/map').then((module) => module.MapPanel),
+  graph: () => import('./figures/graph').then((module) => module.GraphPanel),
+  canvas: () => import('./figures/elements').then((module) => module.CanvasPanel),
 }
 type LaterKind = keyof typeof later
 const arrived: { [Kind in LaterKind]?: Drawn<never> } = {}
@@ -28,11 +34,12 @@ async function fetchKind(kind: LaterKind): Promise<void> {
   arrived[kind] = component as Drawn<never>
 }
 
-const bodies = ['table', 'text', 'slices', 'bars', 'heatmap', 'spans', 'logs', 'list'] as const
+const bodies = ['table', 'text', 'slices', 'bars', 'heatmap', 'spans', 'logs', 'list', 'trend', 'xy', 'map', 'graph', 'canvas'] as const
 
 /** Which code draws a view, and what it draws; null: code that is always here, or nothing. */
 function laterPart(view: PanelView): [LaterKind, unknown] | null {
   if (view.stats && view.stats.kind !== 'stat') return [view.stats.kind, view.stats]
+  if (view.timeseries?.candles) return ['candles', view.timeseries]
   const kind = bodies.find((one) => view[one])
   return kind ? [kind, view[kind]] : null
 }
@@ -64,12 +71,12 @@ function Later({ kind, body, title, panelKey }: { kind: LaterKind; body: unknown
 }
 
 /** Whether a view has anything to tabulate. */
-export const hasTable = (view: PanelView): boolean => view.state !== 'nodata' && Boolean(view.table ?? view.timeseries ?? view.stats ?? view.slices ?? view.bars ?? view.heatmap ?? view.spans ?? view.logs)
+export const hasTable = (view: PanelView): boolean => view.state !== 'nodata' && !view.text && !view.list && Boolean(view.timeseries ?? view.stats ?? laterPart(view))
 
 /** What a view has to draw; `tabular` shows its data as a table instead. */
 export function PanelBody({ view, title, panelKey, tabular }: { view: PanelView; title: string; panelKey: string; tabular: boolean }): JSX.Element | null {
   if (tabular && !view.table) return <Later kind="tabular" body={view} title={title} panelKey={panelKey} />
-  if (view.timeseries) return <TimeSeriesPanel body={view.timeseries} title={title} panelKey={panelKey} />
+  if (view.timeseries && !view.timeseries.candles) return <TimeSeriesPanel body={view.timeseries} title={title} panelKey={panelKey} />
   if (view.stats?.kind === 'stat') return <StatPanel body={view.stats} />
   const part = laterPart(view)
   return part && <Later key={part[0]} kind={part[0]} body={part[1]} title={title} panelKey={panelKey} />

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useMemo, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { Cell, TableBody, TableColumn as Column } from '../api/panelview'
 import { t } from '../ui/i18n'
 import { absent } from './absent'
@@ -26,17 +26,18 @@ function Gauge({ cell, column, palette }: { cell: Cell; column: Column; palette:
 
 function content(cell: Cell, column: Column, palette: Palette): JSX.Element | string {
   const text = cell.t ?? (absent(cell.v) ? '' : String(cell.v))
-  if (cell.s) return <span class="cell-spark"><Spark x={cell.s.map((_, i) => i)} values={cell.s} colour={palette.line(cell.c ?? 'series-1')} /></span>
+  if (cell.s) return <span class="cell-spark"><Spark x={cell.s.map((_, i) => i)} values={cell.s} colour={palette.line(cell.c ?? 'series-1')} />{cell.t}</span>
   if (cell.g !== undefined) return <Gauge cell={cell} column={column} palette={palette} />
   if (column.cell === 'image' && isSafe(text) && text) return <img class="cell-image" src={text} alt={column.name} loading="lazy" />
   if (column.cell === 'json') return <code>{text}</code>
   return text
 }
 
-function TableCell({ cell, column }: { cell: Cell | undefined; column: Column }): JSX.Element {
+function TableCell({ cell, column, onOpen }: { cell: Cell | undefined; column: Column; onOpen?: () => void }): JSX.Element {
   const palette = usePanels().palette.value
   const align = column.align === 'left' ? undefined : column.align
   if (!cell) return <td class={align} />
+  if (cell.n !== undefined) return <td class={align}><button type="button" class="th-sort" onClick={onOpen}>{t('table.nested', Number(cell.v))} <span aria-hidden="true">▸</span></button></td>
   const style = cell.b ? { background: palette.fill(cell.b), color: palette.on(cell.b) } : cell.c && cell.g === undefined ? { color: palette.text(cell.c) } : {}
   const shown = content(cell, column, palette)
   return (
@@ -77,7 +78,7 @@ function Footer({ body }: { body: TableBody }): JSX.Element | null {
 }
 
 /** Rows and columns; from 200 rows on only those in sight are in the document. */
-export function TablePanel({ body, title }: { body: TableBody; title: string }): JSX.Element {
+function Rows({ body, title, onOpen }: { body: TableBody; title: string; onOpen?: (row: Cell[], column: number) => void }): JSX.Element {
   const scroller = useRef<HTMLDivElement>(null)
   const size = useSize(scroller)
   const [sort, setSort] = useState<TableSort>(body.sort ?? null)
@@ -100,7 +101,7 @@ export function TablePanel({ body, title }: { body: TableBody; title: string }):
           <tbody>
             {slice.before > 0 && <tr class="gap" aria-hidden="true"><td colSpan={body.columns.length} style={{ height: `${slice.before}px` }} /></tr>}
             {shown.slice(slice.first, slice.end).map((row, i) => (
-              <tr key={slice.first + i} aria-rowindex={slice.before || slice.after ? slice.first + i + 2 : undefined}>{body.columns.map((column, place) => <TableCell key={place} cell={row[place]} column={column} />)}</tr>
+              <tr key={slice.first + i} aria-rowindex={slice.before || slice.after ? slice.first + i + 2 : undefined}>{body.columns.map((column, place) => <TableCell key={place} cell={row[place]} column={column} onOpen={() => onOpen?.(row, place)} />)}</tr>
             ))}
             {slice.after > 0 && <tr class="gap" aria-hidden="true"><td colSpan={body.columns.length} style={{ height: `${slice.after}px` }} /></tr>}
           </tbody>
@@ -114,6 +115,26 @@ export function TablePanel({ body, title }: { body: TableBody; title: string }):
         </footer>
       )}
     </div>
+  )
+}
+
+/** A table, or over it the nested table that one of its cells opened. */
+export function TablePanel({ body, title }: { body: TableBody; title: string }): JSX.Element {
+  const [opened, setOpened] = useState<{ name: string; column: number } | null>(null)
+  const back = useRef<HTMLButtonElement>(null)
+  const opener = useRef<HTMLElement | null>(null)
+  useLayoutEffect(() => { (back.current ?? opener.current)?.focus() }, [opened])
+  if (!body.nested) return <Rows body={body} title={title} />
+  // A refresh may move a group and change its figures; what it is grouped by stays.
+  const nameOf = (row: Cell[]) => row.filter((_, i) => i === 0 || !(row[i]!.n !== undefined || body.columns[i]!.name.endsWith(')'))).map((cell) => cell.t).join(' · ')
+  const nested = opened && body.nested[body.rows.find((row) => nameOf(row) === opened.name)?.[opened.column]?.n ?? -1]
+  const open = (row: Cell[], column: number) => { opener.current = document.activeElement as HTMLElement; setOpened({ name: nameOf(row), column }) }
+  return (
+    <>
+      <div class="table-panel" style={nested ? { display: 'none' } : {}}><Rows body={body} title={title} onOpen={open} /></div>
+      {nested && <p class="row"><button type="button" class="btn ghost small" ref={back} onClick={() => setOpened(null)}>{t('table.allGroups')}</button><span class="clip">{opened.name}</span></p>}
+      {nested && <Rows body={nested} title={opened.name} />}
+    </>
   )
 }
 

@@ -44,11 +44,13 @@ export class TimeSeriesChart {
     this.#state = state
     this.#data = dataOf(state)
     this.#hot = -1
-    this.#plot = new uPlot(chartOptions(state, size, {
+    const options = chartOptions(state, size, {
       select: (from, to) => this.#select(from, to),
       zoomOut: () => this.#host.environment.zoomOut(),
       cursor: (u) => this.#moved(u),
-    }), this.#data, this.#host.element)
+    })
+    state.variant?.adapt(options, state)
+    this.#plot = new uPlot(options, this.#data, this.#host.element)
     listenToTouch(this.#plot, (from, to) => this.#select(from, to))
   }
 
@@ -129,7 +131,7 @@ export class TimeSeriesChart {
     const near = state.annotations.filter((one) => Math.abs(one.time - at) < span / 150)
     if (!found.rows.length && !near.length) return null
     return {
-      key: this.#host.key, title: momentText(at, state.body.range, state.zone), total: found.total, x, y, pinned: this.#pinned,
+      key: this.#host.key, title: state.variant?.xText?.(at) ?? momentText(at, state.body.range, state.zone), total: found.total, x, y, pinned: this.#pinned,
       rows: found.rows.map(({ series, value, nearest }) => ({
         name: series.name, text: formatValue(value, series.unit, { zone: state.zone, now: Date.now() }), colour: state.palette.line(series.colour),
         dash: series.dash ?? state.dashes?.[state.body.series.indexOf(series) % state.dashes.length] ?? null, strong: nearest && found.rows.length > 1,

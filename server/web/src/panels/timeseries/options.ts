@@ -11,6 +11,9 @@ import { fillOf, strokeOf } from './paint'
 import { axisRange, axisSteps } from './scales'
 import { drawnValues, xValues } from './stacking'
 
+/** How another kind of panel differs from lines over time. */
+export type Variant = { adapt(options: uPlot.Options, state: ChartState): void; /** Where x is no time */ xText?: (at: number) => string; key: unknown }
+
 /** What the chart's callbacks read anew at each drawing. */
 export type ChartState = {
   body: TimeSeriesBody
@@ -23,6 +26,7 @@ export type ChartState = {
   off: ReadonlySet<string>
   /** Axis text, px */
   fontSize: number
+  variant?: Variant | undefined
 }
 
 export type ChartEvents = {
@@ -105,7 +109,7 @@ function isPower(value: number, axis: Axis): boolean {
   return value === 0 || Math.abs(power - Math.round(power)) < 1e-9
 }
 
-function valueAxis(axis: Axis, state: ChartState): uPlot.Axis {
+export function valueAxis(axis: Axis, state: ChartState): uPlot.Axis {
   const font = `${state.fontSize}px ${state.palette.token('font-ui')}`
   const stroke = () => state.palette.token('axis-text')
   const linear = axis.scale.kind === 'linear'
@@ -119,7 +123,7 @@ function valueAxis(axis: Axis, state: ChartState): uPlot.Axis {
   }
 }
 
-function scaleOf(axis: Axis, state: ChartState): uPlot.Scale {
+export function scaleOf(axis: Axis, state: ChartState): uPlot.Scale {
   const fromZero = () => state.body.series.some((series, i) => series.axis === axis.id && isShown(state, i) && (series.draw === 'bars' || (series.stack && series.fill > 0)))
   return {
     range: (_u, min, max) => axisRange(axis, min, max, { fromZero: fromZero() }),
@@ -144,7 +148,7 @@ function bandsOf(state: ChartState): uPlot.Band[] {
 export function signature(state: ChartState): string {
   const { body, palette, dashes, fontSize, zone } = state
   const series = body.series.map((one) => ({ ...one, values: 0, legend: 0, legendNumbers: 0, links: 0 }))
-  return JSON.stringify([series, body.axes, (body.thresholds ?? []).length > 0, [...state.off], palette.token('surface'), dashes?.length ?? 0, fontSize, zone])
+  return JSON.stringify([series, body.axes, (body.thresholds ?? []).length > 0, [...state.off], palette.token('surface'), dashes?.length ?? 0, fontSize, zone, state.variant?.key])
 }
 
 export function dataOf(state: ChartState): uPlot.AlignedData {

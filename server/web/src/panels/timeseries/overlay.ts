@@ -8,7 +8,7 @@ import { formatValue } from '../units'
 type Body = TimeSeriesBody
 export type OverlayContext = { body: Body; annotations: Annotation[]; palette: Palette; font: string }
 
-function clipped(u: uPlot, draw: (context: CanvasRenderingContext2D) => void) {
+export function clipped(u: uPlot, draw: (context: CanvasRenderingContext2D) => void) {
   const { ctx, bbox } = u
   ctx.save()
   ctx.beginPath()

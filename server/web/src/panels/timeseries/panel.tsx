@@ -10,9 +10,10 @@ import { Legend, useShownSeries, type LegendItem } from '../legend'
 import { useSize } from '../size'
 import { TimeSeriesChart } from './chart'
 import { chartKey, type Place } from './keys'
+import type { Variant } from './options'
 import { chartSummary } from './summary'
 
-type Props = { body: TimeSeriesBody; title: string; panelKey: string }
+type Props = { body: TimeSeriesBody; title: string; panelKey: string; variant?: Variant }
 
 const besideFrom = 560
 const legendFrom = 100
@@ -29,7 +30,7 @@ function legendItems(body: TimeSeriesBody, off: ReadonlySet<string>, environment
 const fontSize = () => (parseFloat(getComputedStyle(document.documentElement).fontSize) || 16) * 11 / 16
 
 /** Keeps one chart in the element in step with what it has to show. */
-function useChart(body: TimeSeriesBody, panelKey: string, off: ReadonlySet<string>) {
+function useChart(body: TimeSeriesBody, panelKey: string, off: ReadonlySet<string>, variant?: Variant) {
   const environment = usePanels()
   const host = useRef<HTMLDivElement>(null)
   const chart = useRef<TimeSeriesChart | null>(null)
@@ -39,7 +40,7 @@ function useChart(body: TimeSeriesBody, panelKey: string, off: ReadonlySet<strin
     if (!host.current || !size || size.width < 40 || size.height < 30) return
     chart.current ??= new TimeSeriesChart({ element: host.current, key: panelKey, environment })
     const id = Number(panelKey.split('-')[0])
-    chart.current.update({ body, annotations: annotations.filter((one) => !one.panels || one.panels.includes(id)), palette, dashes, zone, off, fontSize: fontSize() }, size)
+    chart.current.update({ body, annotations: annotations.filter((one) => !one.panels || one.panels.includes(id)), palette, dashes, zone, off, variant, fontSize: fontSize() }, size)
   }, [body, size, palette, dashes, zone, annotations, off])
   useEffect(() => () => { chart.current?.destroy(); chart.current = null }, [])
   useSignalEffect(() => {
@@ -51,7 +52,7 @@ function useChart(body: TimeSeriesBody, panelKey: string, off: ReadonlySet<strin
   return { host, chart, size }
 }
 
-function useKeyboard(chart: { current: TimeSeriesChart | null }, body: TimeSeriesBody, environment: PanelEnvironment, panelKey: string) {
+function useKeyboard(chart: { current: TimeSeriesChart | null }, body: TimeSeriesBody, environment: PanelEnvironment, panelKey: string, variant?: Variant) {
   const place = useRef<Place | null>(null)
   const speaking = useRef(0)
   return (event: KeyboardEvent) => {
@@ -66,7 +67,7 @@ function useKeyboard(chart: { current: TimeSeriesChart | null }, body: TimeSerie
       place.current = place.current ? key.place : start
       const found = one.place(place.current.index, place.current.series)
       clearTimeout(speaking.current)
-      if (found) speaking.current = window.setTimeout(() => announce(t('chart.spoken', found.name, dateTimeText(found.at, environment.zone.peek()), found.text)), 150)
+      if (found) speaking.current = window.setTimeout(() => announce(t('chart.spoken', found.name, variant?.xText?.(found.at) ?? dateTimeText(found.at, environment.zone.peek()), found.text)), 150)
     } else if (key.kind === 'pin') one.pin(!one.pinned)
     else if (key.kind === 'zoom') { if (key.direction > 0) environment.zoomIn(environment.hover.peek()?.at ?? (body.range.from + body.range.to) / 2); else environment.zoomOut() } else {
       place.current = null
@@ -78,17 +79,17 @@ function useKeyboard(chart: { current: TimeSeriesChart | null }, body: TimeSerie
 }
 
 /** Lines, bars and points over time, with their legend. */
-export function TimeSeriesPanel({ body, title, panelKey }: Props): JSX.Element {
+export function TimeSeriesPanel({ body, title, panelKey, variant }: Props): JSX.Element {
   const environment = usePanels()
   const { off, ...choice } = useShownSeries(body.series)
   const outer = useRef<HTMLDivElement>(null)
   const space = useSize(outer)
   const summaryId = useId()
-  const { host, chart } = useChart(body, panelKey, off)
-  const onKeyDown = useKeyboard(chart, body, environment, panelKey)
+  const { host, chart } = useChart(body, panelKey, off, variant)
+  const onKeyDown = useKeyboard(chart, body, environment, panelKey, variant)
   const [palette, dashes, zone] = [environment.palette.value, environment.dashes.value, environment.zone.value]
   const items = useMemo(() => legendItems(body, off, environment), [body, off, palette, dashes])
-  const summary = useMemo(() => chartSummary(body, zone), [body, zone])
+  const summary = useMemo(() => chartSummary(body, zone, variant?.xText), [body, zone])
   const beside = body.legend.placement === 'right' && (space?.width ?? 0) >= besideFrom
   const short = (space?.height ?? shortBelow) < shortBelow
   const withLegend = body.legend.shown && (space?.height ?? legendFrom) >= legendFrom

@@ -20,9 +20,9 @@ function oneSeries(series: TimeSeriesBody['series'][number]): string {
 }
 
 /** How many series, from when to when, and for the first of them the last, least and greatest value. */
-export function chartSummary(body: TimeSeriesBody, zone: string): string {
+export function chartSummary(body: TimeSeriesBody, zone: string, xText = (at: number) => dateTimeText(at, zone, 'minute')): string {
   const shown = body.series.filter((series) => !series.hidden?.viz)
-  const head = t('chart.summary', shown.length, dateTimeText(body.range.from, zone, 'minute'), dateTimeText(body.range.to, zone, 'minute'))
+  const head = t('chart.summary', shown.length, xText(body.range.from), xText(body.range.to))
   const rest = shown.length > told ? [t('chart.summaryMore', shown.length - told)] : []
   return [head, ...shown.slice(0, told).map(oneSeries), ...rest].join(' ')
 }

@@ -1,0 +1,99 @@
+#include "base/utf8.h"
+#include "frames/fieldnames.h"
+#include "frames/places.h"
+#include "frames/transformcontext.h"
+
+#include <cmath>
+#include <numbers>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+constexpr double radiansPerDegree = std::numbers::pi / 180;
+constexpr double earthRadiusMetres = 6'371'008.8;
+
+/// What @p read says of each of @p places that is there.
+template<class Places, class Read>
+Field fieldOfPlaces(std::string name, const Places &places, Read read)
+{
+    std::vector<Reduced> values(places.size());
+    for (std::size_t row = 0; row < places.size(); ++row) {
+        if (places[row])
+            values[row] = std::invoke(read, *places[row]);
+    }
+    return plainField(std::move(name), columnOf(values));
+}
+
+/// The way along a great circle.
+struct GeoLeg
+{
+    double heading; // degrees from north
+    double metres;
+};
+
+GeoLeg legBetween(const GeoPoint &from, const GeoPoint &to)
+{
+    const double a = from.latitude * radiansPerDegree;
+    const double b = to.latitude * radiansPerDegree;
+    const double apart = (to.longitude - from.longitude) * radiansPerDegree;
+    const double east = std::cos(b) * std::sin(apart);
+    const double north = std::cos(a) * std::sin(b) - std::sin(a) * std::cos(b) * std::cos(apart);
+    const double up = std::sin(a) * std::sin(b) + std::cos(a) * std::cos(b) * std::cos(apart);
+    return {std::fmod(std::atan2(east, north) / radiansPerDegree + 360, 360), std::atan2(std::hypot(east, north), up) * earthRadiusMetres};
+}
+
+std::vector<std::optional<GeoLeg>> legsToNext(const GeoPoints &points)
+{
+    std::vector<std::optional<GeoLeg>> legs(points.size());
+    for (std::size_t row = 0; row + 1 < points.size(); ++row) {
+        if (points[row] && points[row + 1])
+            legs[row] = legBetween(*points[row], *points[row + 1]);
+    }
+    return legs;
+}
+
+} // namespace
+
+Result<Frames> fieldLookup(Frames frames, const TransformContext &context)
+{
+    for (Frame &frame : frames) {
+        const auto key = fieldNamed(frame, fieldDisplayNames(frame), context.text("lookupField"));
+        if (!key)
+            continue;
+        const auto found = lookUpPlaces(context.text("gazetteer"), frame.fields[*key].values);
+        if (!found)
+            return tl::unexpected(found.error());
+        frame.fields.insert(frame.fields.begin() + static_cast<std::ptrdiff_t>(*key) + 1,
+                            {fieldOfPlaces("id", *found, &GazetteerEntry::code), fieldOfPlaces("name", *found, &GazetteerEntry::name),
+                             fieldOfPlaces("lng", *found, [](const GazetteerEntry &entry) { return entry.point.longitude; }),
+                             fieldOfPlaces("lat", *found, [](const GazetteerEntry &entry) { return entry.point.latitude; })});
+    }
+    return frames;
+}
+
+Result<Frames> spatial(Frames frames, const TransformContext &context)
+{
+    const std::string action = context.text("action", "prepare");
+    const JsonValue calculate = context.options["calculate"];
+    const std::string work = action == "calculate" ? std::string(calculate["calc"].string("heading")) : action;
+    if (work != "prepare" && work != "heading" && work != "distance")
+        return fail(ErrorCode::InvalidInput, u"%1 is not possible, only prepare, heading and distance are"_s.arg(fromUtf8(work)));
+    for (Frame &frame : frames) {
+        const auto points = locateRows(frame, context.options["source"]);
+        if (!points)
+            return tl::unexpected(points.error());
+        if (work == "prepare") {
+            std::erase_if(frame.fields, [](const Field &field) { return field.name == "longitude" || field.name == "latitude"; });
+            frame.fields.push_back(fieldOfPlaces("longitude", *points, &GeoPoint::longitude));
+            frame.fields.push_back(fieldOfPlaces("latitude", *points, &GeoPoint::latitude));
+        } else {
+            frame.fields.push_back(fieldOfPlaces(std::string(calculate["field"].string(work)), legsToNext(*points),
+                                                 work == "heading" ? &GeoLeg::heading : &GeoLeg::metres));
+        }
+    }
+    return frames;
+}
+
+} // namespace mdash

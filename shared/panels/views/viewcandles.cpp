@@ -1,0 +1,156 @@
+#include "base/asciitext.h"
+#include "panels/fields/viewcolours.h"
+#include "panels/fields/viewjoin.h"
+#include "panels/views/viewbuilders.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace mdash {
+namespace {
+
+constexpr int pixelsPerCandle = 3;
+
+/// Takes the series that `options.fields` names out of @p all; else one with a usual name, the first of which is that of the option.
+std::optional<view::Series> takeCandlePart(std::vector<view::Series> &all, const ViewInput &input,
+                                           std::initializer_list<std::string_view> usual)
+{
+    const std::string asked = input.context.replaced(input.options()["fields"][*usual.begin()].string());
+    const auto found = std::ranges::find_if(all, [&](const view::Series &series) {
+        return asked.empty() ? std::ranges::count(usual, lowered(series.name)) > 0 : series.name == asked;
+    });
+    if (found == all.end())
+        return std::nullopt;
+    view::Series taken = std::move(*found);
+    all.erase(found);
+    return taken;
+}
+
+template<class Value>
+view::Series derivedPrice(view::Series like, std::string name, Value value)
+{
+    like.name = std::move(name);
+    like.hidden.legend = true;
+    for (std::size_t row = 0; row < like.values.size(); ++row)
+        like.values[row] = value(row);
+    return like;
+}
+
+/// Open, high, low and close, taken out of @p all or made of each other; none if there is no price.
+std::vector<view::Series> takePrices(std::vector<view::Series> &all, const ViewInput &input)
+{
+    auto open = takeCandlePart(all, input, {"open", "o"});
+    auto high = takeCandlePart(all, input, {"high", "h", "max"});
+    auto low = takeCandlePart(all, input, {"low", "l", "min"});
+    auto close = takeCandlePart(all, input, {"close", "c"});
+    if (!open && !close) {
+        if (all.empty())
+            return {};
+        open = std::move(all.front());
+        all.erase(all.begin());
+    }
+    if (!close)
+        close = derivedPrice(*open, "Next open", [&](std::size_t row) { return open->values[std::min(row + 1, open->values.size() - 1)]; });
+    if (!open)
+        open = derivedPrice(*close, "Previous close", [&](std::size_t row) { return close->values[row > 0 ? row - 1 : 0]; });
+    if (!high)
+        high = derivedPrice(*open, "High", [&](std::size_t row) { return std::fmax(open->values[row], close->values[row]); });
+    if (!low)
+        low = derivedPrice(*open, "Low", [&](std::size_t row) { return std::fmin(open->values[row], close->values[row]); });
+    high->axis = low->axis = close->axis = open->axis;
+    return {*std::move(open), *std::move(high), *std::move(low), *std::move(close)};
+}
+
+/// What series number @p part has for a period that had @p before and goes on with @p next.
+double candleExtended(const view::Candles &candles, std::size_t part, double before, double next)
+{
+    if (std::isnan(before) || std::isnan(next))
+        return std::isnan(before) ? next : before;
+    if (part == candles.high || part == candles.low)
+        return part == candles.high ? std::max(before, next) : std::min(before, next);
+    return part == candles.volume ? before + next : part == candles.open ? before : next;
+}
+
+void mergeCandles(std::size_t most, const view::Candles &candles, view::TimeSeriesBody &body, PanelView &view)
+{
+    const std::vector<std::int64_t> times = expandedTimes(body.x);
+    const std::size_t group = (times.size() + most - 1) / most;
+    if (group < 2)
+        return;
+    std::vector<std::int64_t> starts;
+    for (std::size_t row = 0; row < times.size(); row += group)
+        starts.push_back(times[row]);
+    for (std::size_t part = 0; part < body.series.size(); ++part) {
+        view::Numbers merged(starts.size(), std::nan(""));
+        for (std::size_t row = 0; row < times.size(); ++row)
+            merged[row / group] = candleExtended(candles, part, merged[row / group], body.series[part].values[row]);
+        body.series[part].values = std::move(merged);
+    }
+    body.x = compactTimes(std::move(starts));
+    view.notices.push_back({"info", "Each candle stands for " + std::to_string(group) + " rows."});
+}
+
+/// Beside candles the volume keeps to the lowest quarter.
+void addVolumeAxis(view::Series &volume, bool isAlone, std::vector<view::Axis> &axes)
+{
+    view::Axis &axis = axes.emplace_back();
+    axis.id = volume.axis = "volume";
+    axis.unit = volume.unit;
+    axis.side = isAlone ? "left" : "hidden";
+    axis.grid = isAlone;
+    axis.min = 0;
+    for (const double value : volume.values)
+        axis.max = std::fmax(axis.max.value_or(0), value * (isAlone ? 1.1 : 4));
+    volume.draw = "bars";
+}
+
+} // namespace
+
+void buildCandlestick(const ViewInput &input, PanelView &view)
+{
+    ViewContext unreduced = input.context;
+    unreduced.inspect = true;
+    PanelView lines = view;
+    buildTimeSeries({input.panel, input.frames, unreduced}, lines);
+    auto *body = std::get_if<view::TimeSeriesBody>(&lines.body);
+    std::vector<view::Series> others = body ? std::move(body->series) : std::vector<view::Series>();
+    auto volume = takeCandlePart(others, input, {"volume", "vol", "v"});
+    std::vector<view::Series> prices = takePrices(others, input);
+    if (!body || prices.empty())
+        return showUnfitAsTable(input, "Candles need a time and a price", view);
+
+    const JsonValue options = input.options();
+    const bool onlyVolume = volume && options["mode"].string() == "volume";
+    view::Candles candles{0,
+                          1,
+                          2,
+                          3,
+                          std::nullopt,
+                          onlyVolume ? "none" : oneOf(options["candleStyle"].string(), {"ohlcbars"}, "candles"),
+                          colourNamed(options["colors"]["up"].string("green")),
+                          colourNamed(options["colors"]["down"].string("red")),
+                          options["colorStrategy"].string() == "close-close"};
+    body->series = std::move(prices);
+    for (view::Series &price : body->series)
+        price.hidden.viz = onlyVolume;
+    if (volume && options["mode"].string() != "candles") {
+        candles.volume = body->series.size();
+        body->series.push_back(*std::move(volume));
+    }
+    if (options["includeAllFields"].boolean())
+        std::ranges::move(others, std::back_inserter(body->series));
+    if (!input.context.inspect)
+        mergeCandles(static_cast<std::size_t>(std::max(input.context.width / pixelsPerCandle, 1)), candles, *body, lines);
+    if (candles.volume)
+        addVolumeAxis(body->series[*candles.volume], onlyVolume, body->axes);
+    std::erase_if(body->axes, [&](const view::Axis &axis) {
+        return std::ranges::none_of(body->series, [&](const view::Series &series) { return series.axis == axis.id && !series.hidden.viz; });
+    });
+    if (body->tooltip.mode == "single")
+        body->tooltip.mode = "multi";
+    body->candles = std::move(candles);
+    lines.count = body->series.size();
+    view = std::move(lines);
+}
+
+} // namespace mdash

@@ -1,0 +1,228 @@
+#include "panels/fields/fieldoptionsread.h"
+#include "panels/fields/viewcolours.h"
+#include "panels/fields/viewmacros.h"
+#include "panels/views/datarows.h"
+#include "panels/views/viewbuilders.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t mostCanvasParts = 2'000; // elements, and connections
+
+double canvasNumber(const JsonValue &json, double usual = 0)
+{
+    return std::clamp(json.number(usual), -1e5, 1e5);
+}
+
+/// What something covers in one direction.
+struct CanvasSpan
+{
+    view::CanvasLength from{0, 0};
+    view::CanvasLength to{0, 1};
+
+    [[nodiscard]] view::CanvasLength at(double ratio, double pixels = 0) const
+    {
+        return {std::clamp(std::lerp(from.pixels, to.pixels, ratio) + pixels, -1e6, 1e6),
+                std::clamp(std::lerp(from.share, to.share, ratio), -1e3, 1e3)};
+    }
+
+    /// The span of an element within this one, from its distances to both ends, its length, and what it is bound to.
+    [[nodiscard]] CanvasSpan inner(std::string_view constraint, double before, double behind, double length) const
+    {
+        if (constraint == "right" || constraint == "bottom")
+            return {at(1, -behind - length), at(1, -behind)};
+        if (constraint == "leftright" || constraint == "topbottom")
+            return {at(0, before), at(1, -behind)};
+        if (constraint == "center")
+            return {at(0.5, -before - length / 2), at(0.5, -before + length / 2)};
+        if (constraint == "scale")
+            return {at(before / 100), at(1 - behind / 100)};
+        return {at(0, before), at(0, before + length)};
+    }
+};
+
+struct CanvasBox
+{
+    CanvasSpan x, y;
+
+    /// Ends of connections count from the centre, -1…1, and upwards.
+    [[nodiscard]] view::CanvasPoint anchor(const JsonValue &json) const
+    {
+        return {x.at((1 + canvasNumber(json["x"])) / 2), y.at((1 - canvasNumber(json["y"])) / 2)};
+    }
+};
+
+class CanvasBuilder
+{
+public:
+    explicit CanvasBuilder(const ViewInput &input) : m_input(input), m_rows(input.context) {}
+
+    void build(const JsonValue &root, PanelView &view)
+    {
+        m_body.background = colourOf(root["background"]["color"], "transparent");
+        notePicture(root);
+        addElements(root, {});
+        if (m_body.elements.empty())
+            return showUnfitAsTable(m_input, "The canvas has no elements", view);
+        for (std::size_t i = 0; i < std::min(m_connections.size(), mostCanvasParts); ++i)
+            addConnection(m_connections[i].first, m_connections[i].second);
+        noteCut(mostCanvasParts, m_count, "elements", view);
+        noteCut(mostCanvasParts, m_connections.size(), "connections", view);
+        if (m_isSimplified)
+            view.notices.push_back(
+                {"info", "Icons and figures are drawn as plain shapes, pictures are not loaded, and buttons call nothing."});
+        m_body.data = m_rows.take();
+        for (std::size_t i = 0; i < m_links.size(); ++i)
+            m_body.data.rows[i].at(0).links = std::move(m_links[i]);
+        view.count = m_body.elements.size();
+        view.body = std::move(m_body);
+    }
+
+private:
+    /// The last value of the field that a dimension names.
+    std::optional<RowMacros> sourceOf(const JsonValue &dimension) const
+    {
+        const std::string name = m_input.context.replaced(dimension["field"].string());
+        if (name.empty() || dimension["mode"].string() == "fixed")
+            return std::nullopt;
+        for (const PanelFrame &frame : m_input.frames) {
+            const PanelField *field = frame.named(name);
+            if (!field || frame.rows() == 0)
+                continue;
+            std::size_t row = frame.rows() - 1;
+            while (row > 0 && field->field.values.isNull(row))
+                --row;
+            return RowMacros{frame, *field, row, std::nullopt};
+        }
+        return std::nullopt;
+    }
+
+    view::Colour colourOf(const JsonValue &dimension, const view::Colour &usual)
+    {
+        if (const auto source = sourceOf(dimension))
+            return m_rows.show(source->field, *source->row).colour;
+        return dimension["fixed"].string().empty() ? usual : colourNamed(dimension["fixed"].string());
+    }
+
+    void notePicture(const JsonValue &json) { m_isSimplified = m_isSimplified || !json["background"]["image"]["fixed"].string().empty(); }
+
+    void addElements(const JsonValue &parent, const CanvasBox &around)
+    {
+        for (const JsonValue &json : parent["elements"].elements()) {
+            if (++m_count > mostCanvasParts)
+                continue;
+            const auto placed = [&](std::string_view name, double usual = 0) { return canvasNumber(json["placement"][name], usual); };
+            const CanvasBox box{
+                around.x.inner(json["constraint"]["horizontal"].string(), placed("left"), placed("right"), placed("width", 100)),
+                around.y.inner(json["constraint"]["vertical"].string(), placed("top"), placed("bottom"), placed("height", 100))};
+            view::CanvasElement element = looksOf(json);
+            element.from = {box.x.from, box.y.from};
+            element.to = {box.x.to, box.y.to};
+            element.rotation = placed("rotation");
+            element.text = describe(json);
+            m_body.elements.push_back(std::move(element));
+            m_boxes.emplace(json["name"].string(), box);
+            for (const JsonValue &connection : json["connections"].elements())
+                m_connections.emplace_back(connection, box);
+            addElements(json, box);
+        }
+    }
+
+    view::CanvasElement looksOf(const JsonValue &json)
+    {
+        const JsonValue config = json["config"];
+        const std::string_view type = json["type"].string();
+        view::CanvasElement element;
+        element.shape = oneOf(type, {"rectangle", "ellipse", "triangle", "parallelogram", "cloud", "server"}, "");
+        const bool isFigure =
+            element.shape.empty() && oneOf(type, {"text", "text-box", "metric-value", "frame", "group", "button"}, "").empty();
+        if (element.shape.empty())
+            element.shape = isFigure ? "ellipse" : "rectangle";
+        m_isSimplified = m_isSimplified || isFigure || type == "button";
+        notePicture(json);
+        element.background = colourOf(json["background"]["color"], "transparent");
+        for (const std::string_view own : {"backgroundColor", "fill", "statusColor"})
+            element.background = colourOf(config[own], element.background);
+        element.border = colourOf(json["border"]["color"], "text");
+        element.borderWidth = std::clamp(json["border"]["width"].number(), 0.0, 100.0);
+        if (element.borderWidth == 0 && (isFigure || type == "server" || type == "button")) {
+            element.border = "text";
+            element.borderWidth = 1;
+        }
+        element.radius = std::max(canvasNumber(json["border"]["radius"]), 0.0);
+        element.colour = colourOf(config["color"], "");
+        element.size = std::clamp(config["size"].number(element.size), 1.0, 500.0);
+        element.align = oneOf(config["align"].string(), {"left", "right"}, "center");
+        element.valign = oneOf(config["valign"].string(), {"top", "bottom"}, "middle");
+        return element;
+    }
+
+    /// Adds the element's row to the table, with the value that it shows in words or by a colour; gives its text.
+    std::string describe(const JsonValue &json)
+    {
+        const JsonValue config = json["config"];
+        const auto source = sourceOf(config["text"]);
+        std::string text =
+            source ? m_rows.show(source->field, *source->row).joined() : m_input.context.replaced(config["text"]["fixed"].string());
+        if (text.empty() && !config["text"]["field"].string().empty() && config["text"]["mode"].string() != "fixed")
+            text = m_input.panel.fieldConfig["defaults"]["noValue"].string("No data");
+        m_rows.addRow();
+        m_rows.setText("Name", std::string(json["name"].string(json["type"].string())));
+        m_rows.setText("Value", text);
+        for (const JsonValue &dimension : {json["background"]["color"], config["statusColor"], config["fill"], config["text"]}) {
+            if (const auto shown = sourceOf(dimension))
+                m_rows.setValue("Value", shown->frame, shown->field, *shown->row);
+        }
+        const PanelFrame noFrame;
+        PanelField linked = source ? source->field : PanelField();
+        setFieldOption(linked.options, "links", json["links"]);
+        m_links.push_back(
+            linksFor({source ? source->frame : noFrame, linked, source ? source->row : std::nullopt, std::nullopt}, m_input.context));
+        return text;
+    }
+
+    void addConnection(const JsonValue &json, const CanvasBox &source)
+    {
+        const std::string_view name = json["targetName"].string();
+        const auto target = m_boxes.find(name);
+        if (!name.empty() && target == m_boxes.end())
+            return;
+        const view::CanvasPoint from = source.anchor(json["source"]);
+        const view::CanvasPoint to = (name.empty() ? CanvasBox() : target->second).anchor(json["target"]);
+        view::CanvasConnection &connection = m_body.connections.emplace_back();
+        connection.points.push_back(from);
+        for (const JsonValue &vertex : json["vertices"].elements())
+            connection.points.push_back(
+                {CanvasSpan{from.x, to.x}.at(canvasNumber(vertex["x"])), CanvasSpan{from.y, to.y}.at(canvasNumber(vertex["y"]))});
+        connection.points.push_back(to);
+        connection.colour = colourOf(json["color"], "text");
+        const JsonValue size = json["size"];
+        const auto sized = sourceOf(size);
+        const double width = sized ? std::lerp(size["min"].number(1), size["max"].number(10), m_rows.show(sized->field, *sized->row).ratio)
+                                   : size["fixed"].number(2);
+        connection.width = std::fmin(std::fmax(width, 1), 50);
+        connection.dashed = json["lineStyle"]["style"].string(json["lineStyle"].string("solid")) != "solid";
+        connection.direction = oneOf(json["direction"].string(json["direction"]["fixed"].string()), {"reverse", "both", "none"}, "forward");
+    }
+
+    const ViewInput &m_input;
+    DataRows m_rows;
+    view::CanvasBody m_body;
+    std::vector<view::Links> m_links; // of each element
+    std::map<std::string_view, CanvasBox> m_boxes;
+    std::vector<std::pair<JsonValue, CanvasBox>> m_connections; // with the box they start at
+    std::size_t m_count = 0;
+    bool m_isSimplified = false;
+};
+
+} // namespace
+
+void buildCanvas(const ViewInput &input, PanelView &view)
+{
+    CanvasBuilder(input).build(input.options()["root"], view);
+}
+
+} // namespace mdash

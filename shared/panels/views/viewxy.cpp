@@ -1,0 +1,170 @@
+#include "frames/fieldmatcher.h"
+#include "panels/fields/viewcolours.h"
+#include "panels/views/markstyle.h"
+#include "panels/views/viewaxes.h"
+#include "panels/views/viewbuilders.h"
+#include "panels/views/viewlegend.h"
+
+#include <algorithm>
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t mostXySeries = 500;
+
+struct XySeries
+{
+    const PanelFrame *frame;
+    const PanelField *x, *y;
+    const PanelField *size, *colour; // or nullptr
+    JsonValue options;
+};
+
+/// The fields that a dimension asks for: by a matcher, or as older dashboards do by a name. Nothing if it does not ask.
+std::optional<std::vector<const PanelField *>> dimensionFields(const PanelFrame &frame, const JsonValue &dimension)
+{
+    std::vector<const PanelField *> found;
+    std::string error;
+    if (const auto matcher = FieldMatcher::read(dimension["matcher"], error)) {
+        const Frame plain = frame.plain();
+        for (std::size_t i = 0; i < frame.fields.size(); ++i) {
+            if (matcher->matches(plain, i, frame.fields[i].name))
+                found.push_back(&frame.fields[i]);
+        }
+        return found;
+    }
+    const std::string_view name = dimension.string(dimension["field"].string(dimension["matcher"]["options"].string()));
+    if (name.empty())
+        return std::nullopt;
+    if (const PanelField *field = frame.named(name))
+        found.push_back(field);
+    return found;
+}
+
+const PanelField *dimensionField(const PanelFrame &frame, const JsonValue &dimension, const PanelField *unasked)
+{
+    const auto found = dimensionFields(frame, dimension);
+    return !found ? unasked : found->empty() ? nullptr : found->front();
+}
+
+/// Where no y is named, every number that has no other part is one.
+void addXySeries(const PanelFrame &frame, const JsonValue &options, std::vector<XySeries> &all)
+{
+    const PanelField *x = dimensionField(frame, options["x"], frame.first(FieldType::Number));
+    const PanelField *size = dimensionField(frame, options["size"], dimensionField(frame, options["pointSize"], nullptr));
+    const PanelField *colour = dimensionField(frame, options["color"], dimensionField(frame, options["pointColor"], nullptr));
+    const auto asked = dimensionFields(frame, options["y"]);
+    const std::vector<JsonValue> excluded = options["exclude"].elements();
+    for (const PanelField &field : frame.fields) {
+        const bool isY = asked ? std::ranges::count(*asked, &field) > 0 : &field != size && &field != colour;
+        const bool isHidden = field.options.custom["hideFrom.viz"].boolean() ||
+                              std::ranges::any_of(excluded, [&](const JsonValue &name) { return name.string() == field.name; });
+        if (x && &field != x && field.isNumber() && isY && !isHidden)
+            all.push_back({&frame, x, &field, size, colour, options});
+    }
+}
+
+std::vector<XySeries> xySeriesIn(const ViewInput &input)
+{
+    const JsonValue options = input.options();
+    const bool isManual = options["mapping"].string(options["seriesMapping"].string()) == "manual";
+    std::vector<JsonValue> asked = options["series"].elements();
+    asked.resize(std::clamp<std::size_t>(asked.size(), 1, isManual ? mostXySeries : 1));
+    if (!isManual && !options["mapping"].exists() && options["dims"].isObject())
+        asked = {options["dims"]};
+    std::vector<XySeries> all;
+    for (const JsonValue &one : asked) {
+        const FrameMatcher matcher(one["frame"]["matcher"]);
+        for (std::size_t i = 0; i < input.frames.size(); ++i) {
+            const PanelFrame &frame = input.frames[i];
+            const auto index = static_cast<qint64>(i);
+            if (one["frame"].integer(index) == index && matcher.matches(frame.name, frame.refId, i))
+                addXySeries(frame, one, all);
+        }
+        if (all.size() > mostXySeries)
+            break;
+    }
+    return all;
+}
+
+view::MarkLayer xyLayerOf(const XySeries &series, std::size_t index, const ViewInput &input, const view::Legend &legend, AxisSet &axes)
+{
+    PanelField y = *series.y;
+    y.series = index;
+    const CustomOptions &custom = y.options.custom;
+    const ValueDisplay display(y, input.context);
+    const std::string_view show = custom["show"].string("points");
+    const JsonValue name = series.options["name"];
+    const JsonValue colour = series.options["pointColor"]["fixed"];
+    view::MarkLayer layer;
+    layer.name = input.context.replaced(name.string(name["fixed"].string()));
+    if (layer.name.empty())
+        layer.name = y.name;
+    layer.colour = colour.isString() ? colourNamed(colour.string()) : display.seriesColour();
+    layer.axis = axes.axisFor(y, display);
+    layer.shape = show == "lines" ? "none" : oneOf(custom["pointShape"].string(), {"square"}, "circle");
+    layer.fill = std::clamp(custom["fillOpacity"].number(50) / 100, 0.0, 1.0);
+    layer.line = show == "points" ? 0 : std::clamp(custom["lineWidth"].number(1), 1.0, 20.0);
+    layer.dash = dashOf(custom["lineStyle"]);
+    layer.hidden.legend = custom["hideFrom.legend"].boolean();
+    layer.hidden.tooltip = custom["hideFrom.tooltip"].boolean() || input.options()["tooltip"]["mode"].string() == "none";
+    layer.legend = legendValues(legend, y.field.values, display).texts;
+    return layer;
+}
+
+/// Gives the number of points there are, also those for which there is no room.
+std::size_t addXyMarks(const XySeries &series, bool isAlone, const ViewContext &context, view::MarkLayer &layer, DataRows &rows)
+{
+    const auto size = [&](const std::string &which, double usual) {
+        return series.options["pointSize"][which].number(series.y->options.custom["pointSize." + which].number(usual));
+    };
+    const MarkStyle style({size("fixed", 5), size("min", 5), size("max", 50)}, series.size, series.colour, context);
+    layer.key = style.key();
+    std::size_t count = 0;
+    for (std::size_t row = 0; row < series.frame->rows(); ++row) {
+        const auto x = series.x->numberAt(row);
+        const auto y = series.y->numberAt(row);
+        count += x && y ? 1 : 0;
+        if (!x || !y || rows.size() == mostMarks)
+            continue;
+        style.addMark(*x, *y, row, layer);
+        rows.addRow();
+        if (!isAlone)
+            rows.setText("Series", layer.name);
+        rows.setValue(isAlone ? series.x->name : "X", *series.frame, *series.x, row);
+        rows.setValue(isAlone ? series.y->name : "Y", *series.frame, *series.y, row);
+        for (const PanelField &field : series.frame->fields) {
+            const bool tells = &field == series.size || &field == series.colour || field.field.type() == FieldType::String;
+            if (tells && !field.options.custom["hideFrom.tooltip"].boolean())
+                rows.setValue(field.name, *series.frame, field, row);
+        }
+    }
+    return count;
+}
+
+} // namespace
+
+void buildXyChart(const ViewInput &input, PanelView &view)
+{
+    const std::vector<XySeries> all = xySeriesIn(input);
+    view::XyBody body;
+    body.legend = readLegend(input.options()["legend"]);
+    AxisSet axes;
+    DataRows rows(input.context);
+    std::size_t points = 0;
+    for (std::size_t i = 0; i < std::min(all.size(), mostXySeries); ++i) {
+        body.layers.push_back(xyLayerOf(all[i], i, input, body.legend, axes));
+        points += addXyMarks(all[i], all.size() == 1, input.context, body.layers.back(), rows);
+    }
+    if (points == 0)
+        return showUnfitAsTable(input, "An XY chart needs a number for x and one for y in the same row", view);
+    noteCut(mostXySeries, all.size(), "series", view);
+    noteCut(mostMarks, points, "points", view);
+    body.x = horizontalAxis(*all.front().x, input.context);
+    body.axes = axes.take();
+    body.data = rows.take();
+    view.count = body.layers.size();
+    view.body = std::move(body);
+}
+
+} // namespace mdash

@@ -1,0 +1,24 @@
+// Ids and English texts of XY charts, maps, node graphs, canvases and nested tables, in the notation of lupdate; see web.h.
+
+//: spoken; points, places, nodes, edges or elements
+//% "%n items. The arrow keys lead from one to the next; Alt+T shows them as a table."
+//~ one %n item. An arrow key leads to it; Alt+T shows it as a table.
+//~ other %n items. The arrow keys lead from one to the next; Alt+T shows them as a table.
+qtTrId("figure.summary");
+//: %1: title of a panel
+//% "Zoom into %1"
+qtTrId("figure.zoomIn");
+//% "Zoom out of %1"
+qtTrId("figure.zoomOut");
+//% "Reset the view of %1"
+qtTrId("figure.reset");
+//% "Colours of %1"
+qtTrId("figure.colours");
+//% "Made with Natural Earth"
+qtTrId("figure.mapCredit");
+//% "%n rows"
+//~ one %n row
+//~ other %n rows
+qtTrId("table.nested");
+//% "Back to all groups"
+qtTrId("table.allGroups");
