@@ -24,6 +24,7 @@
 #include "features/provisioning/provisioningfeature.h"
 #include "features/queryhistory/queryhistoryfeature.h"
 #include "features/shorturls/shorturlsfeature.h"
+#include "features/sourcereports/sourcereportsfeature.h"
 #include "features/stars/starsfeature.h"
 
 namespace mdash {
@@ -33,7 +34,7 @@ struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, UsersNode, SessionsNode, ContentNode, DashboardsNode, DataSourcesNode,
                QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, AlertDeliveryNode, IntegrationsNode, RehearsalNode,
                AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode,
-               FrontendNode>
+               FrontendNode, SourceReportsNode>
 {
     using PartList::PartList;
 };
@@ -46,7 +47,7 @@ struct WorkerFeatureParts final
                ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker,
                EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker,
                AlertHistoryWorker, RehearsalWorker, PanelsWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker,
-               AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, FrontendWorker>
+               AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, FrontendWorker, SourceReportsWorker>
 {
     using PartList::PartList;
 };

@@ -9,6 +9,7 @@
 #include "api/dashboardconversion.h"
 #include "api/frontendsession.h"
 #include "api/people.h"
+#include "api/sourcereports.h"
 #include "api/typescript.h"
 #include "api/viewstream.h"
 
@@ -26,6 +27,7 @@ int main(int count, char *arguments[])
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();
+    types.add<SourceHealthReport, SourceUsage>();
     types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList, DashboardConversion>();
     types.add<NotificationList, NotificationDetails, NotificationSettlement, NotificationGroupList>();

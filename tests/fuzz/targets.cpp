@@ -6,7 +6,11 @@
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/templates/alerttemplate.h"
 #include "features/live/linemetrics.h"
+#include "features/queries/answerlimits.h"
 #include "features/queries/expressions/mathparser.h"
+#include "features/queries/sql/sqlmacros.h"
+#include "features/queries/sql/sqlrows.h"
+#include "features/queries/sql/sqlstatements.h"
 #include "features/queries/testdata/csvframe.h"
 #include "features/selfmetrics/selfquery.h"
 #include "features/yaml/yamlvalue.h"
@@ -53,13 +57,25 @@ void queries(std::string_view text)
     scope.set("x", ScopeValue{.values = {"a\"b'`/\\", "c"}, .multi = true});
     scope.set("job", ScopeValue{.values = {"\"} or {"}, .trusted = false});
     using enum QueryLanguage;
-    for (const QueryLanguage language : {PromQl, LogQl, InfluxQl, Flux, Sql, Expression})
+    for (const QueryLanguage language : {PromQl, LogQl, InfluxQl, Flux, Sql, MySql, Graphite, Lucene, Expression})
         ignore = interpolateQuery(text, scope, language);
     for (const QueryLanguage language : {PromQl, LogQl})
         ignore = withLabelFilters(text, {{"env", "=~", {"a|b"}}}, language);
     ignore = groupedBy(text, {"env"});
     ignore = readLabelFilter(text);
     ignore = interpolateUrl(text, scope);
+}
+
+void sources(std::string_view text)
+{
+    for (const SqlFlavour flavour : {SqlFlavour::Postgres, SqlFlavour::MySql}) {
+        require(sqlCodeOf(text, flavour).size() == text.size());
+        ignore = expandSqlMacros(text, {flavour, {now, now}, false});
+        ignore = sqlStatementsOf(text, flavour, false);
+    }
+    ignore = parseSqlTime(text);
+    std::string cut(text);
+    closeCutAnswer(cut);
 }
 
 void expressions(std::string_view text)
@@ -154,6 +170,7 @@ struct FuzzTarget
 
 constexpr FuzzTarget targets[] = {
     {"queries", "interpolate labelfilters", queries},
+    {"sources", "interpolate timerange", sources},
     {"expressions", "querymath selfquery notificationconfig", expressions},
     {"templates", "alertoutcome", templates},
     {"lines", "linemetrics testdata", lines},

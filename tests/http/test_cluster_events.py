@@ -52,6 +52,13 @@ def test_data_sources_and_rights_hold_on_another_node_at_once(cluster):
         assert vera("GET", "/api/dashboards/uid/guarded").status_code == (200 if may_see else 403)
 
 
+def test_each_node_says_whether_it_reaches_a_data_source(cluster):
+    api = cluster.nodes[0].api()
+    api("POST", "/api/datasources", json={"name": "made", "uid": "made", "type": "testdata", "access": "proxy"}).raise_for_status()
+    told = api("GET", "/api/datasources/uid/made/health/nodes").json()["nodes"]
+    assert {each["name"]: each["status"] for each in told} == {node.name: "OK" for node in cluster.nodes}
+
+
 def test_an_event_reaches_every_node_in_time(cluster):
     def applied():
         return [metric(node, "md_events_applied_total", topic="folder") for node in cluster.nodes]

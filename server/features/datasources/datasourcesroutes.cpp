@@ -3,6 +3,7 @@
 #include "api/bodyreader.h"
 #include "features/datasources/datasourcereader.h"
 #include "features/datasources/datasourcetypes.h"
+#include "platform/http/paging.h"
 
 #include <QLoggingCategory>
 #include <QUrl>
@@ -130,18 +131,28 @@ Result<DataSource> DataSourcesRoutes::named(const Request &request, const Princi
     return request.idParam("id").and_then([&](qint64 id) { return m_sources.byId(caller.orgId, DataSourceId{id}); });
 }
 
-Result<Response> DataSourcesRoutes::list(const Request &, const Principal &caller)
+Result<Response> DataSourcesRoutes::list(const Request &request, const Principal &caller)
 {
-    return m_sources.list(caller.orgId).map([&](const std::vector<DataSource> &sources) {
-        return Response::json(jsonBody([&](JsonWriter &json) {
+    const QString words = request.query("query").value_or(QString());
+    const qint64 limit = request.queryInteger("limit", 0);
+    const Paging paging = Paging::of(request, limit > 0 ? limit : Paging::unlimited, Paging::unlimited);
+    return m_sources.list(caller.orgId).map([&](std::vector<DataSource> sources) {
+        std::erase_if(sources, [&](const DataSource &source) {
+            return !source.name.contains(words, Qt::CaseInsensitive) && !source.type.contains(words, Qt::CaseInsensitive);
+        });
+        const qint64 total = std::ssize(sources);
+        Response response = Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
-            for (const DataSource &source : sources) {
+            for (qint64 i = paging.offset(); i < std::min(total, paging.offset() + paging.perPage); ++i) {
+                const DataSource &source = sources[static_cast<std::size_t>(i)];
                 json.beginObject();
                 writeCommon(json, shownTo(caller, source), caller.orgId);
                 json.member("typeName", dataSourceTypeName(source.type)).endObject();
             }
             json.endArray();
         }));
+        response.headers.emplace_back("X-Total-Count", std::to_string(total));
+        return response;
     });
 }
 

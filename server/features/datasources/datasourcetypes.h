@@ -12,7 +12,6 @@ struct DataSourceType
 {
     QString id, name;
     QString category;
-    bool canQuery = false; // false: it can be stored, so that other people's tools work, but not asked
 };
 
 [[nodiscard]] const std::vector<DataSourceType> &dataSourceTypes();

@@ -1,7 +1,10 @@
 #include "features/panels/annotations.h"
 
 #include "base/queryinterval.h"
+#include "features/panels/eventqueries.h"
+#include "features/queries/querymodel.h"
 #include "panels/fields/viewcolours.h"
+#include "panels/queries/querytext.h"
 #include "panels/variables/interpolate.h"
 
 #include <algorithm>
@@ -62,6 +65,30 @@ AnnotationItem itemFor(const Labels &labels, const AnnotationModel &annotation)
     return item;
 }
 
+/// Lines of Loki have labels, which the formats of title and text may name.
+void appendRowsAsEvents(const Frame &frame, const AnnotationModel &annotation, const std::vector<qint64> &panels,
+                        std::vector<AnnotationItem> &items)
+{
+    const auto patternFor = [&](const Labels &labels) {
+        AnnotationItem item = itemFor(labels, annotation);
+        item.panels = panels;
+        return item;
+    };
+    if (frame.meta.customJson.find("LabeledTimeValues") == std::string::npos)
+        return appendEvents(frame, annotation.model, patternFor({}), items);
+    enum { LabelsField, TimeField, LineField };
+    for (std::size_t row = 0; row < frame.rows(); ++row) {
+        const JsonDocument written = jsonOrEmpty(frame.fields[LabelsField].values.strings()[row]);
+        Labels labels;
+        for (const auto &[name, value] : written.root().members())
+            labels.emplace(name, value.string());
+        AnnotationItem &item = items.emplace_back(patternFor(labels));
+        item.time = frame.fields[TimeField].values.times()[row];
+        if (item.text.empty())
+            item.text = frame.fields[LineField].values.strings()[row];
+    }
+}
+
 /// The stretches of one series: points that follow each other within a step belong together.
 void appendStretches(const Field &times, const Field &values, const AnnotationItem &pattern, std::vector<AnnotationItem> &items)
 {
@@ -106,25 +133,28 @@ std::vector<PlannedAnnotation> planAnnotations(const DashboardModel &dashboard, 
 {
     std::vector<PlannedAnnotation> planned;
     for (const AnnotationModel &annotation : dashboard.annotations) {
-        const std::string_view expr = annotation.model["expr"].string();
-        if (!annotation.enabled || annotation.builtIn || expr.empty())
+        if (!annotation.enabled || annotation.builtIn)
             continue;
         const auto uid = interpolateChoice(annotation.datasource.uid, scope);
         const DataSourceEntry *source = uid ? sources.find({*uid, annotation.datasource.type}) : nullptr;
-        if (!source || queryLanguageOf(source->type) != QueryLanguage::PromQl)
+        if (!source)
             continue;
-        const auto written = interpolateQuery(expr, scope, QueryLanguage::PromQl);
+        const QueryLanguage language = queryLanguageOf(source->type);
+        const auto written = interpolateJson(eventQueryOf(annotation.model, language), scope, language);
         if (!written)
             continue;
         DataQuery query;
         query.datasourceUid = source->uid;
         query.datasourceType = source->type;
-        JsonWriter(query.model).beginObject().member("expr", *written).member("range", true).member("legendFormat", "__auto").endObject();
+        query.model = *written;
+        query.queryType = std::string("annotations");
         query.maxDataPoints = points;
-        const Millis least = parseMinInterval(interpolate(annotation.model["step"].string(), scope)).value_or(Millis(60'000));
+        const Millis least =
+            parseMinInterval(interpolate(annotation.model["step"].string(annotation.model["target"]["interval"].string()), scope))
+                .value_or(Millis(60'000));
         query.interval = calculateInterval(range, points, least);
         const auto down = [](TimePoint time) { return TimePoint(Millis(time.time_since_epoch().count() / kept.count() * kept.count())); };
-        query.range = {down(range.from), down(range.to)};
+        query.range = {down(range.from), down(language == QueryLanguage::PromQl ? range.to : range.to + kept - Millis(1))};
         planned.push_back({&annotation, {*source, std::move(query), kept, false}});
     }
     return planned;
@@ -136,8 +166,12 @@ std::vector<AnnotationItem> annotationsIn(const Frames &frames, const Annotation
     const std::vector<qint64> panels = panelsOf(annotation, dashboard);
     for (const Frame &frame : frames) {
         const auto times = std::find_if(frame.fields.begin(), frame.fields.end(), [](const Field &field) { return field.type() == FieldType::Time; });
-        if (times == frame.fields.end())
+        const bool hasTexts = std::ranges::count(frame.fields, FieldType::String, &Field::type) > 0;
+        const bool hasExpr = !annotation.model["expr"].string().empty() || !annotation.model["target"]["expr"].string().empty();
+        if (times == frame.fields.end() || hasTexts || !hasExpr) {
+            appendRowsAsEvents(frame, annotation, panels, items);
             continue;
+        }
         for (const Field &field : frame.fields) {
             if (field.type() != FieldType::Number)
                 continue;

@@ -1,5 +1,7 @@
 #include "features/panels/answers.h"
 
+#include <numeric>
+
 namespace mdash {
 namespace {
 
@@ -11,6 +13,11 @@ std::size_t sizeOfColumn(const Column &column)
     for (const std::string &text : column.strings())
         bytes += sizeof(std::string) + (text.size() > 15 ? text.capacity() : 0);
     return bytes;
+}
+
+std::size_t pointsInRow(const Frame &frame)
+{
+    return frame.fields.size() > 1 ? frame.fields.size() - 1 : 1;
 }
 
 } // namespace
@@ -51,8 +58,28 @@ std::size_t pointsOf(const Frames &frames)
 {
     std::size_t points = 0;
     for (const Frame &frame : frames)
-        points += frame.rows() * (frame.fields.size() > 1 ? frame.fields.size() - 1 : 1);
+        points += frame.rows() * pointsInRow(frame);
     return points;
+}
+
+void keepFirstRows(Frame &frame, std::size_t most)
+{
+    if (frame.rows() <= most)
+        return;
+    std::vector<std::size_t> rows(most);
+    std::iota(rows.begin(), rows.end(), std::size_t{0});
+    for (Field &field : frame.fields)
+        field.values = field.values.selected(rows);
+}
+
+void keepFirstPoints(Frames &frames, std::size_t most)
+{
+    auto frame = frames.begin();
+    for (; frame != frames.end() && most >= pointsInRow(*frame); ++frame) {
+        keepFirstRows(*frame, most / pointsInRow(*frame));
+        most -= frame->rows() * pointsInRow(*frame);
+    }
+    frames.erase(frame, frames.end());
 }
 
 std::string flightKey(OrgId orgId, qint64 sourceVersion, const DataQuery &query)
@@ -61,6 +88,7 @@ std::string flightKey(OrgId orgId, qint64 sourceVersion, const DataQuery &query)
     for (const qint64 number : {orgId.value, sourceVersion, static_cast<qint64>(query.range.from.time_since_epoch().count()),
                                 static_cast<qint64>(query.range.to.time_since_epoch().count()), static_cast<qint64>(query.interval.count()), query.maxDataPoints, query.panelId})
         key += std::to_string(number) + '|';
+    key += query.feedsExpression ? 'x' : '|';
     return key + query.refId + '|' + query.datasourceUid + '|' + query.queryType + '|' + query.model;
 }
 

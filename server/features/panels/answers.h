@@ -16,6 +16,13 @@ using VariableAnswer = Result<std::vector<std::string>>;
 /// How many values the frames have.
 [[nodiscard]] std::size_t pointsOf(const Frames &frames);
 
+/// Leaves the first @p most values: whole frames, and rows of the one in which they end.
+void keepFirstPoints(Frames &frames, std::size_t most);
+void keepFirstRows(Frame &frame, std::size_t most);
+
+/// How long answers serve an editor whose queries stay the same.
+inline constexpr Millis keptForReuse{600'000};
+
 /// All that makes the answer of a query, as a text: equal for equal questions.
 [[nodiscard]] std::string flightKey(OrgId orgId, qint64 sourceVersion, const DataQuery &query);
 

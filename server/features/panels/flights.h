@@ -4,6 +4,7 @@
 
 #include <QFuture>
 
+#include <algorithm>
 #include <atomic>
 #include <functional>
 #include <map>
@@ -61,7 +62,8 @@ public:
     {
         std::unique_lock lock(m_state->mutex);
         auto &flight = m_state->flights[key];
-        if (flight && flight->answer && m_state->clock.now() < flight->goodUntil) {
+        if (flight && flight->answer && m_state->clock.now() < flight->landedAt + keepFor) {
+            flight->goodUntil = std::max(flight->goodUntil, flight->landedAt + keepFor);
             const Shared answer = flight->answer;
             lock.unlock();
             done(answer);
@@ -72,8 +74,8 @@ public:
             if (flight)
                 m_state->bytes -= flight->bytes;
             flight = std::make_shared<Flight>();
-            flight->keepFor = keepFor;
         }
+        flight->keepFor = std::max(flight->keepFor, keepFor);
         const std::shared_ptr<Flight> joined = flight;
         const std::size_t place = joined->nextPlace++;
         joined->waiting.emplace(place, std::move(done));
@@ -104,7 +106,7 @@ private:
         Millis keepFor{0};
         Unwanted unwanted = std::make_shared<std::atomic<bool>>(false);
         Shared answer; // once it has landed
-        TimePoint goodUntil;
+        TimePoint landedAt, goodUntil;
         std::size_t bytes = 0;
     };
 
@@ -120,6 +122,18 @@ private:
                 bytes -= isOld ? entry.second->bytes : 0;
                 return isOld;
             });
+        }
+
+        /// Forgets the oldest answers until @p needed bytes fit, so that those which are kept for long do not keep all others out.
+        bool makeRoom(std::size_t needed)
+        {
+            const auto landing = [](const auto &entry) { return entry.second->answer ? entry.second->landedAt : TimePoint::max(); };
+            while (needed <= maxBytes && bytes + needed > maxBytes) {
+                const auto oldest = std::ranges::min_element(flights, {}, landing);
+                bytes -= oldest->second->bytes;
+                flights.erase(oldest);
+            }
+            return needed <= maxBytes;
         }
 
         const Clock &clock;
@@ -142,14 +156,15 @@ private:
         {
             const std::lock_guard lock(state.mutex);
             waiting.swap(flight.waiting);
+            state.removeOld();
             const auto held = state.flights.find(key);
             const std::size_t bytes = sizeOf(*answer);
-            state.removeOld();
-            const bool isKept = held != state.flights.end() && held->second.get() == &flight && flight.keepFor.count() > 0
-                && !isFailure(*answer) && state.bytes + bytes <= state.maxBytes;
+            const bool isKept = held != state.flights.end() && held->second.get() == &flight && flight.keepFor.count() > 0 &&
+                                !isFailure(*answer) && state.makeRoom(bytes);
             if (isKept) {
                 flight.answer = answer;
-                flight.goodUntil = state.clock.now() + flight.keepFor;
+                flight.landedAt = state.clock.now();
+                flight.goodUntil = flight.landedAt + flight.keepFor;
                 flight.bytes = bytes;
                 state.bytes += bytes;
             } else if (held != state.flights.end() && held->second.get() == &flight) {

@@ -1,7 +1,9 @@
 #include "features/panels/panelrun.h"
 
+#include "api/framejson.h"
 #include "features/queries/expressions/expressionengine.h"
 #include "features/queries/prometheus/promframes.h"
+#include "frames/fieldnames.h"
 #include "frames/transformations.h"
 #include "panels/variables/builtins.h"
 #include "panels/variables/interpolate.h"
@@ -27,6 +29,7 @@ struct Collected
 {
     Frames frames;
     std::vector<Failure> failures;
+    std::vector<Notice> ofHidden; // such as that the input of an expression was cut
 };
 
 bool isHidden(const PanelPlan &plan, const std::string &refId)
@@ -65,11 +68,51 @@ Frames asShown(const PanelPlan &plan, const std::string &refId, Frames frames)
     return isOfLoki && isOfOneMoment ? promTable(frames, "Value #" + refId) : std::move(frames);
 }
 
-Collected collect(const PanelPlan &plan, QueryResults answers)
+Frames afterSteps(Frames frames, const std::vector<JsonValue> &steps, const ViewContext &context)
+{
+    std::vector<Notice> notices; // the panel that has the steps says them
+    return transformed(
+        std::move(frames), steps, [&](std::string_view text) { return context.withValues(text); }, context.zone, notices);
+}
+
+/// The results of other panels, for which their answers are taken out of @p answers.
+QueryResults takeBorrowed(const PanelPlan &plan, QueryResults &answers, const ViewContext &context)
+{
+    QueryResults results;
+    for (const BorrowedResult &borrowed : plan.borrowed) {
+        QueryResults theirs;
+        for (std::size_t i = 0; i < borrowed.askedAs.size(); ++i) {
+            if (const auto answer = answers.find(borrowed.askedAs[i]); answer != answers.end()) {
+                theirs[borrowed.plan.queries[i].query.refId] = std::move(answer->second);
+                answers.erase(answer);
+            }
+        }
+        QueryResult &result = results[borrowed.refId] = shownData(borrowed.plan, std::move(theirs), *context.scope, context.zone);
+        result.frames = afterSteps(std::move(result.frames), borrowed.transformations, context);
+    }
+    return results;
+}
+
+void cutToBudget(Frames &frames)
+{
+    if (pointsOf(frames) <= mostPoints)
+        return;
+    keepFirstPoints(frames, mostPoints);
+    if (!frames.empty())
+        frames.front().meta.notices.push_back(
+            {"warning", "Only the first 2,000,000 points are shown: choose a shorter time range or fewer series."});
+}
+
+Collected collect(const PanelPlan &plan, QueryResults answers, const ViewContext &context)
 {
     Collected collected;
-    for (auto &[refId, answer] : answers)
+    QueryResults borrowed = takeBorrowed(plan, answers, context);
+    for (auto &[refId, answer] : answers) {
         nameFrames(answer.frames, refId, plan.hasSeveralTables && asksForTable(plan, refId));
+        if (isHidden(plan, refId) && !answer.frames.empty())
+            std::ranges::copy(answer.frames.front().meta.notices, std::back_inserter(collected.ofHidden));
+    }
+    answers.merge(borrowed);
     for (const auto &[refId, error] : plan.errors)
         collected.failures.push_back({refId, error});
     bool isCauseHidden = false; // an expression lacks a query that is not shown, so that query's error is what helps
@@ -94,7 +137,21 @@ Collected collect(const PanelPlan &plan, QueryResults answers)
         Frames frames = asShown(plan, refId, std::move(answer->second.frames));
         std::move(frames.begin(), frames.end(), std::back_inserter(collected.frames));
     }
+    cutToBudget(collected.frames);
     return collected;
+}
+
+/// The text of a query, to go on with it elsewhere.
+std::string_view expressionIn(const JsonValue &model, QueryLanguage language, std::string_view executed)
+{
+    if (isSql(language))
+        return model["rawSql"].string();
+    switch (language) {
+    case QueryLanguage::InfluxQl: return executed;
+    case QueryLanguage::Graphite: return model["target"].string();
+    case QueryLanguage::Lucene: return model["query"].string();
+    default: return model["expr"].string();
+    }
 }
 
 view::PanelError panelError(const Failure &failure)
@@ -123,7 +180,7 @@ std::vector<view::QueryInfo> queryInfos(const PanelPlan &plan, const QueryResult
         }
         info.sourceUid = planned.source.uid;
         if (const auto model = JsonDocument::parse(planned.query.model))
-            info.expression = model->root()["expr"].string(planned.source.type == "influxdb" ? info.text : std::string_view());
+            info.expression = expressionIn(model->root(), queryLanguageOf(planned.source.type), info.text);
         infos.push_back(std::move(info));
     }
     return infos;
@@ -143,7 +200,65 @@ ViewContext contextOf(const PanelRequest &request, const PanelPlan &plan, const 
     return context;
 }
 
+/// Fields bear the names by which transformations and overrides find them. @p counts gets how many rows each frame really has.
+void writeStage(JsonWriter &json, JsonWriter &counts, const Frames &frames)
+{
+    constexpr std::size_t mostStageRows = 100, mostStageFrames = 1'000;
+    std::size_t cellsLeft = 20'000;
+    const auto shownNames = fieldDisplayNames(frames);
+    json.beginArray();
+    counts.beginArray();
+    for (std::size_t i = 0; i < std::min(frames.size(), mostStageFrames); ++i) {
+        Frame frame = frames[i];
+        counts.value(frame.rows());
+        keepFirstRows(frame, std::clamp<std::size_t>(cellsLeft / (frame.fields.size() + 1), 1, mostStageRows));
+        cellsLeft -= std::min(cellsLeft, frame.rows() * frame.fields.size());
+        for (std::size_t field = 0; field < frame.fields.size(); ++field)
+            frame.fields[field].config.displayName = shownNames[i][field];
+        writeFrame(json, frame);
+    }
+    json.endArray();
+    counts.endArray();
+}
+
 } // namespace
+
+QueryResult shownData(const PanelPlan &plan, QueryResults answers, const Scope &scope, const QTimeZone &zone)
+{
+    ViewContext context;
+    context.scope = &scope;
+    context.zone = zone;
+    Collected collected = collect(plan, std::move(answers), context);
+    QueryResult result;
+    result.frames = std::move(collected.frames);
+    if (!collected.failures.empty())
+        result.error = collected.failures.front().error;
+    return result;
+}
+
+std::string stagesLine(const PanelRequest &request, const PanelPlan &plan, QueryResults answers, const Scope &scope,
+                       const BuiltInValues &values, TimePoint now)
+{
+    constexpr std::size_t mostStages = 50;
+    const PanelModel &panel = *request.instance.panel;
+    Scope display(&scope);
+    setDisplayBuiltIns(display, values, plan.interval);
+    const ViewContext context = contextOf(request, plan, display, values, now);
+    Frames frames = collect(plan, std::move(answers), context).frames;
+
+    std::string line, rows;
+    JsonWriter json(line), counts(rows);
+    json.beginObject().member("kind", "stages").member("id", panel.id).key("stages").beginArray();
+    counts.beginArray();
+    writeStage(json, counts, frames);
+    for (std::size_t i = 0; i < std::min(panel.transformations.size(), mostStages); ++i) {
+        frames = afterSteps(std::move(frames), {panel.transformations[i]}, context);
+        writeStage(json, counts, frames);
+    }
+    counts.endArray();
+    json.endArray().rawMember("rows", rows).endObject();
+    return line + '\n';
+}
 
 PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResults answers, const Scope &scope, const BuiltInValues &values, TimePoint now)
 {
@@ -154,19 +269,15 @@ PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResult
     std::vector<view::QueryInfo> infos;
     if (request.showsQueries)
         infos = queryInfos(plan, answers);
-    Collected collected = collect(plan, std::move(answers));
+    Collected collected = collect(plan, std::move(answers), context);
     PanelView view;
-    if (pointsOf(collected.frames) > mostPoints) {
-        view = buildErrorView(panel, {"panels.tooManyPoints", "The answer has more than 2,000,000 points: choose a shorter time range or fewer series.", {}, {}}, context);
-    } else if (collected.frames.empty() && !collected.failures.empty()) {
+    if (collected.frames.empty() && !collected.failures.empty()) {
         view = buildErrorView(panel, panelError(collected.failures.front()), context);
         if (collected.failures.front().error.code == ErrorCode::NotImplemented)
             view.state = view::PanelState::Unsupported;
     } else {
-        std::vector<Notice> notices;
-        if (!plan.transformFirst.empty())
-            collected.frames = transformed(std::move(collected.frames), plan.transformFirst, [&](std::string_view text) { return context.withValues(text); }, context.zone, notices);
         view = buildPanelView(panel, std::move(collected.frames), context);
+        std::ranges::copy(collected.ofHidden, std::back_inserter(view.notices));
         for (const Failure &failure : collected.failures)
             view.notices.push_back({"error", failure.refId + ": " + panelError(failure).message});
     }

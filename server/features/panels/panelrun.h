@@ -22,4 +22,11 @@ struct PanelRequest
 [[nodiscard]] PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResults answers, const Scope &scope,
                                const BuiltInValues &values, TimePoint now);
 
+/// The frames that the panel's transformations begin with, and the first failure. Pure.
+[[nodiscard]] QueryResult shownData(const PanelPlan &plan, QueryResults answers, const Scope &scope, const QTimeZone &zone);
+
+/// For editors, a line of the stream: the first rows of the panel's data before its transformations and after each. Pure.
+[[nodiscard]] std::string stagesLine(const PanelRequest &request, const PanelPlan &plan, QueryResults answers, const Scope &scope,
+                                     const BuiltInValues &values, TimePoint now);
+
 } // namespace mdash

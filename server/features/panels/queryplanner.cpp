@@ -3,7 +3,9 @@
 #include "base/duration.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"
+#include "features/panels/answers.h"
 #include "features/panels/panelfilters.h"
+#include "panels/queries/graphitetarget.h"
 #include "panels/queries/querytext.h"
 #include "panels/variables/grouping.h"
 #include "panels/variables/interpolate.h"
@@ -11,6 +13,7 @@
 #include <algorithm>
 #include <array>
 #include <numeric>
+#include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -19,6 +22,8 @@ namespace {
 
 constexpr Millis longestKept{10'000};
 constexpr int deepestReuse = 3; // panels that show the result of one that shows the result of one …
+
+constexpr int mostBorrowed = 50; // by one panel, with those that the others borrow
 
 qint64 pointsFor(const PlanInput &input)
 {
@@ -62,6 +67,8 @@ Millis leastInterval(const PlanInput &input, const DataSourceEntry *source)
             return *ofSource;
         if (isPrometheus(source->type))
             return Millis(15'000);
+        if (isSql(queryLanguageOf(source->type)))
+            return Millis(60'000);
     }
     return Millis(1);
 }
@@ -141,21 +148,43 @@ const PanelModel *panelWithId(const DashboardModel &dashboard, qint64 id)
     return nullptr;
 }
 
+/// Elasticsearch takes filters beside the text of its query.
+Result<std::string> withSearchFilters(const std::string &model, const std::vector<LabelFilter> &filters)
+{
+    std::string list;
+    JsonWriter json(list);
+    json.beginArray();
+    for (const LabelFilter &filter : filters)
+        json.value(writeLabelFilter(filter));
+    json.endArray();
+    return withTopLevelMembers(model, {{"labelFilters", list}});
+}
+
 class Planning
 {
 public:
-    explicit Planning(const PlanInput &input) : m_input(input) { m_plan.time = timeOf(input); }
+    Planning(const PlanInput &input, int depth, int &borrowings) : m_input(input), m_depth(depth), m_borrowings(borrowings)
+    {
+        m_plan.time = timeOf(input);
+    }
 
     PanelPlan make()
     {
         m_plan.notices = m_plan.time.problems;
-        addTargetsOf(m_input.panel, 0);
+        addTargetsOf(m_input.panel);
+        for (PlannedQuery &planned : m_plan.queries)
+            planned.query.feedsExpression |= !m_plan.expressions.empty() && isSql(queryLanguageOf(planned.source.type));
         m_plan.hasSeveralTables = m_tables > 1;
         return std::move(m_plan);
     }
 
 private:
-    void addTargetsOf(const PanelModel &panel, int depth)
+    bool borrows(const Target &target) const
+    {
+        return target.datasource.isDashboard() || (m_input.panel.datasource.isDashboard() && !target.datasource.isExpression());
+    }
+
+    void addTargetsOf(const PanelModel &panel)
     {
         const bool hasExpressions = std::any_of(panel.targets.begin(), panel.targets.end(), [](const Target &target) { return target.datasource.isExpression(); });
         for (const Target &target : panel.targets) {
@@ -164,8 +193,8 @@ private:
             m_plan.order.push_back(target.refId);
             if (target.hidden)
                 m_plan.hidden.push_back(target.refId);
-            if (target.datasource.isDashboard() || (panel.datasource.isDashboard() && !target.datasource.isExpression()))
-                addTargetsOfOther(target, depth);
+            if (borrows(target))
+                addTargetsOfOther(target);
             else if (target.datasource.isExpression())
                 addExpression(target);
             else
@@ -187,16 +216,47 @@ private:
     }
 
     /// The target is the result of another panel.
-    void addTargetsOfOther(const Target &target, int depth)
+    void addTargetsOfOther(const Target &target)
     {
         const PanelModel *other = panelWithId(m_input.dashboard, target.model["panelId"].integer());
-        if (!other || depth >= deepestReuse) {
+        if (!other || m_depth >= deepestReuse || ++m_borrowings > mostBorrowed) {
             m_plan.errors.emplace_back(target.refId, Error{ErrorCode::NotFound, u"The panel whose result is shown here is not there"_s, u"panels.sourcePanelNotFound"_s, {}});
             return;
         }
+        const bool hasOwnTime = !other->timeFrom.empty() || !other->timeShift.empty();
+        const PlanInput input{
+            m_input.dashboard,  *other,           m_input.scope,    m_input.sources, hasOwnTime ? m_input.range : m_plan.time.range,
+            m_input.isRelative, m_input.isMoving, m_input.calendar, m_input.now,     m_input.width,
+            m_input.reuses};
+        BorrowedResult result{target.refId, Planning(input, m_depth + 1, m_borrowings).make(), {}, {}};
+        if (result.plan.queries.empty() && !result.plan.errors.empty()) {
+            m_plan.errors.emplace_back(target.refId, result.plan.errors.front().second);
+            return;
+        }
         if (target.model["withTransforms"].boolean())
-            m_plan.transformFirst.insert(m_plan.transformFirst.end(), other->transformations.begin(), other->transformations.end());
-        addTargetsOf(*other, depth + 1);
+            result.transformations = other->transformations;
+        for (PlannedQuery planned : result.plan.queries) {
+            planned.query.refId = result.askedAs.emplace_back(freeRefId(planned.query.refId));
+            m_plan.queries.push_back(std::move(planned));
+        }
+        if (hasOwnTime && m_input.panel.datasource.isDashboard())
+            m_plan.time = result.plan.time;
+        m_plan.interval = result.plan.interval;
+        m_plan.notices.insert(m_plan.notices.end(), result.plan.notices.begin(), result.plan.notices.end());
+        m_plan.borrowed.push_back(std::move(result));
+    }
+
+    /// @p wanted, after which made-up data is named, unless another question has it.
+    std::string freeRefId(const std::string &wanted)
+    {
+        if (m_refIds.empty()) {
+            for (const Target &target : m_input.panel.targets)
+                m_refIds.insert(borrows(target) ? std::string() : target.refId);
+        }
+        std::string refId = wanted;
+        while (!m_refIds.insert(refId).second)
+            refId += '/' + std::to_string(m_refIds.size());
+        return refId;
     }
 
     void addExpression(const Target &target)
@@ -226,17 +286,39 @@ private:
                 QString::fromStdString(target.datasource.type), QString::fromStdString(source->type)), u"panels.unsupportedSource"_s, {}});
             return;
         }
-        const bool isBlank = target.model["expr"].string().find_first_not_of(" \t\r\n") == std::string_view::npos;
-        if (isBlank && (spoken == QueryLanguage::PromQl || spoken == QueryLanguage::LogQl))
+        const bool isBlank = target.model[spoken == QueryLanguage::Graphite ? "target" : "expr"].string().find_first_not_of(" \t\r\n") ==
+                             std::string_view::npos;
+        if (isBlank && (spoken == QueryLanguage::PromQl || spoken == QueryLanguage::LogQl || spoken == QueryLanguage::Graphite))
             return; // as an editor leaves it
-        auto query = queryOf(target, source);
+        auto query = spoken == QueryLanguage::Graphite ? graphiteQueryOf(target, source) : queryOf(target, source);
         if (!query)
             return;
         const bool isMadeUp = source->type == "testdata" || source->type == "datasource";
         query->panelId = isMadeUp ? panel.id : 0;
-        const bool isTable = target.model["format"].string() == "table";
+        const bool isTable = target.model["format"].string() == "table" && !isSql(spoken);
         m_tables += isTable ? 1 : 0;
-        m_plan.queries.push_back({*source, std::move(*query), std::min(m_plan.interval, longestKept), isTable});
+        const Millis keepFor = m_input.reuses && !m_input.isMoving ? keptForReuse : std::min(m_plan.interval, longestKept);
+        m_plan.queries.push_back({*source, std::move(*query), keepFor, isTable});
+    }
+
+    /// Each query is asked by itself, so it takes along the text of those that it refers to.
+    std::optional<DataQuery> graphiteQueryOf(Target target, const DataSourceEntry *source)
+    {
+        if (m_models.empty()) {
+            for (const Target &each : m_input.panel.targets)
+                m_models.emplace(each.refId, each.model);
+        }
+        const auto whole = wholeGraphiteTarget(target.model, m_models).and_then([&](const std::string &text) {
+            std::string model;
+            JsonWriter(model).beginObject().member("target", text).rawMember("requestId", target.model["requestId"].json()).endObject();
+            return JsonDocument::parse(model);
+        });
+        if (!whole) {
+            m_plan.errors.emplace_back(target.refId, whole.error());
+            return std::nullopt;
+        }
+        target.model = whole->root();
+        return queryOf(target, source);
     }
 
     /// Of a data source variable with several values a query takes the first.
@@ -251,6 +333,8 @@ private:
     Result<std::string> filtered(std::string model, const DataSourceEntry &source)
     {
         const std::vector<LabelFilter> filters = filtersFor(m_input, source);
+        if (!filters.empty() && queryLanguageOf(source.type) == QueryLanguage::Lucene)
+            return withSearchFilters(model, filters);
         if (filters.empty() || takesFilters(source))
             return filters.empty() ? std::move(model) : withFilters(model, filters, queryLanguageOf(source.type));
         std::string notice = "The filters are not applied to data sources of type " + source.type + ".";
@@ -286,6 +370,10 @@ private:
     }
 
     const PlanInput &m_input;
+    const int m_depth;
+    int &m_borrowings;
+    std::set<std::string> m_refIds;
+    QueryModels m_models;
     PanelPlan m_plan;
     int m_tables = 0;
 };
@@ -294,7 +382,8 @@ private:
 
 PanelPlan planPanel(const PlanInput &input)
 {
-    return Planning(input).make();
+    int borrowings = 0;
+    return Planning(input, 0, borrowings).make();
 }
 
 PanelTime timeOf(const PlanInput &input)

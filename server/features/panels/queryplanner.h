@@ -31,6 +31,7 @@ struct PlanInput
     Calendar calendar = QTimeZone::utc();
     TimePoint now;
     int width = 640; // pixels
+    bool reuses = false; // answers about a range that stands still may be older
 };
 
 /// One question to one data source.
@@ -41,6 +42,8 @@ struct PlannedQuery
     Millis keepFor{0};    // how long its answer may serve others
     bool isTable = false; // in table format
 };
+
+struct BorrowedResult;
 
 /// What a panel asks.
 struct PanelPlan
@@ -53,8 +56,17 @@ struct PanelPlan
     std::vector<std::string> hidden; // refIds that are not shown: only expressions need them
     std::vector<std::pair<std::string, Error>> errors; // refIds that cannot be asked
     std::vector<std::string> notices; // sentences
-    std::vector<JsonValue> transformFirst; // steps of the panel whose result this one takes over
+    std::vector<BorrowedResult> borrowed;
     bool hasSeveralTables = false;         // queries in table format: their values are told apart by refId
+};
+
+/// A query of the source "-- Dashboard --": the result of another panel, whose questions are asked among those of this one.
+struct BorrowedResult
+{
+    std::string refId;
+    PanelPlan plan;
+    std::vector<std::string> askedAs; // for each query of `plan` its refId here
+    std::vector<JsonValue> transformations;
 };
 
 /// Plans the queries of a panel: data sources found, variables replaced, step and range from its width. Pure.

@@ -299,7 +299,8 @@ void ViewRun::plan(Job &job)
                           .isMoving = isRelative || m_subject.rawTo.starts_with("now"),
                           .calendar = {m_subject.zone, weekStartOf(model(), m_subject.request), model().time.fiscalStart},
                           .now = m_begun,
-                          .width = job.wanted.width});
+                          .width = job.wanted.width,
+                          .reuses = m_subject.request.reuse});
 }
 
 void ViewRun::findSources(Job &job)
@@ -398,7 +399,10 @@ void ViewRun::draw(std::size_t index)
     Job &job = m_jobs[index];
     m_bytes -= job.bytes;
     const bool inspects = m_subject.request.inspect;
-    const PanelRequest request{job.instance, job.wanted.width, job.wanted.height, inspects, inspects && m_subject.mayQuery};
+    const PanelRequest request{job.instance, job.wanted.width, job.wanted.height, inspects,
+                               (inspects || m_subject.request.stages) && m_subject.mayQuery};
+    if (m_subject.request.stages && m_subject.mayQuery)
+        m_stream->write(stagesLine(request, job.plan, job.answers, *job.scope, m_builtInValues, m_begun));
     write(index, viewOf(request, job.plan, std::move(job.answers), *job.scope, m_builtInValues, m_begun));
 }
 

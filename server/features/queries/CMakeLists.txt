@@ -1,4 +1,7 @@
 # Queries: data source backends, expressions and the query service, as a library of its own; routes join the others.
+find_package(PostgreSQL REQUIRED)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
 mdash_add_library(mdash_queries
     SOURCES answeredqueries.cpp builtinbackend.cpp countedbackend.cpp csvrow.cpp datasourcehttp.cpp proxyrules.cpp queryservice.cpp
         expressions/classicconditions.cpp expressions/expressionengine.cpp expressions/mathparser.cpp expressions/mathvalue.cpp
@@ -8,5 +11,12 @@ mdash_add_library(mdash_queries
         prometheus/promanswer.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
         prometheus/prometheusbackend.cpp
         testdata/csvframe.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
-    LINKS mdash_api mdash_frames mdash_model mdash_net)
+        answerlimits.cpp querymodel.cpp sparsetable.cpp
+        elastic/elasticbackend.cpp elastic/elasticbuckets.cpp elastic/elasticdocuments.cpp elastic/elasticoptions.cpp
+        elastic/elasticsearchbody.cpp elastic/elastictarget.cpp
+        graphite/graphiteanswer.cpp graphite/graphitebackend.cpp
+        sql/postgresconnection.cpp sql/socketwatch.cpp sql/sqlbackend.cpp sql/sqlconnection.cpp sql/sqlframes.cpp sql/sqlmacros.cpp
+        sql/sqlpool.cpp sql/sqlrows.cpp sql/sqlsource.cpp sql/sqlstatements.cpp sql/mysqlconnection.cpp
+    LINKS mdash_api mdash_frames mdash_model mdash_net
+    PRIVATE_LINKS PostgreSQL::PostgreSQL PkgConfig::libmariadb)
 mdash_add_feature(SERVICE queryjson.cpp ROUTES datasourceproxyroutes.cpp queriesfeature.cpp queriesroutes.cpp)

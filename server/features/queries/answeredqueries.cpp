@@ -1,12 +1,14 @@
 #include "features/queries/answeredqueries.h"
 
+#include "features/queries/answerlimits.h"
+
 namespace mdash {
 namespace {
 
 QueryResult readAnswer(const SentQuery &query, Result<EgressResponse> response, std::chrono::steady_clock::time_point begun)
 {
     QueryResult result;
-    auto frames = response ? query.read(std::move(*response)) : Result<Frames>(tl::unexpected(response.error()));
+    auto frames = framesOfResponse(std::move(response), query.read);
     if (frames)
         result.frames = std::move(*frames);
     else
@@ -17,16 +19,48 @@ QueryResult readAnswer(const SentQuery &query, Result<EgressResponse> response, 
 
 } // namespace
 
-QFuture<QueryResults> sendAll(Egress &egress, const Executor &executor, std::vector<SentQuery> queries, QueryResults results)
+Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::function<Result<Frames>(EgressResponse)> &read)
 {
-    using Answer = std::pair<std::string, QueryResult>;
-    std::vector<QFuture<Answer>> answers;
-    for (SentQuery &query : queries) {
-        auto sent = egress.send(std::move(query.request));
-        answers.push_back(thenOn(executor, sent, [query = std::move(query), begun = std::chrono::steady_clock::now()](Result<EgressResponse> response) {
-            return Answer(query.refId, readAnswer(query, std::move(response), begun));
-        }));
+    if (!response)
+        return tl::unexpected(response.error());
+    const bool isCut = response->isCut;
+    if (isCut)
+        closeCutAnswer(response->body);
+    auto frames = read(*std::move(response));
+    if (isCut && !frames)
+        return fail(ErrorCode::TooLarge, QStringLiteral("The answer is larger than the 64 MiB that are accepted"),
+                    QStringLiteral("egress.tooLarge"));
+    if (isCut)
+        addWarning(*frames,
+                   "The answer is larger than 64 MiB, so only its beginning is shown: choose a shorter time range or fewer series.");
+    return frames;
+}
+
+QFuture<QueryResults> sendAll(Egress &egress, const Executor &executor, const std::vector<DataQuery> &queries,
+                              const std::function<Result<SentQuery>(const DataQuery &)> &prepare)
+{
+    QueryResults results;
+    std::vector<QFuture<AnsweredQuery>> answers;
+    for (const DataQuery &asked : queries) {
+        auto ready = prepare(asked);
+        if (!ready) {
+            results[asked.refId].error = ready.error();
+            continue;
+        }
+        ready->request.isUnwanted = asked.isUnwanted;
+        ready->request.keepsBeginning = asked.appliesFormat;
+        auto sent = egress.send(std::move(ready->request));
+        answers.push_back(
+            thenOn(executor, sent, [query = std::move(*ready), begun = std::chrono::steady_clock::now()](Result<EgressResponse> response) {
+                return AnsweredQuery(query.refId, readAnswer(query, std::move(response), begun));
+            }));
     }
+    return gatherAnswers(std::move(answers), std::move(results));
+}
+
+QFuture<QueryResults> gatherAnswers(std::vector<QFuture<AnsweredQuery>> answers, QueryResults results)
+{
+    using Answer = AnsweredQuery;
     if (answers.empty())
         return readyFuture(std::move(results));
     return QtFuture::whenAll(answers.begin(), answers.end()).then(QtFuture::Launch::Sync, [results = std::move(results)](const QList<QFuture<Answer>> &all) mutable {

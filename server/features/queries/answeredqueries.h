@@ -16,7 +16,16 @@ struct SentQuery
     std::function<Result<Frames>(EgressResponse)> read; // runs on the executor
 };
 
-/// Sends all of them and gathers what came; @p results has what failed before.
-[[nodiscard]] QFuture<QueryResults> sendAll(Egress &egress, const Executor &executor, std::vector<SentQuery> queries, QueryResults results);
+/// Sends what @p prepare makes of each query, and gathers what came.
+[[nodiscard]] QFuture<QueryResults> sendAll(Egress &egress, const Executor &executor, const std::vector<DataQuery> &queries,
+                                            const std::function<Result<SentQuery>(const DataQuery &)> &prepare);
+
+/// What @p read makes of @p response; of one that is cut, with a warning.
+[[nodiscard]] Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::function<Result<Frames>(EgressResponse)> &read);
+
+using AnsweredQuery = std::pair<std::string, QueryResult>; // with its refId
+
+/// @p results has what failed before.
+[[nodiscard]] QFuture<QueryResults> gatherAnswers(std::vector<QFuture<AnsweredQuery>> answers, QueryResults results);
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #include "features/queries/datasourcehttp.h"
 
 #include "base/utf8.h"
+#include "features/queries/querymodel.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -28,12 +29,6 @@ std::string joined(std::string_view base, std::string_view path, std::string_vie
             url.append(url.find('?') == std::string::npos ? "?" : "&").append(part);
     }
     return url;
-}
-
-Secret secretOf(const DataSourceSettings &source, const std::string &name)
-{
-    const auto found = source.secureJsonData.find(name);
-    return found == source.secureJsonData.end() ? Secret() : found->second;
 }
 
 /// Whether @p c may stand in the query of a URL as it is.
@@ -117,6 +112,27 @@ Result<EgressRequest> requestTo(const DataSourceSettings &source, std::string_vi
     addOwnHeaders(request, source, json);
     addTls(request, source, json);
     return request;
+}
+
+Result<EgressRequest> postTo(const DataSourceSettings &source, std::string_view path, const char *contentType, std::string body)
+{
+    auto request = requestTo(source, path);
+    if (request) {
+        request->method = "POST";
+        request->headers.emplace_back("Content-Type", contentType);
+        request->body = std::move(body);
+    }
+    return request;
+}
+
+tl::unexpected<Error> upstreamFailure(const QString &product, int status, std::string_view words)
+{
+    const QString id = u"query.upstream"_s;
+    if (status == 401 || (status == 403 && words.empty()))
+        return fail(ErrorCode::BadGateway, u"%1 refused our credentials (HTTP status %2)"_s.arg(product).arg(status), id);
+    if (words.empty())
+        return fail(ErrorCode::BadGateway, u"The data source's answer is not that of %1 (HTTP status %2)"_s.arg(product).arg(status), id);
+    return fail(status < 500 ? ErrorCode::InvalidInput : ErrorCode::BadGateway, product + u": "_s + fromUtf8(words.substr(0, 500)), id);
 }
 
 } // namespace mdash

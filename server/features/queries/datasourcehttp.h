@@ -23,5 +23,10 @@ private:
 /// A request to @p path (percent-encoded, no leading slash) below the data source's URL, with its stored credentials, own
 /// headers, TLS options and time limit. Fails with InvalidInput if the source has no URL.
 [[nodiscard]] Result<EgressRequest> requestTo(const DataSourceSettings &source, std::string_view path, std::string_view query = {});
+[[nodiscard]] Result<EgressRequest> postTo(const DataSourceSettings &source, std::string_view path, const char *contentType,
+                                           std::string body);
+
+/// For an answer without data; @p words are those of @p product itself, if it has any.
+[[nodiscard]] tl::unexpected<Error> upstreamFailure(const QString &product, int status, std::string_view words = {});
 
 } // namespace mdash

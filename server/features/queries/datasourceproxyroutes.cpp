@@ -1,9 +1,11 @@
 #include "features/queries/datasourceproxyroutes.h"
 
 #include "features/queries/datasourcehttp.h"
+#include "features/queries/elastic/elasticoptions.h"
 #include "features/queries/proxyrules.h"
 #include "features/queries/queriesroutes.h"
 #include "features/queries/testdata/testdatabackend.h"
+#include "panels/queries/datasourcelist.h"
 #include "platform/work/bodystream.h"
 
 #include <algorithm>
@@ -163,6 +165,10 @@ Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &c
         return Result<Response>(Response::json(TestDataBackend::scenariosJson()));
     if (type == "metrics-dashboard-self")
         return labels(request, **source, rest);
+    if (queryLanguageOf(type) == QueryLanguage::Lucene && (rest == "_mapping" || rest == "_field_caps"))
+        return forward(request, caller, **source, ElasticOptions(**source).pathOf(rest));
+    if (queryLanguageOf(type) == QueryLanguage::Lucene || type == "graphite")
+        return forward(request, caller, **source, rest);
     if (!forwardsResources(type))
         return Result<Response>(fail(ErrorCode::NotFound, u"Not found"_s));
     return forward(request, caller, **source, resourcePath(type, rest));

@@ -39,6 +39,7 @@ struct DataQuery
     std::shared_ptr<const std::atomic<bool>> isUnwanted;
     /// Who asks has no use for more: a backend may fail with TooLarge before they cost memory.
     std::size_t mostSeries = SIZE_MAX;
+    bool feedsExpression = false; // which tells series apart by their labels only
 };
 
 /// What one refId gave. `frames` may be set beside `error`.

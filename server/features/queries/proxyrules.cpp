@@ -1,6 +1,7 @@
 #include "features/queries/proxyrules.h"
 
 #include "features/queries/datasourcehttp.h"
+#include "panels/queries/datasourcelist.h"
 
 #include <array>
 #include <set>
@@ -79,8 +80,13 @@ bool isReading(std::string_view type, std::string_view method, std::string_view 
         return method == "GET" || method == "HEAD";
     if (isPrometheusLike(type))
         return isReadByPost(path);
+    if (queryLanguageOf(type) == QueryLanguage::Lucene)
+        return path.ends_with("_msearch") || path.ends_with("_search") || path.ends_with("/_ppl");
     if (type == "loki")
         return path.starts_with("loki/api/v1/") && isReadByPost(path.substr(std::string_view("loki/").size()));
+    if (type == "graphite")
+        return !path.starts_with("events") && !path.starts_with("dashboard") &&
+               !(path.starts_with("tags/") && path.ends_with("Series") && path != "tags/findSeries");
     return type != "influxdb" || path == "query" || path == "api/v2/query";
 }
 

@@ -2,9 +2,12 @@
 
 #include "features/queries/builtinbackend.h"
 #include "features/queries/countedbackend.h"
+#include "features/queries/elastic/elasticbackend.h"
+#include "features/queries/graphite/graphitebackend.h"
 #include "features/queries/influx/influxbackend.h"
 #include "features/queries/loki/lokibackend.h"
 #include "features/queries/prometheus/prometheusbackend.h"
+#include "features/queries/sql/sqlbackend.h"
 #include "features/queries/testdata/testdatabackend.h"
 #include "platform/feature/registeredmetrics.h"
 
@@ -35,13 +38,17 @@ bool answersMultiStatus(const Settings &settings)
 } // namespace
 
 QueriesNode::QueriesNode(NodeBase &node)
-    : m_egress(egressOptions(*node.settings)), m_queries(registeredCounter(*node.registry, "md_queries_total", "Queries to data sources.")),
+    : m_egress(egressOptions(*node.settings)),
+      m_sql(std::make_shared<SqlPool>(egressOptions(*node.settings),
+                                      static_cast<std::size_t>(node.settings->integer(u"dataproxy"_s, u"row_limit"_s)))),
+      m_queries(registeredCounter(*node.registry, "md_queries_total", "Queries to data sources.")),
       m_errors(registeredCounter(*node.registry, "md_query_errors_total", "Queries to data sources that failed.")),
       m_seconds(registeredCounter(*node.registry, "md_query_seconds_total", "Time that data sources took, summed."))
 {}
 
 void QueriesNode::tick()
 {
+    m_sql->closeIdle();
     moveTo(m_queries, static_cast<double>(m_counters.queries));
     moveTo(m_errors, static_cast<double>(m_counters.errors));
     moveTo(m_seconds, static_cast<double>(m_counters.milliseconds) / 1000);
@@ -60,6 +67,10 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     add({"prometheus", "victoriametrics-metrics-datasource"}, std::make_shared<PrometheusBackend>(m_egress, executor));
     add({"loki"}, std::make_shared<LokiBackend>(m_egress, executor));
     add({"influxdb"}, std::make_shared<InfluxBackend>(m_egress, executor));
+    add({"graphite"}, std::make_shared<GraphiteBackend>(m_egress, executor));
+    add({"elasticsearch", "opensearch", "grafana-opensearch-datasource"}, std::make_shared<ElasticBackend>(m_egress, executor));
+    add({"postgres", "grafana-postgresql-datasource"}, std::make_shared<SqlBackend>(SqlFlavour::Postgres, *m_sql, executor));
+    add({"mysql", "mariadb", "grafana-mysql-datasource"}, std::make_shared<SqlBackend>(SqlFlavour::MySql, *m_sql, executor));
     add({"testdata", "grafana-testdata-datasource"}, testData);
     add({"datasource", "grafana"}, std::make_shared<BuiltInBackend>(testData));
     return backends;

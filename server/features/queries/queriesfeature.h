@@ -10,6 +10,8 @@
 
 namespace mdash {
 
+class SqlPool;
+
 /// What a node has to ask data sources: the thread of outgoing requests, and the backends. Thread-safe.
 class QueriesNode
 {
@@ -26,6 +28,7 @@ private:
     QueryCounters m_counters;
     QObject m_timers; // context of delays, on the main thread
     Egress m_egress;
+    std::shared_ptr<SqlPool> m_sql;
     prometheus::Counter &m_queries, &m_errors, &m_seconds;
 };
 

@@ -91,6 +91,8 @@ QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> quer
                 hidden.push_back(query.refId);
         }
     }
+    for (DataQuery &query : queries)
+        query.feedsExpression = !expressions.empty();
     std::vector<QFuture<QueryResults>> asked;
     for (Batch &batch : batchesOf(orgId, std::move(queries), results))
         asked.push_back(ask(std::move(batch)));

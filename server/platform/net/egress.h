@@ -54,6 +54,7 @@ struct EgressRequest
     /// If set, the request has a connection of its own, and its body waits for the gate. A connection that is given up is reset, so that
     /// the kernel delivers nothing afterwards.
     std::shared_ptr<BodyGate> gate{};
+    bool keepsBeginning = false; // of a body above maxBody, which is then no error
 };
 
 struct EgressResponse
@@ -61,6 +62,7 @@ struct EgressResponse
     int status = 0;
     std::vector<std::pair<std::string, std::string>> headers; // names in lower case
     std::string body;
+    bool isCut = false; // see EgressRequest::keepsBeginning
 };
 
 struct EgressOptions

@@ -126,7 +126,7 @@ void Transfer::setLimits()
     } else {
         curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, timeout);
     }
-    curl_easy_setopt(easy, CURLOPT_MAXFILESIZE_LARGE, static_cast<curl_off_t>(m_request.maxBody));
+    curl_easy_setopt(easy, CURLOPT_MAXFILESIZE_LARGE, static_cast<curl_off_t>(m_request.keepsBeginning ? 0 : m_request.maxBody));
     curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS, std::min(timeout, static_cast<long>(m_request.connectTimeout.count())));
     curl_easy_setopt(easy, CURLOPT_ACCEPT_ENCODING, "");
     curl_easy_setopt(easy, CURLOPT_USERAGENT, m_options.userAgent.c_str());
@@ -395,7 +395,8 @@ void Transfer::answer()
 
 void Transfer::finish(CURLcode code)
 {
-    if (code == CURLE_OK) {
+    m_response.isCut = m_isTooLarge && m_request.keepsBeginning;
+    if (code == CURLE_OK || m_response.isCut) {
         answer();
         if (m_request.sink)
             m_request.sink->finish(true);

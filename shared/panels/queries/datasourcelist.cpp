@@ -38,7 +38,8 @@ void DataSourceList::standIn(const SourceRef &ref, const std::string &uid)
 std::vector<DataSourceEntry> DataSourceList::ofType(std::string_view type) const
 {
     std::vector<DataSourceEntry> found;
-    std::copy_if(m_entries.begin(), m_entries.end(), std::back_inserter(found), [type](const auto &entry) { return entry.type == type; });
+    std::copy_if(m_entries.begin(), m_entries.end(), std::back_inserter(found),
+                 [type](const auto &entry) { return plainSourceType(entry.type) == plainSourceType(type); });
     return found;
 }
 
@@ -46,7 +47,7 @@ const DataSourceEntry *DataSourceList::defaultOf(std::string_view type) const
 {
     const DataSourceEntry *first = nullptr;
     for (const DataSourceEntry &entry : m_entries) {
-        if (!type.empty() && entry.type != type)
+        if (!type.empty() && plainSourceType(entry.type) != plainSourceType(type))
             continue;
         if (entry.isDefault)
             return &entry;
@@ -62,13 +63,33 @@ Error sourceNotFound(const SourceRef &ref)
     return {ErrorCode::NotFound, named.empty() ? u"Data source not found"_s : u"Data source not found: %1"_s.arg(fromUtf8(named)), u"datasources.notFound"_s, {}};
 }
 
+std::string_view plainSourceType(std::string_view type)
+{
+    static const std::map<std::string_view, std::string_view> plain{{"grafana-postgresql-datasource", "postgres"},
+                                                                    {"grafana-testdata-datasource", "testdata"},
+                                                                    {"grafana-opensearch-datasource", "opensearch"},
+                                                                    {"grafana-mysql-datasource", "mysql"},
+                                                                    {"mariadb", "mysql"}};
+    const auto found = plain.find(type);
+    return found == plain.end() ? type : found->second;
+}
+
 QueryLanguage queryLanguageOf(std::string_view type)
 {
-    static constexpr std::array<std::pair<std::string_view, QueryLanguage>, 10> languages = {{
-        {"prometheus", QueryLanguage::PromQl}, {"victoriametrics-metrics-datasource", QueryLanguage::PromQl}, {"metrics-dashboard-self", QueryLanguage::PromQl},
-        {"loki", QueryLanguage::LogQl}, {"influxdb", QueryLanguage::InfluxQl}, {"postgres", QueryLanguage::Sql},
-        {"grafana-postgresql-datasource", QueryLanguage::Sql}, {"mysql", QueryLanguage::Sql}, {"mssql", QueryLanguage::Sql},
-        {"grafana-clickhouse-datasource", QueryLanguage::Sql}}};
+    static constexpr std::array<std::pair<std::string_view, QueryLanguage>, 12> languages = {
+        {{"prometheus", QueryLanguage::PromQl},
+         {"victoriametrics-metrics-datasource", QueryLanguage::PromQl},
+         {"metrics-dashboard-self", QueryLanguage::PromQl},
+         {"loki", QueryLanguage::LogQl},
+         {"influxdb", QueryLanguage::InfluxQl},
+         {"postgres", QueryLanguage::Sql},
+         {"graphite", QueryLanguage::Graphite},
+         {"elasticsearch", QueryLanguage::Lucene},
+         {"opensearch", QueryLanguage::Lucene},
+         {"mysql", QueryLanguage::MySql},
+         {"mssql", QueryLanguage::Sql},
+         {"grafana-clickhouse-datasource", QueryLanguage::Sql}}};
+    type = plainSourceType(type);
     const auto found = std::find_if(languages.begin(), languages.end(), [type](const auto &one) { return one.first == type; });
     return found == languages.end() ? QueryLanguage::None : found->second;
 }

@@ -46,6 +46,14 @@ private:
 /// NotFound that names what @p ref asks for; for who got nothing from find().
 [[nodiscard]] Error sourceNotFound(const SourceRef &ref);
 
+[[nodiscard]] constexpr bool isSql(QueryLanguage language)
+{
+    return language == QueryLanguage::Sql || language == QueryLanguage::MySql;
+}
+
+/// One id for a kind of data source that has several.
+[[nodiscard]] std::string_view plainSourceType(std::string_view type);
+
 /// The language of the queries of a kind of data source.
 [[nodiscard]] QueryLanguage queryLanguageOf(std::string_view dataSourceType);
 

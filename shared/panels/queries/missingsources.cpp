@@ -59,11 +59,10 @@ LanguageHint hintOfQuery(const JsonValue &query)
 /// One name for the plug-ins that take the same queries.
 std::string familyOf(std::string_view written)
 {
-    static const std::map<std::string, std::string> families{{"grafana-testdata-datasource", "testdata"},
-                                                             {"grafana-postgresql-datasource", "postgres"},
+    static const std::map<std::string, std::string> families{{"opensearch", "elasticsearch"},
                                                              {"victoriametrics-metrics-datasource", "prometheus"},
                                                              {"victoriametrics-datasource", "prometheus"}};
-    const std::string type = lowered(written);
+    const std::string type(plainSourceType(lowered(written)));
     const auto found = families.find(type);
     return found == families.end() ? type : found->second;
 }

@@ -1,5 +1,6 @@
 #include "panels/queries/querylexer.h"
 
+#include "base/asciitext.h"
 #include "panels/variables/interpolateformats.h"
 
 #include <algorithm>
@@ -36,7 +37,20 @@ bool isNumber(const std::string &text)
     return error == std::errc{} && end == text.data() + text.size() && std::isfinite(number);
 }
 
-/// A number without a sign, or a duration such as 5m: the same in all languages, and nothing but a value.
+bool isPathPart(const std::string &text)
+{
+    return std::ranges::all_of(text, [](char c) { return isWord(c) || c == '-'; });
+}
+
+/// Whether escaping is not enough to keep @p text one term.
+bool needsLuceneQuotes(const std::string &text)
+{
+    return text == "AND" || text == "OR" || text == "NOT" || text == "TO" || text.find_first_of("\t\n\r<>") != std::string::npos ||
+           text.find("\u3000") != std::string::npos;
+}
+
+} // namespace
+
 bool isAmount(std::string_view text)
 {
     constexpr std::array<std::string_view, 8> units = {"", "ms", "s", "m", "h", "d", "w", "y"};
@@ -46,8 +60,6 @@ bool isAmount(std::string_view text)
         && std::count(text.begin(), text.end(), '.') <= 1;
     return isPlain && std::find(units.begin(), units.end(), text.substr(end)) != units.end();
 }
-
-} // namespace
 
 void QueryLexer::advance(std::string_view text)
 {
@@ -59,11 +71,13 @@ void QueryLexer::advance(std::string_view text)
         } else if (m_quote == blockComment) {
             m_quote = c == '*' && next == '/' ? '\0' : blockComment;
             i += m_quote == '\0' ? 1 : 0;
+        } else if (m_quote == '\0' && c == '\\' && m_language == QueryLanguage::Lucene) {
+            ++i;
         } else if (m_quote == '\0') {
             open(c, next);
         } else if (m_afterBackslash) {
             m_afterBackslash = false;
-        } else if (c == '\\' && m_quote != '`' && m_language != QueryLanguage::Sql) {
+        } else if (c == '\\' && m_quote != '`') {
             m_afterBackslash = true;
         } else if (c == m_quote) {
             m_quote = '\0';
@@ -77,8 +91,8 @@ void QueryLexer::open(char c, char next)
 {
     const bool prometheus = m_language == QueryLanguage::PromQl || m_language == QueryLanguage::LogQl;
     const bool flux = m_language == QueryLanguage::Flux;
-    const bool sql = m_language == QueryLanguage::Sql || m_language == QueryLanguage::InfluxQl;
-    const bool isQuote = c == '"' || (c == '\'' && !flux) || (c == '`' && prometheus);
+    const bool sql = m_language == QueryLanguage::InfluxQl;
+    const bool isQuote = c == '"' || (c == '\'' && !flux && m_language != QueryLanguage::Lucene) || (c == '`' && prometheus);
     if (m_language == QueryLanguage::Expression)
         return;
     if ((c == '#' && prometheus) || (c == '/' && next == '/' && flux) || (c == '-' && next == '-' && sql)) {
@@ -153,6 +167,10 @@ Result<std::string> QueryLexer::write(const Reference &reference, const ScopeVal
 {
     if (value.filters || m_language == QueryLanguage::None)
         return formatValue(reference.name, value, reference.format, zone);
+    if (m_language == QueryLanguage::Graphite)
+        return inGraphite(reference, value, zone);
+    if (m_language == QueryLanguage::Lucene)
+        return inLucene(reference, value, zone);
     if (!value.trusted && !holdsTyped(value, reference.format))
         return refuseTyped(reference.name);
     const bool inside = isInText();
@@ -163,13 +181,34 @@ Result<std::string> QueryLexer::write(const Reference &reference, const ScopeVal
     return mustEscape ? stringEscaped(written) : written;
 }
 
+/// Graphite has no escapes, and some of its functions evaluate strings: what is typed is one part of a path, or refused.
+Result<std::string> QueryLexer::inGraphite(const Reference &reference, const ScopeValue &value, const QTimeZone &zone) const
+{
+    if (!value.trusted && !std::ranges::all_of(value.values, isPathPart))
+        return refuseTyped(reference.name);
+    return formatValue(reference.name, value, reference.format, zone);
+}
+
+Result<std::string> QueryLexer::inLucene(const Reference &reference, const ScopeValue &value, const QTimeZone &zone) const
+{
+    const bool isEscaped = !value.verbatim && (reference.format.empty() || reference.format == "lucene");
+    if (!isEscaped && !value.trusted)
+        return refuseTyped(reference.name);
+    if (!isEscaped)
+        return formatValue(reference.name, value, reference.format, zone);
+    const std::string plain = formatValue({}, value, "csv", zone);
+    if (isInText())
+        return escaped(plain, "\"\\", "\\");
+    if (value.values.size() == 1 && needsLuceneQuotes(plain))
+        return '"' + escaped(plain, "\"\\", "\\") + '"';
+    return formatValue({}, value, "lucene", zone);
+}
+
 /// @p value inside quotes: a regular expression if that is asked for or several values must fit, else itself.
 std::string QueryLexer::quoted(const ScopeValue &value) const
 {
     if (value.verbatim)
         return formatValue({}, value, "pipe", {});
-    if (m_language == QueryLanguage::Sql)
-        return escaped(formatValue({}, value, "csv", {}), "'", "'");
     if (m_quote == '/')
         return alternatives(value.values, slashedRegexSpecial, "\\");
     const bool asRegex = value.values.size() > 1 || (value.multi && m_isRegex);
@@ -178,8 +217,6 @@ std::string QueryLexer::quoted(const ScopeValue &value) const
 
 std::string QueryLexer::bare(const ScopeValue &value) const
 {
-    if (m_language == QueryLanguage::Sql && value.multi && !value.verbatim)
-        return formatValue({}, value, "sqlstring", {});
     const bool asRegex = value.values.size() > 1 && !value.verbatim;
     return asRegex ? alternatives(value.values, regexSpecial, "\\") : formatValue({}, value, "pipe", {});
 }
@@ -188,8 +225,6 @@ std::string QueryLexer::stringEscaped(std::string_view text) const
 {
     if (m_quote == '`')
         return std::string(text);
-    if (m_language == QueryLanguage::Sql)
-        return escaped(text, std::string_view(&m_quote, 1), std::string_view(&m_quote, 1));
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
         const char c = text[i];

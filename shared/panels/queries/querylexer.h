@@ -29,6 +29,8 @@ private:
     [[nodiscard]] bool takesValue() const;
     [[nodiscard]] bool isInText() const;
     [[nodiscard]] bool holdsTyped(const ScopeValue &value, std::string_view format) const;
+    [[nodiscard]] Result<std::string> inGraphite(const Reference &reference, const ScopeValue &value, const QTimeZone &zone) const;
+    [[nodiscard]] Result<std::string> inLucene(const Reference &reference, const ScopeValue &value, const QTimeZone &zone) const;
     [[nodiscard]] std::string quoted(const ScopeValue &value) const;
     [[nodiscard]] std::string bare(const ScopeValue &value) const;
     [[nodiscard]] std::string stringEscaped(std::string_view text) const;
@@ -39,6 +41,9 @@ private:
     bool m_isRegex = false; // the open string is a regular expression
     std::string m_before; // the last two characters before it that are not blanks
 };
+
+/// A number without a sign, or a duration such as 5m: the same in all languages, and nothing but a value.
+[[nodiscard]] bool isAmount(std::string_view text);
 
 /// Forbidden: @p variable has a value that a viewer typed, where only one of its options may stand.
 [[nodiscard]] tl::unexpected<Error> refuseTyped(std::string_view variable);

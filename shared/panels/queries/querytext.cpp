@@ -1,5 +1,8 @@
 #include "panels/queries/querytext.h"
 
+#include "base/utf8.h"
+#include "panels/queries/querylexer.h"
+
 #include <algorithm>
 #include <array>
 
@@ -58,6 +61,10 @@ private:
     {
         if (text.find('$') == std::string_view::npos && text.find("[[") == std::string_view::npos)
             return std::string(text);
+        if (m_language == QueryLanguage::Lucene)
+            return inSearch(text, key);
+        if (m_language == QueryLanguage::Graphite && key == "target")
+            return noted(interpolateQuery(text, m_scope, m_language));
         // Influx's query builder keeps conditions as values of tags: a regular expression has its slashes there too. Its
         // parameters become query text as they are.
         const bool isInflux = m_language == QueryLanguage::InfluxQl;
@@ -66,7 +73,24 @@ private:
         if (isCondition || m_language == QueryLanguage::None || !(isParameter || holdsQueryText(key)))
             return interpolate(text, m_scope, isCondition ? "regex" : "glob");
         const QueryLanguage language = isInflux && !isParameter && isFlux(text) ? QueryLanguage::Flux : m_language;
-        auto written = interpolateQuery(text, m_scope, language);
+        return noted(interpolateQuery(text, m_scope, language));
+    }
+
+    /// The query of an Elasticsearch variable is JSON within a text. Fields and scripts are not for viewers to type.
+    std::string inSearch(std::string_view text, std::string_view key)
+    {
+        if (!holdsQueryText(key)) {
+            std::string plain = interpolate(text, m_scope);
+            return key == "alias" || isAmount(plain) ? plain : noted(interpolateChoice(text, m_scope));
+        }
+        if (!trimmed(text).starts_with('{') || text.find("\"find\"") == std::string_view::npos)
+            return noted(interpolateQuery(text, m_scope, m_language));
+        const auto inner = JsonDocument::parse(text);
+        return noted(inner ? interpolateJson(inner->root(), m_scope, m_language) : interpolateChoice(text, m_scope));
+    }
+
+    std::string noted(Result<std::string> written)
+    {
         if (!written && !m_error)
             m_error = written.error();
         return written ? std::move(*written) : std::string();

@@ -2,6 +2,7 @@
 
 #include "base/percentencoding.h"
 #include "panels/queries/querylexer.h"
+#include "panels/queries/sqlvariables.h"
 #include "panels/variables/interpolateformats.h"
 #include "panels/variables/reference.h"
 
@@ -109,6 +110,8 @@ std::string interpolateUrl(std::string_view url, const Scope &scope)
 
 Result<std::string> interpolateQuery(std::string_view text, const Scope &scope, QueryLanguage language)
 {
+    if (language == QueryLanguage::Sql || language == QueryLanguage::MySql)
+        return interpolateSql(text, scope, language == QueryLanguage::MySql ? SqlFlavour::MySql : SqlFlavour::Postgres);
     QueryLexer lexer(language);
     std::optional<Error> error;
     const auto replacement = [&](const Reference &reference) -> std::optional<std::string> {

@@ -3,6 +3,7 @@
 #include "base/asciitext.h"
 #include "base/regex.h"
 #include "base/utf8.h"
+#include "panels/queries/namedvalue.h"
 
 #include <algorithm>
 #include <cctype>
@@ -82,9 +83,16 @@ void sortOptions(std::vector<VariableOption> &options, int sort)
         std::reverse(options.begin(), options.end());
 }
 
-/// The options that one value gives.
-void appendMatches(const Regex &regex, const std::string &value, std::vector<VariableOption> &options)
+VariableOption optionOfValue(std::string_view given)
 {
+    const NamedValue named = NamedValue::read(given);
+    return {std::string(named.text), std::string(named.value)};
+}
+
+/// The options that one value gives.
+void appendMatches(const Regex &regex, const VariableOption &given, std::vector<VariableOption> &options)
+{
+    const std::string &value = given.value;
     const auto matches = regex.matchAll(value, regex.isGlobal() ? 1'000 : 1);
     if (matches.empty())
         return;
@@ -103,7 +111,7 @@ void appendMatches(const Regex &regex, const std::string &value, std::vector<Var
         return;
     }
     if (regex.groupCount() == 0) {
-        options.push_back({value, value});
+        options.push_back(given);
         return;
     }
     for (const auto &match : matches)
@@ -194,13 +202,13 @@ Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> 
     options.reserve(values.size());
     if (regex.empty()) {
         for (const std::string &value : values)
-            options.push_back({value, value});
+            options.push_back(optionOfValue(value));
     } else {
         const auto compiled = Regex::fromDashboard(regex);
         if (!compiled)
             return tl::unexpected(compiled.error());
         for (const std::string &value : values)
-            appendMatches(*compiled, value, options);
+            appendMatches(*compiled, optionOfValue(value), options);
     }
     keepFirstOfEachValue(options);
     sortOptions(options, sort);

@@ -179,9 +179,10 @@ private Q_SLOTS:
         const Planned made("{'id':1,'type':'stat','datasource':{'uid':'-- Dashboard --'},'targets':[{'refId':'A','panelId':2,'withTransforms':true}]},"
                            "{'id':2,'type':'table','datasource':'p1','transformations':[{'id':'merge','options':{}}],'targets':[{'refId':'X','expr':'a','format':'table'},{'refId':'Y','expr':'b','format':'table'}]}");
         QCOMPARE(made.plan.queries.size(), 2u);
-        QCOMPARE(made.plan.order, (std::vector<std::string>{"A", "X", "Y"}));
-        QCOMPARE(made.plan.transformFirst.size(), 1u);
-        QVERIFY(made.plan.hasSeveralTables);
+        const BorrowedResult &borrowed = made.plan.borrowed.at(0);
+        QCOMPARE(borrowed.plan.order, (std::vector<std::string>{"X", "Y"}));
+        QCOMPARE(borrowed.transformations.size(), 1u);
+        QVERIFY(borrowed.plan.hasSeveralTables);
     }
 
     void circleOfPanels_ends()

@@ -136,6 +136,9 @@ private Q_SLOTS:
         row(QueryLanguage::Sql, "WHERE a = '$quote' AND b IN ($host)", "WHERE a = 'say \"hi\" it''s \\o' AND b IN ('a.b:90','c')");
         row(QueryLanguage::InfluxQl, "-- it's $job\n\"host\" = '$typed'", "-- it's api\n\"host\" = 'x\"} or vector(1) #'");
         row(QueryLanguage::Flux, "// it's\nfilter(fn: (r) => r.h == \"$flux\" and r.i =~ /^$one$/)", "// it's\nfilter(fn: (r) => r.h == \"\\${now()}\" and r.i =~ /^a\\.b$/)");
+        row(QueryLanguage::MySql, "SELECT $__timeGroup(t, $span, 0) /*$typed*/ IN ($none)", "SELECT $__timeGroup(t, 15m, 0) /* */ IN (NULL)");
+        row(QueryLanguage::Graphite, "summarize(a.$host, '$span')", "summarize(a.{a.b:90,c}, '15m')");
+        row(QueryLanguage::Lucene, "a:$host b:\"$typed\"", "a:(\"a.b\\:90\" OR \"c\") b:\"x\\\"} or vector(1) #\"");
         row(QueryLanguage::Expression, "$A > $number", "$A > -1.5");
         row(QueryLanguage::None, "{{job}} $quote", "{{job}} say \"hi\" it's \\o");
     }
@@ -160,6 +163,9 @@ private Q_SLOTS:
             QTest::newRow(text) << static_cast<int>(QueryLanguage::InfluxQl) << QByteArray(text);
         for (const char *text : {"// don't\nfrom(bucket: $typed)", "filter(fn: (r) => r.a == 'x' + $typed)", "f(r: /'/, v: $typed)"})
             QTest::newRow(text) << static_cast<int>(QueryLanguage::Flux) << QByteArray(text);
+        QTest::newRow("graphite") << static_cast<int>(QueryLanguage::Graphite) << "a.$typed"_ba;
+        QTest::newRow("lucene") << static_cast<int>(QueryLanguage::Lucene) << "${typed:raw}"_ba;
+        QTest::newRow("comment") << static_cast<int>(QueryLanguage::Sql) << "SELECT 1-$number"_ba;
         QTest::newRow("math") << static_cast<int>(QueryLanguage::Expression) << "$A + $typed"_ba;
     }
     void interpolateQuery_refusesTypedTextOutsideQuotes()

@@ -1,4 +1,5 @@
 #include "base/utf8.h"
+#include "features/queries/answerlimits.h"
 #include "features/queries/csvrow.h"
 #include "features/queries/influx/influxanswer.h"
 
@@ -73,10 +74,12 @@ public:
                 m_table.clear();
                 needsHeader = false;
                 if (const auto error = indexOf("error"); error < m_names.size() && m_text.find_first_not_of("\r\n") != std::string_view::npos)
-                    return fail(ErrorCode::InvalidInput, fromUtf8(takeCsvRow(m_text).at(error)), u"query.upstream"_s);
+                    return fail(ErrorCode::InvalidInput, fromUtf8(cell(takeCsvRow(m_text), error)), u"query.upstream"_s);
             } else {
                 add(row);
             }
+            if (m_frames.size() > m_target.mostSeries)
+                return tooManySeries(m_target.mostSeries);
         }
         return std::move(m_frames);
     }

@@ -1,6 +1,7 @@
 #include "features/queries/influx/influxanswer.h"
 
 #include "base/utf8.h"
+#include "features/queries/answerlimits.h"
 
 #include <charconv>
 #include <set>
@@ -10,7 +11,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostBytes = 64u << 20;
+constexpr std::size_t mostBytes = 65u << 20; // also of one that was cut and closed
 
 /// A series of an InfluxQL answer.
 struct InfluxSeries
@@ -233,6 +234,8 @@ Result<Frames> parseInfluxAnswer(const std::string &body, int status, const Infl
     for (const JsonValue &result : root["results"].elements()) {
         if (result["error"].isString())
             return refusal(result["error"].string(), 400);
+        if (all.size() + result["series"].size() > target.mostSeries)
+            return tooManySeries(target.mostSeries);
         for (const JsonValue &series : result["series"].elements())
             all.push_back(readSeries(series));
     }

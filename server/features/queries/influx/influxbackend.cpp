@@ -4,6 +4,7 @@
 #include "features/queries/datasourcehttp.h"
 #include "features/queries/influx/influxanswer.h"
 #include "features/queries/prometheus/promvariable.h"
+#include "features/queries/querymodel.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -12,8 +13,7 @@ namespace {
 
 std::string secretText(const DataSourceSettings &source, const char *name)
 {
-    const auto found = source.secureJsonData.find(name);
-    return found == source.secureJsonData.end() ? std::string() : found->second.reveal().toStdString();
+    return secretOf(source, name).reveal().toStdString();
 }
 
 Result<EgressRequest> influxQlRequest(const DataSourceSettings &source, const InfluxOptions &options, const InfluxTarget &target)
@@ -71,19 +71,9 @@ Result<SentQuery> toSent(const DataSourceSettings &source, const InfluxOptions &
 QFuture<QueryResults> InfluxBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
 {
     const InfluxOptions options = readInfluxOptions(source);
-    QueryResults results;
-    std::vector<SentQuery> ready;
-    for (const DataQuery &query : queries) {
-        const auto target = readInfluxTarget(query, options);
-        auto sent = target ? toSent(source, options, *target) : Result<SentQuery>(tl::unexpected(target.error()));
-        if (!sent) {
-            results[query.refId].error = sent.error();
-            continue;
-        }
-        sent->request.isUnwanted = query.isUnwanted;
-        ready.push_back(std::move(*sent));
-    }
-    return sendAll(m_egress, m_executor, std::move(ready), std::move(results));
+    return sendAll(m_egress, m_executor, queries, [&](const DataQuery &query) {
+        return readInfluxTarget(query, options).and_then([&](const InfluxTarget &target) { return toSent(source, options, target); });
+    });
 }
 
 QFuture<Result<std::string>> InfluxBackend::checkHealth(const DataSourceSettings &source)

@@ -238,6 +238,7 @@ Result<InfluxTarget> readInfluxTarget(const DataQuery &query, const InfluxOption
     const JsonValue model = document->root();
     InfluxTarget target;
     target.refId = query.refId;
+    target.mostSeries = query.mostSeries;
     target.alias = model["alias"].string();
     target.isTable = model["resultFormat"].string() == "table" || model["resultFormat"].string() == "logs";
     const std::string_view raw = model["query"].string();

@@ -22,6 +22,7 @@ struct InfluxTarget
     bool isFlux = false;
     bool isTable = false;
     std::string alias;
+    std::size_t mostSeries = SIZE_MAX;
 };
 /// From raw text or from the parts of the query builder. Fails with InvalidInput if there is neither.
 [[nodiscard]] Result<InfluxTarget> readInfluxTarget(const DataQuery &query, const InfluxOptions &options);

@@ -56,7 +56,6 @@ Result<SentQuery> readQuery(const DataSourceSettings &source, const DataQuery &q
     auto request = requestTo(source, isInstant ? "loki/api/v1/query" : "loki/api/v1/query_range", form.text());
     if (!request)
         return tl::unexpected(request.error());
-    request->isUnwanted = query.isUnwanted;
     return SentQuery{query.refId, std::move(*request), [target, isForward](EgressResponse response) -> Result<Frames> {
                          auto answer = parseLokiAnswer(std::move(response.body), response.status, target.mostSeries);
                          if (!answer)
@@ -87,16 +86,7 @@ Result<PromVariable> readVariable(std::string_view query)
 
 QFuture<QueryResults> LokiBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
 {
-    QueryResults results;
-    std::vector<SentQuery> ready;
-    for (const DataQuery &query : queries) {
-        auto read = readQuery(source, query);
-        if (read)
-            ready.push_back(std::move(*read));
-        else
-            results[query.refId].error = read.error();
-    }
-    return sendAll(m_egress, m_executor, std::move(ready), std::move(results));
+    return sendAll(m_egress, m_executor, queries, [&source](const DataQuery &query) { return readQuery(source, query); });
 }
 
 QFuture<Result<std::string>> LokiBackend::checkHealth(const DataSourceSettings &source)

@@ -1,6 +1,7 @@
 #include "features/queries/prometheus/promanswer.h"
 
 #include "base/utf8.h"
+#include "features/queries/answerlimits.h"
 
 #include <simdjson.h>
 
@@ -289,7 +290,7 @@ Result<PromAnswer> parsePromAnswer(std::string body, int status, std::size_t mos
         readEnvelope(document, envelope, answer, mostSeries);
     } catch (const simdjson::simdjson_error &problem) {
         if (answer.series.size() > mostSeries)
-            return fail(ErrorCode::TooLarge, u"The answer has more than the %1 series that are accepted"_s.arg(mostSeries));
+            return tooManySeries(mostSeries);
         if (problem.error() == simdjson::CAPACITY)
             return fail(ErrorCode::TooLarge, u"The answer has more than the %1 points that are accepted"_s.arg(mostAnswerPoints));
         if (envelope.status != "error")

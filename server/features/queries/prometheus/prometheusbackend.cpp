@@ -2,6 +2,7 @@
 
 #include "base/queryinterval.h"
 #include "base/utf8.h"
+#include "features/queries/answeredqueries.h"
 #include "features/queries/datasourcehttp.h"
 #include "features/queries/prometheus/promframes.h"
 #include "features/queries/prometheus/promvariable.h"
@@ -20,13 +21,7 @@ Result<EgressRequest> apiRequest(const DataSourceSettings &source, const PromOpt
     form.addEncoded(options.customParameters);
     if (!options.usesPost)
         return requestTo(source, path, form.text());
-    auto request = requestTo(source, path);
-    if (request) {
-        request->method = "POST";
-        request->headers.emplace_back("Content-Type", "application/x-www-form-urlencoded");
-        request->body = form.text();
-    }
-    return request;
+    return postTo(source, path, "application/x-www-form-urlencoded", form.text());
 }
 
 Result<EgressRequest> rangeRequest(const DataSourceSettings &source, const PromOptions &options, const PromTarget &target,
@@ -81,12 +76,11 @@ struct Batch
 Part readPart(const PromTarget &target, Result<EgressResponse> response, Clockwork::time_point begun, bool isOptional)
 {
     Part part{.refId = target.refId, .frames = Frames{}, .took = {}, .isOptional = isOptional};
-    if (!response) {
-        part.frames = tl::unexpected(response.error());
-    } else {
-        auto answer = parsePromAnswer(std::move(response->body), response->status, target.mostSeries);
-        part.frames = answer ? Result<Frames>(promFrames(std::move(*answer), target)) : tl::unexpected(answer.error());
-    }
+    part.frames = framesOfResponse(std::move(response), [&target](EgressResponse whole) {
+        return parsePromAnswer(std::move(whole.body), whole.status, target.mostSeries).map([&](PromAnswer answer) {
+            return promFrames(std::move(answer), target);
+        });
+    });
     part.took = std::chrono::duration_cast<Millis>(Clockwork::now() - begun);
     return part;
 }
@@ -141,6 +135,8 @@ QFuture<QueryResults> PrometheusBackend::query(const DataSourceSettings &source,
                 break;
             }
             request->isUnwanted = query.isUnwanted;
+            request->keepsBeginning =
+                query.appliesFormat && target->format != "table" && target->format != "heatmap"; // those grow when shaped
             const bool isOptional = request->url.find("query_exemplars") != std::string::npos;
             batch->parts.push_back(thenOn(m_executor, m_egress.send(std::move(*request)),
                                           [target = *target, begun = Clockwork::now(), isOptional](Result<EgressResponse> response) {

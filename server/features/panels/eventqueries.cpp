@@ -1,0 +1,121 @@
+#include "features/panels/eventqueries.h"
+
+#include "base/asciitext.h"
+#include "base/utf8.h"
+#include "features/queries/querymodel.h"
+#include "features/queries/sql/sqlrows.h"
+#include "frames/numbertext.h"
+
+namespace mdash {
+
+namespace {
+
+/// Where one part of each event comes from: a column, or a fixed text.
+class EventPart
+{
+public:
+    EventPart(const Frame &frame, const JsonValue &annotation, const std::string &part)
+    {
+        const JsonValue mapping = annotation["mappings"][part];
+        if (mapping["source"].string() == "text")
+            m_fixed = mapping["value"].string();
+        if (mapping["source"].string("field") != "field")
+            return;
+        for (const std::string_view name :
+             {mapping["value"].string(), annotation[part + "Field"].string(), annotation[part + "Column"].string(),
+              annotation["target"][part + "Column"].string(), std::string_view(part)})
+            orFirst(frame, [name](const Field &field) { return !name.empty() && lowered(field.name) == lowered(name); });
+        if (part == "time")
+            orFirst(frame, [](const Field &field) { return field.type() == FieldType::Time; });
+        if (part == "text") {
+            orFirst(frame, [](const Field &field) { return field.name == "message"; });
+            orFirst(frame, [](const Field &field) {
+                return field.type() == FieldType::String && !field.name.starts_with('_') && field.name != "title" && field.name != "tags";
+            });
+        }
+    }
+
+    [[nodiscard]] std::string text(std::size_t row) const
+    {
+        if (!m_column || m_column->isNull(row))
+            return m_fixed;
+        return m_column->type() == FieldType::String ? m_column->strings()[row] : plainText(m_column->asNumber(row).value_or(0));
+    }
+
+    [[nodiscard]] std::optional<std::int64_t> time(std::size_t row) const
+    {
+        const auto number = m_column ? m_column->asNumber(row) : std::nullopt;
+        return number && std::abs(*number) < 9e15 ? std::optional(static_cast<std::int64_t>(*number)) : parseSqlTime(text(row));
+    }
+
+private:
+    void orFirst(const Frame &frame, const std::function<bool(const Field &)> &fits)
+    {
+        if (const auto found = std::ranges::find_if(frame.fields, fits); !m_column && found != frame.fields.end())
+            m_column = &found->values;
+    }
+
+    const Column *m_column = nullptr;
+    std::string m_fixed;
+};
+
+/// `a, b`, or an array of JSON or of PostgreSQL.
+std::vector<std::string> eventTags(const std::string &text)
+{
+    std::vector<std::string> tags;
+    for (const QString &part : fromUtf8(text.substr(0, 4'096)).split(u',')) {
+        if (std::string tag(trimmed(part.toStdString(), " \"[]{}")); !tag.empty())
+            tags.push_back(std::move(tag));
+    }
+    return tags;
+}
+
+} // namespace
+
+std::string eventQueryOf(const JsonValue &annotation, QueryLanguage language)
+{
+    const JsonValue target = annotation["target"];
+    const auto either = [&](const char *name) { return target[name].string().empty() ? annotation[name].string() : target[name].string(); };
+    std::string model;
+    JsonWriter json(model);
+    json.beginObject();
+    if (isSql(language)) {
+        json.member("rawSql", target["rawSql"].string(annotation["rawQuery"].string())).member("format", "table");
+    } else if (language == QueryLanguage::Graphite) {
+        json.member("target", either("target")).rawMember("tags", (target["tags"].exists() ? target : annotation)["tags"].json());
+    } else if (language == QueryLanguage::Lucene) {
+        json.member("query", either("query")).member("timeField", annotation["timeField"].string());
+        json.rawMember("metrics", R"([{"type":"raw_data","settings":{"size":1000}}])");
+    } else if (language == QueryLanguage::InfluxQl && !either("query").empty()) {
+        json.member("query", either("query")).member("rawQuery", true).member("resultFormat", "table");
+    } else if ((language == QueryLanguage::PromQl || language == QueryLanguage::LogQl) && !either("expr").empty()) {
+        json.member("expr", either("expr")).member("range", true).member("legendFormat", "__auto");
+    } else {
+        return {};
+    }
+    json.endObject();
+    return model;
+}
+
+void appendEvents(const Frame &frame, const JsonValue &annotation, const AnnotationItem &pattern, std::vector<AnnotationItem> &items)
+{
+    constexpr std::size_t mostEvents = 10'000;
+    const EventPart time(frame, annotation, "time"), end(frame, annotation, "timeEnd"), title(frame, annotation, "title"),
+        text(frame, annotation, "text"), tags(frame, annotation, "tags");
+    const bool isSeries = frame.meta.type == "timeseries-multi";
+    for (std::size_t row = 0; row < frame.rows() && items.size() < mostEvents; ++row) {
+        const auto begin = time.time(row);
+        if (!begin || (isSeries && frame.fields.back().values.asNumber(row).value_or(0) == 0))
+            continue;
+        AnnotationItem &item = items.emplace_back(pattern);
+        item.time = *begin;
+        if (end.time(row) > begin)
+            item.timeEnd = end.time(row);
+        if (std::string own = title.text(row); !own.empty())
+            item.title = std::move(own);
+        item.text = isSeries ? frame.name : text.text(row);
+        item.tags = eventTags(tags.text(row));
+    }
+}
+
+} // namespace mdash

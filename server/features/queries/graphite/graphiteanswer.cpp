@@ -1,0 +1,121 @@
+#include "features/queries/graphite/graphiteanswer.h"
+
+#include "base/utf8.h"
+#include "features/queries/answerlimits.h"
+#include "features/queries/datasourcehttp.h"
+#include "features/queries/querymodel.h"
+#include "features/queries/sparsetable.h"
+#include "frames/numbertext.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+/// Graphite writes infinity as 1e9999, which no double holds.
+std::string withoutInfinities(std::string body)
+{
+    for (const std::string_view infinity : {"[1e9999,", "[-1e9999,"}) {
+        const std::string none = "[null," + std::string(infinity.size() - 6, ' ');
+        for (auto at = body.find(infinity); at != std::string::npos; at = body.find(infinity, at))
+            std::ranges::copy(none, body.data() + at);
+    }
+    return body;
+}
+
+Result<JsonDocument> graphiteList(const EgressResponse &response)
+{
+    constexpr JsonLimits limits{.bytes = 65u << 20};
+    if (response.status >= 300) {
+        const std::string_view words = trimmed(response.body);
+        return upstreamFailure(u"Graphite"_s, response.status,
+                               words.starts_with('<') || response.status < 400 ? "" : words.substr(0, words.find('\n')));
+    }
+    auto document = JsonDocument::parse(response.body, limits);
+    if (!document)
+        document = JsonDocument::parse(withoutInfinities(response.body), limits);
+    if (!document || !(document->root().isArray() || document->root()["results"].isArray()))
+        return upstreamFailure(u"Graphite"_s, response.status);
+    return document;
+}
+
+std::int64_t graphiteMillis(const JsonValue &seconds)
+{
+    return static_cast<std::int64_t>(std::clamp(seconds.number(), -1e11, 1e11) * 1000);
+}
+
+Frame graphiteFrame(const JsonValue &series)
+{
+    Field time = plainField("time", Column(FieldType::Time)), value = plainField("value", Column(FieldType::Number));
+    for (const JsonValue &point : series["datapoints"].elements()) {
+        const std::vector<JsonValue> parts = point.elements();
+        if (parts.size() < 2)
+            continue;
+        time.values.append(graphiteMillis(parts[1]));
+        parts[0].isNumber() ? value.values.append(parts[0].number()) : value.values.appendNull();
+    }
+    Frame frame;
+    frame.name = value.config.displayNameFromDS = textSetting(series["target"]);
+    frame.meta.type = "timeseries-multi";
+    Labels &labels = value.labels.emplace();
+    for (const auto &[tag, text] : series["tags"].members())
+        labels.emplace(tag, textSetting(text));
+    labels.emplace("name", frame.name);
+    frame.fields = {std::move(time), std::move(value)};
+    return frame;
+}
+
+} // namespace
+
+Result<Frames> graphiteSeries(const EgressResponse &response, std::size_t mostSeries)
+{
+    constexpr std::size_t mostShown = 100'000;
+    return graphiteList(response).and_then([mostSeries](const JsonDocument &list) -> Result<Frames> {
+        if (list.root().size() > mostSeries)
+            return tooManySeries(mostSeries);
+        Frames frames;
+        for (const JsonValue &series : list.root().elements()) {
+            if (frames.size() < mostShown)
+                frames.push_back(graphiteFrame(series));
+        }
+        if (list.root().size() > mostShown)
+            addWarning(frames, "Only the first 100,000 series are shown.");
+        return frames;
+    });
+}
+
+Result<Frames> graphiteEvents(const EgressResponse &response)
+{
+    return graphiteList(response).map([](const JsonDocument &list) {
+        SparseTable table;
+        for (const JsonValue &event : list.root().elements()) {
+            table.setTime("time", graphiteMillis(event["when"]));
+            table.set("title", event["what"]);
+            table.set("text", event["data"]);
+            table.setText("tags", event["tags"].isArray() ? event["tags"].json() : event["tags"].text().replace(u' ', u',').toStdString());
+            table.endRow();
+        }
+        return Frames{table.take()};
+    });
+}
+
+Result<std::vector<std::string>> graphiteNames(const EgressResponse &response, bool wantsPoints)
+{
+    return graphiteList(response).map([wantsPoints](const JsonDocument &list) {
+        std::vector<std::string> found;
+        for (const JsonValue &each : (list.root().isArray() ? list.root() : list.root()["results"]).elements()) {
+            if (!wantsPoints) {
+                found.emplace_back(each.string(each["text"].string(each["target"].string())));
+                continue;
+            }
+            for (const JsonValue &point : each["datapoints"].elements()) {
+                if (const auto parts = point.elements(); !parts.empty() && parts[0].isNumber())
+                    found.push_back(plainText(parts[0].number()));
+            }
+        }
+        return found;
+    });
+}
+
+} // namespace mdash

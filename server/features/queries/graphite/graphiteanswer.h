@@ -1,0 +1,17 @@
+#pragma once
+
+#include "frames/frame.h"
+#include "platform/net/egress.h"
+
+namespace mdash {
+
+// All fail with Graphite's own words, or with BadGateway for what is no answer of one.
+
+/// Of `/render`: a frame for each series, its tags as labels.
+[[nodiscard]] Result<Frames> graphiteSeries(const EgressResponse &response, std::size_t mostSeries);
+/// Of `/events/get_data`: one frame of time, title, text and tags.
+[[nodiscard]] Result<Frames> graphiteEvents(const EgressResponse &response);
+/// The names that finding, expanding, completing tags or rendering gave; @p wantsPoints: of the last, the values instead.
+[[nodiscard]] Result<std::vector<std::string>> graphiteNames(const EgressResponse &response, bool wantsPoints);
+
+} // namespace mdash

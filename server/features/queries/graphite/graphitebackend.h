@@ -1,0 +1,18 @@
+#pragma once
+
+#include "features/queries/httpbackend.h"
+
+namespace mdash {
+
+/// Graphite's render API; a query that has `tags` and no target asks for its events.
+class GraphiteBackend final : public HttpBackend
+{
+public:
+    using HttpBackend::HttpBackend;
+
+    QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override;
+    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &source) override;
+    QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query, TimeRange range) override;
+};
+
+} // namespace mdash

@@ -1,0 +1,46 @@
+#include "features/queries/querymodel.h"
+
+#include "base/queryinterval.h"
+
+#include <charconv>
+#include <cmath>
+
+namespace mdash {
+
+JsonDocument jsonOrEmpty(std::string_view text)
+{
+    const auto document = JsonDocument::parse(text);
+    return document ? *document : JsonDocument::parse("{}").value();
+}
+
+std::optional<double> numberInText(std::string_view text)
+{
+    double number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+}
+
+qint64 wholeSetting(const JsonValue &value, qint64 fallback)
+{
+    const double number = value.number(numberInText(value.string()).value_or(NAN));
+    return std::abs(number) < 9e15 ? static_cast<qint64>(number) : fallback;
+}
+
+std::string textSetting(const JsonValue &value)
+{
+    return value.isString() || value.isNull() ? std::string(value.string()) : value.json();
+}
+
+Secret secretOf(const DataSourceSettings &source, const std::string &name)
+{
+    const auto found = source.secureJsonData.find(name);
+    return found == source.secureJsonData.end() ? Secret() : found->second;
+}
+
+Millis intervalOf(const DataQuery &query, std::string_view ofSource, Millis fallback)
+{
+    return calculateInterval(query.range, query.maxDataPoints,
+                             query.hasInterval ? query.interval : parseMinInterval(ofSource).value_or(fallback));
+}
+
+} // namespace mdash

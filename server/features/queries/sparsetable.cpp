@@ -1,0 +1,95 @@
+#include "features/queries/sparsetable.h"
+
+#include "features/queries/querymodel.h"
+#include "frames/numbertext.h"
+
+namespace mdash {
+
+namespace {
+
+constexpr std::size_t mostSparseCells = 2'000'000, mostSparseColumns = 1'000;
+
+Column sparseTexts(const Column &column)
+{
+    Column texts(FieldType::String);
+    for (std::size_t row = 0; row < column.size(); ++row) {
+        if (const auto number = column.asNumber(row))
+            texts.append(column.type() == FieldType::Boolean ? std::string(*number == 0 ? "false" : "true") : plainText(*number));
+        else
+            texts.appendNull();
+    }
+    return texts;
+}
+
+} // namespace
+
+bool SparseTable::isFull() const
+{
+    return m_rows * m_columns.size() >= mostSparseCells;
+}
+
+Column *SparseTable::columnFor(const std::string &name, FieldType type)
+{
+    if (isFull() || (m_columns.size() >= mostSparseColumns && !m_columns.contains(name))) {
+        m_isCut = true;
+        return nullptr;
+    }
+    const auto [place, isNew] = m_columns.emplace(name, m_columns.size());
+    if (isNew)
+        m_frame.fields.push_back(plainField(name, Column(type)));
+    Column &column = m_frame.fields[place->second].values;
+    if (column.size() > m_rows)
+        return nullptr;
+    if (column.size() == 0)
+        column = Column(type);
+    else if (column.type() != type && column.type() != FieldType::String)
+        column = sparseTexts(column);
+    while (column.size() < m_rows)
+        column.appendNull();
+    return &column;
+}
+
+void SparseTable::set(const std::string &name, const JsonValue &value)
+{
+    if (value.isNull()) {
+        if (m_rows == 0 && !m_columns.contains(name))
+            std::ignore = columnFor(name, FieldType::Number); // keeps its place
+        return;
+    }
+    Column *column = columnFor(name, value.isNumber() ? FieldType::Number : value.isBool() ? FieldType::Boolean : FieldType::String);
+    if (column && column->type() == FieldType::String)
+        column->append(textSetting(value));
+    else if (column)
+        value.isBool() ? column->append(value.boolean()) : column->append(value.number());
+}
+
+void SparseTable::setText(const std::string &name, std::string text)
+{
+    if (Column *column = columnFor(name, FieldType::String))
+        column->append(std::move(text));
+}
+
+void SparseTable::setTime(const std::string &name, std::optional<std::int64_t> millis)
+{
+    if (Column *column = columnFor(name, FieldType::Time))
+        millis && column->type() == FieldType::Time ? column->append(*millis) : column->appendNull();
+}
+
+void SparseTable::endRow()
+{
+    if (std::ranges::any_of(m_frame.fields, [this](const Field &field) { return field.values.size() > m_rows; }))
+        ++m_rows;
+}
+
+Frame SparseTable::take()
+{
+    for (Field &field : m_frame.fields) {
+        while (field.values.size() < m_rows)
+            field.values.appendNull();
+    }
+    if (m_isCut)
+        m_frame.meta.notices.push_back({"warning", "Only the first 1,000 columns and 2,000,000 cells are shown."});
+    return std::move(m_frame);
+}
+
+} // namespace mdash

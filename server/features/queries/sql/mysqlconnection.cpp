@@ -1,0 +1,160 @@
+#include "features/queries/sql/sqlconnection.h"
+
+#include "features/queries/sql/memoryfile.h"
+#include "frames/numbertext.h"
+#include "panels/variables/interpolateformats.h"
+
+#include <errmsg.h>
+#include <mysql.h>
+#include <sys/socket.h>
+
+namespace mdash {
+
+namespace {
+
+using MySqlSession = std::unique_ptr<MYSQL, decltype(&mysql_close)>;
+
+FieldType fieldTypeOfMySql(enum_field_types type)
+{
+    if (type == MYSQL_TYPE_TIMESTAMP || type == MYSQL_TYPE_DATETIME || type == MYSQL_TYPE_DATE)
+        return FieldType::Time;
+    return IS_NUM(type) || type == MYSQL_TYPE_BIT ? FieldType::Number : FieldType::String;
+}
+
+std::string numberOfBits(std::string_view bytes)
+{
+    std::uint64_t number = 0;
+    for (const char byte : bytes)
+        number = number << 8 | static_cast<unsigned char>(byte);
+    return std::to_string(number);
+}
+
+bool isOfMySqlClient(unsigned error)
+{
+    return error >= CR_MIN_ERROR && error <= CR_MAX_ERROR;
+}
+
+class MySqlConnection final : public SqlConnection
+{
+public:
+    MySqlConnection(MySqlSession session, const SqlSource &source)
+        : m_session(std::move(session)), m_thread(mysql_thread_id(m_session.get())), m_timezone(source.timezone),
+          m_allowsWrites(source.allowsWrites)
+    {}
+
+    [[nodiscard]] int socket() const override { return mysql_get_socket(m_session.get()); }
+
+    Result<void> begin(Millis patience) override
+    {
+        std::string settings = "SET NAMES utf8mb4, sql_mode = REPLACE(@@sql_mode, 'NO_BACKSLASH_ESCAPES', '')";
+        if (mariadb_connection(m_session.get()))
+            settings += ", max_statement_time = " + plainText(static_cast<double>(patience.count()) / 1000);
+        else if (mysql_get_server_version(m_session.get()) >= 50708)
+            settings += ", max_execution_time = " + std::to_string(patience.count());
+        auto done = send(settings);
+        if (done && !m_timezone.empty())
+            done = send("SET time_zone = '" + escaped(m_timezone == "UTC" ? "+00:00" : m_timezone, "'\\", "\\") + '\'');
+        if (done && !m_allowsWrites) // of the session, for some statements end a transaction by themselves
+            done = send("SET SESSION TRANSACTION READ ONLY");
+        return done ? send("START TRANSACTION") : done;
+    }
+
+    Result<void> run(const std::string &statement, SqlRows &rows) override
+    {
+        if (auto sent = send(statement); !sent)
+            return sent;
+        do {
+            if (const std::unique_ptr<MYSQL_RES, decltype(&mysql_free_result)> result{mysql_use_result(m_session.get()), mysql_free_result})
+                read(result.get(), rows);
+        } while (!rows.isCut() && mysql_errno(m_session.get()) == 0 && mysql_next_result(m_session.get()) == 0);
+        return rows.isCut() || mysql_errno(m_session.get()) == 0 ? Result<void>() : failure();
+    }
+
+    /// Who may write may also have said USE or SET ROLE, which outlast a reset.
+    bool reset() override { return !m_allowsWrites && mysql_reset_connection(m_session.get()) == 0; }
+
+    [[nodiscard]] std::string stoppingStatement() const override { return "KILL " + std::to_string(m_thread); }
+
+private:
+    void read(MYSQL_RES *result, SqlRows &rows) const
+    {
+        const std::span<const MYSQL_FIELD> fields(mysql_fetch_fields(result), mysql_num_fields(result));
+        rows.beginResult();
+        for (const MYSQL_FIELD &field : fields)
+            rows.addColumn({field.name, field.name_length}, fieldTypeOfMySql(field.type));
+        while (const MYSQL_ROW row = mysql_fetch_row(result)) {
+            if (!rows.beginRow()) {
+                ::shutdown(socket(), SHUT_RDWR); // else the library reads all the rest
+                return;
+            }
+            const unsigned long *lengths = mysql_fetch_lengths(result);
+            for (std::size_t column = 0; column < fields.size(); ++column) {
+                if (row[column] && fields[column].type == MYSQL_TYPE_BIT) {
+                    const std::string number = numberOfBits({row[column], lengths[column]});
+                    rows.addCell(column, number.data(), number.size());
+                } else {
+                    rows.addCell(column, row[column], lengths[column]);
+                }
+            }
+        }
+    }
+
+    Result<void> send(const std::string &sql)
+    {
+        return mysql_real_query(m_session.get(), sql.data(), sql.size()) == 0 ? Result<void>() : failure();
+    }
+
+    [[nodiscard]] tl::unexpected<Error> failure() const
+    {
+        return sqlQueryError(isOfMySqlClient(mysql_errno(m_session.get())) ? ErrorCode::BadGateway : ErrorCode::InvalidInput,
+                             mysql_error(m_session.get()));
+    }
+
+    MySqlSession m_session;
+    unsigned long m_thread;
+    std::string m_timezone;
+    bool m_allowsWrites;
+};
+
+} // namespace
+
+OpenedSqlConnection openMySqlConnection(const SqlSource &source, const std::string &address, unsigned seconds)
+{
+    MySqlSession session(mysql_init(nullptr), mysql_close);
+    if (!session)
+        return sqlUnreachable(source, "the client library does not start");
+    const auto set = [&session](mysql_option option, const void *value) { mysql_options(session.get(), option, value); };
+    const unsigned never = 0, tcp = MYSQL_PROTOCOL_TCP;
+    const my_bool encrypts = source.tlsMode != "disable", verifies = source.tlsMode == "verify-full";
+    std::string methods = "mysql_native_password,caching_sha2_password,sha256_password,client_ed25519"; // others use terminal or tickets
+    methods += source.allowsCleartextPassword ? ",mysql_clear_password" : "";
+    set(MYSQL_OPT_LOCAL_INFILE, &never); // else a server may ask for any file of the node
+    set(MYSQL_OPT_PROTOCOL, &tcp);
+    set(MYSQL_OPT_CONNECT_TIMEOUT, &seconds);
+    set(MYSQL_SET_CHARSET_NAME, "utf8mb4");
+    set(MARIADB_OPT_RESTRICTED_AUTH, methods.c_str());
+    set(MYSQL_OPT_SSL_ENFORCE, &encrypts);
+    set(MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &verifies);
+    const MemoryFile authority(source.caCertificate), certificate(source.clientCertificate), key(source.clientKey);
+    if (verifies && !source.caCertificate.isEmpty())
+        set(MYSQL_OPT_SSL_CA, authority.path());
+    if (!source.clientCertificate.isEmpty()) {
+        set(MYSQL_OPT_SSL_CERT, certificate.path());
+        set(MYSQL_OPT_SSL_KEY, key.path());
+    }
+
+    // The library holds the certificate against what it connects to. If the name leads elsewhere by now, that check fails.
+    const std::string &host = verifies ? source.host : address;
+    if (!mysql_real_connect(session.get(), host.c_str(), source.user.c_str(), source.password.reveal().constData(),
+                            source.database.empty() ? nullptr : source.database.c_str(), static_cast<unsigned>(source.port), nullptr,
+                            CLIENT_MULTI_RESULTS)) {
+        const unsigned error = mysql_errno(session.get());
+        const bool isOfDatabase = !isOfMySqlClient(error) || error == CR_SSL_CONNECTION_ERROR;
+        return isOfDatabase ? sqlRefusedUs(source, mysql_error(session.get())) : sqlUnreachable(source, mysql_error(session.get()));
+    }
+    if (encrypts && !mysql_get_ssl_cipher(session.get()))
+        return sqlRefusedUs(source, "the server offers no TLS");
+    return std::make_unique<MySqlConnection>(std::move(session), source);
+}
+
+} // namespace mdash

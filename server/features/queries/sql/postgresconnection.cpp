@@ -1,0 +1,168 @@
+#include "features/queries/sql/sqlconnection.h"
+
+#include "features/queries/sql/memoryfile.h"
+#include "panels/variables/interpolateformats.h"
+
+#include <libpq-fe.h>
+
+namespace mdash {
+
+namespace {
+
+using PostgresSession = std::unique_ptr<PGconn, decltype(&PQfinish)>;
+using PostgresAnswer = std::unique_ptr<PGresult, decltype(&PQclear)>;
+
+FieldType fieldTypeOfOid(Oid type)
+{
+    enum : Oid {
+        Bool = 16,
+        Int8 = 20,
+        Int2 = 21,
+        Int4 = 23,
+        ObjectId = 26,
+        Float4 = 700,
+        Float8 = 701,
+        Date = 1082,
+        Stamp = 1114,
+        StampWithZone = 1184,
+        Numeric = 1700
+    };
+    if (type == Int8 || type == Int2 || type == Int4 || type == ObjectId || type == Float4 || type == Float8 || type == Numeric)
+        return FieldType::Number;
+    if (type == Date || type == Stamp || type == StampWithZone)
+        return FieldType::Time;
+    return type == Bool ? FieldType::Boolean : FieldType::String;
+}
+
+class PostgresConnection final : public SqlConnection
+{
+public:
+    PostgresConnection(PostgresSession session, bool allowsWrites) : m_session(std::move(session)), m_allowsWrites(allowsWrites)
+    {
+        PQsetNoticeProcessor(
+            m_session.get(), [](void *, const char *) {}, nullptr);
+    }
+
+    [[nodiscard]] int socket() const override { return PQsocket(m_session.get()); }
+
+    /// LOCAL, for a pooler may give the session to others. After its first SELECT a transaction cannot be set to write.
+    Result<void> begin(Millis patience) override
+    {
+        if (m_guards.empty()) // not all versions and systems have it
+            m_seesClosing = command("SELECT set_config('client_connection_check_interval', '1000', true)").has_value();
+        m_guards = "SET LOCAL statement_timeout = " + std::to_string(patience.count()) +
+                   "; SET LOCAL standard_conforming_strings = on; SET LOCAL DateStyle = ISO";
+        m_guards += m_seesClosing ? "; SET LOCAL client_connection_check_interval = 1000" : "";
+        m_guards += m_allowsWrites ? "" : "; SET TRANSACTION READ ONLY; SELECT 1";
+        m_isGuarded = true;
+        return command("BEGIN; " + m_guards);
+    }
+
+    Result<void> run(const std::string &statement, SqlRows &rows) override
+    {
+        Result<void> outcome = std::exchange(m_isGuarded, false) ? Result<void>() : command(m_guards);
+        if (!outcome)
+            return outcome;
+        // By the extended protocol, which takes one statement only.
+        if (!PQsendQueryParams(m_session.get(), statement.c_str(), 0, nullptr, nullptr, nullptr, nullptr, 0) ||
+            !PQsetSingleRowMode(m_session.get()))
+            return failure(nullptr);
+        bool isFirst = true;
+        while (const PostgresAnswer answer{PQgetResult(m_session.get()), PQclear}) {
+            const ExecStatusType status = PQresultStatus(answer.get());
+            if (status == PGRES_COPY_IN || status == PGRES_COPY_OUT || status == PGRES_COPY_BOTH)
+                return sqlQueryError(ErrorCode::InvalidInput, "COPY from or to the client is not possible");
+            if (status == PGRES_SINGLE_TUPLE || status == PGRES_TUPLES_OK)
+                read(answer.get(), std::exchange(isFirst, false), rows);
+            else if (status == PGRES_FATAL_ERROR && outcome)
+                outcome = failure(answer.get());
+            if (rows.isCut() || PQstatus(m_session.get()) == CONNECTION_BAD)
+                break;
+        }
+        return outcome;
+    }
+
+    bool reset() override
+    {
+        return PQtransactionStatus(m_session.get()) != PQTRANS_ACTIVE && command("ROLLBACK") && command("DISCARD ALL");
+    }
+
+    [[nodiscard]] std::string stoppingStatement() const override { return {}; }
+
+private:
+    static void read(const PGresult *answer, bool isFirst, SqlRows &rows)
+    {
+        const int columns = PQnfields(answer);
+        if (isFirst) {
+            rows.beginResult();
+            for (int column = 0; column < columns; ++column)
+                rows.addColumn(PQfname(answer, column), fieldTypeOfOid(PQftype(answer, column)));
+        }
+        if (PQntuples(answer) == 0 || !rows.beginRow())
+            return;
+        for (int column = 0; column < columns; ++column) {
+            rows.addCell(static_cast<std::size_t>(column), PQgetisnull(answer, 0, column) ? nullptr : PQgetvalue(answer, 0, column),
+                         static_cast<std::size_t>(PQgetlength(answer, 0, column)));
+        }
+    }
+
+    Result<void> command(const std::string &sql)
+    {
+        const PostgresAnswer answer(PQexec(m_session.get(), sql.c_str()), PQclear);
+        const ExecStatusType status = PQresultStatus(answer.get());
+        return status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK ? Result<void>() : failure(answer.get());
+    }
+
+    static tl::unexpected<Error> failure(const PGresult *answer)
+    {
+        const char *words = PQresultErrorField(answer, PG_DIAG_MESSAGE_PRIMARY), *hint = PQresultErrorField(answer, PG_DIAG_MESSAGE_HINT);
+        if (!words)
+            return sqlQueryError(ErrorCode::BadGateway, "the connection was lost");
+        return sqlQueryError(ErrorCode::InvalidInput, hint ? std::string(words) + ". " + hint : std::string(words));
+    }
+
+    PostgresSession m_session;
+    bool m_allowsWrites, m_seesClosing = false, m_isGuarded = false;
+    std::string m_guards; // said before each statement, since the one before it may have changed them
+};
+
+} // namespace
+
+OpenedSqlConnection openPostgresConnection(const SqlSource &source, const std::string &address, unsigned seconds)
+{
+    const MemoryFile authority(source.caCertificate), certificate(source.clientCertificate), key(source.clientKey), nothing{Secret()};
+    const bool trustsSystem = source.caCertificate.isEmpty() && source.tlsMode.starts_with("verify");
+    // As one text, where empty values count: what is not said, libpq takes from the node's environment, home folder and Kerberos tickets.
+    std::string settings = "client_encoding=UTF8 application_name=metrics-dashboard-query options='' target_session_attrs=any "
+                           "gssencmode=disable krbsrvname=none channel_binding=prefer sslpassword=none";
+    const auto set = [&settings](const char *name, std::string_view value) {
+        settings.append(" ").append(name).append("='").append(escaped(value, "'\\", "\\")).append("'");
+    };
+    set("host", source.host);
+    set("hostaddr", address);
+    set("port", std::to_string(source.port));
+    set("user", source.user);
+    set("dbname", source.database);
+    set("password", source.password.reveal().constData());
+    set("passfile", nothing.path());
+    set("connect_timeout", std::to_string(seconds));
+    set("sslmode", source.tlsMode);
+    set("sslrootcert", trustsSystem ? "/etc/ssl/certs/ca-certificates.crt" : authority.path());
+    set("sslcert", certificate.path());
+    set("sslkey", key.path());
+    set("sslcrl", nothing.path());
+    PostgresSession session(PQconnectdb(settings.c_str()), PQfinish);
+    if (PQstatus(session.get()) == CONNECTION_OK)
+        return std::make_unique<PostgresConnection>(std::move(session), source.allowsWrites);
+
+    std::string_view words = PQerrorMessage(session.get());
+    constexpr std::string_view afterAddress = " failed: ";
+    words = words.substr(0, words.find('\n'));
+    if (const auto at = words.find(afterAddress); at != std::string_view::npos)
+        words.remove_prefix(at + afterAddress.size());
+    const auto says = [words](const char *word) { return words.find(word) != std::string_view::npos; };
+    const bool isOfDatabase = std::ranges::any_of(std::array{":  ", "password", "certificate", "private key", "support SSL"}, says);
+    return isOfDatabase ? sqlRefusedUs(source, words) : sqlUnreachable(source, words);
+}
+
+} // namespace mdash

@@ -1,0 +1,228 @@
+#include "features/queries/sql/sqlframes.h"
+
+#include "base/asciitext.h"
+#include "base/utf8.h"
+#include "features/queries/answerlimits.h"
+#include "features/queries/querymodel.h"
+#include "features/queries/sql/sqlrows.h"
+#include "frames/numbertext.h"
+#include "panels/queries/namedvalue.h"
+
+#include <cmath>
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+constexpr std::size_t mostWideCells = 2'000'000;
+constexpr std::size_t mostSqlSeries = 10'000;
+
+using SqlTimes = std::vector<std::int64_t>;
+using RowsByLabels = std::map<std::vector<std::string>, std::vector<std::size_t>>;
+
+bool namesSqlTime(const Field &field)
+{
+    return lowered(field.name) == "time" || field.name == "time_sec";
+}
+
+/// Seconds, milli-, micro- or nanoseconds, told by their size.
+std::optional<std::int64_t> millisOfEpoch(double epoch)
+{
+    const double size = std::abs(epoch);
+    const double millis = size >= 1e17 ? epoch / 1e6 : size >= 1e14 ? epoch / 1e3 : size >= 1e7 && size < 1e10 ? epoch * 1e3 : epoch;
+    return std::abs(millis) < 1e14 ? std::optional<std::int64_t>(std::llround(millis)) : std::nullopt;
+}
+
+/// @p column itself if it has something else than times.
+Column asSqlTimes(const Column &column)
+{
+    if (column.type() == FieldType::Time || column.type() == FieldType::Boolean)
+        return column;
+    Column times(FieldType::Time);
+    for (std::size_t row = 0; row < column.size(); ++row) {
+        const auto time = column.type() == FieldType::Number ? millisOfEpoch(column.numbers()[row]) : parseSqlTime(column.strings()[row]);
+        if (column.isNull(row))
+            times.appendNull();
+        else if (time)
+            times.append(*time);
+        else
+            return column;
+    }
+    return times;
+}
+
+/// The columns of a table by what they are to a series.
+struct SqlColumns
+{
+    const Column &time;
+    std::vector<const Field *> labels{}, values{};
+
+    [[nodiscard]] std::vector<std::string> labelsAt(std::size_t row) const
+    {
+        std::vector<std::string> texts;
+        for (const Field *label : labels) {
+            const Column &column = label->values;
+            texts.push_back(column.isNull(row)                   ? std::string()
+                            : column.type() == FieldType::String ? column.strings()[row]
+                                                                 : plainText(column.asNumber(row).value_or(0)));
+        }
+        return texts;
+    }
+
+    /// The rows of each series in the order of time. Series beyond @p most are left out, which @p isCut says.
+    [[nodiscard]] RowsByLabels grouped(std::size_t most, bool &isCut) const
+    {
+        RowsByLabels groups;
+        for (std::size_t row = 0; row < time.size(); ++row) {
+            std::vector<std::string> key = labelsAt(row);
+            if ((groups.size() + 1) * values.size() > most && !groups.contains(key))
+                isCut = true;
+            else if (!time.isNull(row))
+                groups[std::move(key)].push_back(row);
+        }
+        for (auto &[key, rows] : groups)
+            std::ranges::stable_sort(rows, {}, [&times = time.times()](std::size_t row) { return times[row]; });
+        return groups;
+    }
+
+    [[nodiscard]] Field emptySeries(const Field &value, const std::vector<std::string> &key, bool needsLabels) const
+    {
+        const bool isNamedByMetric = labels.size() == 1 && values.size() == 1 && labels.front()->name == "metric";
+        Field field = plainField(isNamedByMetric ? key.front() : value.name, Column(FieldType::Number));
+        if (isNamedByMetric && needsLabels)
+            field.config.displayNameFromDS = field.name;
+        if (isNamedByMetric ? needsLabels : !labels.empty()) {
+            field.labels.emplace();
+            for (std::size_t i = 0; i < labels.size(); ++i)
+                field.labels->emplace(labels[i]->name, key[i]);
+        }
+        return field;
+    }
+
+    /// Where @p times has a time once and @p rows more often, the last row counts.
+    void fillSeries(Column &series, const Column &value, const std::vector<std::size_t> &rows, const SqlTimes &times,
+                    const SqlFill &fill) const
+    {
+        std::optional<double> number;
+        auto row = rows.begin();
+        for (std::size_t i = 0; i < times.size(); ++i) {
+            if (!fill.repeatsPrevious)
+                number = fill.value;
+            while (row != rows.end() && time.times()[*row] == times[i]) {
+                number = value.asNumber(*row++);
+                if (i + 1 < times.size() && times[i + 1] == times[i])
+                    break;
+            }
+            number ? series.append(*number) : series.appendNull();
+        }
+    }
+};
+
+/// The times of all series and the steps that are to be filled; none if they are more than @p most.
+SqlTimes sharedSqlTimes(const Column &time, const RowsByLabels &groups, qint64 step, const TimeRange &range, std::size_t most)
+{
+    SqlTimes times;
+    for (const auto &[key, rows] : groups)
+        std::ranges::transform(rows, std::back_inserter(times), [&](std::size_t row) { return time.times()[row]; });
+    if (times.empty() || (step > 0 && std::cmp_greater(range.length().count() / step, most)))
+        return {};
+    if (step > 0) { // in step with the rows: weeks of TimescaleDB do not begin with the epoch
+        const qint64 from = epochMillisOf(range.from);
+        for (qint64 at = from - ((from - times.front()) % step + step) % step; at <= epochMillisOf(range.to); at += step)
+            times.push_back(at);
+    }
+    if (groups.size() > 1 || step > 0) {
+        std::ranges::sort(times);
+        times.erase(std::unique(times.begin(), times.end()), times.end());
+    }
+    return times.size() > most ? SqlTimes() : times;
+}
+
+Frames framesOfSqlSeries(const SqlColumns &columns, const RowsByLabels &groups, const SqlTimes &shared, const SqlFill &fill,
+                         bool needsLabels)
+{
+    Frames frames;
+    for (const Field *value : columns.values) {
+        for (const auto &[key, rows] : groups) {
+            if (frames.empty() || shared.empty()) {
+                frames.emplace_back().meta.type = shared.empty() ? "timeseries-multi" : "timeseries-wide";
+                frames.back().fields.push_back(plainField("Time", shared.empty() ? columns.time.selected(rows) : Column::times(shared)));
+            }
+            Field series = columns.emptySeries(*value, key, needsLabels);
+            columns.fillSeries(series.values, value->values, rows, frames.back().fields.front().values.times(), fill);
+            frames.back().fields.push_back(std::move(series));
+        }
+    }
+    return frames;
+}
+
+} // namespace
+
+Frame sqlTable(Frame table)
+{
+    for (Field &field : table.fields) {
+        if (field.type() == FieldType::Number && (field.name == "time" || field.name == "time_sec" || lowered(field.name) == "timeend"))
+            field.values = asSqlTimes(field.values);
+    }
+    return table;
+}
+
+Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &query)
+{
+    auto time = std::ranges::find_if(table.fields, namesSqlTime);
+    if (time == table.fields.end())
+        time = std::ranges::find(table.fields, FieldType::Time, &Field::type);
+    else
+        time->values = asSqlTimes(time->values);
+    if (time == table.fields.end() || time->type() != FieldType::Time)
+        return fail(ErrorCode::InvalidInput,
+                    u"db has no time column: no time column found; expected times in a column named time, or the format table"_s);
+
+    SqlColumns columns{time->values};
+    for (const Field &field : table.fields) {
+        if (field.type() != FieldType::Time)
+            (field.type() == FieldType::String || (field.name == "metric" && table.fields.size() > 2) ? columns.labels : columns.values)
+                .push_back(&field);
+    }
+    if (columns.values.empty()) { // states over time
+        time->name = std::string("Time");
+        return Frames{std::move(table)};
+    }
+    bool isCut = false;
+    const RowsByLabels groups = columns.grouped(needsWholeAnswer(query) ? query.mostSeries : mostSqlSeries, isCut);
+    if (isCut && needsWholeAnswer(query))
+        return tooManySeries(query.mostSeries);
+    if (groups.empty())
+        return Frames();
+    const qint64 step = table.meta.notices.empty() ? fill.step.count() : 0; // rows that were cut off are no gaps
+    const SqlTimes shared =
+        sharedSqlTimes(columns.time, groups, step, query.range, mostWideCells / (groups.size() * columns.values.size()));
+    Frames frames = framesOfSqlSeries(columns, groups, shared, fill, needsWholeAnswer(query) || query.feedsExpression);
+    for (const Notice &notice : table.meta.notices)
+        addWarning(frames, notice.text);
+    if (isCut)
+        addWarning(frames, "Only the first 10,000 series are shown: each combination of the text columns is one.");
+    if (step > 0 && shared.empty())
+        addWarning(frames, "Gaps are not filled, since that would make more than 2,000,000 points: choose a longer interval.");
+    return frames;
+}
+
+std::vector<std::string> sqlVariableValues(const Frame &table)
+{
+    const auto texts = std::ranges::find(table.fields, "__text", &Field::name),
+               own = std::ranges::find(table.fields, "__value", &Field::name);
+    const bool isNamed = texts != table.fields.end() && own != table.fields.end();
+    std::vector<std::string> values;
+    for (const Field &field : table.fields) {
+        for (std::size_t row = 0; row < table.rows() && (!isNamed || &field == &*own); ++row) {
+            const Column &name = isNamed && !texts->values.isNull(row) ? texts->values : field.values;
+            if (!field.values.isNull(row))
+                values.push_back(NamedValue{name.strings()[row], field.values.strings()[row]}.written());
+        }
+    }
+    return values;
+}
+
+} // namespace mdash

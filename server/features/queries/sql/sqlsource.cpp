@@ -1,0 +1,98 @@
+#include "features/queries/sql/sqlsource.h"
+
+#include "base/utf8.h"
+#include "features/queries/querymodel.h"
+
+#include <QCryptographicHash>
+#include <QUrl>
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+tl::unexpected<Error> wrongSqlSetting(const SqlSource &source, const QString &what)
+{
+    return fail(ErrorCode::InvalidInput, u"Data source \"%1\": %2"_s.arg(source.name, what));
+}
+
+QByteArray fingerprintOfSource(const DataSourceSettings &settings)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    for (const std::string &part : {settings.type, settings.url, settings.user, settings.database, settings.jsonData})
+        hash.addData(QByteArray::fromStdString(part + '\0'));
+    for (const auto &[name, secret] : settings.secureJsonData) {
+        hash.addData(QByteArray::fromStdString('\0' + name + '\0'));
+        hash.addData(secret.reveal());
+    }
+    return hash.result();
+}
+
+Result<void> readSqlTls(SqlSource &source, const DataSourceSettings &settings, const JsonValue &json)
+{
+    const bool isPostgres = source.flavour == SqlFlavour::Postgres;
+    const bool hasCa = json["tlsAuthWithCACert"].boolean(), hasOwn = json["tlsAuth"].boolean();
+    if (isPostgres || hasCa)
+        source.caCertificate = secretOf(settings, "tlsCACert");
+    if (isPostgres || hasOwn) {
+        source.clientCertificate = secretOf(settings, "tlsClientCert");
+        source.clientKey = secretOf(settings, "tlsClientKey");
+    }
+    if (!isPostgres) {
+        source.tlsMode = json["tlsSkipVerify"].boolean() ? "require" : hasCa || hasOwn ? "verify-full" : "disable";
+        return {};
+    }
+    source.tlsMode = json["sslmode"].string().empty() ? "prefer" : json["sslmode"].string();
+    const QString modes = u"disable, allow, prefer, require, verify-ca, verify-full"_s;
+    if (!modes.split(u", "_s).contains(fromUtf8(source.tlsMode)))
+        return wrongSqlSetting(source, u"sslmode is \"%1\": expected one of %2"_s.arg(fromUtf8(source.tlsMode), modes));
+    for (const auto &[file, text] :
+         {std::pair{"sslRootCertFile", "tlsCACert"}, {"sslCertFile", "tlsClientCert"}, {"sslKeyFile", "tlsClientKey"}}) {
+        if (source.tlsMode != "disable" && !json[file].string().empty() && secretOf(settings, text).isEmpty())
+            return wrongSqlSetting(
+                source, u"%1 names a file of the server: expected its content in secureJsonData.%2"_s.arg(fromUtf8(file), fromUtf8(text)));
+    }
+    return {};
+}
+
+} // namespace
+
+Result<SqlSource> readSqlSource(const DataSourceSettings &settings, SqlFlavour flavour, SqlLimits limits)
+{
+    const JsonDocument document = jsonOrEmpty(settings.jsonData);
+    const JsonValue json = document.root();
+    const QUrl url(fromUtf8(settings.url.find("://") == std::string::npos ? "sql://" + settings.url : settings.url));
+    SqlSource source;
+    source.flavour = flavour;
+    source.id = settings.id;
+    source.name = fromUtf8(settings.name);
+    source.fingerprint = fingerprintOfSource(settings);
+    source.host = url.host(QUrl::FullyEncoded).toStdString();
+    source.port = url.port(flavour == SqlFlavour::Postgres ? 5432 : 3306);
+    source.user = settings.user;
+    if (!url.isValid() || source.host.empty())
+        return wrongSqlSetting(source, u"url has no host: expected host:port, and no socket of the server"_s);
+    if (source.user.empty())
+        return wrongSqlSetting(source, u"user is empty: expected the name of an account of the database"_s);
+
+    source.database = json["database"].string().empty() ? settings.database : std::string(json["database"].string());
+    if (source.database.empty())
+        source.database = url.fileName().toStdString();
+    source.password = secretOf(settings, "password");
+    source.timezone = json["timezone"].string();
+    source.timeInterval = json["timeInterval"].string();
+    source.allowsWrites = json["allowWrites"].boolean();
+    source.allowsCleartextPassword = json["allowCleartextPasswords"].boolean();
+    source.isTimescale = flavour == SqlFlavour::Postgres && json["timescaledb"].boolean();
+    source.limits = limits;
+    if (const qint64 rows = wholeSetting(json["rowLimit"]); rows > 0)
+        source.limits.rows = std::min(limits.rows, static_cast<std::size_t>(rows));
+    if (const qint64 seconds = wholeSetting(json["timeout"]); seconds > 0)
+        source.limits.timeout = std::chrono::seconds(std::min<qint64>(seconds, 300));
+    if (const qint64 connections = wholeSetting(json["maxOpenConns"]); connections > 0)
+        source.mostConnections = static_cast<std::size_t>(std::min<qint64>(connections, 16));
+    return readSqlTls(source, settings, json).map([&] { return std::move(source); });
+}
+
+} // namespace mdash

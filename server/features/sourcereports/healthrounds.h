@@ -1,0 +1,43 @@
+#pragma once
+
+#include "api/sourcereports.h"
+#include "platform/storage/database.h"
+
+#include <QFuture>
+#include <QPromise>
+
+#include <mutex>
+
+namespace mdash {
+
+/// The event that asks all nodes: `round organisation uid`; and that of each answer: `round node OK|ERROR message`.
+inline constexpr QLatin1StringView sourceCheckTopic("source_check"), sourceCheckedTopic("source_checked");
+
+Result<void> publishHealthEvent(Database &database, QLatin1StringView topic, const QStringList &words);
+
+/// Questions of this node to all nodes whether they reach a data source, while their answers come in. Thread-safe.
+class HealthRounds
+{
+public:
+    /// @p nodes: names by id. Finished when all have answered, or after 12 s.
+    [[nodiscard]] QFuture<SourceHealthReport> begin(const QString &round, const std::map<QString, QString> &nodes);
+    /// Rounds of other nodes are ignored.
+    void note(const QString &round, const QString &nodeId, bool isWell, const QString &message);
+    void endLate();
+
+private:
+    struct Round
+    {
+        std::map<QString, QString> awaited;
+        SourceHealthReport report;
+        std::chrono::steady_clock::time_point deadline;
+        QPromise<SourceHealthReport> promise;
+
+        void finish();
+    };
+
+    std::mutex m_mutex; // guards m_rounds
+    std::map<QString, Round> m_rounds;
+};
+
+} // namespace mdash

@@ -1,0 +1,37 @@
+#include "features/sourcereports/sourceusagestore.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+QString likeAnywhere(QString text)
+{
+    return u'%' + text.replace(u'!', "!!"_L1).replace(u'_', "!_"_L1).replace(u'%', "!%"_L1) + u'%';
+}
+
+} // namespace
+
+Result<std::vector<SourceUsageStore::Candidate>> SourceUsageStore::dashboards(OrgId orgId, const QString &after, const QString &uid,
+                                                                              const QString &word)
+{
+    return m_database.select(
+        u"SELECT d.uid, d.title, CASE WHEN v.data LIKE ? ESCAPE '!' OR v.data LIKE ? ESCAPE '!' OR c.choices IS NOT NULL "
+        "THEN v.data ELSE '' END, COALESCE(c.choices, '') FROM dashboard d "
+        "JOIN dashboard_version v ON v.dashboard_id = d.id AND v.version = d.version "
+        "LEFT JOIN source_choice c ON c.dashboard_id = d.id WHERE d.org_id = ? AND d.uid > ? ORDER BY d.uid LIMIT 20"_s,
+        {likeAnywhere(uid), likeAnywhere(word), orgId, after}, [](const Row &row) {
+            return Candidate{{row.text(0), row.text(1)}, row.utf8(2), row.utf8(3)};
+        });
+}
+
+Result<std::vector<SourceUser>> SourceUsageStore::rules(OrgId orgId, const QString &uid, qint64 most)
+{
+    return m_database.select(u"SELECT uid, title FROM alert_rule WHERE org_id = ? AND definition LIKE ? ESCAPE '!' ORDER BY uid LIMIT ?"_s,
+                             {orgId, likeAnywhere(u"\"datasourceUid\":\"%1\""_s.arg(uid)), most}, [](const Row &row) {
+                                 return SourceUser{row.text(0), row.text(1)};
+                             });
+}
+
+} // namespace mdash

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "api/described.h"
+
+namespace mdash {
+
+struct SourceHealthAtNode
+{
+    QString name, status, message;
+};
+
+/// Answer of GET /api/datasources/uid/:uid/health/nodes.
+struct SourceHealthReport
+{
+    std::vector<SourceHealthAtNode> nodes;
+};
+
+struct SourceUser
+{
+    QString uid, title;
+};
+
+/// Answer of GET /api/datasources/uid/:uid/usage.
+struct SourceUsage
+{
+    std::vector<SourceUser> dashboards, rules;
+    bool more = false; // there may be others
+};
+
+template<>
+inline constexpr auto members<SourceHealthAtNode> =
+    std::tuple{member("name", &SourceHealthAtNode::name), member("status", &SourceHealthAtNode::status, "OK|ERROR|SILENT"),
+               member("message", &SourceHealthAtNode::message)};
+template<>
+inline constexpr auto members<SourceHealthReport> = std::tuple{member("nodes", &SourceHealthReport::nodes)};
+template<>
+inline constexpr auto members<SourceUser> = std::tuple{member("uid", &SourceUser::uid), member("title", &SourceUser::title)};
+template<>
+inline constexpr auto members<SourceUsage> =
+    std::tuple{member("dashboards", &SourceUsage::dashboards), member("rules", &SourceUsage::rules), member("more", &SourceUsage::more)};
+
+} // namespace mdash

@@ -1,0 +1,99 @@
+#include "panels/queries/sqlvariables.h"
+
+#include "panels/queries/querylexer.h"
+#include "panels/variables/interpolateformats.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+
+namespace {
+
+/// Reads all that it writes, since a value of the dashboard's own may open quotes too.
+class SqlWriter
+{
+public:
+    explicit SqlWriter(SqlFlavour flavour) : m_scanner(flavour), m_isMySql(flavour == SqlFlavour::MySql) {}
+
+    void write(std::string_view text)
+    {
+        m_sql += text;
+        for (const char c : text)
+            m_scanner.take(c);
+    }
+
+    /// False if @p value may not stand here.
+    bool writeValue(const Reference &reference, const ScopeValue &value, const QTimeZone &zone)
+    {
+        using enum SqlScanner::Place;
+        const std::string_view format = reference.format;
+        const SqlScanner::Place place = m_scanner.place();
+        const bool asksForStrings =
+            format == "sqlstring" || format == "singlequote" || (format.empty() && value.multi) || (format == "doublequote" && m_isMySql);
+        const std::string text = formatValue(reference.name, value, format.empty() ? "csv" : format, zone);
+        if (m_scanner.isInComment() || value.filters)
+            write(m_scanner.isInComment() ? " " : "");
+        else if (place == Code && asksForStrings && !value.verbatim)
+            writeStrings(value.values);
+        else if (!value.trusted && !(place == Text ? !m_scanner.isAfterBackslash() : place == Code && staysNumber(text)))
+            return false;
+        else if (place == Code || place == DollarText || (value.trusted && (value.verbatim || format == "raw")))
+            write(text);
+        else
+            writeEscaped(text);
+        return true;
+    }
+
+    [[nodiscard]] const std::string &sql() const { return m_sql; }
+
+private:
+    [[nodiscard]] bool staysNumber(std::string_view text) const
+    {
+        if (text.starts_with('-') && !m_sql.ends_with('-'))
+            text.remove_prefix(1);
+        return !m_scanner.isInWord() && !m_sql.ends_with('.') && isAmount(text);
+    }
+
+    void writeEscaped(std::string_view text)
+    {
+        const std::string special = m_scanner.special();
+        for (const char c : text)
+            write(std::string(special.find(c) == std::string::npos ? 1 : 2, c));
+    }
+
+    void writeStrings(const std::vector<std::string> &values)
+    {
+        if (values.empty())
+            write("NULL");
+        for (const std::string &value : values) {
+            write(&value == values.data() ? "'" : ",'");
+            writeEscaped(value);
+            write("'");
+        }
+    }
+
+    SqlScanner m_scanner;
+    bool m_isMySql;
+    std::string m_sql;
+};
+
+} // namespace
+
+Result<std::string> interpolateSql(std::string_view text, const Scope &scope, SqlFlavour flavour)
+{
+    constexpr std::size_t longestSql = 4u << 20;
+    SqlWriter writer(flavour);
+    std::size_t at = 0;
+    while (const auto reference = nextReference(text, at)) {
+        const auto value = scope.find(reference->name, reference->path);
+        writer.write(text.substr(at, (value ? reference->begin : reference->end) - at));
+        if (value && !writer.writeValue(*reference, *value, scope.zone()))
+            return refuseTyped(reference->name);
+        if (writer.sql().size() > longestSql)
+            return fail(ErrorCode::TooLarge, u"The query is longer than 4 MiB with the values of its variables: choose fewer."_s);
+        at = reference->end;
+    }
+    return writer.sql() + std::string(text.substr(at));
+}
+
+} // namespace mdash

@@ -1,0 +1,67 @@
+"""Asks data sources in each of the ways that a node has."""
+import json
+import uuid
+
+BEGIN = 1_700_000_100_000  # 2023-11-14 22:15:00 UTC
+MINUTE = 60_000
+
+
+class Asked:
+    """A new data source, and questions about the five minutes from BEGIN."""
+    range = {"from": str(BEGIN), "to": str(BEGIN + 5 * MINUTE)}
+
+    def __init__(self, node, kind, url, **settings):
+        self.api, self.uid = node.api(), uuid.uuid4().hex
+        self.ref, self.path = {"uid": self.uid, "type": kind}, f"/api/datasources/uid/{self.uid}"
+        self.api("POST", "/api/datasources", json={**self.ref, "name": self.uid, "access": "proxy", "url": url, **settings}).raise_for_status()
+
+    def health(self):
+        return self.api("GET", self.path + "/health").json()["message"]
+
+    def query(self, **model):
+        return self.api("POST", "/api/ds/query", json={**self.range, "queries": [{"datasource": self.ref, **model}]}).json()["results"]["A"]
+
+    def columns(self, **model):
+        result = self.query(**model)
+        assert "error" not in result, result["error"]
+        return {name: values for frame in result["frames"] for name, values in columns_of(frame).items()}
+
+    def dashboard(self, targets=(), variables=(), annotations=(), kind="table"):
+        def own(parts):
+            return [{"datasource": self.ref, **part} for part in parts]
+        return {"uid": self.uid, "title": self.uid, "schemaVersion": 39, "panels": own([{"id": 1, "type": kind, "targets": list(targets)}]),
+                "templating": {"list": own(variables)}, "annotations": {"list": own(annotations)}}
+
+    def preview(self, dashboard, **request):
+        return lines_of(self.api("POST", "/api/panels/preview", json={**self.range, "dashboard": dashboard, **request}))
+
+    def options(self, query):
+        line = self.preview(self.dashboard(variables=[{"name": "v", "type": "query", "query": query}]))["variable"]
+        assert not line.get("error"), line["error"]
+        return {option["text"]: option["value"] for option in line["options"]}
+
+    def events(self, **annotation):
+        return self.preview(self.dashboard(annotations=[{"name": "Events", "enable": True, **annotation}]))["annotations"]["items"]
+
+    def alerts(self, **model):
+        """The preview of a rule that fires above 5."""
+        steps = [("A", self.uid, model), ("B", "__expr__", {"type": "reduce", "expression": "A", "reducer": "max", "settings": {"mode": "dropNN"}}),
+                 ("C", "__expr__", {"type": "math", "expression": "$B > 5"})]
+        data = [{"refId": ref, "datasourceUid": uid, "relativeTimeRange": {"from": 600, "to": 0}, "model": step} for ref, uid, step in steps]
+        return self.api("POST", "/api/v1/rule/test/grafana", json={"grafana_condition": {"condition": "C", "data": data}}).json()
+
+    def states(self, **model):
+        """Of that rule's alerts, by their first label."""
+        columns = columns_of(self.alerts(**model)["instances"][0])
+        return dict(zip(next(iter(columns.values())), columns["State"]))
+
+
+def columns_of(frame):
+    names = [field.get("config", {}).get("displayNameFromDS", field.get("name")) for field in frame["schema"]["fields"]]
+    return dict(zip(names, frame["data"]["values"]))
+
+
+def lines_of(answer):
+    """The last line of each kind."""
+    assert answer.ok, answer.text
+    return {line["kind"]: line for line in map(json.loads, answer.content.splitlines())}

@@ -1,0 +1,158 @@
+"""Graphite and Elasticsearch, panels of several sources, answers that are too large, and what is reported about a data source."""
+import contextlib
+import http.server
+import json
+import threading
+import urllib.parse
+
+import pytest
+
+from alertscene import threshold_rule
+from askedsources import BEGIN, Asked, columns_of
+
+once = pytest.mark.only_on("sqlite")
+OVER_TIME = {"id": "t", "type": "date_histogram", "settings": {"interval": "auto"}}
+BY_HOST = {"id": "h", "type": "terms", "field": "host", "settings": {"size": "0", "orderBy": "1"}}
+AVERAGE = {"id": "1", "type": "avg", "field": "load"}
+
+
+class Scripted(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.server.asked.append((self.path, self.rfile.read(int(self.headers.get("Content-Length") or 0)).decode()))
+        answer = self.server.answer
+        self.send_response(200)
+        self.end_headers()
+        with contextlib.suppress(ConnectionError):
+            self.wfile.write(answer if isinstance(answer, bytes) else json.dumps(answer).encode())
+
+    do_POST = do_GET
+
+    def log_message(self, *_):
+        pass
+
+
+@pytest.fixture
+def upstream():
+    """Gives its `answer` to everything, and notes what it was `asked`."""
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Scripted) as server:
+        server.asked, server.answer, server.url = [], [], f"http://127.0.0.1:{server.server_port}"
+        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.fixture
+def graphite(node, upstream):
+    upstream.answer = [{"target": "a.load", "datapoints": [[9, BEGIN // 1000], [None, BEGIN // 1000 + 60]]}]
+    return Asked(node, "graphite", upstream.url)
+
+
+@pytest.fixture
+def elastic(node, upstream):
+    return Asked(node, "elasticsearch", upstream.url, jsonData={"index": "[logs-]YYYY.MM.DD", "interval": "Daily", "logMessageField": "log.text"})
+
+
+@once
+def test_graphite_gets_targets_whole_and_in_its_own_units(graphite, upstream):
+    hosts = {"name": "h", "type": "custom", "query": "a,b", "multi": True, "current": {"value": ["a", "b"]}}
+    targets = [{"refId": "A", "target": "$h.load", "hide": True}, {"refId": "B", "target": "alias(summarize(#A, '5m'), '5m')"}]
+    graphite.preview(graphite.dashboard(targets, [hosts]))
+    [(_, form)] = upstream.asked
+    assert urllib.parse.parse_qs(form)["target"] == ["alias(summarize({a,b}.load, '5min'), '5m')"]
+    assert graphite.columns(target="a.load")["a.load"] == [9, None]
+    assert graphite.states(target="a.load") == {"a.load": "Alerting"}
+    assert "circle" in graphite.query(target="sum(#A)")["error"]
+
+
+@once
+def test_graphite_has_variables_and_events(graphite, upstream):
+    assert [event["time"] for event in graphite.events(target="a.load")] == [BEGIN]
+    upstream.answer = [{"when": BEGIN // 1000, "what": "Deployed", "data": "v2", "tags": ["web"]}]
+    [event] = graphite.events(target={"tags": ["web"]})
+    assert (event["title"], event["text"], event["tags"]) == ("Deployed", "v2", ["web"])
+    upstream.answer = ["a"]
+    assert graphite.options("tag_values(host, dc=west)") == {"a": "a"} and "tag=host&expr=dc%3Dwest" in upstream.asked[-1][0]
+
+
+@once
+def test_buckets_become_series_or_a_table(elastic, upstream):
+    step = {"key": BEGIN, "doc_count": 2, "1": {"value": 7}}
+    upstream.answer = {"responses": [{"aggregations": {"h": {"buckets": [{**step, "key": "a", "t": {"buckets": [step]}}]}}}]}
+    metrics = [AVERAGE, {"id": "2", "type": "derivative", "field": "1"}]
+    assert elastic.columns(metrics=metrics, bucketAggs=[BY_HOST, OVER_TIME]) == {
+        "Time": [BEGIN], "a Average load": [7], "a Derivative Average load": [None]}
+    head, search = map(json.loads, upstream.asked[0][1].splitlines())
+    hosts = search["aggs"]["h"]
+    assert (head["index"], hosts["terms"]["order"], hosts["aggs"]["1"]) == ("logs-2023.11.14", {"1": "desc"}, {"avg": {"field": "load"}})
+    assert hosts["aggs"]["t"]["aggs"]["2"] == {"derivative": {"buckets_path": "1"}}
+    assert "a: Count" in elastic.columns(alias="{{term host}}: {{metric}}", bucketAggs=[BY_HOST, OVER_TIME])
+    assert elastic.columns(metrics=[AVERAGE], bucketAggs=[BY_HOST]) == {"host": ["a"], "Average": [7]}
+    assert elastic.states(metrics=[AVERAGE], bucketAggs=[BY_HOST, OVER_TIME]) == {"a": "Alerting"}
+
+
+@once
+def test_documents_become_rows_lines_and_events(elastic, upstream):
+    documents = [{"log": {"text": "started"}, "code": 1}, {"code": "none"}]
+    upstream.answer = {"responses": [{"hits": {"hits": [{"_source": each, "fields": {"@timestamp": [str(BEGIN)]}} for each in documents]}}]}
+    rows = elastic.columns(metrics=[{"type": "raw_data"}])
+    assert (rows["@timestamp"], rows["log.text"], rows["code"]) == ([BEGIN] * 2, ["started", None], ["1", "none"])
+    assert elastic.preview(elastic.dashboard([{"metrics": [{"type": "logs"}]}], kind="logs"))["panel"]["view"]["logs"]["lines"][0]["text"] == "started"
+    assert elastic.events(query="*", textField="log.text")[0]["text"] == "started"
+
+
+@once
+def test_elasticsearch_gets_values_escaped_and_its_errors_are_told(elastic, upstream):
+    upstream.answer = {"responses": [{"status": 400, "error": {"root_cause": [{"reason": "No mapping found"}]}}]}
+    terms = {"name": "t", "type": "query", "query": '{"find": "terms", "field": "host", "query": "path:$v"}'}
+    elastic.preview(elastic.dashboard(variables=[{"name": "v", "type": "constant", "query": '/a "b"'}, terms]))
+    assert json.dumps('path:\\/a\\ \\"b\\"') in upstream.asked[0][1]
+    assert elastic.health() == "Elasticsearch: No mapping found"
+
+
+@once
+def test_a_panel_mixes_sources_other_panels_and_expressions(node, graphite):
+    made = {"refId": "A", "datasource": Asked(node, "testdata", "").ref, "scenarioId": "csv_metric_values", "stringInput": "4"}
+    dashboard = graphite.dashboard([{"refId": "A", "target": "a.load"}])
+    dashboard["panels"].append({"id": 2, "type": "table", "datasource": {"uid": "-- Mixed --"}, "targets": [
+        made, {"refId": "B", "datasource": {"uid": "-- Dashboard --"}, "panelId": 1},
+        {"refId": "C", "datasource": {"uid": "__expr__"}, "type": "math", "expression": "$B * 2"}]})
+    [frames] = graphite.preview(dashboard, stages=True, panels=[{"id": 2, "width": 600, "height": 300}])["stages"]["stages"]
+    assert [frame["data"]["values"][1][0] for frame in frames] == [4, 9, 18]
+
+
+@once
+def test_an_editor_sees_each_stage_without_another_query(graphite, upstream):
+    dashboard = graphite.dashboard([{"target": "a.load"}])
+    dashboard["panels"][0]["maxDataPoints"] = 100_000  # else the answer is kept for a step anyway
+    graphite.preview(dashboard, reuse=True)
+    dashboard["panels"][0]["transformations"] = [{"id": "limit", "options": {"limitField": 1}}]
+    stages = graphite.preview(dashboard, reuse=True, stages=True)["stages"]["stages"]
+    assert [columns_of(frame)["a.load"] for [frame] in stages] == [[9, None], [9]] and len(upstream.asked) == 1
+
+
+@once
+def test_of_ten_million_points_the_first_are_shown(node, upstream):
+    series = json.dumps({"metric": {}, "values": [[BEGIN // 1000 + i, "1.2345678"] for i in range(10_000)]}).encode()
+    upstream.answer = b'{"status":"success","data":{"resultType":"matrix","result":[' + b",".join([series] * 1000) + b"]}}"
+    source = Asked(node, "prometheus", upstream.url)
+    view = source.preview(source.dashboard([{"expr": "up"}], kind="stat"))["panel"]["view"]
+    assert view["state"] == "done" and "first 2,000,000 points" in json.dumps(view["notices"])
+
+
+@once
+def test_a_rule_takes_no_more_series_of_influxdb_than_of_others(node, upstream):
+    upstream.answer = {"results": [{"series": [{}] * 10_001}]}
+    assert "more than the 10000 series" in json.dumps(Asked(node, "influxdb", upstream.url).alerts(query="SELECT * FROM m"))
+
+
+def test_administrators_learn_who_reaches_a_source_and_what_uses_it(node, graphite, elastic):
+    api = graphite.api
+    assert [(each["name"], each["status"]) for each in api("GET", graphite.path + "/health/nodes").json()["nodes"]] == [(node.name, "OK")]
+    api("POST", "/api/folders", json={"uid": "ops", "title": "Ops"})
+    api("POST", "/api/v1/provisioning/alert-rules", json=threshold_rule("busy", graphite.uid, isPaused=True)).raise_for_status()
+    for source in (graphite, elastic):
+        api("POST", "/api/dashboards/db", json={"dashboard": {**source.dashboard([{"refId": "A"}]), "description": graphite.uid}})
+    assert api("GET", graphite.path + "/usage").json() == {
+        "dashboards": [{"uid": graphite.uid, "title": graphite.uid}], "rules": [{"uid": "busy", "title": "busy"}], "more": False}
+    beyond = api("GET", "/api/datasources", params={"query": graphite.uid.upper(), "limit": 1, "page": 2})
+    assert (beyond.json(), beyond.headers["X-Total-Count"]) == ([], "1")

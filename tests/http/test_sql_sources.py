@@ -1,0 +1,139 @@
+"""PostgreSQL and MariaDB as data sources."""
+import concurrent.futures
+import json
+import os
+import pathlib
+import urllib.parse
+
+import pytest
+
+from askedsources import BEGIN, MINUTE, Asked, lines_of
+from conftest import SERVER, fresh_database
+from processes import wait_until
+
+pytestmark = pytest.mark.only_on("postgres", "mysql")
+POSTGRES = SERVER.startswith("postgres")
+SLEEP = "pg_sleep" if POSTGRES else "sleep"
+MANY = "generate_series(1, 100000) seq" if POSTGRES else "seq_1_to_100000"
+LOADS = "SELECT at AS time, host AS metric, busy FROM loads"
+
+
+def table(source, sql):
+    return source.columns(rawSql=sql, format="table")
+
+
+@pytest.fixture(scope="module")
+def make_source(node):
+    place = urllib.parse.urlsplit(fresh_database())
+
+    def make(url=f"127.0.0.1:{place.port}", kind="grafana-postgresql-datasource" if POSTGRES else "mysql", user=place.username, secrets=None, **more):
+        return Asked(node, kind, url, user=user, secureJsonData=secrets, jsonData={"database": place.path[1:], "timezone": "UTC", **more})
+
+    table(make(allowWrites=True), """CREATE TABLE loads (at TIMESTAMP NULL, host VARCHAR(20), busy DECIMAL(5, 1));
+        INSERT INTO loads VALUES ('2023-11-14 22:17:10', 'a', 3.5), ('2023-11-14 22:15:10', 'a', 1), ('2023-11-14 22:16:00', 'b', 9)""")
+    make.port = place.port
+    return make
+
+
+@pytest.fixture(scope="module")
+def source(make_source):
+    return make_source(maxOpenConns=1)
+
+
+def test_a_table_has_the_types_of_its_columns(source, make_source):
+    for each in (source, make_source(kind="postgres" if POSTGRES else "mariadb")):
+        assert table(each, "SELECT at, 'é;🙂' AS word, busy, NULL AS gap, 1700000100 AS time FROM loads WHERE host = 'b'; -- it's all") == {
+            "at": [BEGIN + MINUTE], "word": ["é;🙂"], "busy": [9], "gap": [None], "time": [BEGIN]}
+
+
+@pytest.mark.parametrize("fill, values", [("", [1, None, 3.5]), (", 0", [1, 0, 3.5, 0, 0, 0]), (", previous", [1, 1, 3.5, 3.5, 3.5, 3.5]),
+                                          (", NULL", [1, None, 3.5, None, None, None])])
+def test_rows_become_series_with_their_gaps_filled(source, fill, values):
+    series = source.columns(intervalMs=MINUTE, rawSql=f"""SELECT $__timeGroupAlias(COALESCE(at, at), $__interval{fill}), host AS metric, avg(busy)
+                                                          FROM loads WHERE $__timeFilter(at) GROUP BY 1, 2""")
+    assert series["a"] == values and series["Time"] == [BEGIN + i * MINUTE for i in range(len(values))] and series["b"][1] == 9
+
+
+@pytest.mark.parametrize("sql, words", [
+    ("SELECT $__nothing(at)", 'unknown macro "__nothing"'), ("SELECT $__timeFilter()", "missing time column"), ("SELECT $__time(at", "closing bracket"),
+    ("SELECT $__timeGroup(at, 0s)", "error parsing interval"), ("SELECT 1", "no time column"), ("SELECT * FROM absent", "absent")])
+def test_a_mistake_is_named(source, sql, words):
+    assert words in source.query(rawSql=sql)["error"]
+
+
+def test_no_query_undoes_read_only(source, tmp_path):
+    delete = "WITH gone AS (DELETE FROM loads RETURNING 1) SELECT * FROM gone"
+    own = [delete, f"SET TRANSACTION READ WRITE; {delete}", f"SET transaction_read_only TO DEFAULT; {delete}", "SELECT 1 INTO other"] if POSTGRES else [
+        "/*! SET STATEMENT tx_read_only = 0 FOR */ SELECT 1", f"SELECT 1 INTO OUTFILE '{tmp_path}/rows'", "SELECT * FROM loads FOR UPDATE"]
+    for sql in ["DELETE FROM loads", "SELECT 1; COMMIT; DROP TABLE loads", *own]:
+        assert "read" in source.query(rawSql=sql, format="table")["error"].lower(), sql
+    assert table(source, "SELECT count(*) AS n FROM loads") == {"n": [3]}
+
+
+def test_a_connection_serves_again_and_remembers_nothing(source, make_source):
+    session = f"SELECT {'pg_backend_pid' if POSTGRES else 'connection_id'}() AS id"
+    [first] = table(source, session)["id"]
+    table(source, "SELECT set_config('my.word', 'kept', false)" if POSTGRES else "SELECT @word := 'kept'")
+    assert table(source, "SELECT current_setting('my.word') AS w" if POSTGRES else "SELECT @word AS w")["w"] != ["kept"]
+    with concurrent.futures.ThreadPoolExecutor() as side_by_side:
+        assert list(side_by_side.map(table, [source] * 6, [session] * 6)) == [{"id": [first]}] * 6
+    table(make_source(allowWrites=True), f"SELECT pg_terminate_backend({first}, 5000)" if POSTGRES else f"KILL {first}")
+    assert table(source, session)["id"] != [first]
+
+
+def test_too_many_rows_are_cut_for_people_and_fail_a_rule(make_source):
+    limited, query = make_source(rowLimit=10), {"rawSql": f"SELECT seq FROM {MANY}", "format": "table"}
+    assert limited.columns(**query) == {"seq": list(range(1, 11))}
+    assert "limited to 10 rows" in limited.preview(limited.dashboard([query]))["panel"]["view"]["notices"][0]["text"]
+    assert "limited to 10 rows" in json.dumps(limited.alerts(**query))
+
+
+def test_a_slow_query_is_ended_at_the_server_too(source, make_source):
+    assert "within 1 s" in make_source(timeout=1).query(rawSql=f"SELECT {SLEEP}(61)")["error"]
+    running = "pg_stat_activity WHERE query" if POSTGRES else "information_schema.processlist WHERE info"
+    wait_until(lambda: not table(source, f"SELECT 1 FROM {running} = 'SELECT {SLEEP}(61)'"), 5, "the end of the query")
+
+
+def test_what_a_viewer_types_stays_a_value(node, source):
+    source.api("POST", "/api/admin/users", json={"login": "viewer", "password": "a-password"})
+    viewer = node.api("viewer", "a-password")
+
+    def shown(sql, typed):
+        dashboard = source.dashboard([{"rawSql": sql, "format": "table"}], [{"name": "v", "type": "textbox"}])
+        source.api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "overwrite": True})
+        return json.dumps(lines_of(viewer("POST", f"/api/dashboards/uid/{source.uid}/view", json={"variables": {"v": [typed]}}))["panel"])
+
+    typed = "\\' OR \"1\"; $__timeFrom() */ --\n$$\\"
+    own = ["E'$v'", "$a$'$a$, '$v'", "/* /* */ ' */ '$v'"] if POSTGRES else ['"$v"', "1 AS `'`, '$v'", "# '\n'$v'", "'\\'', '$v'"]
+    for place in ["'$v'", "${v:sqlstring}", "${v:singlequote}", "'${v:raw}'", "-- it's $v\n'$v'", *own]:
+        assert json.dumps(typed) in shown(f"SELECT {place} AS w", typed), place
+    for place in ["$v", "${v:raw}", *(['"$v"', "$$ $v $$"] if POSTGRES else ["`$v`", "'\\$v'"])]:
+        assert "untrustedVariable" in shown(f"SELECT {place} FROM loads", "host"), place
+    assert '"3.5' in shown("SELECT busy FROM loads LIMIT $v", "3")
+
+
+def test_variables_annotations_and_rules_ask_too(source):
+    assert source.options("SELECT host FROM loads") == {"a": "a", "b": "b"}
+    assert source.options({"rawSql": "SELECT 'big' AS __text, 9007199254740993 AS __value"}) == {"big": "9007199254740993"}
+    [event] = source.events(target={"rawSql": "SELECT $__time(at), 1700000220 AS timeend, host AS text, 'x, y' AS tags FROM loads WHERE busy > 5"})
+    assert (event["time"], event["timeEnd"], event["text"], event["tags"]) == (BEGIN + MINUTE, BEGIN + 2 * MINUTE, "b", ["x", "y"])
+    assert source.states(rawSql=LOADS) == {"a": "Normal", "b": "Alerting"}
+
+
+def test_tls_checks_authority_and_name(make_source):
+    verified = {"sslmode": "verify-full", "tlsAuthWithCACert": True}
+    authority = {"tlsCACert": pathlib.Path(os.environ["MD_TEST_TLS_CA"]).read_text()}
+    assert make_source(secrets=authority, **verified).health() == make_source(sslmode="require", tlsSkipVerify=True).health() == "Database Connection OK"
+    assert "certificate" in make_source(**verified).health()
+    assert "certificate" in make_source(f"localhost:{make_source.port}", secrets=authority, **verified).health()
+
+
+def test_health_says_what_is_wrong(make_source, tmp_path):
+    assert "absent" in make_source(database="absent").health()
+    assert "user is empty" in make_source(user="").health()
+    assert "expected host:port" in make_source(str(tmp_path)).health()
+
+
+def test_the_allow_list_holds_for_databases(make_node, make_source):
+    guarded = make_node(**{"security.data_source_proxy_whitelist": f"localhost:{make_source.port}"}).start()
+    assert "could not be reached" in Asked(guarded, "postgres" if POSTGRES else "mysql", f"127.0.0.1:{make_source.port}", user="any").health()
