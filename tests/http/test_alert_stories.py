@@ -205,10 +205,17 @@ def test_the_history_has_the_form_of_the_field_too(scene):
     assert [(each["current"], each["values"]["B"]) for each in lines] == [("Alerting", 10), ("Normal", 0)]
 
 
+def test_changes_of_state_are_annotations(scene):
+    found = scene.call("GET", "/api/annotations", alertUID="calmed", type="alert")
+    assert [(each["prevState"], each["newState"]) for each in found] == [("Alerting", "Normal"), ("Normal", "Alerting")]
+    assert "host=a" in found[0]["text"]
+
+
 def test_who_may_not_see_a_folder_learns_nothing_of_its_alerts(scene):
     scene.call("POST", "/api/admin/users", {"login": "viewer", "password": "a-long-password-7"})
     scene.call("POST", "/api/folders/ops/permissions", {"items": []})
     viewer = scene.node.api("viewer", "a-long-password-7")
+    assert viewer("GET", "/api/annotations").json() == []
     then = viewer("GET", "/api/alerting/as-of").json()
     assert then["alerts"] == then["notifications"] == viewer("GET", "/api/alerting/history").json()["transitions"] == []
     assert viewer("GET", "/api/alerting/explain?rule=plain").status_code == 403

@@ -87,6 +87,8 @@ void buildAnnotationList(const ViewInput &input, PanelView &view)
 {
     view::ListBody body;
     body.of = "annotations";
+    body.ofDashboard = input.options()["onlyFromThisDashboard"].boolean();
+    body.keepTime = input.options()["onlyInTimeRange"].boolean();
     body.limit = limitOf(input.options()["limit"]);
     body.tags = tagsOf(input);
     view.body = std::move(body);

@@ -165,6 +165,7 @@ export const ROUTES = [
   ['GET', 'api/frontend/settings', settings],
   ['POST', 'api/ds/query', query],
   ['GET', 'api/search', search],
+  ['GET', 'api/annotations', () => []],
   ['GET', 'api/dashboards/tags', ({ state }) => {
     const counts = new Map()
     for (const tag of state.dashboards.flatMap((one) => one.tags)) counts.set(tag, (counts.get(tag) ?? 0) + 1)

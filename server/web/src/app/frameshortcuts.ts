@@ -1,4 +1,5 @@
 import { t } from '../ui/i18n'
+import { isVisit } from './kiosk'
 import { openActs, openHelp, openPalette } from './overlays'
 import { navigate } from './router'
 import { isVisitor, mayOpen } from './session'
@@ -7,7 +8,7 @@ import { chooseTheme, shownTheme } from './theme'
 
 /** Keys that work on every page. */
 export function useFrameShortcuts(): void {
-  useShortcuts(t('help.everywhere'), [
+  useShortcuts(t('help.everywhere'), isVisit.value ? [] : [
     { keys: 'Ctrl+k', label: t('palette.open'), run: openPalette },
     { keys: '>', label: t('help.acts'), run: openActs },
     { keys: '?', label: t('help.open'), run: openHelp },

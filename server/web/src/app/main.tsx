@@ -4,6 +4,7 @@ import './frame.css'
 import { render } from 'preact'
 import { startTooltips } from '../ui/tooltip'
 import { App } from './app'
+import { isVisit } from './kiosk'
 import { startLanguage } from './language'
 import { startRecent } from './recent'
 import { startRouter } from './router'
@@ -17,7 +18,7 @@ startRouter(routes)
 startRecent()
 startShortcuts()
 startTooltips()
-void startSession()
+isVisit.subscribe((isOpenToAll) => { if (!isOpenToAll) void startSession() })
 void startLanguage().then(() => {
   const root = document.getElementById('app')
   if (root) render(<App />, root)

@@ -5,6 +5,7 @@ const sources = (): ReturnType<Route['load']> => import('../pages/datasources/pa
 const source = (): ReturnType<Route['load']> => import('../pages/datasources/edit')
 const imported = (): ReturnType<Route['load']> => import('../pages/import/page')
 const alerting = (): ReturnType<Route['load']> => import('../pages/alerting/page')
+const visit = (): ReturnType<Route['load']> => import('../sharing/visit')
 const dashboard = (): ReturnType<Route['load']> => import('../dashboards/page')
 const created = (): ReturnType<Route['load']> => import('../pages/newdashboard/page')
 
@@ -13,6 +14,9 @@ export const routes: Route[] = [
   { pattern: '', page: 'home', load: () => import('../pages/home/page') },
   { pattern: 'd/:uid/:slug?', page: 'dashboard', load: dashboard },
   { pattern: 'd-solo/:uid/:slug?', page: 'dashboard', load: dashboard },
+  { pattern: 'dashboard/snapshot/:key', page: 'visit', load: visit },
+  { pattern: 'public-dashboards/:token', page: 'visit', load: visit },
+  { pattern: 'playlists/play/:uid', page: 'player', load: () => import('../sharing/player') },
   { pattern: 'dashboards/import', page: 'import', load: imported },
   { pattern: 'dashboard/import', page: 'import', load: imported },
   { pattern: 'dashboards/new', page: 'newdashboard', load: created },

@@ -1,28 +1,36 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { isVisit } from '../app/kiosk'
+import { may, user } from '../app/session'
+import { ShareEmbed } from '../sharing/embed'
+import { ShareLink } from '../sharing/link'
+import { SharePublic } from '../sharing/public'
+import { ShareSnapshot } from '../sharing/snapshot'
 import { Button } from '../ui/button'
-import { copyText } from '../ui/clipboard'
 import { Dialog } from '../ui/dialog'
-import { Check, SelectField } from '../ui/field'
 import { t } from '../ui/i18n'
-import { toast } from '../ui/toast'
-import type { DashboardModel } from './model'
-import { lockedLink } from './sharelink'
-import copyIcon from 'icon:copy'
+import { HOME_UID, type DashboardModel } from './model'
+import '../sharing/sharing.css'
 
-/** A link to what is on the screen. */
+/** The ways in which this person may give others what is on the screen. */
 export default function ShareDialog({ model, onClose }: { model: DashboardModel; panel: string; onClose: () => void }): JSX.Element {
-  const [locked, setLocked] = useState(true)
-  const [theme, setTheme] = useState('')
-  const link = lockedLink(model, { locked, theme: theme || null, viewPanel: model.url.value.viewPanel })
-  const copy = () => copyText(link).then((isCopied) => { if (isCopied) { toast(t('share.copied')); onClose() } })
+  const isStored = model.uid !== HOME_UID && !isVisit.value
+  const ways = [
+    { label: t('share.link'), Part: ShareLink, isOffered: true },
+    { label: t('sharing.embed'), Part: ShareEmbed, isOffered: isStored && user.value },
+    { label: t('sharing.snapshot'), Part: ShareSnapshot, isOffered: isStored && may('snapshots:create') },
+    { label: t('sharing.public'), Part: SharePublic, isOffered: isStored && may('dashboards.public:write') },
+  ].filter((way) => way.isOffered)
+  const [chosen, setChosen] = useState(0)
+  const Part = ways[chosen]?.Part ?? ShareLink
   return (
-    <Dialog title={t('share.title')} onClose={onClose} wide buttons={<><span class="grow" /><Button label={t('share.cancel')} onClick={onClose} /><Button kind="primary" icon={copyIcon} label={t('share.copy')} onClick={() => void copy()} /></>}>
-      <div class="stack">
-        <label class="field"><span class="label">{t('share.link')}</span><input class="input mono" readOnly value={link} onFocus={(event) => event.currentTarget.setSelectionRange(0, link.length, 'backward')} /></label>
-        <Check label={t('share.locked')} checked={locked} onChecked={setLocked} />
-        <SelectField label={t('share.theme')} value={theme} onValue={setTheme} options={[{ value: '', text: t('share.themeTheirs') }, { value: 'light', text: t('theme.light') }, { value: 'dark', text: t('theme.dark') }]} />
-      </div>
+    <Dialog title={t('share.title')} onClose={onClose} wide class="share">
+      {ways.length > 1 && (
+        <div class="group" role="group" aria-label={t('sharing.ways')}>
+          {ways.map(({ label }, i) => <Button key={label} label={label} aria-pressed={i === chosen} onClick={() => setChosen(i)} />)}
+        </div>
+      )}
+      <Part model={model} onClose={onClose} />
     </Dialog>
   )
 }

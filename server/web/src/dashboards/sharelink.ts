@@ -19,5 +19,5 @@ export function lockedLink(model: DashboardModel, options: LinkOptions): string 
   const params = new URLSearchParams(search)
   if (options.theme) params.set('theme', options.theme)
   else params.delete('theme')
-  return `${location.origin}${location.pathname}?${params.toString()}`
+  return `${location.origin}${location.pathname.replace(/playlists\/play\/.*/, `d/${model.uid}`)}?${params.toString()}`
 }

@@ -50,7 +50,10 @@ function parseLine(text: string): Line | null {
   }
 }
 
-export const viewPath = (uid: string) => `api/dashboards/uid/${encodeURIComponent(uid)}/view`
+/** Where views are asked for while a snapshot or a public dashboard is shown. */
+export const visited = { path: '' }
+
+export const viewPath = (uid: string) => visited.path || `api/dashboards/uid/${encodeURIComponent(uid)}/view`
 
 /** A view that the early script of the page began before this one ran. It is used once, and only for the address that it was made for. */
 export type EarlyView = { uid: string; search: string; began: number; answer: Promise<Response> }
@@ -67,7 +70,8 @@ export type Send = (path: string, options: { method: 'POST'; body: unknown; sign
 
 export function createAsk(uid: string, send: Send, early: EarlyView | null, noted: (response: Response) => void = () => {}): Ask {
   let begun = early
-  return (request, onLine, signal) => {
+  let hadMarks = false
+  return async (request, onLine, signal) => {
     const first = begun
     begun = null
     const again = () => send(viewPath(uid), { method: 'POST', body: request, signal })
@@ -76,6 +80,16 @@ export function createAsk(uid: string, send: Send, early: EarlyView | null, note
       noted(response)
       return { ok: true, value: response }
     }
-    return readView(first ? first.answer.then(taken, again) : again(), onLine, signal)
+    let hasMarks = false
+    const end = await readView(first ? first.answer.then(taken, again) : again(), (line) => {
+      if (line.kind === 'annotations') hadMarks = hasMarks = true
+      onLine(line)
+    }, signal)
+    // A view without annotations has no line for them.
+    if (end.kind === 'end' && hadMarks && !hasMarks) {
+      hadMarks = false
+      onLine({ kind: 'annotations', items: [] })
+    }
+    return end
   }
 }

@@ -1,16 +1,16 @@
 import type { ComponentChildren, JSX } from 'preact'
+import { AnnotationList } from '../annotations/list'
 import type { ListBody } from '../api/panelview'
 import { search, type Hit, type SearchQuery } from '../api/search'
+import { isVisit } from '../app/kiosk'
 import { recent } from '../app/recent'
 import { place, url } from '../app/router'
 import { Button } from '../ui/button'
-import { exactText, momentText } from '../ui/format'
 import { t } from '../ui/i18n'
 import { Icon } from '../ui/icon'
 import { Blank, Failed, Loading } from '../ui/states'
 import { useData } from '../ui/usedata'
 import { AlertList } from './alertlist'
-import { usePanels } from './environment'
 import dashboardIcon from 'icon:layout-dashboard'
 
 /** Range and variables of this page, as far as the panel hands them on. */
@@ -50,31 +50,9 @@ function Dashboards({ body }: { body: ListBody }): JSX.Element {
   )
 }
 
-/** What was noted in the range that is shown, newest first; a press shows the time around it. */
-function Annotations({ body }: { body: ListBody }): JSX.Element {
-  const environment = usePanels()
-  const [zone, now] = [environment.zone.value, Date.now()]
-  const items = environment.annotations.value.filter((one) => (body.tags ?? []).every((tag) => one.tags?.includes(tag))).toSorted((a, b) => b.time - a.time).slice(0, body.limit)
-  if (!items.length) return <Blank state="unknown" title={t('list.noAnnotations')} />
-  const around = 10 * 60_000
-  return (
-    <ul>
-      {items.map((one, i) => (
-        <li key={`${one.time} ${i}`}>
-          <button type="button" class="list-item" onClick={() => environment.select(one.time - around, (one.timeEnd ?? one.time) + around)}>
-            <span class="swatch" style={{ background: environment.palette.value.line(one.colour) }} />
-            <span class="clip grow" title={one.text}>{one.title || one.text}</span>
-            {one.tags?.map((tag) => <span key={tag} class="chip">{tag}</span>)}
-            <span class="muted caption" title={exactText(one.time, zone)}>{momentText(one.time, now, zone)}</span>
-          </button>
-        </li>
-      ))}
-    </ul>
-  )
-}
-
 /** Dashboards to go to, alerts, or annotations. The engine says which, the page asks: stars and visits are the reader's own. */
 export function ListPanel({ body, title }: { body: ListBody; title: string }): JSX.Element {
-  const content: ComponentChildren = body.of === 'alerts' ? <AlertList body={body} /> : body.of === 'annotations' ? <Annotations body={body} /> : <Dashboards body={body} />
+  if (isVisit.value && body.of !== 'annotations') return <Blank state="unknown" title={t('sharing.membersOnly')} />
+  const content: ComponentChildren = body.of === 'alerts' ? <AlertList body={body} /> : body.of === 'annotations' ? <AnnotationList body={body} /> : <Dashboards body={body} />
   return <div class="panel-list" tabIndex={0} role="group" aria-label={title}>{content}</div>
 }

@@ -1,0 +1,190 @@
+#include "features/annotations/annotationsroutes.h"
+
+#include "api/bodyreader.h"
+#include "features/people/avatar.h"
+
+#include <cmath>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+qint64 annotationLimitOf(const Request &request)
+{
+    constexpr qint64 usual = 100, most = 50'000;
+    const qint64 wanted = request.queryInteger("limit", usual);
+    return wanted < 1 ? usual : std::min(wanted, most);
+}
+
+void writeStoredAnnotation(JsonWriter &json, const StoredAnnotation &one)
+{
+    json.beginObject().member("id", one.id).member("alertId", one.ruleId).member("alertName", one.ruleTitle);
+    json.member("dashboardId", one.dashboardId).key("dashboardUID");
+    if (one.dashboardUid.isEmpty())
+        json.null();
+    else
+        json.value(one.dashboardUid);
+    json.member("panelId", one.panelId).member("userId", one.userId.value).member("newState", one.newState);
+    json.member("prevState", one.previousState).member("created", one.createdAt).member("updated", one.updatedAt);
+    json.member("time", one.time).member("timeEnd", one.timeEnd).member("text", one.text).key("tags").beginArray();
+    for (const QString &tag : one.tags)
+        json.value(tag);
+    json.endArray().member("login", one.login).member("email", one.email);
+    json.member("avatarUrl", one.login.isEmpty() ? std::string() : avatarPath(one.email, one.login)).rawMember("data", one.data).endObject();
+}
+
+Response annotationAdded(qint64 id, std::string_view message)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("id", id).member("message", message).endObject(); }));
+}
+
+Result<StoredAnnotation> readNewAnnotation(const JsonDocument &document)
+{
+    BodyReader body(document.root());
+    StoredAnnotation note{.dashboardId = body.integer("dashboardId"), .panelId = body.integer("panelId"), .dashboardUid = body.text("dashboardUID"),
+                          .time = body.integer("time"), .timeEnd = body.integer("timeEnd"), .text = body.text("text"), .tags = body.texts("tags")};
+    if (!body.value("data").isNull())
+        note.data = body.value("data").json();
+    return body.done().map([&] { return note; });
+}
+
+Result<StoredAnnotation> readGraphiteEvent(const JsonDocument &document)
+{
+    constexpr double latest = 253'402'300'799;
+    BodyReader body(document.root());
+    StoredAnnotation note{.text = body.requiredText("what")};
+    if (const QString more = body.text("data"); !more.isEmpty())
+        note.text += u'\n' + more;
+    note.tags = body.value("tags").isString() ? body.text("tags").split(u' ') : body.texts("tags");
+    const JsonValue when = body.value("when");
+    if (!when.isNull() && (!when.isNumber() || std::abs(when.number()) > latest))
+        body.refuse("when", u"seconds since 1970"_s);
+    if (!body.problem().isEmpty())
+        return refuse(u"Failed to save Graphite annotation"_s, body.problem());
+    note.time = std::llround(when.number() * 1'000);
+    return note;
+}
+
+Result<AnnotationChange> readAnnotationChange(const JsonDocument &document, bool isWhole)
+{
+    BodyReader body(document.root());
+    AnnotationChange change{body.integer("time"), body.integer("timeEnd"), {}, {}, {}};
+    if (const QString text = body.text("text"); isWhole || !text.isEmpty())
+        change.text = text;
+    if (isWhole || !body.value("tags").isNull())
+        change.tags = body.texts("tags");
+    if (!body.value("data").isNull())
+        change.data = body.value("data").json();
+    if (isWhole && change.timeEnd == 0)
+        change.timeEnd = change.time;
+    return body.done().map([&] { return change; });
+}
+
+} // namespace
+
+void AnnotationsRoutes::declare(Router &router)
+{
+    const Access reads = Access::to("annotations:read"), creates = Access::to("annotations:create");
+    const Access writes = Access::to("annotations:write"), deletes = Access::to("annotations:delete");
+    const std::string all = "/api/annotations", one = all + "/:annotationId";
+    router.add({Method::Get, all, reads, 0, handler(this, &AnnotationsRoutes::list)});
+    router.add({Method::Post, all, creates, 128_KiB, handler(this, &AnnotationsRoutes::create)});
+    router.add({Method::Get, all + "/tags", reads, 0, handler(this, &AnnotationsRoutes::tags)});
+    router.add({Method::Post, all + "/graphite", creates, 128_KiB, handler(this, &AnnotationsRoutes::createAsGraphite)});
+    router.add({Method::Post, all + "/mass-delete", deletes, 4_KiB, handler(this, &AnnotationsRoutes::removeMany)});
+    router.add({Method::Get, one, reads, 0, handler(this, &AnnotationsRoutes::read)});
+    router.add({Method::Put, one, writes, 128_KiB, handler(this, &AnnotationsRoutes::change)});
+    router.add({Method::Patch, one, writes, 128_KiB, handler(this, &AnnotationsRoutes::change)});
+    router.add({Method::Delete, one, deletes, 1_KiB, handler(this, &AnnotationsRoutes::remove)});
+}
+
+Result<Response> AnnotationsRoutes::list(const Request &request, const Principal &caller)
+{
+    const auto number = [&](std::string_view name) { return request.queryInteger(name, 0); };
+    const auto text = [&](std::string_view name) { return request.query(name).value_or(QString()); };
+    const AnnotationFilter filter{.from = number("from"), .to = number("to"), .dashboardId = number("dashboardId"), .panelId = number("panelId"),
+                                  .userId = number("userId"), .ruleId = number("alertId"), .dashboardUid = text("dashboardUID"),
+                                  .ruleUid = text("alertUID"), .tags = tidyAnnotationTags(request.queryAll("tags")),
+                                  .matchesAnyTag = request.queryBoolean("matchAny"), .withNotes = text("type") != "alert"_L1,
+                                  .withAlerts = text("type") != "annotation"_L1, .limit = annotationLimitOf(request)};
+    return m_annotations.list(caller, filter).map([](const std::vector<StoredAnnotation> &found) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginArray();
+            for (const StoredAnnotation &each : found)
+                writeStoredAnnotation(json, each);
+            json.endArray();
+        }));
+    });
+}
+
+Result<Response> AnnotationsRoutes::tags(const Request &request, const Principal &caller)
+{
+    return m_annotations.tags(caller, request.query("tag").value_or(QString())).map([&](const std::map<QString, qint64> &counts) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginObject().key("result").beginObject().key("tags").beginArray();
+            for (qint64 room = annotationLimitOf(request); const auto &[tag, count] : counts) {
+                if (room-- > 0)
+                    json.beginObject().member("tag", tag).member("count", count).endObject();
+            }
+            json.endArray().endObject().endObject();
+        }));
+    });
+}
+
+Result<Response> AnnotationsRoutes::read(const Request &request, const Principal &caller)
+{
+    return request.idParam("annotationId")
+        .and_then([&](qint64 id) { return m_annotations.get(caller, id); })
+        .map([](const StoredAnnotation &note) { return Response::json(jsonBody([&](JsonWriter &json) { writeStoredAnnotation(json, note); })); });
+}
+
+Result<Response> AnnotationsRoutes::create(const Request &request, const Principal &caller)
+{
+    return request.json()
+        .and_then(readNewAnnotation)
+        .and_then([&](const StoredAnnotation &note) { return m_annotations.create(caller, note); })
+        .map([](qint64 id) { return annotationAdded(id, "Annotation added"); });
+}
+
+Result<Response> AnnotationsRoutes::createAsGraphite(const Request &request, const Principal &caller)
+{
+    return request.json()
+        .and_then(readGraphiteEvent)
+        .and_then([&](const StoredAnnotation &note) { return m_annotations.create(caller, note); })
+        .map([](qint64 id) { return annotationAdded(id, "Graphite annotation added"); });
+}
+
+Result<Response> AnnotationsRoutes::change(const Request &request, const Principal &caller)
+{
+    const bool isWhole = request.method == Method::Put;
+    const auto id = request.idParam("annotationId");
+    return id.and_then([&](qint64) { return request.json(); })
+        .and_then([&](const JsonDocument &body) { return readAnnotationChange(body, isWhole); })
+        .and_then([&](const AnnotationChange &wanted) { return m_annotations.change(caller, *id, wanted); })
+        .map([&] { return Response::message(isWhole ? "Annotation updated" : "Annotation patched"); });
+}
+
+Result<Response> AnnotationsRoutes::remove(const Request &request, const Principal &caller)
+{
+    return request.idParam("annotationId").and_then([&](qint64 id) { return m_annotations.remove(caller, id); }).map([] {
+        return Response::message("Annotation deleted");
+    });
+}
+
+Result<Response> AnnotationsRoutes::removeMany(const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    if (!document)
+        return tl::unexpected(document.error());
+    BodyReader body(document->root());
+    const qint64 id = body.integer("annotationId"), dashboardId = body.integer("dashboardId"), panelId = body.integer("panelId");
+    const QString dashboardUid = body.text("dashboardUID");
+    if (id == 0 && (panelId == 0 || (dashboardId == 0 && dashboardUid.isEmpty())))
+        body.refuse("annotationId", u"an id, or panelId with dashboardUID or dashboardId"_s);
+    return body.done()
+        .and_then([&] { return id != 0 ? m_annotations.remove(caller, id) : m_annotations.removeOfPanel(caller, dashboardUid, dashboardId, panelId); })
+        .map([] { return Response::message("Annotations deleted"); });
+}
+
+} // namespace mdash

@@ -1,0 +1,76 @@
+#include "features/panels/storedannotations.h"
+
+#include "base/utf8.h"
+#include "panels/fields/viewcolours.h"
+
+namespace mdash {
+namespace {
+
+std::vector<AnnotationModel> storedAnnotationQueries(const DashboardModel &dashboard)
+{
+    constexpr std::size_t most = 50; // each is a statement
+    std::vector<AnnotationModel> queries;
+    for (const AnnotationModel &each : dashboard.annotations) {
+        if (each.enabled && (each.builtIn || each.datasource.isBuiltIn() || each.datasource.type == "grafana") && queries.size() < most)
+            queries.push_back(each);
+    }
+    if (std::ranges::none_of(dashboard.annotations, &AnnotationModel::builtIn))
+        queries.push_back({.colour = "blue", .builtIn = true});
+    return queries;
+}
+
+/// None if it asks for nothing.
+std::optional<AnnotationFilter> storedAnnotationFilter(const StoredAnnotationsOfView &view, const AnnotationModel &query, const Scope &scope)
+{
+    const JsonValue target = query.model["target"]["type"].exists() ? query.model["target"] : query.model;
+    AnnotationFilter filter{.from = std::max<qint64>(view.range.from.time_since_epoch().count(), 1), .to = view.range.to.time_since_epoch().count(),
+                            .matchesAnyTag = target["matchAny"].boolean(), .limit = std::clamp<qint64>(target["limit"].integer(100), 1, 2'000)};
+    if (target["type"].string(query.builtIn ? "dashboard" : "tags") == "dashboard") {
+        filter.dashboardId = view.id.value;
+        return view.id.isSet() ? std::optional(filter) : std::nullopt;
+    }
+    for (const JsonValue &tag : target["tags"].elements()) {
+        const QString text = fromUtf8(interpolate(tag.string(), scope, "pipe"));
+        filter.tags << (text == tag.text() ? QStringList{text} : text.split(u'|'));
+    }
+    filter.tags = tidyAnnotationTags(filter.tags);
+    return filter.tags.isEmpty() ? std::nullopt : std::optional(filter);
+}
+
+AnnotationItem itemOfNote(const StoredAnnotation &note, const AnnotationModel &query)
+{
+    AnnotationItem item{.time = note.time, .title = note.text.section(u'\n', 0, 0).toStdString(), .text = note.text.section(u'\n', 1).toStdString(),
+                        .colour = colourNamed(query.colour)};
+    if (note.timeEnd > note.time)
+        item.timeEnd = note.timeEnd;
+    for (const QString &tag : note.tags)
+        item.tags.push_back(tag.toStdString());
+    return item;
+}
+
+} // namespace
+
+std::vector<AnnotationItem> StoredAnnotationsOfView::operator()(const Scope &scope) const
+{
+    std::vector<AnnotationItem> items;
+    std::set<std::pair<qint64, std::vector<qint64>>> shown; // several queries may find one note
+    for (const AnnotationModel &query : storedAnnotationQueries(*dashboard)) {
+        const auto filter = storedAnnotationFilter(*this, query, scope);
+        if (!filter)
+            continue;
+        const std::vector<qint64> panels = panelsOf(query, *dashboard);
+        for (const StoredAnnotation &note : annotations.shownOn(caller, id, *filter).value_or(std::vector<StoredAnnotation>())) {
+            const bool isOfPanel = filter->dashboardId != 0 && note.panelId != 0;
+            if (isOfPanel && !panels.empty() && std::ranges::count(panels, note.panelId) == 0)
+                continue;
+            AnnotationItem item = itemOfNote(note, query);
+            item.panels = isOfPanel ? std::vector{note.panelId} : panels;
+            if (shown.emplace(note.id, item.panels).second)
+                items.push_back(std::move(item));
+        }
+    }
+    std::ranges::stable_sort(items, {}, &AnnotationItem::time);
+    return items;
+}
+
+} // namespace mdash

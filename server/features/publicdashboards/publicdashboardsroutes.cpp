@@ -1,0 +1,96 @@
+#include "features/publicdashboards/publicdashboardsroutes.h"
+
+#include "api/bodyreader.h"
+#include "base/timestamp.h"
+#include "features/content/slug.h"
+#include "platform/http/paging.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+JsonWriter &beginPublicDashboard(JsonWriter &json, const PublicDashboard &shared)
+{
+    json.beginObject().member("uid", shared.uid).member("dashboardUid", shared.dashboardUid).member("accessToken", shared.token);
+    return json.member("isEnabled", shared.isEnabled);
+}
+
+Response publicDashboardAnswer(const PublicDashboard &shared)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        beginPublicDashboard(json, shared).member("annotationsEnabled", shared.showsAnnotations);
+        json.member("timeSelectionEnabled", shared.selectsTime).member("share", "public");
+        json.member("createdBy", shared.createdBy.value).member("updatedBy", shared.updatedBy.value);
+        json.member("createdAt", formatTimestamp(shared.createdAt)).member("updatedAt", formatTimestamp(shared.updatedAt)).endObject();
+    }));
+}
+
+Result<PublicDraft> readPublicDraft(const JsonDocument &document)
+{
+    BodyReader body(document.root());
+    const PublicDraft draft{body.text("uid"), body.text("accessToken"),
+                            {body.optionalBoolean("isEnabled"), body.optionalBoolean("annotationsEnabled"), body.optionalBoolean("timeSelectionEnabled")}};
+    if (const QString share = body.text("share"); !share.isEmpty() && share != "public"_L1)
+        return publicDashboardError(ErrorCode::InvalidInput, u"invalidShareType"_s, u"share is \"%1\": expected public"_s.arg(share.left(40)));
+    return body.done().map([&] { return draft; });
+}
+
+} // namespace
+
+void PublicDashboardsRoutes::declare(Router &router)
+{
+    const Access reads = Access::to("dashboards:read"), writes = Access::to("dashboards.public:write");
+    const std::string ofDashboard = "/api/dashboards/uid/:uid/public-dashboards", one = ofDashboard + "/:publicUid";
+    router.add({Method::Get, "/api/dashboards/public-dashboards", reads, 0, handler(this, &PublicDashboardsRoutes::list)});
+    router.add({Method::Get, ofDashboard, reads, 0, handler(this, &PublicDashboardsRoutes::read)});
+    router.add({Method::Post, ofDashboard, writes, 16_KiB, handler(this, &PublicDashboardsRoutes::create)});
+    router.add({Method::Put, one, writes, 16_KiB, handler(this, &PublicDashboardsRoutes::change)});
+    router.add({Method::Patch, one, writes, 16_KiB, handler(this, &PublicDashboardsRoutes::change)});
+    router.add({Method::Delete, one, writes, 1_KiB, handler(this, &PublicDashboardsRoutes::remove)});
+}
+
+Result<Response> PublicDashboardsRoutes::list(const Request &request, const Principal &caller)
+{
+    const Paging paging = Paging::of(request);
+    const QString text = request.query("query").value_or(QString());
+    return m_shared.list(caller, text, paging.perPage, paging.offset()).map([&](const PublicDashboardPage &page) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginObject().key("publicDashboards").beginArray();
+            for (const PublicDashboard &each : page.dashboards)
+                beginPublicDashboard(json, each).member("title", each.title).member("slug", slugOf(each.title)).endObject();
+            json.endArray().member("totalCount", page.total).member("page", paging.page).member("perPage", paging.perPage).endObject();
+        }));
+    });
+}
+
+Result<Response> PublicDashboardsRoutes::read(const Request &request, const Principal &caller)
+{
+    return m_shared.get(caller, request.param("uid")).map(publicDashboardAnswer);
+}
+
+Result<Response> PublicDashboardsRoutes::create(const Request &request, const Principal &caller)
+{
+    return request.json()
+        .and_then(readPublicDraft)
+        .and_then([&](const PublicDraft &draft) { return m_shared.create(caller, request.param("uid"), draft); })
+        .map(publicDashboardAnswer);
+}
+
+Result<Response> PublicDashboardsRoutes::change(const Request &request, const Principal &caller)
+{
+    auto draft = request.json().and_then(readPublicDraft);
+    if (!draft)
+        return tl::unexpected(draft.error());
+    PublicSwitches &wanted = draft->switches;
+    if (request.method == Method::Put)
+        wanted = {wanted.isEnabled.value_or(false), wanted.showsAnnotations.value_or(false), wanted.selectsTime.value_or(false)};
+    return m_shared.change(caller, request.param("uid"), request.param("publicUid"), wanted).map(publicDashboardAnswer);
+}
+
+Result<Response> PublicDashboardsRoutes::remove(const Request &request, const Principal &caller)
+{
+    return m_shared.remove(caller, request.param("uid"), request.param("publicUid")).map([] { return Response::message("Public dashboard deleted"); });
+}
+
+} // namespace mdash

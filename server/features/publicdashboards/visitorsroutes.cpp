@@ -1,0 +1,180 @@
+#include "features/publicdashboards/visitorsroutes.h"
+
+#include "api/bodyreader.h"
+#include "api/content.h"
+#include "api/describedjson.h"
+#include "base/timestamp.h"
+#include "base/utf8.h"
+#include "features/content/slug.h"
+#include "features/panels/sharedpanels.h"
+#include "features/panels/viewanswers.h"
+#include "features/panels/viewsubject.h"
+#include "features/queries/queryjson.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+void writePublicPanels(JsonWriter &json, const std::vector<PanelModel> &panels)
+{
+    json.key("panels").beginArray();
+    for (const PanelModel &panel : panels) {
+        writePanelPlace(json.beginObject(), panel.id, panel.grid);
+        writePanelLook(json, panel, Scope());
+        json.key("targets").beginArray();
+        for (const Target &target : panel.targets)
+            json.beginObject().member("refId", target.refId).endObject();
+        json.endArray();
+        if (panel.isRow())
+            writePublicPanels(json.member("collapsed", panel.collapsed), panel.panels);
+        json.endObject();
+    }
+    json.endArray();
+}
+
+/// Written anew from what is known to be harmless: stored JSON may have query text under any name.
+void writePublicModel(JsonWriter &json, const PublicDashboard &shared, const DashboardModel &model)
+{
+    json.beginObject().member("id", shared.dashboardId).member("uid", shared.dashboardUid).member("title", model.title);
+    json.member("schemaVersion", 39).member("timezone", model.time.timezone).member("refresh", model.time.refresh);
+    json.key("time").beginObject().member("from", model.time.from).member("to", model.time.to).endObject();
+    json.key("timepicker").beginObject().member("hidden", !shared.selectsTime).endObject();
+    writePublicPanels(json, model.panels);
+    json.endObject();
+}
+
+Result<ViewRequest> readPublicQuery(const Request &request)
+{
+    const auto id = request.idParam("panelId");
+    if (!id)
+        return publicDashboardError(ErrorCode::InvalidInput, u"invalidPanelId"_s, u"Invalid panel id"_s);
+    return request.json().and_then([&](const JsonDocument &document) {
+        BodyReader body(document.root());
+        BodyReader range(body.object("timeRange"), u"timeRange"_s);
+        for (const char *name : {"intervalMs", "maxDataPoints"}) {
+            if (body.integer(name) < 0)
+                body.refuse(name, u"a number from 0"_s);
+        }
+        const qint64 points = body.integer("maxDataPoints");
+        const int width = points > 0 ? static_cast<int>(std::min<qint64>(points, 8'000)) : WantedPanel().width;
+        ViewRequest wanted{.from = range.text("from").toStdString(), .to = range.text("to").toStdString(), .browserZone = range.text("timezone").toStdString()};
+        wanted.panels = {{.id = *id, .width = width}, {.id = *id, .repeatIndex = 0, .width = width}}; // one of them is there
+        return body.done().and_then([&] { return body.value("timeRange").isNull() ? Result<void>() : range.done(); }).map([&] { return wanted; });
+    });
+}
+
+Response publicEventsAnswer(const JsonDocument &line)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginArray();
+        for (const JsonValue &item : line.root()["items"].elements()) {
+            const std::vector<JsonValue> panels = item["panels"].elements();
+            const qint64 time = item["time"].integer();
+            json.beginObject().member("time", time).member("timeEnd", item["timeEnd"].integer(time)).member("isRegion", item["timeEnd"].exists());
+            json.member("text", u"%1\n%2"_s.arg(item["title"].text(), item["text"].text()).trimmed()).member("color", item["colour"].string());
+            json.member("panelId", panels.size() == 1 ? panels.front().integer() : 0);
+            json.rawMember("tags", item["tags"].exists() ? item["tags"].json() : "[]").endObject();
+        }
+        json.endArray();
+    }));
+}
+
+bool hasPublicPanel(const std::vector<PanelModel> &panels, qint64 id)
+{
+    return std::ranges::any_of(panels, [id](const PanelModel &panel) { return panel.isRow() ? hasPublicPanel(panel.panels, id) : panel.id == id; });
+}
+
+} // namespace
+
+void VisitorsRoutes::declare(Router &router)
+{
+    const std::string one = "/api/public/dashboards/:code";
+    router.add({Method::Get, one, Access::everyone(), 0, handler(this, &VisitorsRoutes::read)});
+    router.add({Method::Post, one + "/view", Access::everyone(), 256_KiB, handler(this, &VisitorsRoutes::view)});
+    router.add({Method::Post, one + "/panels/:panelId/query", Access::everyone(), 16_KiB, handler(this, &VisitorsRoutes::query)});
+    router.add({Method::Get, one + "/annotations", Access::everyone(), 0, handler(this, &VisitorsRoutes::annotations)});
+}
+
+/// The dashboard is read with the rights of the administrator who published it; all else happens without any.
+Result<VisitorsRoutes::Visit> VisitorsRoutes::open(const Request &request, PanelsService::Form form)
+{
+    return m_shared.open(request.param("code")).and_then([&](const PublicDashboard &shared) {
+        // An id that no caller has: what is read is remembered by it for when the database is away.
+        const Principal publisher{.kind = Principal::Kind::ApiKey, .userId = {-1}, .orgId = shared.orgId, .role = OrgRole::Admin};
+        return m_panels.load(publisher, shared.dashboardUid, form).map([&](const PanelsService::Loaded &loaded) {
+            return Visit{shared, {{loaded.stored.id, loaded.stored.uid, loaded.stored.version}, loaded.dashboard}};
+        });
+    });
+}
+
+Result<std::shared_ptr<BodyStream>> VisitorsRoutes::show(const Visit &visit, ViewRequest wanted, const std::shared_ptr<QueryResults> &seen)
+{
+    if (!visit.shared.selectsTime)
+        wanted.from = wanted.to = wanted.timezone = wanted.weekStart = std::string();
+    const auto withoutQueries = [seen](const PanelInstance &, const Scope &scope, PanelPlan &plan, QueryResults &answers) {
+        const QueryResult data = sharedPanelData(plan, std::exchange(answers, {}), scope);
+        const std::string first = plan.order.empty() ? "A" : plan.order.front();
+        replacePanelData(plan, answers, data);
+        if (seen) {
+            *seen = std::exchange(answers, {});
+            if (seen->empty() || data.error)
+                (*seen)[first].error = data.error;
+        }
+    };
+    return m_panels.view({.orgId = visit.shared.orgId}, visit.loaded, std::move(wanted),
+                         {.isForVisitor = true, .showsAnnotations = visit.shared.showsAnnotations && !seen, .onAnswers = withoutQueries});
+}
+
+Result<Response> VisitorsRoutes::read(const Request &request, const Principal &)
+{
+    return open(request, PanelsService::Form::Classic).map([](const Visit &visit) {
+        DashboardMeta meta;
+        meta.slug = slugOf(visit.shared.title);
+        meta.version = visit.loaded.stored.version;
+        meta.expires = fromUtf8(formatTimestamp(0));
+        meta.created = fromUtf8(formatTimestamp(visit.shared.createdAt));
+        meta.updated = fromUtf8(formatTimestamp(visit.shared.updatedAt));
+        meta.hasPublicDashboard = meta.publicDashboardEnabled = true;
+        meta.publicDashboardUid = visit.shared.uid;
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            writePublicModel(json.beginObject().rawMember("meta", jsonOf(meta)).key("dashboard"), visit.shared, *visit.loaded.dashboard->model);
+            json.endObject();
+        }));
+    });
+}
+
+Result<Response> VisitorsRoutes::view(const Request &request, const Principal &)
+{
+    return open(request).and_then([&](const Visit &visit) {
+        return visitorsViewRequestIn(request).and_then([&](const ViewRequest &wanted) { return show(visit, wanted); }).map(viewLinesAnswer);
+    });
+}
+
+Reply VisitorsRoutes::query(const Request &request, const Principal &)
+{
+    const auto visit = open(request, PanelsService::Form::Classic);
+    auto wanted = visit.and_then([&](const Visit &) { return readPublicQuery(request); });
+    if (!wanted)
+        return tl::unexpected(wanted.error());
+    const DashboardModel &model = *visit->loaded.dashboard->model;
+    if (!hasPublicPanel(model.panels, wanted->panels->front().id))
+        return publicDashboardError(ErrorCode::NotFound, u"panelNotFound"_s, u"Public dashboard panel not found"_s);
+    wanted->openRows = allRowsOpen(model);
+    const auto seen = std::make_shared<QueryResults>();
+    return answerAfterView(m_panels, show(*visit, *wanted, seen), [seen](const PanelsService::Outline &) {
+        return Response::json(writeQueryResults(*seen), hasError(*seen) ? 400 : 200);
+    });
+}
+
+Reply VisitorsRoutes::annotations(const Request &request, const Principal &)
+{
+    ViewRequest wanted{.from = request.query("from").value_or(QString()).toStdString(), .to = request.query("to").value_or(QString()).toStdString()};
+    wanted.panels.emplace();
+    const auto lines = open(request).and_then([&](const Visit &visit) { return show(visit, wanted); });
+    return answerAfterView(m_panels, lines, [](const PanelsService::Outline &outline) {
+        return JsonDocument::parse(outline.annotations).map(publicEventsAnswer);
+    });
+}
+
+} // namespace mdash

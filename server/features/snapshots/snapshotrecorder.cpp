@@ -1,0 +1,90 @@
+#include "features/snapshots/snapshotrecorder.h"
+
+#include "api/framejson.h"
+#include "features/panels/sharedpanels.h"
+#include "features/snapshots/snapshotsservice.h"
+
+#include <QDateTime>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+QString snapshotTimeText(const JsonValue &millis)
+{
+    return QDateTime::fromMSecsSinceEpoch(millis.integer(), QTimeZone::utc()).toString(Qt::ISODateWithMs);
+}
+
+} // namespace
+
+void SnapshotRecorder::record(const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &answers)
+{
+    const QueryResult data = sharedPanelData(plan, std::exchange(answers, {}), scope);
+    replacePanelData(plan, answers, {});
+    if (m_bytes > SnapshotsService::mostBytes)
+        return;
+    std::string text;
+    JsonWriter json(text);
+    writePanelLook(json, *instance.panel, scope);
+    json.rawMember("datasource", R"({"type":"datasource","uid":"grafana"})").key("targets").beginArray().beginObject();
+    json.member("refId", "A").member("queryType", "snapshot").member("failed", data.error.has_value()).key("time").beginObject();
+    json.member<qint64>("from", plan.time.range.from.time_since_epoch().count());
+    json.member<qint64>("to", plan.time.range.to.time_since_epoch().count());
+    json.member("info", plan.time.info).endObject().key("snapshot").beginArray();
+    for (const Frame &frame : data.frames)
+        writeFrame(json, frame);
+    json.endArray().endObject().endArray();
+    m_bytes += text.size();
+    m_members[{instance.panel->id, instance.repeatIndex.value_or(0)}] = std::move(text);
+}
+
+void SnapshotRecorder::writePanels(JsonWriter &json, const std::vector<JsonValue> &layout) const
+{
+    constexpr int heightAlone = 18;
+    std::set<qint64> taken, written;
+    for (const JsonValue &place : layout)
+        taken.insert(place["id"].integer());
+    qint64 spare = 1;
+    for (const JsonValue &place : layout) {
+        const qint64 id = place["id"].integer();
+        const auto members = m_members.find({id, place["repeatIndex"].integer()});
+        const bool isRow = place["type"].string() == "row";
+        if (isRow ? m_isOfPanels : members == m_members.end())
+            continue;
+        while (taken.contains(spare))
+            ++spare;
+        const auto at = [&](const char *name) { return static_cast<int>(place[name].integer()); };
+        const GridPos grid = m_isOfPanels ? GridPos{0, at("y"), gridColumns, heightAlone} : GridPos{at("x"), at("y"), at("w"), at("h")};
+        writePanelPlace(json.beginObject(), written.insert(id).second ? id : spare++, grid);
+        if (isRow)
+            json.member("type", "row").member("title", place["title"].string());
+        else
+            json.raw(members->second);
+        json.endObject();
+    }
+}
+
+Result<std::string> SnapshotRecorder::dashboard(const PanelsService::Outline &outline) const
+{
+    if (m_bytes + outline.dashboard.size() + outline.annotations.size() > SnapshotsService::mostBytes)
+        return fail(ErrorCode::TooLarge, u"The snapshot would be larger than %1 MiB: take it of one panel, or choose fewer series."_s.arg(SnapshotsService::mostBytes >> 20));
+    return JsonDocument::parse(outline.dashboard).map([&](const JsonDocument &line) {
+        const JsonValue head = line.root();
+        const std::string_view events = rawMember(outline.annotations, "items");
+        std::string text;
+        JsonWriter json(text);
+        json.beginObject().member("schemaVersion", 39).member("editable", false);
+        for (const char *name : {"uid", "title", "timezone", "graphTooltip"})
+            json.rawMember(name, head[name].json());
+        json.key("time").beginObject().member("from", snapshotTimeText(head["range"]["from"]));
+        json.member("to", snapshotTimeText(head["range"]["to"])).endObject();
+        json.key("annotations").beginObject().key("list").beginArray().beginObject().member("name", "Annotations").member("enable", true);
+        json.rawMember("snapshotData", events.empty() ? "[]" : events).endObject().endArray().endObject();
+        writePanels(json.key("panels").beginArray(), head["layout"].elements());
+        json.endArray().endObject();
+        return text;
+    });
+}
+
+} // namespace mdash

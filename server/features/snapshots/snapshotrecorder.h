@@ -1,0 +1,28 @@
+#pragma once
+
+#include "features/panels/panelsservice.h"
+#include "features/panels/viewsubject.h"
+
+namespace mdash {
+
+/// Makes a snapshot's JSON of one view: each panel as it stands, with variables replaced and its data in place of its queries.
+class SnapshotRecorder
+{
+public:
+    /// @p isOfPanels: the view asks for some panels, which then stand alone, one below the other.
+    explicit SnapshotRecorder(bool isOfPanels) : m_isOfPanels(isOfPanels) {}
+
+    /// For ViewTerms::onAnswers; takes the answers.
+    void record(const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &answers);
+    /// Fails with TooLarge.
+    [[nodiscard]] Result<std::string> dashboard(const PanelsService::Outline &outline) const;
+
+private:
+    void writePanels(JsonWriter &json, const std::vector<JsonValue> &layout) const;
+
+    bool m_isOfPanels;
+    std::map<std::pair<qint64, qint64>, std::string> m_members; // of each panel's object, by id and repeat index
+    std::size_t m_bytes = 0;
+};
+
+} // namespace mdash

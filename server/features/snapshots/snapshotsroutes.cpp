@@ -1,0 +1,177 @@
+#include "features/snapshots/snapshotsroutes.h"
+
+#include "api/bodyreader.h"
+#include "api/content.h"
+#include "api/describedjson.h"
+#include "base/timestamp.h"
+#include "base/utf8.h"
+#include "features/panels/sharedpanels.h"
+#include "features/panels/viewanswers.h"
+#include "features/snapshots/snapshotdata.h"
+#include "features/snapshots/snapshotrecorder.h"
+#include "platform/http/paging.h"
+
+#include <QUrl>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+Result<NewSnapshot> readNewSnapshot(BodyReader &body)
+{
+    constexpr qsizetype longestName = 255, longestKey = 190;
+    const NewSnapshot wanted{body.text("name"), body.integer("expires"), body.text("key"), body.text("deleteKey")};
+    if (body.boolean("external"))
+        return fail(ErrorCode::Forbidden, u"External dashboard creation is disabled"_s);
+    if (wanted.name.size() > longestName)
+        body.refuse("name", u"at most %1 characters"_s.arg(longestName));
+    if (wanted.expires < 0)
+        body.refuse("expires", u"seconds, or 0 for never"_s);
+    for (const char *name : {"key", "deleteKey"}) {
+        const QString key = body.text(name);
+        if (key.size() > longestKey || key.startsWith(u'.') || QUrl::toPercentEncoding(key).size() != key.size())
+            body.note(name, u"expected at most %1 letters, digits, hyphens or underscores"_s.arg(longestKey));
+    }
+    return body.done().map([&] { return wanted; });
+}
+
+/// `now` in a snapshot is when it was made.
+void fixSnapshotRange(ViewRequest &request, const TimeSettings &time, qint64 madeAt)
+{
+    const TimePoint made{Millis(madeAt)};
+    const TimeRange range = parseTimeRange(time.from, time.to, made, zoneNamed(time.timezone).value_or(QTimeZone::utc()))
+                                .value_or(TimeRange{made - std::chrono::hours(6), made});
+    request.from = std::to_string(range.from.time_since_epoch().count());
+    request.to = std::to_string(range.to.time_since_epoch().count());
+}
+
+} // namespace
+
+void SnapshotsRoutes::declare(Router &router)
+{
+    const Access members = Access::to("snapshots:read");
+    router.add({Method::Get, "/api/snapshot/shared-options", Access::signedIn(), 0, handler(this, &SnapshotsRoutes::options)});
+    router.add({Method::Get, "/api/dashboard/snapshots", members, 0, handler(this, &SnapshotsRoutes::list)});
+    router.add({Method::Post, "/api/snapshots", members, SnapshotsService::mostBytes, handler(this, &SnapshotsRoutes::post)});
+    router.add({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), 256_KiB, handler(this, &SnapshotsRoutes::take)});
+    router.add({Method::Get, "/api/snapshots/:code", Access::everyone(), 0, handler(this, &SnapshotsRoutes::read)});
+    router.add({Method::Post, "/api/snapshots/:code/view", Access::everyone(), 256_KiB, handler(this, &SnapshotsRoutes::view)});
+    router.add({Method::Delete, "/api/snapshots/:code", Access::signedIn(), 1_KiB, handler(this, &SnapshotsRoutes::remove)});
+    router.add({Method::Get, "/api/snapshots-delete/:code", Access::signedIn(), 0, handler(this, &SnapshotsRoutes::remove)});
+}
+
+Result<Response> SnapshotsRoutes::options(const Request &, const Principal &)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("snapshotEnabled", m_snapshots.isEnabled()).member("externalEnabled", false);
+        json.member("externalSnapshotURL", "").member("externalSnapshotName", "").endObject();
+    }));
+}
+
+Result<Response> SnapshotsRoutes::list(const Request &request, const Principal &caller)
+{
+    const Paging paging = Paging::of(request, request.queryInteger("limit", 0), Paging::most);
+    const std::string pattern = request.query("query").value_or(QString()).toStdString(); // clients send %text%
+    return m_snapshots.list(caller, fromUtf8(trimmed(pattern, "%")), paging.perPage, paging.offset()).map([](const SnapshotPage &page) {
+        Response answer = Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginArray();
+            for (const DashboardSnapshot &each : page.snapshots) {
+                json.beginObject().member("id", each.id).member("name", each.name).member("key", each.key).member("orgId", each.orgId.value);
+                json.member("userId", each.userId.value).member("external", false).member("externalUrl", "");
+                json.member("expires", formatTimestamp(each.expiresAt)).member("created", formatTimestamp(each.createdAt));
+                json.member("updated", formatTimestamp(each.createdAt)).endObject();
+            }
+            json.endArray();
+        }));
+        return answer.header("X-Total-Count", std::to_string(page.total));
+    });
+}
+
+Result<Response> SnapshotsRoutes::read(const Request &request, const Principal &)
+{
+    return m_snapshots.open(request.param("code")).and_then([&](const DashboardSnapshot &snapshot) {
+        DashboardMeta meta;
+        meta.type = u"snapshot"_s;
+        meta.expires = fromUtf8(formatTimestamp(snapshot.expiresAt));
+        meta.created = meta.updated = fromUtf8(formatTimestamp(snapshot.createdAt));
+        return m_snapshots.dashboardOf(snapshot).map([&](const std::string &dashboard) {
+            return Response::json(R"({"meta":)" + withMembersOfObject(jsonOf(meta), {{"isSnapshot", "true"}}) + R"(,"dashboard":)" + dashboard + '}');
+        });
+    });
+}
+
+Result<Response> SnapshotsRoutes::view(const Request &request, const Principal &)
+{
+    const auto snapshot = m_snapshots.open(request.param("code"));
+    auto wanted = snapshot.and_then([&](const DashboardSnapshot &) { return visitorsViewRequestIn(request); });
+    if (!wanted)
+        return tl::unexpected(wanted.error());
+    const auto source = [&] {
+        return m_snapshots.dashboardOf(*snapshot).and_then(drawableSnapshot).map([](std::string json) { return ModelCache::Source{std::move(json)}; });
+    };
+    return m_models.load({{}, 1, u"snapshot %1 %2"_s.arg(snapshot->id).arg(snapshot->keyHash).toStdString()}, source)
+        .and_then([&](const LoadedDashboardPtr &loaded) {
+            fixSnapshotRange(*wanted, loaded->model->time, snapshot->createdAt);
+            return m_panels.view(Principal(), {{}, loaded}, std::move(*wanted), snapshotTerms(loaded->model));
+        })
+        .map(viewLinesAnswer);
+}
+
+Result<Response> SnapshotsRoutes::create(const Principal &caller, const NewSnapshot &wanted, std::string_view dashboard)
+{
+    return m_snapshots.create(caller, wanted, dashboard).map([&](const DashboardSnapshot &made) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginObject().member("id", made.id).member("key", made.key).member("deleteKey", made.deleteKey);
+            json.member("url", u"%1dashboard/snapshot/%2"_s.arg(m_rootUrl, made.key));
+            json.member("deleteUrl", u"%1api/snapshots-delete/%2"_s.arg(m_rootUrl, made.deleteKey)).endObject();
+        }));
+    });
+}
+
+Result<Response> SnapshotsRoutes::post(const Request &request, const Principal &caller)
+{
+    return request.json().and_then([&](const JsonDocument &document) {
+        BodyReader body(document.root());
+        const JsonValue dashboard = body.requiredObject("dashboard");
+        return readNewSnapshot(body).and_then([&](NewSnapshot wanted) {
+            wanted.dashboardUid = dashboard["uid"].text();
+            wanted.dashboardId = dashboard["id"].integer();
+            return create(caller, wanted, dashboard.json());
+        });
+    });
+}
+
+Reply SnapshotsRoutes::take(const Request &request, const Principal &caller)
+{
+    auto wanted = request.json().and_then([](const JsonDocument &document) {
+        BodyReader body(document.root());
+        return readNewSnapshot(body);
+    });
+    auto shown = wanted.and_then([&](const NewSnapshot &) { return viewRequestIn(request); });
+    const auto loaded = shown.and_then([&](const ViewRequest &) { return m_panels.load(caller, request.param("uid"), PanelsService::Form::Classic); });
+    if (!loaded)
+        return tl::unexpected(loaded.error());
+    wanted->dashboardId = loaded->stored.id.value;
+    shown->openRows = allRowsOpen(*loaded->dashboard->model);
+    shown->window.reset();
+    shown->panelsOnly = false;
+    const auto recorder = std::make_shared<SnapshotRecorder>(shown->panels.has_value());
+    const auto lines = m_panels.view(caller, *loaded, *shown, {.onAnswers = std::bind_front(&SnapshotRecorder::record, recorder)});
+    return answerAfterView(m_panels, lines, [this, caller, recorder, named = *wanted](const PanelsService::Outline &outline) {
+        return recorder->dashboard(outline).and_then([&](const std::string &dashboard) { return create(caller, named, dashboard); });
+    });
+}
+
+Result<Response> SnapshotsRoutes::remove(const Request &request, const Principal &caller)
+{
+    const auto by = request.method == Method::Delete ? SnapshotsStore::By::Key : SnapshotsStore::By::DeleteKey;
+    return m_snapshots.remove(caller, by, request.param("code")).map([](qint64 id) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginObject().member("message", "Snapshot deleted. It might take an hour before it's cleared from any CDN caches.");
+            json.member("id", id).endObject();
+        }));
+    });
+}
+
+} // namespace mdash

@@ -1,0 +1,39 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { request } from '../api/client'
+import { object, string } from '../api/decode'
+import { ok } from '../api/result'
+import { user } from '../app/session'
+import { lockedLink } from '../dashboards/sharelink'
+import { Button } from '../ui/button'
+import { Check, SelectField } from '../ui/field'
+import { t } from '../ui/i18n'
+import { FormError } from '../ui/saving'
+import { useData } from '../ui/usedata'
+import { CopyButton, Foot, ShownText, wholeAddress, type ShareProps } from './parts'
+
+const shorten = (link: string) => request('api/short-urls', object({ url: string }), { method: 'POST', body: { path: link.slice(wholeAddress('').length) } })
+
+/** A link to what is on the screen. */
+export function ShareLink({ model, onClose }: ShareProps): JSX.Element {
+  const [locked, setLocked] = useState(true)
+  const [isShort, setShort] = useState(false)
+  const [theme, setTheme] = useState('')
+  const long = lockedLink(model, { locked, theme: theme || null, viewPanel: model.url.value.viewPanel })
+  const short = useData(`${isShort} ${locked} ${theme}`, async () => (isShort ? shorten(long) : ok({ url: '' })))
+  const link = (isShort && !short.loading && !short.error && short.value?.url) || long
+  const themes = [{ value: '', text: t('share.themeTheirs') }, { value: 'light', text: t('theme.light') }, { value: 'dark', text: t('theme.dark') }]
+  return (
+    <>
+      <ShownText label={t('share.link')} text={link} />
+      <Check label={t('share.locked')} checked={locked} onChecked={setLocked} />
+      {user.value && <Check label={t('sharing.short')} checked={isShort} onChecked={setShort} />}
+      <SelectField label={t('share.theme')} value={theme} onValue={setTheme} options={themes} />
+      <FormError error={short.error} />
+      <Foot>
+        <Button label={t('share.cancel')} onClick={onClose} />
+        <CopyButton text={link} onCopied={onClose} />
+      </Foot>
+    </>
+  )
+}

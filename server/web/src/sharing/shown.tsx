@@ -1,0 +1,18 @@
+// The dashboard page within another page, and what stands in its place.
+import type { ComponentChildren, JSX } from 'preact'
+import { Page } from '../app/page'
+import { later } from '../ui/later'
+import { Loading } from '../ui/states'
+import './sharing.css'
+
+export const useDashboardPage = later(() => import('../dashboards/page'))
+
+/** Without children it is on its way. */
+export function Instead({ name, title, children }: { name: string; title: string; children: ComponentChildren }): JSX.Element {
+  return (
+    <Page name={name} state={children ? 'ready' : 'loading'} title={title} class="instead">
+      <h1 class="visually-hidden">{title}</h1>
+      {children || <Loading />}
+    </Page>
+  )
+}

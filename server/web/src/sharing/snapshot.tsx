@@ -1,0 +1,67 @@
+import type { JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { request, send as sendRaw } from '../api/client'
+import { object, string } from '../api/decode'
+import { reader } from '../app/session'
+import type { DashboardModel } from '../dashboards/model'
+import { Button } from '../ui/button'
+import { SelectField, TextField } from '../ui/field'
+import { t } from '../ui/i18n'
+import { FormError, told, useSending } from '../ui/saving'
+import { CopyButton, Foot, PanelChoice, ShownText, wholeAddress, type ShareProps } from './parts'
+
+const DAY = 86_400
+
+function take(model: DashboardModel, name: string, expires: number, panel: string) {
+  const { variables, timezone } = model.url.peek()
+  const placed = model.session.cells.peek().find((cell) => cell.key === panel)?.placed.peek()
+  const panels = placed && [{ id: placed.id, repeatIndex: placed.repeatIndex, width: 1400 }]
+  const body = { name, expires, ...model.range.peek(), ...reader.peek(), timezone, variables, panels }
+  return request(`api/dashboards/uid/${encodeURIComponent(model.uid)}/snapshots`, object({ key: string }), { method: 'POST', body })
+}
+
+function Taken({ code, onClose }: { code: string; onClose: () => void }): JSX.Element {
+  const link = wholeAddress(`dashboard/snapshot/${code}`)
+  const box = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => box.current?.querySelector('input')?.focus(), [])
+  return (
+    <div class="stack" ref={box}>
+      <ShownText label={t('share.link')} text={link} />
+      <Foot>
+        <Button label={t('sharing.deleteSnapshot')} onClick={() => void told(sendRaw(`api/snapshots/${code}`, { method: 'DELETE' }), t('sharing.snapshotDeleted'), onClose)} />
+        <CopyButton text={link} onCopied={onClose} />
+      </Foot>
+    </div>
+  )
+}
+
+export function ShareSnapshot({ model, onClose }: ShareProps): JSX.Element {
+  const [name, setName] = useState(model.session.dashboard.peek()?.title ?? '')
+  const [expires, setExpires] = useState(String(7 * DAY))
+  const [panel, setPanel] = useState(model.url.peek().viewPanel ?? '')
+  const [code, setCode] = useState('')
+  const { busy, error, send } = useSending()
+  if (code) return <Taken code={code} onClose={onClose} />
+  const lives = [
+    { value: '3600', text: t('sharing.afterHour') },
+    ...[1, 7, 30].map((days) => ({ value: String(days * DAY), text: t('sharing.afterDays', days) })),
+    { value: '0', text: t('sharing.never') },
+  ]
+  const submit = (event: Event): void => {
+    event.preventDefault()
+    if (!busy) send(take(model, name, Number(expires), panel), (made) => setCode(made.key))
+  }
+  return (
+    <form class="stack" onSubmit={submit}>
+      <p class="muted">{t('sharing.snapshotIs')}</p>
+      <TextField label={t('sharing.name')} value={name} onValue={setName} maxLength={255} />
+      <PanelChoice model={model} value={panel} onValue={setPanel} />
+      <SelectField label={t('sharing.expires')} value={expires} onValue={setExpires} options={lives} />
+      <FormError error={error} />
+      <Foot>
+        <Button label={t('share.cancel')} onClick={onClose} />
+        <Button kind="primary" type="submit" busy={busy} label={t('sharing.take')} />
+      </Foot>
+    </form>
+  )
+}

@@ -1,0 +1,83 @@
+// A snapshot or a public dashboard: the dashboard page for people without an account.
+import type { JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
+import { request, send } from '../api/client'
+import { boolean, object } from '../api/decode'
+import { ok, type ApiError, type Result } from '../api/result'
+import { kiosk } from '../app/kiosk'
+import { navigate, place, type PageProps } from '../app/router'
+import { timeZone } from '../app/session'
+import { HOME_UID } from '../dashboards/model'
+import { isZone, offsetText, zoneName } from '../dashboards/time/zone'
+import { readView, visited } from '../live/viewstream'
+import { exactText } from '../ui/exacttext'
+import { t } from '../ui/i18n'
+import { Blank, Failed } from '../ui/states'
+import { useData } from '../ui/usedata'
+import { Instead, useDashboardPage } from './shown'
+
+type Terms = { isFixed: boolean; range?: string }
+
+async function publicTerms(path: string, signal: AbortSignal): Promise<Result<Terms>> {
+  const answer = await request(path, object({ dashboard: object({ timepicker: object({ hidden: boolean }) }) }), { signal })
+  return answer.ok ? ok({ isFixed: answer.value.dashboard.timepicker.hidden }) : answer
+}
+
+/** From a view without panels: the snapshot itself may have megabytes. */
+async function snapshotTerms(path: string, signal: AbortSignal): Promise<Result<Terms>> {
+  const answer = await send(`${path}/view`, { method: 'POST', body: { panels: [] }, patient: true, signal })
+  if (!answer.ok) return answer
+  let range = ''
+  await readView(Promise.resolve(answer), (line) => {
+    if (line.kind !== 'dashboard') return
+    const zone = line.timezone && isZone(line.timezone) ? zoneName(line.timezone) : timeZone.peek()
+    range = t('sharing.range', exactText(line.range.from, zone), exactText(line.range.to, zone), offsetText(line.range.to, zone))
+  }, signal)
+  return ok({ isFixed: true, range })
+}
+
+/** The node ignores another range, so the address must not claim one. */
+function useFixedRange(isFixed: boolean): void {
+  const { query, path } = place.value
+  useEffect(() => {
+    if (!isFixed || !(query.has('from') || query.has('to'))) return
+    const rest = new URLSearchParams([...query].filter(([name]) => name !== 'from' && name !== 'to'))
+    navigate(rest.size ? `?${rest}` : path, { replace: true })
+  }, [isFixed, query])
+}
+
+function Refusal({ error }: { error: ApiError }): JSX.Element {
+  if (error.status === 403) return <Blank state="unknown" title={t('sharing.pausedTitle')}>{t('sharing.askSender')}</Blank>
+  if (error.status === 404 || error.messageId === 'publicdashboards.invalidAccessToken') return <Blank state="unknown" title={t('sharing.goneTitle')}>{t('sharing.gone')}</Blank>
+  return <Failed error={error} />
+}
+
+function Visit({ path, isSnapshot }: { path: string; isSnapshot: boolean }): JSX.Element {
+  const Dashboard = useDashboardPage(true)
+  const { value, error } = useData(path, (signal) => (isSnapshot ? snapshotTerms : publicTerms)(path, signal))
+  useEffect(() => {
+    // At once: the next page asks for its view before this one is taken down.
+    const here = place.peek().path
+    return place.subscribe((now) => { visited.path = now.path === here ? `${path}/view` : '' })
+  }, [])
+  useFixedRange(value?.isFixed ?? false)
+  const what = isSnapshot ? t('sharing.snapshot') : t('sharing.publicDashboard')
+  return (
+    <>
+      {kiosk.value !== 'full' && (
+        <header class={`row wrap show-bar${value?.isFixed ? ' fixed-time' : ''}`}>
+          <b>{t('app.name')}</b>
+          <span class="chip">{what}</span>
+          <span class="muted">{value?.range}</span>
+        </header>
+      )}
+      {/* As the home dashboard of the settings it has no stored self to follow, star or export. */}
+      {value && Dashboard ? <Dashboard params={{ uid: HOME_UID }} /> : <Instead name="visit" title={what}>{error && <Refusal error={error} />}</Instead>}
+    </>
+  )
+}
+
+export default function VisitPage({ params: { key, token = '' } }: PageProps): JSX.Element {
+  const path = key ? `api/snapshots/${encodeURIComponent(key)}` : `api/public/dashboards/${encodeURIComponent(token)}`
+  return <Visit key={path} path={path} isSnapshot={Boolean(key)} />
+}
