@@ -131,9 +131,9 @@ Result<void> DashboardsStore::insertVersion(const DashboardVersion &version, con
 {
     return m_database
         .execute(u"INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by,"
-                 " message, data) VALUES (?, ?, ?, ?, DBNOW, ?, ?, ?)"_s,
-                 {version.dashboardId, version.version, version.parentVersion, version.restoredFrom, version.createdById,
-                  version.message, SqlValue::text(data)})
+                 " message, data, changed_seq) VALUES (?, ?, ?, ?, DBNOW, ?, ?, ?, (SELECT changed_seq FROM dashboard WHERE id = ?))"_s,
+                 {version.dashboardId, version.version, version.parentVersion, version.restoredFrom, version.createdById, version.message,
+                  SqlValue::text(data), version.dashboardId})
         .map([](qint64) {});
 }
 

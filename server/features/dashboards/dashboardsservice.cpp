@@ -108,17 +108,20 @@ Result<DashboardView> DashboardsService::getById(const Principal &caller, Dashbo
     });
 }
 
-Result<void> DashboardsService::removeRow(Transaction &transaction, OrgId orgId, const DashboardEntry &entry, qint64 seq, const QString &by)
+Result<void> DashboardsService::removeRow(Transaction &transaction, OrgId orgId, const DashboardEntry &entry, qint64 seq,
+                                          const Principal &by)
 {
-    return m_dashboards.remove(orgId, entry.id)
-        .and_then([&] { return m_alerts ? m_alerts->remove(transaction, orgId, entry.id, by) : Result<void>(); })
+    return ChangeLogStore(m_database)
+        .noteDeleted(ContentKind::Dashboard, orgId, entry.id.value, seq, by.userId)
+        .and_then([&] { return m_dashboards.remove(orgId, entry.id); })
+        .and_then([&] { return m_alerts ? m_alerts->remove(transaction, orgId, entry.id, by.login) : Result<void>(); })
         .and_then([&] { return m_permissions.forget(orgId, SecuredObject::Kind::Dashboard, entry.id.value); })
         .and_then([&] {
             return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Dashboard, entry.uid});
         });
 }
 
-Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const QString &uid)
+Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const QString &uid, const BeforeCommit &last)
 {
     const auto dashboard = get(caller, uid);
     if (!dashboard)
@@ -130,7 +133,8 @@ Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const 
     const auto done = m_database.transact([&](Transaction &transaction) {
         transaction.publish(u"dashboard"_s, uid + u' ' + QString::number(caller.userId.value)); // nothing else says who it was
         return m_content.nextSequence(caller.orgId).and_then([&](qint64 seq) {
-            return removeRow(transaction, caller.orgId, dashboard->record.entry, seq, caller.login);
+            const auto removed = removeRow(transaction, caller.orgId, dashboard->record.entry, seq, caller);
+            return removed && last ? last() : removed;
         });
     });
     if (!done)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/content/changelogstore.h"
 #include "features/content/contentcatalogue.h"
 #include "features/content/dashboardsstore.h"
 #include "features/content/foldersstore.h"
@@ -62,7 +63,7 @@ public:
     [[nodiscard]] Result<DashboardView> getById(const Principal &caller, DashboardId id);
     [[nodiscard]] Result<SavedDashboard> save(const Principal &caller, const SaveDashboard &command);
     /// Answers the dashboard that was.
-    [[nodiscard]] Result<DashboardEntry> remove(const Principal &caller, const QString &uid);
+    [[nodiscard]] Result<DashboardEntry> remove(const Principal &caller, const QString &uid, const BeforeCommit &last = {});
     /// Provisioning removes what its files no longer have.
     Result<void> removeProvisioned(OrgId orgId, const QString &uid);
     /// From now on the dashboard is one like those that people make.
@@ -94,7 +95,7 @@ private:
     Result<void> write(const Principal &caller, const SaveDashboard &command, Draft &draft, qint64 seq);
     Result<void> writeRow(const Principal &caller, const SaveDashboard &command, Draft &draft, qint64 seq);
     Result<void> writeVersion(const Principal &caller, const SaveDashboard &command, const Draft &draft);
-    Result<void> removeRow(Transaction &transaction, OrgId orgId, const DashboardEntry &entry, qint64 seq, const QString &by);
+    Result<void> removeRow(Transaction &transaction, OrgId orgId, const DashboardEntry &entry, qint64 seq, const Principal &by);
 
     Database &m_database;
     DashboardsStore &m_dashboards;

@@ -146,7 +146,7 @@ Result<Response> FoldersRoutes::counts(const Request &request, const Principal &
     return m_folders.counts(caller, request.param("uid")).map([](const FolderCounts &counts) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginObject().member("folder", counts.folders).member("dashboard", counts.dashboards);
-            json.member("librarypanel", 0).member("alertrule", counts.alertRules).endObject();
+            json.member("librarypanel", counts.libraryPanels).member("alertrule", counts.alertRules).endObject();
         }));
     });
 }

@@ -124,7 +124,16 @@ Result<std::vector<FolderEntry>> FoldersService::list(const Principal &caller, c
     });
 }
 
-Result<FolderView> FoldersService::create(const Principal &caller, const NewFolder &wanted)
+Result<void> FoldersService::requireCreateIn(const Principal &caller, const QString &parentUid)
+{
+    if (!parentUid.isEmpty())
+        return find(caller, parentUid, Right::Edit, u"folders:create"_s).map([](const Found &) {});
+    if (caller.role < OrgRole::Editor)
+        return fail(ErrorCode::Forbidden, u"Access denied"_s);
+    return {};
+}
+
+Result<FolderView> FoldersService::create(const Principal &caller, const NewFolder &wanted, const BeforeCommit &last)
 {
     FolderEntry folder;
     const auto title = checkedFolderTitle(wanted.title);
@@ -137,12 +146,8 @@ Result<FolderView> FoldersService::create(const Principal &caller, const NewFold
     folder.description = wanted.description;
     folder.parentUid = folderUidOf(wanted.parentUid);
     folder.createdBy = caller.userId;
-    if (!folder.parentUid.isEmpty()) {
-        if (auto parent = find(caller, folder.parentUid, Right::Edit, u"folders:create"_s); !parent)
-            return tl::unexpected(parent.error());
-    } else if (caller.role < OrgRole::Editor) {
-        return fail(ErrorCode::Forbidden, u"Access denied"_s);
-    }
+    if (const auto allowed = requireCreateIn(caller, folder.parentUid); !allowed)
+        return tl::unexpected(allowed.error());
     const auto made = m_database.transact([&](Transaction &transaction) -> Result<FolderId> {
         const auto seq = m_content.nextSequence(caller.orgId);
         if (!seq)
@@ -163,7 +168,8 @@ Result<FolderView> FoldersService::create(const Principal &caller, const NewFold
                 return tl::unexpected(granted.error());
         }
         transaction.publish(u"folder"_s, folder.uid);
-        return id;
+        const auto noted = m_changes.noteWritten(ContentKind::Folder, id->value);
+        return (noted && last ? last() : noted).map([&] { return *id; });
     });
     return namingTheConflict(made).and_then([&](FolderId) { return get(caller, folder.uid); });
 }
@@ -198,7 +204,7 @@ Result<void> FoldersService::changeUid(OrgId orgId, const QString &formerUid, co
         .and_then([&] { return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Folder, formerUid}); });
 }
 
-Result<FolderView> FoldersService::update(const Principal &caller, const QString &uid, const FolderChange &change)
+Result<FolderView> FoldersService::update(const Principal &caller, const QString &uid, const FolderChange &change, const BeforeCommit &last)
 {
     auto found = find(caller, uid, Right::Edit, u"folders:write"_s);
     if (!found)
@@ -215,7 +221,7 @@ Result<FolderView> FoldersService::update(const Principal &caller, const QString
     if (!change.uid.isEmpty())
         folder.uid = change.uid;
     folder.description = change.description.value_or(folder.description);
-    folder.updatedBy = caller.userId;
+    folder.parentUid = folderUidOf(change.parentUid.value_or(folder.parentUid));
     const FolderEntry &stored = found->folder;
     const bool isRepeated =
         stored.version > 1 && change.version == stored.version - 1 && stored.updatedBy == caller.userId &&
@@ -224,56 +230,47 @@ Result<FolderView> FoldersService::update(const Principal &caller, const QString
         return get(caller, uid);
     if (!change.overwrite && change.version != folder.version)
         return folderChangedByOthers();
-    const auto done = m_database.transact([&](Transaction &transaction) -> Result<void> {
-        const auto seq = m_content.nextSequence(caller.orgId);
-        if (!seq)
-            return tl::unexpected(seq.error());
-        if (folder.title != found->folder.title) {
-            if (auto free = checkPlace(caller.orgId, folder, 1); !free)
-                return free;
-        }
-        if (auto renamed = folder.uid == uid ? Result<void>() : changeUid(caller.orgId, uid, folder.uid, *seq); !renamed)
-            return renamed;
-        const auto updated = m_folders.update(caller.orgId, folder, folder.version, *seq);
-        if (!updated)
-            return tl::unexpected(updated.error());
-        if (!*updated)
-            return folderChangedByOthers();
-        transaction.publish(u"folder"_s, folder.uid);
-        const bool isRenamed = folder.uid != uid || folder.title != found->folder.title;
-        return isRenamed && m_alertRules ? m_alertRules->rename(transaction, caller.orgId, uid, folder.uid) : Result<void>();
-    });
-    return namingTheConflict(done).and_then([&] { return get(caller, folder.uid); });
+    return write(caller, *found, folder, last);
 }
 
-Result<void> FoldersService::changeParent(const Principal &caller, const Found &found, const QString &parentUid)
+/// As checkPlace(), for a folder that has a new parent.
+Result<void> FoldersService::checkMove(OrgId orgId, const FolderEntry &folder)
 {
-    return m_database.transact([&](Transaction &transaction) -> Result<void> {
-        FolderEntry folder = found.folder;
+    const auto path = m_folders.path(orgId, folder.parentUid);
+    if (!path)
+        return tl::unexpected(path.error());
+    if (std::ranges::count(*path, folder.id, &FolderEntry::id) > 0)
+        return fail(ErrorCode::InvalidInput, u"a folder cannot be moved into itself or a folder inside it"_s);
+    return m_folders.descendants(orgId, folder.uid).and_then([&](const std::vector<FolderEntry> &below) {
+        return checkPlace(orgId, folder, folderLevels(folder, below));
+    });
+}
+
+Result<FolderView> FoldersService::write(const Principal &caller, const Found &found, FolderEntry folder, const BeforeCommit &last)
+{
+    const FolderEntry &former = found.folder;
+    const bool isMoved = folder.parentUid != former.parentUid, hasNewTitle = folder.title != former.title;
+    if (const auto allowed = isMoved ? requireCreateIn(caller, folder.parentUid) : Result<void>(); !allowed)
+        return tl::unexpected(allowed.error());
+    folder.updatedBy = caller.userId;
+    const auto written = m_database.transact([&](Transaction &transaction) -> Result<void> {
         const auto seq = m_content.nextSequence(caller.orgId); // from here on nobody else moves folders of this organisation
         if (!seq)
             return tl::unexpected(seq.error());
-        const auto path = m_folders.path(caller.orgId, parentUid);
-        if (!path)
-            return tl::unexpected(path.error());
-        const bool isBeneathItself = std::any_of(path->begin(), path->end(), [&](const FolderEntry &each) { return each.id == folder.id; });
-        if (isBeneathItself)
-            return fail(ErrorCode::InvalidInput, u"a folder cannot be moved into itself or a folder inside it"_s);
-        const auto below = m_folders.descendants(caller.orgId, folder.uid);
-        if (!below)
-            return tl::unexpected(below.error());
-        folder.parentUid = parentUid;
-        folder.updatedBy = caller.userId;
-        if (auto free = checkPlace(caller.orgId, folder, folderLevels(folder, *below)); !free)
-            return free;
-        const auto updated = m_folders.update(caller.orgId, folder, folder.version, *seq);
-        if (!updated)
-            return tl::unexpected(updated.error());
-        if (!*updated)
-            return folderChangedByOthers();
+        auto done = isMoved ? checkMove(caller.orgId, folder) : hasNewTitle ? checkPlace(caller.orgId, folder, 1) : Result<void>();
+        if (done && folder.uid != former.uid)
+            done = changeUid(caller.orgId, former.uid, folder.uid, *seq);
+        done = done.and_then([&] { return m_folders.update(caller.orgId, folder, folder.version, *seq); }).and_then([&](bool isUpdated) {
+            return isUpdated ? m_changes.noteWritten(ContentKind::Folder, folder.id.value) : folderChangedByOthers();
+        });
         transaction.publish(u"folder"_s, folder.uid);
-        return parentUid.isEmpty() ? m_permissions.keepRoles(caller.orgId, found.secured()) : Result<void>();
+        if (done && isMoved && folder.parentUid.isEmpty())
+            done = m_permissions.keepRoles(caller.orgId, found.secured());
+        if (done && m_alertRules && (hasNewTitle || folder.uid != former.uid))
+            done = m_alertRules->rename(transaction, caller.orgId, former.uid, folder.uid);
+        return done && last ? last() : done;
     });
+    return namingTheConflict(written).and_then([&] { return get(caller, folder.uid); });
 }
 
 Result<FolderView> FoldersService::move(const Principal &caller, const QString &uid, const QString &parentUid)
@@ -281,16 +278,9 @@ Result<FolderView> FoldersService::move(const Principal &caller, const QString &
     auto found = find(caller, uid, Right::Edit, u"folders:write"_s);
     if (!found)
         return tl::unexpected(found.error());
-    const QString target = folderUidOf(parentUid);
-    if (!target.isEmpty()) {
-        if (auto parent = find(caller, target, Right::Edit, u"folders:create"_s); !parent)
-            return tl::unexpected(parent.error());
-    } else if (caller.role < OrgRole::Editor) {
-        return fail(ErrorCode::Forbidden, u"Access denied"_s);
-    }
-    if (target == found->folder.parentUid)
-        return get(caller, uid);
-    return namingTheConflict(changeParent(caller, *found, target)).and_then([&] { return get(caller, uid); });
+    FolderEntry folder = found->folder;
+    folder.parentUid = folderUidOf(parentUid);
+    return folder.parentUid == found->folder.parentUid ? get(caller, uid) : write(caller, *found, folder, {});
 }
 
 Result<void> FoldersService::removeAlertRules(Transaction &transaction, const Principal &caller, const std::vector<FolderEntry> &folders,
@@ -321,33 +311,45 @@ Result<void> FoldersService::removeTree(Transaction &transaction, const Principa
     if (auto done = removeAlertRules(transaction, caller, *folders, withAlertRules); !done)
         return done;
     for (const FolderEntry &each : *folders) {
+        if (auto done = m_library ? m_library->remove(transaction, caller.orgId, each.uid, caller.login) : Result<void>(); !done)
+            return done;
+    }
+    for (const FolderEntry &each : *folders) {
         const auto dashboards = m_dashboards.inFolder(caller.orgId, each.uid);
         if (!dashboards)
             return tl::unexpected(dashboards.error());
         for (const DashboardEntry &dashboard : *dashboards) {
-            auto done = m_dashboards.remove(caller.orgId, dashboard.id)
-                            .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Dashboard, dashboard.id.value); })
-                            .and_then([&] { return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Dashboard, dashboard.uid}); });
+            auto done =
+                m_changes.noteDeleted(ContentKind::Dashboard, caller.orgId, dashboard.id.value, *seq, caller.userId)
+                    .and_then([&] { return m_dashboards.remove(caller.orgId, dashboard.id); })
+                    .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Dashboard, dashboard.id.value); })
+                    .and_then([&] {
+                        return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Dashboard, dashboard.uid});
+                    });
             if (!done)
                 return done;
         }
-        auto done = m_folders.remove(caller.orgId, each.id)
+        auto done = m_changes.noteDeleted(ContentKind::Folder, caller.orgId, each.id.value, *seq, caller.userId)
+                        .and_then([&] { return m_folders.remove(caller.orgId, each.id); })
                         .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Folder, each.id.value); })
-                        .and_then([&] { return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Folder, each.uid}); });
+                        .and_then([&] {
+                            return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Folder, each.uid});
+                        });
         if (!done)
             return done;
     }
     return {};
 }
 
-Result<FolderEntry> FoldersService::remove(const Principal &caller, const QString &uid, bool withAlertRules)
+Result<FolderEntry> FoldersService::remove(const Principal &caller, const QString &uid, bool withAlertRules, const BeforeCommit &last)
 {
     auto found = find(caller, uid, Right::Edit, u"folders:delete"_s);
     if (!found)
         return tl::unexpected(found.error());
     const auto done = m_database.transact([&](Transaction &transaction) {
         transaction.publish(u"folder"_s, uid);
-        return removeTree(transaction, caller, found->folder, withAlertRules);
+        const auto removed = removeTree(transaction, caller, found->folder, withAlertRules);
+        return removed && last ? last() : removed;
     });
     if (!done)
         return tl::unexpected(done.error());
@@ -374,11 +376,13 @@ Result<FolderCounts> FoldersService::counts(const Principal &caller, const QStri
             all.dashboards += isInside(dashboard->folderUid);
         return all;
     });
-    for (const QString &folder : counts &&m_alertRules ? inside : QStringList()) {
-        const auto rules = m_alertRules->count(caller.orgId, folder);
-        if (!rules)
-            return tl::unexpected(rules.error());
+    for (const QString &folder : counts ? inside : QStringList()) {
+        const auto rules = m_alertRules ? m_alertRules->count(caller.orgId, folder) : Result<qint64>(0);
+        const auto panels = m_library ? m_library->count(caller.orgId, folder) : Result<qint64>(0);
+        if (!rules || !panels)
+            return tl::unexpected(rules ? panels.error() : rules.error());
         counts->alertRules += *rules;
+        counts->libraryPanels += *panels;
     }
     return counts;
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/content/changelogstore.h"
 #include "features/content/contentcatalogue.h"
 #include "features/content/dashboardsstore.h"
 #include "features/content/foldersstore.h"
@@ -30,11 +31,12 @@ struct FolderChange
     std::optional<QString> title, description;
     int version = 0;
     bool overwrite = false;
+    std::optional<QString> parentUid{};
 };
 
 struct FolderCounts
 {
-    qint64 folders = 0, dashboards = 0, alertRules = 0;
+    qint64 folders = 0, dashboards = 0, alertRules = 0, libraryPanels = 0;
 };
 
 /// Rules of folders. One per worker. Errors: NotFound "folder not found", Forbidden, InvalidInput for titles and uids,
@@ -47,17 +49,21 @@ public:
 
     /// Alert rules, whose feature calls this when its worker part is made.
     void add(FolderContents &alertRules) { m_alertRules = &alertRules; }
+    /// Library elements, which go before the dashboards of their folder and are not told of renames.
+    void addLibrary(FolderContents &library) { m_library = &library; }
 
     [[nodiscard]] Result<FolderView> get(const Principal &caller, const QString &uid);
     [[nodiscard]] Result<FolderView> getById(const Principal &caller, FolderId id);
     /// Direct children of @p parentUid that the caller may view, by title; with @p least Edit only those he may edit.
     [[nodiscard]] Result<std::vector<FolderEntry>> list(const Principal &caller, const QString &parentUid, Right least, qint64 limit, qint64 offset);
-    [[nodiscard]] Result<FolderView> create(const Principal &caller, const NewFolder &wanted);
-    [[nodiscard]] Result<FolderView> update(const Principal &caller, const QString &uid, const FolderChange &change);
+    [[nodiscard]] Result<FolderView> create(const Principal &caller, const NewFolder &wanted, const BeforeCommit &last = {});
+    [[nodiscard]] Result<FolderView> update(const Principal &caller, const QString &uid, const FolderChange &change,
+                                            const BeforeCommit &last = {});
     [[nodiscard]] Result<FolderView> move(const Principal &caller, const QString &uid, const QString &parentUid);
     /// Deletes it with everything inside; answers the folder that was. Fails with InvalidInput if alert rules are inside, unless
     /// @p withAlertRules.
-    [[nodiscard]] Result<FolderEntry> remove(const Principal &caller, const QString &uid, bool withAlertRules);
+    [[nodiscard]] Result<FolderEntry> remove(const Principal &caller, const QString &uid, bool withAlertRules,
+                                             const BeforeCommit &last = {});
     [[nodiscard]] Result<FolderCounts> counts(const Principal &caller, const QString &uid);
 
     /// The folder with its rights, for the permission routes. Fails unless the caller may administrate it.
@@ -79,7 +85,10 @@ private:
     Result<void> checkPlace(OrgId orgId, const FolderEntry &folder, std::size_t levels);
     /// Call in the transaction that gives the folder its new uid: takes along what refers to it by the former one.
     Result<void> changeUid(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq);
-    Result<void> changeParent(const Principal &caller, const Found &found, const QString &parentUid);
+    Result<void> requireCreateIn(const Principal &caller, const QString &parentUid);
+    Result<void> checkMove(OrgId orgId, const FolderEntry &folder);
+    /// Makes @p folder of what was @p found.
+    Result<FolderView> write(const Principal &caller, const Found &found, FolderEntry folder, const BeforeCommit &last);
 
     Database &m_database;
     FoldersStore &m_folders;
@@ -87,7 +96,9 @@ private:
     ContentStore &m_content;
     ContentCatalogue &m_catalogue;
     PermissionsService &m_permissions;
+    ChangeLogStore m_changes{m_database};
     FolderContents *m_alertRules = nullptr;
+    FolderContents *m_library = nullptr;
 };
 
 /// The secured object of something inside the folder whose path from the root is @p path.

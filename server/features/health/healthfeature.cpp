@@ -7,14 +7,15 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-HealthNode::HealthNode(NodeBase &node) : m_health(node.health)
+HealthNode::HealthNode(NodeBase &node)
+    : m_health(node.health), m_version(node.settings->text(u"server"_s, u"reported_version"_s).toStdString())
 {
     registerBuildInfo(*node.registry, compatibilityVersion, productCommit);
 }
 
 void HealthNode::declare(DirectRoutes &routes)
 {
-    declareHealth(routes, m_health, {compatibilityVersion, productCommit});
+    declareHealth(routes, m_health, {m_version.empty() ? compatibilityVersion : m_version, productCommit});
 }
 
 HealthWorker::HealthWorker(WorkerBase &worker, Needs needs)

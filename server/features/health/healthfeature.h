@@ -14,6 +14,7 @@ struct HealthNode
 
 private:
     const HealthService &m_health;
+    const std::string m_version;
 };
 
 struct HealthWorker

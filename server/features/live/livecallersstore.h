@@ -2,7 +2,7 @@
 
 #include "base/clock.h"
 #include "base/id.h"
-#include "model/roles.h"
+#include "model/principal.h"
 #include "platform/storage/database.h"
 
 #include <map>
@@ -27,6 +27,26 @@ struct LiveCallers
     std::set<SessionId> sessions;
     std::set<TokenId> tokens;
     std::map<UserId, Standing> users;
+
+    void add(const Principal &caller)
+    {
+        if (caller.sessionId.isSet())
+            sessions.insert(caller.sessionId);
+        if (caller.tokenId.isSet())
+            tokens.insert(caller.tokenId);
+        if (caller.userId.isSet())
+            users.try_emplace(caller.userId);
+    }
+    [[nodiscard]] bool has(const Principal &caller) const
+    {
+        return (!caller.sessionId.isSet() || sessions.contains(caller.sessionId)) &&
+               (!caller.tokenId.isSet() || tokens.contains(caller.tokenId)) && (!caller.userId.isSet() || users.contains(caller.userId));
+    }
+    /// Of a caller that it has.
+    [[nodiscard]] bool hasRoleOf(const Principal &caller) const
+    {
+        return !caller.userId.isSet() || users.at(caller.userId).fits(caller.orgId, caller.role, caller.isServerAdmin);
+    }
 };
 
 /// What decides whether somebody who was let in may stay: read for all sockets together.

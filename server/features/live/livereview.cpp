@@ -8,22 +8,9 @@ namespace {
 LiveCallers callersOf(const std::vector<std::shared_ptr<LiveClient>> &clients)
 {
     LiveCallers callers;
-    for (const auto &client : clients) {
-        const Principal &caller = client->caller();
-        if (caller.sessionId.isSet())
-            callers.sessions.insert(caller.sessionId);
-        if (caller.tokenId.isSet())
-            callers.tokens.insert(caller.tokenId);
-        if (caller.userId.isSet())
-            callers.users.try_emplace(caller.userId);
-    }
+    for (const auto &client : clients)
+        callers.add(client->caller());
     return callers;
-}
-
-bool isIn(const LiveCallers &living, const Principal &caller)
-{
-    return (!caller.sessionId.isSet() || living.sessions.contains(caller.sessionId))
-        && (!caller.tokenId.isSet() || living.tokens.contains(caller.tokenId)) && (!caller.userId.isSet() || living.users.contains(caller.userId));
 }
 
 } // namespace
@@ -36,9 +23,9 @@ Result<void> LiveService::review(bool checksDashboards)
         return tl::unexpected(living.error());
     for (const auto &client : clients) {
         const Principal &caller = client->caller();
-        if (!isIn(*living, caller))
+        if (!living->has(caller))
             client->close(LiveEnd::sessionEnded, "the session has ended");
-        else if (caller.userId.isSet() && !living->users.at(caller.userId).fits(caller.orgId, caller.role, caller.isServerAdmin))
+        else if (!living->hasRoleOf(caller))
             client->close(LiveEnd::reconnect, "the role has changed");
         else if (checksDashboards)
             reviewDashboards(*client);

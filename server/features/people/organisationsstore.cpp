@@ -37,6 +37,8 @@ const QStringList contentStatements{
 const QStringList contentTables{
     u"dashboard"_s,
     u"folder"_s,
+    u"content_change"_s,
+    u"resource_metadata"_s,
     u"content_deleted"_s,
     u"content_seq"_s,
     u"data_source"_s,

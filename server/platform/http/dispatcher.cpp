@@ -3,6 +3,7 @@
 #include "model/accessdenied.h"
 #include "platform/http/compression.h"
 #include "platform/http/httpmetrics.h"
+#include "platform/http/resourcestatus.h"
 #include "platform/http/takeuntil.h"
 #include "platform/http/uri.h"
 #include "platform/http/websocket.h"
@@ -20,10 +21,20 @@ namespace {
 constexpr int MostWaits = 3; // for a password's hash: another node may replace it while we verify it
 
 /// Public routes know people by their cookie; an Authorization header is for the route itself, such as that of /metrics, and no try to
-/// sign in.
+/// sign in. Only /bootdata tells programs something about themselves.
 bool asksWhoCalls(const Route &route, const Request &request)
 {
-    return route.access.kind != Access::Kind::Public || (request.hasHeader("cookie") && !request.hasHeader("authorization"));
+    return route.access.kind != Access::Kind::Public || (request.hasHeader("cookie") && !request.hasHeader("authorization")) ||
+           route.pattern == "/bootdata";
+}
+
+/// The namespace in an address chooses the organisation, unless a header does.
+void chooseOrganisationByNamespace(Request &request)
+{
+    if (!isResourcePath(request.path) || request.hasHeader("x-grafana-org-id"))
+        return;
+    if (const OrgId orgId = organisationOfNamespace(request.param("namespace")); orgId.isSet())
+        request.headers.emplace_back("x-grafana-org-id", std::to_string(orgId.value));
 }
 
 Result<bool> hasAnyAction(Authorizer &authorizer, const Principal &caller, std::string_view actions)
@@ -88,7 +99,7 @@ bool isApiPath(std::string_view path)
     const auto isAt = [&](std::string_view root) {
         return path.starts_with(root) && (path.size() == root.size() || path[root.size()] == '/');
     };
-    return isAt("/api") || isAt("/apis");
+    return isAt("/api") || isAt("/apis") || isAt("/openapi") || isAt("/version");
 }
 
 Dispatcher::Dispatcher(const HttpOptions &options, std::string subUrl, HttpMetrics &metrics)
@@ -119,7 +130,7 @@ Response Dispatcher::refused(const Error &error, const Request &request) const
     const bool isPageLoad = !isApiPath(request.path) && (request.method == Method::Get || request.method == Method::Head);
     if (error.code == ErrorCode::Unauthenticated && isPageLoad && request.path != "/login")
         return toSignIn(request);
-    return mdash::toResponse(error, request.traceId);
+    return toResponseAt(request.path, error, request.traceId);
 }
 
 std::optional<Error> Dispatcher::refusal(HandlerContext &context, const Route &route, const Principal &caller) const
@@ -180,6 +191,7 @@ Result<Reply> Dispatcher::reply(HandlerContext &context, const Job &job, Authent
 
 void Dispatcher::serve(Worker &worker, const std::shared_ptr<Job> &job) const
 {
+    chooseOrganisationByNamespace(job->request);
     authenticate(worker, job, MostWaits);
 }
 

@@ -1,6 +1,7 @@
 #include "base/asciitext.h"
 #include "platform/http/httpsession.h"
 #include "platform/http/proxymismatch.h"
+#include "platform/http/resourcestatus.h"
 
 #include <boost/asio/post.hpp>
 
@@ -255,7 +256,7 @@ void HttpSession::refuseWaiting()
 {
     const auto job = std::exchange(m_waiting, nullptr);
     m_deadline = startedAt() + limits().request.count();
-    job->reply->answer(toResponse(m_context.backend()->admission.refusal, m_traceId));
+    job->reply->answer(toResponseAt(m_path, m_context.backend()->admission.refusal, m_traceId));
 }
 
 void HttpSession::hand(const std::shared_ptr<Job> &job)
@@ -265,7 +266,7 @@ void HttpSession::hand(const std::shared_ptr<Job> &job)
         dispatcher.serve(worker, job);
     });
     if (!isTaken)
-        job->reply->answer(toResponse({ErrorCode::Unavailable, QStringLiteral("the server is too busy"), {}, {}}, m_traceId));
+        job->reply->answer(toResponseAt(m_path, {ErrorCode::Unavailable, QStringLiteral("the server is too busy"), {}, {}}, m_traceId));
 }
 
 /// From the end of the request to the last byte of its answer: a node that drains waits for it.
@@ -296,7 +297,7 @@ void HttpSession::refuse(ErrorCode code, const char *sentence, int status)
         m_traceId = m_thread.newTraceId();
     ++m_serial;
     m_keepsAlive = false;
-    Response response = toResponse({code, QString::fromUtf8(sentence), {}, {}}, m_traceId);
+    Response response = toResponseAt(m_path, {code, QString::fromUtf8(sentence), {}, {}}, m_traceId);
     if (status != 0)
         response.status = status;
     send(std::move(response));

@@ -1,0 +1,60 @@
+#include "features/content/changelogstore.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Copies the state of the object that the last parameter names. @p change: version, content number, time, author, is_deletion.
+QString copyToChangeLog(ContentKind kind, const QString &from, const QString &change)
+{
+    const ContentColumns &columns = ContentColumns::of(kind);
+    return u"INSERT INTO content_change (org_id, kind, object_id, uid, folder_uid, title, note, data, created_at, created_by,"
+           " is_restricted, version, seq, updated_at, updated_by, is_deletion)"
+           " SELECT o.org_id, %1, o.id, o.uid, %2, %3, %4, %5, o.created_at, o.created_by, 0, %6 FROM %7 WHERE o.id = ?"_s.arg(
+               QString::number(static_cast<int>(kind)), columns.folder, columns.title, columns.note, columns.data, change, from);
+}
+
+} // namespace
+
+const ContentColumns &ContentColumns::of(ContentKind kind)
+{
+    static const ContentColumns folders{u"folder"_s, u"folder o"_s, u"o.parent_uid"_s, u"o.title"_s, u"''"_s, u"o.description"_s};
+    static const QString withNewest = u"dashboard o JOIN dashboard_version v ON v.dashboard_id = o.id AND v.version = o.version"_s;
+    static const ContentColumns dashboards{u"dashboard"_s, withNewest, u"o.folder_uid"_s, u"o.title"_s, u"v.message"_s, u"v.data"_s};
+    static const ContentColumns playlists{u"playlist"_s, u"playlist o"_s, u"''"_s, u"o.name"_s, u"o.shown_for"_s, u"o.items"_s};
+    return kind == ContentKind::Folder ? folders : kind == ContentKind::Dashboard ? dashboards : playlists;
+}
+
+Result<void> ChangeLogStore::noteWritten(ContentKind kind, qint64 id)
+{
+    const QString sql = copyToChangeLog(kind, ContentColumns::of(kind).from, u"o.version, o.changed_seq, o.updated_at, o.updated_by, 0"_s);
+    return m_database.execute(sql, {id}).map([](qint64) {});
+}
+
+Result<void> ChangeLogStore::noteDeleted(ContentKind kind, OrgId orgId, qint64 id, qint64 seq, UserId by)
+{
+    const ContentColumns &columns = ContentColumns::of(kind);
+    auto done = m_database.execute(copyToChangeLog(kind, columns.from, u"o.version, ?, DBNOW, ?, 1"_s), {seq, by, id});
+    if (done && kind == ContentKind::Dashboard) { // watches may not have told the saves of the last five minutes yet
+        const QString recent = u"dashboard o JOIN dashboard_version v ON v.dashboard_id = o.id AND v.changed_seq IS NOT NULL"
+                               " AND v.created_at > SCANNOW - 300000"_s;
+        done = m_database.execute(copyToChangeLog(kind, recent, u"v.version, v.changed_seq, v.created_at, v.created_by, 0"_s), {id});
+    }
+    if (done && kind != ContentKind::Playlist)
+        done = m_database.execute(
+            u"UPDATE content_change SET is_restricted = 1 WHERE kind = ? AND object_id = ? AND EXISTS (SELECT 1 FROM"
+            " object_grant g WHERE g.org_id = ? AND g.kind = ? AND g.object_id = ? AND g.user_id = 0 AND g.team_id = 0)"_s,
+            {static_cast<int>(kind), id, orgId, columns.table, id});
+    return done.map([](qint64) {});
+}
+
+Result<qint64> ChangeLogStore::prune(qint64 most)
+{
+    constexpr qint64 kept = 30LL * 24 * 3'600'000;
+    return m_database.execute(u"DELETE FROM content_change WHERE id IN (SELECT id FROM"
+                              " (SELECT id FROM content_change WHERE updated_at < SCANNOW - ? LIMIT ?) AS aged)"_s,
+                              {kept, most});
+}
+
+} // namespace mdash

@@ -1,0 +1,234 @@
+#include "features/resources/jsonpatch.h"
+
+#include "base/utf8.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <map>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+std::map<std::string_view, JsonValue> jsonMembersByKey(const JsonValue &object)
+{
+    std::map<std::string_view, JsonValue> byKey;
+    for (const auto &[key, value] : object.members())
+        byKey[key] = value;
+    return byKey;
+}
+
+void writeMergePatched(JsonWriter &json, const JsonValue &target, const JsonValue &patch)
+{
+    if (!patch.isObject()) {
+        json.raw(patch.json());
+        return;
+    }
+    auto changes = jsonMembersByKey(patch);
+    const auto writeChanged = [&](std::string_view key, const JsonValue &former) {
+        const auto change = changes.find(key);
+        if (change == changes.end())
+            return false;
+        if (const JsonValue value = std::exchange(change->second, {}); !value.isNull())
+            writeMergePatched(json.key(key), former, value);
+        return true;
+    };
+    json.beginObject();
+    for (const auto &[key, value] : target.members()) {
+        if (!writeChanged(key, value))
+            json.rawMember(key, value.json());
+    }
+    for (const JsonMember &added : patch.members())
+        writeChanged(added.key, {});
+    json.endObject();
+}
+
+/// A value that is taken apart only where a pointer leads through it, so the tree is no deeper than the longest pointer.
+struct PatchedValue
+{
+    std::string key;
+    JsonValue value;
+    bool isOpen = false;
+    std::vector<PatchedValue> children{};
+
+    void open()
+    {
+        if (isOpen || !(value.isObject() || value.isArray()))
+            return;
+        isOpen = true;
+        for (const JsonMember &each : value.members())
+            children.push_back({std::string(each.key), each.value});
+        for (const JsonValue &each : value.elements())
+            children.push_back({{}, each});
+    }
+
+    void write(JsonWriter &json) const
+    {
+        if (!isOpen) {
+            json.raw(value.json());
+            return;
+        }
+        value.isArray() ? json.beginArray() : json.beginObject();
+        for (const PatchedValue &child : children)
+            child.write(value.isArray() ? json : json.key(child.key));
+        value.isArray() ? json.endArray() : json.endObject();
+    }
+
+    [[nodiscard]] std::string text() const
+    {
+        std::string out;
+        JsonWriter json(out);
+        write(json);
+        return out;
+    }
+};
+
+class JsonPatcher
+{
+public:
+    explicit JsonPatcher(const JsonValue &target) { m_holder.children.push_back({{}, target}); }
+
+    [[nodiscard]] std::string text() const { return m_holder.children.empty() ? "null" : m_holder.children.front().text(); }
+
+    Result<void> apply(const JsonValue &operation)
+    {
+        const std::string_view op = operation["op"].string();
+        const JsonValue path = operation["path"], from = operation["from"], value = operation["value"];
+        if (op == "remove")
+            return remove(path);
+        if (op == "copy" || op == "move") {
+            return read(from).and_then([&](const JsonValue &taken) {
+                return (op == "move" ? remove(from) : Result<void>()).and_then([&] { return put(path, taken, true); });
+            });
+        }
+        if (op != "add" && op != "replace" && op != "test")
+            return fail(ErrorCode::InvalidInput,
+                        u"op: expected add, remove, replace, move, copy or test, got \"%1\""_s.arg(fromUtf8(op).left(60)));
+        if (!value.exists())
+            return fail(ErrorCode::InvalidInput, u"value: expected one, got nothing"_s);
+        if (op != "test")
+            return put(path, value, op == "add");
+        return read(path).and_then([&](const JsonValue &found) -> Result<void> {
+            if (isEquivalentJson(found, value))
+                return {};
+            return fail(ErrorCode::Unprocessable, u"%1: expected %2, got %3"_s.arg(path.text().left(200), fromUtf8(value.json()).left(60),
+                                                                                   fromUtf8(found.json()).left(60)));
+        });
+    }
+
+private:
+    struct Place
+    {
+        std::reference_wrapper<PatchedValue> parent;
+        std::size_t index = 0; // the number of children: a new last one
+        std::string key;
+
+        [[nodiscard]] auto &siblings() const { return parent.get().children; }
+        [[nodiscard]] auto position() const { return siblings().begin() + static_cast<std::ptrdiff_t>(index); }
+        [[nodiscard]] bool exists() const { return index < siblings().size(); }
+    };
+
+    static std::size_t indexIn(const PatchedValue &parent, const std::string &key)
+    {
+        if (parent.value.isObject())
+            return static_cast<std::size_t>(std::ranges::find(parent.children, key, &PatchedValue::key) - parent.children.begin());
+        if (!parent.value.isArray())
+            return std::string::npos;
+        const std::size_t index = fromUtf8(key).toUInt();
+        return key == "-" ? parent.children.size() : std::to_string(index) == key ? index : std::string::npos;
+    }
+
+    Result<Place> find(const JsonValue &pointer, bool mayBeNew)
+    {
+        const QString path = pointer.text(u"?"_s);
+        if (!(path.isEmpty() || path.startsWith(u'/')) || path.count(u'/') > static_cast<qsizetype>(JsonLimits().depth))
+            return fail(ErrorCode::InvalidInput,
+                        u"expected a pointer such as /spec/title, got %1"_s.arg(fromUtf8(pointer.json()).left(60)));
+        const auto missing = [&] { return fail(ErrorCode::Unprocessable, u"there is no %1"_s.arg(path.left(200))); };
+        Place place{m_holder, 0, {}};
+        for (QString &token : path.split(u'/').mid(1)) {
+            if (!place.exists())
+                return missing();
+            PatchedValue &parent = *place.position();
+            parent.open();
+            m_work += parent.children.size();
+            const std::string key = token.replace("~1"_L1, "/"_L1).replace("~0"_L1, "~"_L1).toStdString();
+            place = {parent, indexIn(parent, key), key};
+        }
+        if (m_work > JsonLimits().bytes)
+            return fail(ErrorCode::TooLarge, u"the patch moves more than 32 MiB: expected less, or the whole object by PUT"_s);
+        if (!place.exists() && !(mayBeNew && place.index == place.siblings().size()))
+            return missing();
+        return place;
+    }
+
+    Result<JsonValue> read(const JsonValue &pointer)
+    {
+        const auto place = find(pointer, false);
+        if (!place)
+            return tl::unexpected(place.error());
+        const std::string found = place->position()->text();
+        m_work += found.size();
+        return JsonDocument::parse(found).map([this](const JsonDocument &copy) { return m_copies.emplace_back(copy).root(); });
+    }
+
+    Result<void> remove(const JsonValue &pointer)
+    {
+        return find(pointer, false).map([](const Place &place) { place.siblings().erase(place.position()); });
+    }
+
+    Result<void> put(const JsonValue &pointer, const JsonValue &value, bool adds)
+    {
+        return find(pointer, adds).map([&](const Place &place) {
+            if (!place.exists() || (adds && place.parent.get().value.isArray()))
+                place.siblings().insert(place.position(), PatchedValue{place.key, value});
+            else
+                *place.position() = PatchedValue{place.key, value};
+        });
+    }
+
+    PatchedValue m_holder; // of the root
+    std::vector<JsonDocument> m_copies;
+    std::size_t m_work = 0; // bytes copied and children passed
+};
+
+} // namespace
+
+bool isEquivalentJson(const JsonValue &a, const JsonValue &b)
+{
+    if (a.isObject() && b.isObject()) {
+        return std::ranges::equal(jsonMembersByKey(a), jsonMembersByKey(b), [](const auto &left, const auto &right) {
+            return left.first == right.first && isEquivalentJson(left.second, right.second);
+        });
+    }
+    if (a.isArray() && b.isArray())
+        return std::ranges::equal(a.elements(), b.elements(), isEquivalentJson);
+    return a.isNumber() && b.isNumber() ? a.number() == b.number() && a.integer() == b.integer() : a.json() == b.json();
+}
+
+std::string withMergePatch(const JsonValue &target, const JsonValue &patch)
+{
+    std::string text;
+    JsonWriter json(text);
+    writeMergePatched(json, target, patch);
+    return text;
+}
+
+Result<std::string> withJsonPatch(const JsonValue &target, const JsonValue &patch)
+{
+    constexpr std::size_t mostOperations = 10'000;
+    if (!patch.isArray() || patch.size() > mostOperations)
+        return fail(ErrorCode::InvalidInput, u"the body: expected a list of at most %1 operations"_s.arg(mostOperations));
+    JsonPatcher patcher(target);
+    int number = 0;
+    for (const JsonValue &operation : patch.elements()) {
+        if (const auto done = patcher.apply(operation); !done)
+            return fail(done.error().code, u"patch[%1]: "_s.arg(number) + done.error().detail);
+        ++number;
+    }
+    return patcher.text();
+}
+
+} // namespace mdash

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "features/resources/resourcewatches.h"
+#include "features/resources/resourcewriter.h"
+#include "platform/http/router.h"
+
+namespace mdash {
+
+/// A request whose version is served and whose namespace is the caller's.
+struct ResourceCall : ResourceWrite
+{
+    const Request &request;
+    QString name; // empty for the collection
+
+    [[nodiscard]] QString option(std::string_view key) const { return request.query(key).value_or(QString()); }
+    /// 0 if absent.
+    [[nodiscard]] Result<qint64> number(std::string_view key) const;
+};
+
+/// Adds the route `/apis/GROUP/:version` + @p path.
+void addResourceRoute(Router &router, ContentKind kind, Method method, const std::string &path, Access access,
+                      std::function<Result<Response>(const ResourceCall &)> answer);
+
+/// The verbs of each kind.
+class ResourcesRoutes
+{
+public:
+    ResourcesRoutes(ResourceReader &reader, ResourceWriter &writer, ResourceWatches &watches)
+        : m_reader(reader), m_writer(writer), m_watches(watches)
+    {}
+    void declare(Router &router);
+
+private:
+    Result<Response> read(const ResourceCall &call);
+    Result<Response> list(const ResourceCall &call, const ResourceQuery &query, qint64 newest);
+    Result<Response> watch(const ResourceCall &call, const ResourceQuery &query, qint64 newest);
+    Result<Response> create(const ResourceCall &call);
+    Result<Response> replace(const ResourceCall &call);
+    Result<Response> patch(const ResourceCall &call);
+    Result<Response> remove(const ResourceCall &call);
+
+    ResourceReader &m_reader;
+    ResourceWriter &m_writer;
+    ResourceWatches &m_watches;
+};
+
+} // namespace mdash

@@ -1,0 +1,199 @@
+#include "features/resources/resourcesstore.h"
+
+#include "platform/storage/dialect.h"
+
+#include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+ResourceLabels storedResourceLabels(const std::string &json)
+{
+    ResourceLabels labels;
+    if (json.empty())
+        return labels;
+    if (const auto document = JsonDocument::parse(json)) {
+        for (const auto &[key, value] : document->root().members())
+            labels.insert(QString::fromStdString(std::string(key)), value.text());
+    }
+    return labels;
+}
+
+Resource readResourceRow(const Row &row)
+{
+    const auto author = [&](int column) {
+        return row.isNull(column) ? QString() : (row.truth(column + 1) ? u"service-account:"_s : u"user:"_s) + row.text(column);
+    };
+    return {.source = static_cast<Resource::Source>(row.integer(0)),
+            .id = row.integer(1),
+            .name = row.text(2),
+            .folder = row.text(3),
+            .title = row.text(4),
+            .generation = row.integer(5),
+            .seq = row.integer(6),
+            .createdAt = row.integer(7),
+            .updatedAt = row.integer(9),
+            .updatedById = row.id<UserId>(10),
+            .createdBy = author(17),
+            .updatedBy = author(19),
+            .isRestricted = row.truth(11),
+            .note = row.text(12),
+            .data = row.isNull(13) ? std::nullopt : std::optional(row.utf8(13)),
+            .labels = storedResourceLabels(row.utf8(14)),
+            .annotations = storedResourceLabels(row.utf8(15)),
+            .revision = row.integer(16),
+            .provider = row.text(21),
+            .file = row.text(22)};
+}
+
+} // namespace
+
+// Each of these three SELECTs has the same columns, and the organisation as its parameter.
+
+QString ResourcesStore::present() const
+{
+    const ContentColumns &columns = ContentColumns::of(m_kind);
+    return u"SELECT 2 AS origin, o.id, o.uid, %1 AS folder_uid, %2 AS title, o.version, o.changed_seq AS seq, o.created_at, o.created_by,"
+           " o.updated_at, o.updated_by, 0 AS is_restricted, %3 AS note, %4 AS data FROM %5 WHERE o.org_id = ?"_s.arg(
+               columns.folder, columns.title, columns.note, m_kind == ContentKind::Dashboard ? u"NULL"_s : columns.data, columns.from);
+}
+
+QString ResourcesStore::logged() const
+{
+    return u"SELECT c.is_deletion AS origin, c.object_id AS id, c.uid, c.folder_uid, c.title, c.version, c.seq, c.created_at, c.created_by,"
+           " c.updated_at, c.updated_by, c.is_restricted, c.note, %1 AS data FROM content_change c WHERE c.org_id = ? AND c.kind = %2"_s
+               .arg(m_kind == ContentKind::Dashboard ? u"NULL"_s : u"c.data"_s)
+               .arg(static_cast<int>(m_kind));
+}
+
+QString ResourcesStore::versions() const
+{
+    if (m_kind != ContentKind::Dashboard)
+        return logged();
+    return u"SELECT 0 AS origin, o.id, o.uid, o.folder_uid, o.title, v.version, COALESCE(v.changed_seq, -v.version) AS seq, o.created_at,"
+           " o.created_by, v.created_at AS updated_at, v.created_by AS updated_by, 0 AS is_restricted, v.message AS note, NULL AS data"
+           " FROM dashboard o JOIN dashboard_version v ON v.dashboard_id = o.id WHERE o.org_id = ?"_s;
+}
+
+QString ResourcesStore::withMetadata(const QString &states) const
+{
+    return u"SELECT s.*, m.labels, m.annotations, COALESCE(m.revision, 0), cu.uid, cu.is_service_account, uu.uid, uu.is_service_account,"
+           " p.provider, p.external_id FROM (%2) s LEFT JOIN resource_metadata m ON m.kind = %1 AND m.object_id = s.id"
+           " LEFT JOIN user_account cu ON cu.id = s.created_by LEFT JOIN user_account uu ON uu.id = s.updated_by"
+           " LEFT JOIN dashboard_provisioning p ON %1 = 2 AND p.dashboard_id = s.id"_s.arg(static_cast<int>(m_kind))
+               .arg(states);
+}
+
+Result<std::optional<Resource>> ResourcesStore::find(const QString &name)
+{
+    return m_database.selectOne(withMetadata(present() + u" AND o.uid = ?"_s), {m_orgId, name}, readResourceRow);
+}
+
+Result<std::optional<Resource>> ResourcesStore::findDeleted(qint64 id)
+{
+    return m_database.selectOne(withMetadata(logged() + u" AND c.object_id = ? AND c.is_deletion = 1"_s), {m_orgId, id}, readResourceRow);
+}
+
+ResourcesStore::Resources ResourcesStore::after(const QString &name, qint64 most)
+{
+    const QString sql = withMetadata(present() + u" AND o.uid > ? ORDER BY o.uid LIMIT ?"_s) + u" ORDER BY s.uid"_s;
+    return m_database.select(sql, {m_orgId, name, most}, readResourceRow);
+}
+
+ResourcesStore::Resources ResourcesStore::history(qint64 id, qint64 belowGeneration, qint64 most)
+{
+    return m_database.select(withMetadata(versions()) + u" WHERE s.id = ? AND s.version < ? ORDER BY s.version DESC LIMIT ?"_s,
+                             {m_orgId, id, belowGeneration, most}, readResourceRow);
+}
+
+Result<std::optional<Resource>> ResourcesStore::asOf(qint64 id, qint64 seq)
+{
+    return m_database.selectOne(withMetadata(versions()) + u" WHERE s.id = ? AND s.seq BETWEEN ? AND ? ORDER BY s.version DESC LIMIT 1"_s,
+                                {m_orgId, id, std::min<qint64>(seq, 1), seq}, readResourceRow);
+}
+
+ResourcesStore::Resources ResourcesStore::trash(qint64 belowId, qint64 most)
+{
+    const QString last = u" AND c.is_deletion = 1 AND c.object_id < ? AND NOT EXISTS (SELECT 1 FROM %1 o WHERE o.org_id = c.org_id AND"
+                         " o.uid = c.uid) AND NOT EXISTS (SELECT 1 FROM content_change n WHERE n.org_id = c.org_id AND n.kind = c.kind"
+                         " AND n.uid = c.uid AND n.id > c.id AND n.is_deletion = 1) ORDER BY c.object_id DESC LIMIT ?"_s;
+    return m_database.select(withMetadata(logged() + last.arg(ContentColumns::of(m_kind).table)) + u" ORDER BY s.id DESC"_s,
+                             {m_orgId, belowId, most}, readResourceRow);
+}
+
+/// One statement, so that no change slips from one table into another between two looks. Present rows and tombstones tell what makes
+/// no version: new labels, a new uid, the writes of older nodes.
+ResourcesStore::Resources ResourcesStore::changes(qint64 since, qint64 until)
+{
+    QString sql = present() + u" AND o.changed_seq > ? AND o.changed_seq <= ? UNION ALL "_s + logged() +
+                  u" AND c.seq > ? AND c.seq <= ? UNION ALL SELECT 3, 0, uid, '', '', 0, seq, 0, 0, deleted_at, 0, 1, '', NULL"
+                  " FROM content_deleted WHERE org_id = ? AND seq > ? AND seq <= ? AND kind = ?"_s;
+    SqlValues values{m_orgId, since, until, m_orgId, since, until, m_orgId, since, until, static_cast<int>(m_kind)};
+    if (m_kind == ContentKind::Dashboard) {
+        sql += u" UNION ALL "_s + versions() + u" AND o.changed_seq > ? AND v.changed_seq > ? AND v.changed_seq <= ?"_s;
+        values.insert(values.end(), {m_orgId, since, since, until});
+    }
+    auto rows = m_database.select(withMetadata(sql) + u" ORDER BY s.seq, s.uid, s.origin"_s, values, readResourceRow);
+    const auto isSameChange = [](const Resource &a, const Resource &b) { return a.seq == b.seq && a.name == b.name; };
+    if (rows)
+        rows->erase(std::unique(rows->begin(), rows->end(), isSameChange), rows->end());
+    return rows;
+}
+
+Result<bool> ResourcesStore::load(Resource &resource)
+{
+    if (resource.data)
+        return true;
+    auto data = m_database.selectOne(u"SELECT data FROM dashboard_version WHERE dashboard_id = ? AND version = ? UNION ALL"
+                                     " SELECT data FROM content_change WHERE kind = 2 AND object_id = ? AND version = ? LIMIT 1"_s,
+                                     {resource.id, resource.generation, resource.id, resource.generation},
+                                     [](const Row &row) { return row.utf8(0); });
+    if (!data)
+        return tl::unexpected(data.error());
+    resource.data = std::move(*data);
+    return resource.data.has_value();
+}
+
+Result<void> ResourcesStore::putMetadata(const Resource &resource)
+{
+    const QString sql = m_database.dialect().upsert(u"resource_metadata"_s, {u"kind"_s, u"object_id"_s},
+                                                    {u"org_id"_s, u"revision"_s, u"labels"_s, u"annotations"_s});
+    return m_database
+        .execute(sql, {static_cast<int>(m_kind), resource.id, m_orgId, resource.revision,
+                       SqlValue::text(resourceLabelsJson(resource.labels)), SqlValue::text(resourceLabelsJson(resource.annotations))})
+        .map([](qint64) {});
+}
+
+Result<void> ResourcesStore::touch(qint64 id, qint64 seq)
+{
+    return m_database.execute(u"UPDATE %1 SET changed_seq = ? WHERE id = ?"_s.arg(ContentColumns::of(m_kind).table), {seq, id})
+        .map([](qint64) {});
+}
+
+Result<void> ResourcesStore::setMessage(const Resource &dashboard)
+{
+    return m_database
+        .execute(u"UPDATE dashboard_version SET message = ? WHERE dashboard_id = ? AND version = ?"_s,
+                 {dashboard.note, dashboard.id, dashboard.generation})
+        .map([](qint64) {});
+}
+
+Result<qint64> ResourcesStore::pruneMetadata(Database &database, qint64 most)
+{
+    qint64 count = 0;
+    for (const ResourceGroup &group : resourceGroups()) {
+        const QString sql =
+            u"DELETE FROM resource_metadata WHERE kind = %1 AND object_id IN (SELECT object_id FROM (SELECT m.object_id"
+            " FROM resource_metadata m WHERE m.kind = %1 AND NOT EXISTS (SELECT 1 FROM %2 o WHERE o.id = m.object_id) AND"
+            " NOT EXISTS (SELECT 1 FROM content_change c WHERE c.kind = %1 AND c.object_id = m.object_id) LIMIT ?) AS gone)"_s;
+        auto rows = database.execute(sql.arg(static_cast<int>(group.content)).arg(ContentColumns::of(group.content).table), {most - count});
+        if (!rows)
+            return rows;
+        count += *rows;
+    }
+    return count;
+}
+
+} // namespace mdash

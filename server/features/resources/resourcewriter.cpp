@@ -1,0 +1,160 @@
+#include "features/resources/resourcewriter.h"
+
+#include "base/utf8.h"
+#include "features/content/slug.h"
+#include "features/resources/jsonpatch.h"
+#include "features/resources/resourcejson.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+tl::unexpected<Error> resourceOvertaken()
+{
+    return fail(ErrorCode::PreconditionFailed, u"the object has been modified; read it anew and try again"_s);
+}
+
+tl::unexpected<Error> endOfDryRun()
+{
+    return fail(ErrorCode::NotImplemented, u"dry run"_s);
+}
+
+Result<void> checkResourcePreconditions(const ResourcePreconditions &wanted, ContentKind kind, const Resource &resource)
+{
+    const auto same = [](const QString &field, const QString &sent, const QString &stored) -> Result<void> {
+        if (sent.isEmpty() || sent == stored)
+            return {};
+        return fail(ErrorCode::Conflict,
+                    u"the object has been modified: %1: expected \"%2\", got \"%3\""_s.arg(field, stored, sent.left(60)));
+    };
+    return same(u"uid"_s, wanted.uid, resource.uid(kind)).and_then([&] {
+        return same(u"resourceVersion"_s, wanted.resourceVersion, QString::number(resource.seq));
+    });
+}
+
+Result<Resource> againWhileOvertaken(const std::function<Result<Resource>()> &attempt)
+{
+    for (int left = 50;; --left) { // each time somebody else has succeeded
+        auto done = attempt();
+        if (done || done.error().code != ErrorCode::PreconditionFailed || left == 0)
+            return done;
+    }
+}
+
+} // namespace
+
+Result<Resource> ResourceWriter::commit(const ResourceWrite &write, const Resource &former, qint64 generation, const ResourceBody &body,
+                                        const Step &step)
+{
+    ResourcesStore store = m_reader.store(write.caller, write.type.content);
+    Resource written;
+    const auto done = step([&]() -> Result<void> {
+        auto found = store.find(body.name);
+        if (!found)
+            return tl::unexpected(found.error());
+        written = found->value_or(Resource());
+        if (written.generation != generation || written.revision != former.revision || (former.id != 0 && written.id != former.id))
+            return resourceOvertaken();
+        written.labels = body.labels;
+        written.annotations = body.annotations;
+        ++written.revision;
+        auto stored = store.load(written).and_then([&](bool) { return store.putMetadata(written); });
+        if (stored && !body.message.isEmpty() && std::exchange(written.note, body.message) != body.message)
+            stored = store.setMessage(written);
+        return stored && write.isDryRun ? endOfDryRun() : stored;
+    });
+    if (!done && done.error() != endOfDryRun().value())
+        return tl::unexpected(done.error());
+    if (write.isDryRun)
+        written.seq = former.seq;
+    return written;
+}
+
+Result<Resource> ResourceWriter::create(const ResourceWrite &write, const ResourceBody &body)
+{
+    if (const QString &version = body.preconditions.resourceVersion; !version.isEmpty())
+        return fail(ErrorCode::InvalidInput,
+                    u"metadata.resourceVersion: expected none in a new object, got \"%1\""_s.arg(version.left(60)));
+    if (problemWithUid(body.name))
+        return resourceInvalid(u"metadata.name"_s, u"expected 1 to 40 letters, digits, '-' and '_', got \"%1\""_s.arg(body.name.left(60)));
+    auto made =
+        commit(write, {}, 1, body, [&](const BeforeCommit &last) { return m_kinds.save(write.caller, write.type, body, true, last); });
+    const bool mayBeTaken = !made && (made.error().code == ErrorCode::Conflict || made.error().code == ErrorCode::PreconditionFailed);
+    if (mayBeTaken && m_reader.store(write.caller, write.type.content).find(body.name).value_or(std::nullopt))
+        return resourceExists(write.type.content, body.name);
+    return made;
+}
+
+Result<Resource> ResourceWriter::update(const ResourceWrite &write, const QString &name, const Change &change)
+{
+    return againWhileOvertaken([&] { return updateOnce(write, name, change); });
+}
+
+Result<Resource> ResourceWriter::updateOnce(const ResourceWrite &write, const QString &name, const Change &change)
+{
+    const ContentKind kind = write.type.content;
+    auto former = m_reader.find(write.caller, kind, name, Right::Edit);
+    if (!former)
+        return former;
+    const auto shown = m_reader.store(write.caller, kind).load(*former).and_then([&](bool) {
+        return JsonDocument::parse(resourceJson(write.type, write.caller.orgId, *former));
+    });
+    const auto body = shown.and_then([&](const JsonDocument &object) { return change(object.root()); });
+    if (!body)
+        return tl::unexpected(body.error());
+    if (const auto holds = checkResourcePreconditions(body->preconditions, kind, *former); !holds)
+        return tl::unexpected(holds.error());
+
+    // A spec that comes back as it was read is no change, so what was converted for this client never replaces what is stored.
+    const auto spec = JsonDocument::parse(specWithoutIdentity(body->spec));
+    const bool keepsSpec = spec && isEquivalentJson(spec->root(), shown->root()["spec"]);
+    if (!keepsSpec || body->folder != former->folder) {
+        return commit(write, *former, former->generation + 1, *body, [&](const BeforeCommit &last) {
+            return keepsSpec && kind == ContentKind::Dashboard ? m_kinds.saveDashboard(write.caller, former->data.value_or(""), *body, last)
+                                                               : m_kinds.save(write.caller, write.type, *body, false, last);
+        });
+    }
+    if (body->labels == former->labels && body->annotations == former->annotations &&
+        (body->message.isEmpty() || body->message == former->note))
+        return former;
+    return commit(write, *former, former->generation, *body, [&](const BeforeCommit &last) { return touch(write, *former, last); });
+}
+
+Result<void> ResourceWriter::touch(const ResourceWrite &write, const Resource &resource, const BeforeCommit &last)
+{
+    if (auto allowed = resource.provider.isEmpty() ? Result<void>() : m_kinds.requireChangeable(write.caller, resource.name); !allowed)
+        return allowed;
+    return m_database.transact([&](Transaction &transaction) {
+        transaction.publish(u"resource"_s, resource.name);
+        return m_content.nextSequence(write.caller.orgId)
+            .and_then([&](qint64 seq) { return m_reader.store(write.caller, write.type.content).touch(resource.id, seq); })
+            .and_then(last);
+    });
+}
+
+Result<Resource> ResourceWriter::remove(const ResourceWrite &write, const QString &name, const ResourcePreconditions &preconditions)
+{
+    const ContentKind kind = write.type.content;
+    return againWhileOvertaken([&]() -> Result<Resource> {
+        auto former = m_reader.find(write.caller, kind, name, Right::View);
+        if (!former)
+            return former;
+        const auto last = [&]() -> Result<void> {
+            const auto deleted = m_reader.store(write.caller, kind).findDeleted(former->id);
+            if (!deleted)
+                return tl::unexpected(deleted.error());
+            if (!*deleted || (*deleted)->generation != former->generation || (*deleted)->revision != former->revision)
+                return resourceOvertaken();
+            return write.isDryRun ? endOfDryRun() : Result<void>();
+        };
+        const auto done = checkResourcePreconditions(preconditions, kind, *former).and_then([&] {
+            return m_kinds.remove(write.caller, kind, name, last);
+        });
+        if (!done && done.error() != endOfDryRun().value())
+            return tl::unexpected(done.error());
+        return former;
+    });
+}
+
+} // namespace mdash
