@@ -16,6 +16,10 @@ mdash_add_library(mdash_services SOURCES ${services} LINKS mdash_stores mdash_li
 mdash_add_library(mdash_routes SOURCES ${routes} LINKS mdash_services mdash_webfiles)
 qt_add_resources(mdash_routes mdash_dashboard_files PREFIX /dashboards BASE ${PROJECT_SOURCE_DIR}/resources/dashboards
     FILES ${PROJECT_SOURCE_DIR}/resources/dashboards/home.json)
+set(described ${CMAKE_CURRENT_BINARY_DIR}/described.ts)
+add_custom_command(OUTPUT ${described} COMMAND mdash_write_types ${described} DEPENDS mdash_write_types VERBATIM)
+set_source_files_properties(${described} PROPERTIES QT_RESOURCE_ALIAS described.ts)
+qt_add_resources(mdash_routes mdash_openapi_files PREFIX /openapi BASE features/openapi FILES features/openapi/api.txt ${described})
 add_subdirectory(runtime)
 add_subdirectory(issuer)
 

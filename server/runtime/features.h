@@ -18,6 +18,7 @@
 #include "features/licence/licencefeature.h"
 #include "features/live/livefeature.h"
 #include "features/nodes/nodesfeature.h"
+#include "features/openapi/openapifeature.h"
 #include "features/panels/panelsfeature.h"
 #include "features/passwordresets/passwordresetsfeature.h"
 #include "features/playlists/playlistsfeature.h"
@@ -47,7 +48,7 @@ struct WorkerFeatureParts final
                ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker,
                EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker,
                AlertHistoryWorker, RehearsalWorker, PanelsWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker,
-               AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, FrontendWorker, SourceReportsWorker>
+               AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker>
 {
     using PartList::PartList;
 };

@@ -3,11 +3,12 @@ mdash_add_library(mdash_api
     SOURCES bodyreader.cpp describedjson.cpp framejson.cpp panelviewjson.cpp plotnumbers.cpp typescript.cpp
     LINKS mdash_frames mdash_model)
 
+add_executable(mdash_write_types writetypes.cpp)
+target_link_libraries(mdash_write_types PRIVATE mdash_api)
+target_precompile_headers(mdash_write_types REUSE_FROM mdash_base)
+
 # The browser's types: only its compiler needs them, not the bundle, so they are made where tests are.
 if(MDASH_TESTS)
-    add_executable(mdash_write_types writetypes.cpp)
-    target_link_libraries(mdash_write_types PRIVATE mdash_api)
-    target_precompile_headers(mdash_write_types REUSE_FROM mdash_base)
     set(types ${PROJECT_SOURCE_DIR}/server/web/generated/api.ts)
     add_custom_command(OUTPUT ${types} COMMAND mdash_write_types ${types} DEPENDS mdash_write_types
         COMMENT "Writing the types of the HTTP API for the browser UI" VERBATIM)

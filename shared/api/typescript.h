@@ -30,7 +30,7 @@ public:
     {
         (static_cast<void>(typeOf<Types>()), ...);
     }
-    /// `export type Attempt = { node: string; … }` and so on, by name.
+    /// `export type Attempt = { node: string; … }` and so on, by name. Whole numbers are `integer`, which is not declared.
     [[nodiscard]] std::string text() const;
 
 private:
@@ -136,7 +136,7 @@ std::string TypeScript::typeOf(std::string_view choices)
     } else if constexpr (std::is_same_v<Value, bool>) {
         return "boolean";
     } else if constexpr (std::is_arithmetic_v<Value>) {
-        return "number";
+        return std::is_integral_v<Value> ? "integer" : "number";
     } else {
         static_assert(std::is_same_v<Value, QString> || std::is_same_v<Value, std::string> || std::is_same_v<Value, Secret>);
         return choices.empty() ? "string" : unionOf(choices);

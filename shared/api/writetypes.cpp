@@ -1,6 +1,7 @@
 // Writes the types of the HTTP API as TypeScript to the file that it is told.
 #include "api/alerthistory.h"
 #include "api/alertimport.h"
+#include "api/alertingshards.h"
 #include "api/alertnotifications.h"
 #include "api/alertrehearsal.h"
 #include "api/alertrules.h"
@@ -8,8 +9,10 @@
 #include "api/content.h"
 #include "api/dashboardconversion.h"
 #include "api/frontendsession.h"
+#include "api/licence.h"
 #include "api/people.h"
 #include "api/sourcereports.h"
+#include "api/routereport.h"
 #include "api/typescript.h"
 #include "api/viewstream.h"
 
@@ -28,12 +31,13 @@ int main(int count, char *arguments[])
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();
     types.add<SourceHealthReport, SourceUsage>();
+    types.add<AlertShardsAnswer, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList, DashboardConversion>();
     types.add<NotificationList, NotificationDetails, NotificationSettlement, NotificationGroupList>();
     types.add<view::ViewRequest, view::DashboardLine, view::VariableLine, view::PanelLine, view::AnnotationsLine, view::MovedLine,
               view::ErrorLine, view::EndLine>();
-    const std::string text = "// Made by the build of shared/api; change the descriptions there.\n" + types.text();
+    const std::string text = "// Made by the build of shared/api; change the descriptions there.\ntype integer = number\n\n" + types.text();
     const QString name = QString::fromLocal8Bit(arguments[1]);
     QSaveFile file(name);
     if (!QDir().mkpath(QFileInfo(name).path()) || !file.open(QIODevice::WriteOnly) ||

@@ -8,11 +8,13 @@ import urllib.parse
 import uuid
 
 import pytest
+import requests
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from cluster import Cluster, own_database_server  # noqa: E402
 from node import Node  # noqa: E402
+from openapi import OpenApi  # noqa: E402
 
 SERVER = os.environ.get("MD_HTTP_TEST_DATABASE", "")
 # SQLite means one node; the guide, the packages and the scripts are the same for all databases.
@@ -27,6 +29,40 @@ def pytest_configure(config):
 def pytest_collection_modifyitems(items):
     kind = SERVER.split(":")[0].replace("postgresql", "postgres") or "sqlite"
     items[:] = [item for item in items if all(kind in mark.args for mark in item.iter_markers("only_on"))]
+
+
+@pytest.fixture(scope="session")
+def openapi_document():
+    node = Node()
+    try:
+        return requests.get(node.start().url + "/api/openapi.json", timeout=30).json()
+    finally:
+        node.remove()
+
+
+@pytest.fixture(scope="session")
+def undocumented_answers(openapi_document):
+    """Gathers where an answer that `requests` gets from any node is not as the OpenAPI document says."""
+    document, problems, send = OpenApi(openapi_document), set(), requests.adapters.HTTPAdapter.send
+
+    def checked(adapter, request, stream=False, **options):
+        answer = send(adapter, request, stream=stream, **options)
+        if "X-Mdash-Node" in answer.headers and not stream:
+            media = answer.headers.get("Content-Type", "")
+            problems.add(document.problem_of_answer(request.method, request.url, answer.status_code, media, answer.content))
+        return answer
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(requests.adapters.HTTPAdapter, "send", checked)
+        yield problems
+
+
+@pytest.fixture(autouse=True)
+def answers_are_as_documented(undocumented_answers):
+    yield
+    problems = sorted(undocumented_answers - {None})
+    undocumented_answers.clear()
+    assert not problems, "not as server/features/openapi/api.txt says:\n" + "\n".join(problems[:10])
 
 
 def fresh_database():

@@ -7,7 +7,6 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
-namespace {
 
 QString whoMay(const Access &access)
 {
@@ -20,6 +19,8 @@ QString whoMay(const Access &access)
     }
     return QString::fromStdString(access.action).replace(u"|"_s, u" or "_s);
 }
+
+namespace {
 
 QString withoutDatabase(WithoutDatabase what)
 {

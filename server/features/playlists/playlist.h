@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/id.h"
+
 #include <QString>
 
 #include <vector>
@@ -22,6 +24,7 @@ struct Playlist
     std::vector<PlaylistItem> items;
     int version = 0;
     qint64 createdAt = 0, updatedAt = 0; // database ms
+    UserId author{}; // of what is to be written
 };
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "base/badrequest.h"
 #include "base/duration.h"
+#include "features/content/contentstore.h"
 #include "features/content/slug.h"
 #include "platform/crypto/random.h"
 
@@ -34,11 +35,9 @@ Result<void> checkPlaylist(Playlist &playlist)
     return {};
 }
 
-Result<Playlist> playlistIfWritten(bool isWritten, const Playlist &stored)
+tl::unexpected<Error> playlistChangedByOthers()
 {
-    if (!isWritten)
-        return fail(ErrorCode::PreconditionFailed, u"The playlist has been changed by someone else"_s, u"playlists.versionMismatch"_s);
-    return stored;
+    return fail(ErrorCode::PreconditionFailed, u"The playlist has been changed by someone else"_s, u"playlists.versionMismatch"_s);
 }
 
 } // namespace
@@ -52,12 +51,17 @@ Result<Playlist> PlaylistsService::get(OrgId orgId, const QString &uid)
     });
 }
 
-Result<Playlist> PlaylistsService::change(const std::function<Result<Playlist>()> &write, const BeforeCommit &beforeCommit)
+Result<Playlist> PlaylistsService::logged(const Playlist &written)
+{
+    return ChangeLogStore(m_database).noteWritten(ContentKind::Playlist, written.id).map([&] { return written; });
+}
+
+Result<Playlist> PlaylistsService::change(OrgId orgId, const std::function<Result<Playlist>(qint64)> &write, const BeforeCommit &beforeCommit)
 {
     return m_database.transact([&](Transaction &transaction) {
-        return write().and_then([&](const Playlist &written) {
+        return ContentStore(m_database).nextSequence(orgId).and_then(write).and_then([&](const Playlist &written) {
             transaction.publish(u"playlist"_s, written.uid);
-            return (beforeCommit ? beforeCommit(written) : Result<void>()).map([&] { return written; });
+            return (beforeCommit ? beforeCommit() : Result<void>()).map([&] { return written; });
         });
     });
 }
@@ -68,33 +72,36 @@ Result<Playlist> PlaylistsService::create(OrgId orgId, Playlist wanted, const Be
         wanted.uid = randomUid();
     if (const auto problem = problemWithUid(wanted.uid))
         return fail(ErrorCode::InvalidInput, *problem);
-    const auto write = [&]() -> Result<Playlist> {
-        const auto done = m_store.insert(orgId, wanted);
+    const auto write = [&](qint64 seq) -> Result<Playlist> {
+        const auto done = m_store.insert(orgId, wanted, seq);
         if (!done && done.error().code == ErrorCode::Conflict)
             return fail(ErrorCode::Conflict, u"A playlist with the uid %1 already exists"_s.arg(wanted.uid));
-        return done.and_then([&] { return get(orgId, wanted.uid); });
+        return done.and_then([&] { return get(orgId, wanted.uid); }).and_then([&](const Playlist &made) { return logged(made); });
     };
-    return checkPlaylist(wanted).and_then([&] { return change(write, beforeCommit); });
+    return checkPlaylist(wanted).and_then([&] { return change(orgId, write, beforeCommit); });
 }
 
 Result<Playlist> PlaylistsService::update(OrgId orgId, Playlist wanted, const BeforeCommit &beforeCommit)
 {
-    const auto write = [&] {
-        return m_store.update(orgId, wanted).and_then([&](bool isWritten) {
-            return get(orgId, wanted.uid).and_then([&](const Playlist &stored) { return playlistIfWritten(isWritten, stored); });
+    const auto write = [&](qint64 seq) {
+        return m_store.update(orgId, wanted, seq).and_then([&](bool isWritten) {
+            return get(orgId, wanted.uid).and_then([&](const Playlist &stored) { return isWritten ? logged(stored) : playlistChangedByOthers(); });
         });
     };
-    return checkPlaylist(wanted).and_then([&] { return change(write, beforeCommit); });
+    return checkPlaylist(wanted).and_then([&] { return change(orgId, write, beforeCommit); });
 }
 
-Result<Playlist> PlaylistsService::remove(OrgId orgId, const QString &uid, int version, const BeforeCommit &beforeCommit)
+Result<Playlist> PlaylistsService::remove(OrgId orgId, const QString &uid, UserId by, const BeforeCommit &beforeCommit)
 {
-    const auto write = [&] {
+    const auto write = [&](qint64 seq) {
         return get(orgId, uid).and_then([&](const Playlist &stored) {
-            return m_store.remove(orgId, uid, version).and_then([&](bool isWritten) { return playlistIfWritten(isWritten, stored); });
+            return ChangeLogStore(m_database)
+                .noteDeleted(ContentKind::Playlist, orgId, stored.id, seq, by)
+                .and_then([&] { return m_store.remove(stored.id); })
+                .map([&] { return stored; });
         });
     };
-    return change(write, beforeCommit);
+    return change(orgId, write, beforeCommit);
 }
 
 } // namespace mdash

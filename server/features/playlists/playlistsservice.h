@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/content/changelogstore.h"
 #include "features/playlists/playlistsstore.h"
 
 namespace mdash {
@@ -9,8 +10,6 @@ namespace mdash {
 class PlaylistsService
 {
 public:
-    /// Runs in the transaction of a change, with the playlist as it is then, or was; an error undoes the change.
-    using BeforeCommit = std::function<Result<void>(const Playlist &)>;
 
     explicit PlaylistsService(Database &database) : m_database(database) {}
 
@@ -24,10 +23,12 @@ public:
     /// An empty uid is made.
     Result<Playlist> create(OrgId orgId, Playlist wanted, const BeforeCommit &beforeCommit = {});
     Result<Playlist> update(OrgId orgId, Playlist wanted, const BeforeCommit &beforeCommit = {});
-    Result<Playlist> remove(OrgId orgId, const QString &uid, int version = 0, const BeforeCommit &beforeCommit = {});
+    Result<Playlist> remove(OrgId orgId, const QString &uid, UserId by = {}, const BeforeCommit &beforeCommit = {});
 
 private:
-    Result<Playlist> change(const std::function<Result<Playlist>()> &write, const BeforeCommit &beforeCommit);
+    /// @p write gets the organisation's next content number.
+    Result<Playlist> change(OrgId orgId, const std::function<Result<Playlist>(qint64)> &write, const BeforeCommit &beforeCommit);
+    Result<Playlist> logged(const Playlist &written);
 
     Database &m_database;
     PlaylistsStore m_store{m_database};

@@ -9,7 +9,6 @@ namespace mdash {
 namespace {
 
 const QString selectPlaylist = u"SELECT id, uid, name, shown_for, items, version, created_at, updated_at FROM playlist WHERE org_id = ?"_s;
-const QString playlistInVersion = u" WHERE org_id = ? AND uid = ? AND ? IN (0, version)"_s;
 
 Playlist readPlaylistRow(const Row &row)
 {
@@ -64,26 +63,27 @@ Result<std::optional<Playlist>> PlaylistsStore::find(OrgId orgId, const QString 
     return m_database.selectOne(selectPlaylist + u" AND uid = ?"_s, {orgId, uid}, readPlaylistRow);
 }
 
-Result<void> PlaylistsStore::insert(OrgId orgId, const Playlist &playlist)
+Result<void> PlaylistsStore::insert(OrgId orgId, const Playlist &playlist, qint64 seq)
 {
     return m_database
-        .execute(u"INSERT INTO playlist (org_id, uid, name, shown_for, items, version, created_at, updated_at)"
-                 " VALUES (?, ?, ?, ?, ?, 1, DBNOW, DBNOW)"_s,
-                 {orgId, playlist.uid, playlist.name, playlist.interval, playlistItemsColumn(playlist)})
+        .execute(u"INSERT INTO playlist (org_id, uid, name, shown_for, items, version, created_at, updated_at, changed_seq, created_by,"
+                 " updated_by) VALUES (?, ?, ?, ?, ?, 1, DBNOW, DBNOW, ?, ?, ?)"_s,
+                 {orgId, playlist.uid, playlist.name, playlist.interval, playlistItemsColumn(playlist), seq, playlist.author, playlist.author})
         .map([](qint64) {});
 }
 
-Result<bool> PlaylistsStore::update(OrgId orgId, const Playlist &playlist)
+Result<bool> PlaylistsStore::update(OrgId orgId, const Playlist &playlist, qint64 seq)
 {
     return m_database
-        .execute(u"UPDATE playlist SET name = ?, shown_for = ?, items = ?, version = version + 1, updated_at = DBNOW"_s + playlistInVersion,
-                 {playlist.name, playlist.interval, playlistItemsColumn(playlist), orgId, playlist.uid, playlist.version})
+        .execute(u"UPDATE playlist SET name = ?, shown_for = ?, items = ?, changed_seq = ?, updated_by = ?, updated_at = DBNOW,"
+                 " version = version + 1 WHERE org_id = ? AND uid = ? AND ? IN (0, version)"_s,
+                 {playlist.name, playlist.interval, playlistItemsColumn(playlist), seq, playlist.author, orgId, playlist.uid, playlist.version})
         .map(anyRow);
 }
 
-Result<bool> PlaylistsStore::remove(OrgId orgId, const QString &uid, int version)
+Result<void> PlaylistsStore::remove(qint64 id)
 {
-    return m_database.execute(u"DELETE FROM playlist"_s + playlistInVersion, {orgId, uid, version}).map(anyRow);
+    return m_database.execute(u"DELETE FROM playlist WHERE id = ?"_s, {id}).map([](qint64) {});
 }
 
 } // namespace mdash

@@ -14,10 +14,11 @@ public:
     [[nodiscard]] Result<std::vector<Playlist>> list(OrgId orgId, const QString &text, qint64 limit, qint64 offset);
     [[nodiscard]] Result<qint64> count(OrgId orgId, const QString &text);
     [[nodiscard]] Result<std::optional<Playlist>> find(OrgId orgId, const QString &uid);
-    Result<void> insert(OrgId orgId, const Playlist &playlist);
+    /// @p seq is the organisation's content number.
+    Result<void> insert(OrgId orgId, const Playlist &playlist, qint64 seq);
     /// False if it is not there in its version; 0 stands for any.
-    Result<bool> update(OrgId orgId, const Playlist &playlist);
-    Result<bool> remove(OrgId orgId, const QString &uid, int version);
+    Result<bool> update(OrgId orgId, const Playlist &playlist, qint64 seq);
+    Result<void> remove(qint64 id);
 
 private:
     Database &m_database;

@@ -57,6 +57,7 @@ struct Resource
     ResourceLabels labels, annotations; // as clients gave them
     qint64 revision = 0; // of those two
     QString provider, file; // of a provisioned dashboard
+    bool allowsChanges = true;
 
     [[nodiscard]] bool isDeleted() const { return source == Source::Trash || source == Source::Tombstone; }
     /// metadata.uid: unlike the name, never that of another object.

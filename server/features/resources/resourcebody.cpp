@@ -1,9 +1,8 @@
 #include "features/resources/resourcebody.h"
 
 #include "api/bodyreader.h"
-#include "base/textfile.h"
 #include "base/utf8.h"
-#include "features/provisioning/yamlvalue.h"
+#include "features/dashboards/requestbody.h"
 #include "platform/crypto/random.h"
 #include "platform/http/resourcestatus.h"
 
@@ -49,7 +48,7 @@ void takeServerMetadata(ResourceBody &body, ContentKind kind)
         body.message = body.annotations.take(messageAnnotation).left(500);
     QStringList derived{u"createdBy"_s, u"updatedBy"_s, u"updatedTimestamp"_s};
     if (body.annotations.value(managerAnnotation) == fileManager)
-        derived << u"managedBy"_s << u"managerId"_s << u"sourcePath"_s;
+        derived << u"managedBy"_s << u"managerId"_s << u"managerAllowsEdits"_s << u"sourcePath"_s;
     for (const QString &name : derived)
         body.annotations.remove(u"grafana.app/"_s + name);
 }
@@ -108,12 +107,7 @@ Result<JsonDocument> sentResourceDocument(const Request &request)
         return fail(ErrorCode::UnsupportedMedia, u"Content-Type: expected application/json or application/yaml, got "_s + media.left(80));
     if (auto json = JsonDocument::parse(request.body); json || media.isEmpty())
         return json;
-    const auto documents = decodeText(request.body, "#").and_then(YamlValue::parseSent);
-    if (!documents)
-        return tl::unexpected(documents.error());
-    if (documents->size() != 1)
-        return badRequestData(u"the body: expected one document, got %1"_s.arg(documents->size()));
-    return documents->front().json().and_then([](const std::string &text) { return JsonDocument::parse(text); });
+    return jsonOrYamlOf(request);
 }
 
 } // namespace mdash

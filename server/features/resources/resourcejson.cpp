@@ -28,20 +28,22 @@ ResourceLabels shownResourceAnnotations(ContentKind kind, const Resource &resour
         add(managerAnnotation, fileManager);
         add(u"grafana.app/managerId"_s, resource.provider);
         add(u"grafana.app/sourcePath"_s, resource.file);
+        add(u"grafana.app/managerAllowsEdits"_s, resource.allowsChanges ? u"true"_s : QString());
     }
     return annotations;
 }
 
 void writeDashboardResource(JsonWriter &json, const std::string &version, const Resource &resource, const JsonValue &stored)
 {
-    const auto spec = dashboardSpecAs(stored, version).and_then([](const std::string &text) { return JsonDocument::parse(text); });
+    const auto spec = dashboardSpecAs(stored, version);
     if (spec)
-        json.rawMember("spec", specWithoutIdentity(spec->root()));
+        json.rawMember("spec", *spec);
     else
         json.key("spec").beginObject().member("title", resource.title).endObject();
     const std::string storedVersion = storedVersionOf(stored);
     json.key("status").beginObject();
-    if (!spec || storedVersion != version) {
+    const bool isAllClassic = !storedVersion.starts_with("v2") && !version.starts_with("v2"); // whose versions are one
+    if (!spec || (storedVersion != version && !isAllClassic)) {
         json.key("conversion").beginObject().member("failed", !spec).member("storedVersion", storedVersion);
         if (!spec)
             json.member("error", spec.error().detail);

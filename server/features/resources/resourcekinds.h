@@ -22,8 +22,6 @@ struct ResourceKinds
     /// Saves @p model where @p body says.
     Result<void> saveDashboard(const Principal &caller, std::string model, const ResourceBody &body, const BeforeCommit &last);
     Result<void> remove(const Principal &caller, ContentKind kind, const QString &name, const BeforeCommit &last);
-    /// Fails for a dashboard whose provider allows no changes.
-    Result<void> requireChangeable(const Principal &caller, const QString &name);
 };
 
 } // namespace mdash

@@ -45,7 +45,8 @@ Resource readResourceRow(const Row &row)
             .annotations = storedResourceLabels(row.utf8(15)),
             .revision = row.integer(16),
             .provider = row.text(21),
-            .file = row.text(22)};
+            .file = row.text(22),
+            .allowsChanges = row.isNull(23) || row.truth(23)};
 }
 
 } // namespace
@@ -80,7 +81,8 @@ QString ResourcesStore::versions() const
 QString ResourcesStore::withMetadata(const QString &states) const
 {
     return u"SELECT s.*, m.labels, m.annotations, COALESCE(m.revision, 0), cu.uid, cu.is_service_account, uu.uid, uu.is_service_account,"
-           " p.provider, p.external_id FROM (%2) s LEFT JOIN resource_metadata m ON m.kind = %1 AND m.object_id = s.id"
+           " p.provider, p.external_id, p.allows_changes FROM (%2) s"
+           " LEFT JOIN resource_metadata m ON m.kind = %1 AND m.object_id = s.id"
            " LEFT JOIN user_account cu ON cu.id = s.created_by LEFT JOIN user_account uu ON uu.id = s.updated_by"
            " LEFT JOIN dashboard_provisioning p ON %1 = 2 AND p.dashboard_id = s.id"_s.arg(static_cast<int>(m_kind))
                .arg(states);
@@ -154,6 +156,13 @@ Result<bool> ResourcesStore::load(Resource &resource)
         return tl::unexpected(data.error());
     resource.data = std::move(*data);
     return resource.data.has_value();
+}
+
+Result<bool> ResourcesStore::isPublic(const Resource &dashboard)
+{
+    return m_database
+        .selectOne(u"SELECT is_enabled FROM public_dashboard WHERE dashboard_id = ?"_s, {dashboard.id}, [](const Row &row) { return row.truth(0); })
+        .map([](std::optional<bool> isEnabled) { return isEnabled.value_or(false); });
 }
 
 Result<void> ResourcesStore::putMetadata(const Resource &resource)

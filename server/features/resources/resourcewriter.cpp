@@ -123,8 +123,8 @@ Result<Resource> ResourceWriter::updateOnce(const ResourceWrite &write, const QS
 
 Result<void> ResourceWriter::touch(const ResourceWrite &write, const Resource &resource, const BeforeCommit &last)
 {
-    if (auto allowed = resource.provider.isEmpty() ? Result<void>() : m_kinds.requireChangeable(write.caller, resource.name); !allowed)
-        return allowed;
+    if (!resource.allowsChanges)
+        return fail(ErrorCode::InvalidInput, u"Cannot save provisioned dashboard"_s);
     return m_database.transact([&](Transaction &transaction) {
         transaction.publish(u"resource"_s, resource.name);
         return m_content.nextSequence(write.caller.orgId)

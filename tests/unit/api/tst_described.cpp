@@ -175,13 +175,13 @@ private Q_SLOTS:
         QCOMPARE(types.text(), std::string(R"(export type Car = {
   name: string
   plate: string
-  id: number
-  seats?: number
+  id: integer
+  seats?: integer
   isSold?: boolean
   colour: 'red' | 'green'
   wheels: Wheel[]
   tags?: string[]
-  prices?: Record<string, number>
+  prices?: Record<string, integer>
   speeds?: (number | null)[]
   extra: unknown
   side?: 'left' | 'right'

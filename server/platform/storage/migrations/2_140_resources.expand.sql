@@ -18,3 +18,8 @@ CREATE INDEX content_change_seq ON content_change (org_id, kind, seq);
 CREATE INDEX content_change_object ON content_change (kind, object_id, version);
 CREATE INDEX content_change_age ON content_change (updated_at);
 CREATE INDEX content_change_uid ON content_change (org_id, kind, uid);
+
+ALTER TABLE playlist ADD COLUMN changed_seq BIGINT NOT NULL DEFAULT 0;
+ALTER TABLE playlist ADD COLUMN created_by BIGINT NOT NULL DEFAULT 0;
+ALTER TABLE playlist ADD COLUMN updated_by BIGINT NOT NULL DEFAULT 0;
+CREATE INDEX playlist_changed ON playlist (org_id, changed_seq);

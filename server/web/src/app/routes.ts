@@ -34,5 +34,6 @@ export const routes: Route[] = [
   { pattern: 'admin/cluster', page: 'cluster', load: () => import('../pages/cluster/page') },
   { pattern: 'alerting/*', page: 'alerting', load: alerting },
   { pattern: 'alerting', page: 'alerting', load: alerting },
+  { pattern: 'api-docs', page: 'apidocs', load: () => import('../pages/apidocs/page') },
   { pattern: '*', page: 'notfound', load: () => import('../pages/notfound') },
 ]

@@ -1,0 +1,1 @@
+mdash_add_feature(ROUTES apidescription.cpp openapidocument.cpp openapifeature.cpp)

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "platform/feature/workerbase.h"
+
+namespace mdash {
+
+class Router;
+
+struct OpenApiWorker
+{
+    explicit OpenApiWorker(WorkerBase &worker) : m_subUrl(worker.node.subUrl()) {}
+    /// @p router outlives its routes.
+    void declare(Router &router);
+
+private:
+    const QString m_subUrl;
+    std::shared_ptr<const std::string> m_document; // made when it is first asked for
+};
+
+} // namespace mdash

@@ -1,0 +1,245 @@
+"""The resource interface below /apis."""
+import concurrent.futures
+import itertools
+import uuid
+
+import pytest
+import requests
+from resourceclient import FOLDER, Resources
+
+VERSIONS = {"dashboard": ["v0alpha1", "v1", "v1beta1", "v2", "v2alpha1", "v2beta1"], "folder": ["v1", "v1beta1"],
+            "playlist": ["v0alpha1", "v1"]}
+JSON_PATCH, APPLY = "application/json-patch+json", "application/apply-patch+yaml"
+TRASH = "grafana.app/get-trash=true"
+
+
+def account(node, role):
+    """The id of a new service account, and its API."""
+    api = node.api()
+    number = api("POST", "/api/serviceaccounts", json={"name": uuid.uuid4().hex, "role": role}).json()["id"]
+    return number, node.api("api_key", api("POST", f"/api/serviceaccounts/{number}/tokens", json={"name": uuid.uuid4().hex}).json()["key"])
+
+
+@pytest.fixture(scope="module")
+def api(node):
+    return account(node, "Admin")[1]
+
+
+@pytest.fixture
+def dashboards(api):
+    return Resources(api)
+
+
+@pytest.fixture
+def folders(api):
+    return Resources(api, "folder")
+
+
+@pytest.fixture(params=VERSIONS)
+def each(api, request):
+    return Resources(api, request.param)
+
+
+def test_discovery_lists_what_is_served(api):
+    groups = api("GET", "/apis").json()["groups"]
+    assert {one["name"].split(".")[0]: sorted(version["version"] for version in one["versions"]) for one in groups} == VERSIONS
+    for group in groups:
+        assert api("GET", "/apis/" + group["name"]).json()["preferredVersion"] in group["versions"]
+        assert "watch" in api("GET", "/apis/" + group["versions"][1]["groupVersion"]).json()["resources"][0]["verbs"]
+    assert api("GET", "/bootdata").json() == {"settings": {"namespace": "default"}}
+    assert api("GET", "/api").status_code == 404
+
+
+@pytest.mark.parametrize("kind, version", [(kind, version) for kind in VERSIONS for version in VERSIONS[kind]])
+def test_life_of_an_object(api, kind, version):
+    client = Resources(api, kind, version)
+    sent = client.draft(labels={"team": "a"}, annotations={"grafana.app/managedBy": "terraform"})
+    name, made = sent["metadata"]["name"], client("POST", body=sent, status=201)
+    assert (made["spec"], made["status"], made["metadata"]["labels"]["team"]) == (sent["spec"], {}, "a")
+    assert made["metadata"]["annotations"]["grafana.app/createdBy"].startswith("service-account:")
+    assert client("GET", name) == client("PUT", name, made) == made
+    assert client("POST", body=sent, status=409)["reason"] == "AlreadyExists"
+
+    made["spec"]["title"] += " changed"
+    changed = client("PUT", name, made)
+    assert (changed["metadata"]["generation"], changed["metadata"]["uid"]) == (2, made["metadata"]["uid"])
+    assert client("GET", fieldSelector=f"metadata.name={name}")["items"] == [changed]
+    assert client("PUT", name, made, status=409)["reason"] == "Conflict"
+    client("DELETE", name, {"preconditions": {"resourceVersion": made["metadata"]["resourceVersion"]}}, status=409)
+    client("DELETE", name, {"preconditions": {"uid": made["metadata"]["uid"]}})
+    assert client("GET", name, status=404)["details"] == {"group": f"{kind}.grafana.app", "kind": kind + "s", "name": name}
+
+
+def test_a_dry_run_stores_nothing(each):
+    name = each.create()
+    before = each("GET")
+    made = each("POST", body=each.draft(name=None, generateName="try-"), status=201, dryRun="All")
+    assert made["metadata"]["name"].startswith("try-")
+    assert each.merge(name, {"spec": {"title": "Tried"}}, dryRun="All")["spec"]["title"] == "Tried"
+    each.merge(name, {"metadata": {"labels": {"a": "b"}}}, dryRun="All")
+    each("DELETE", name, {"dryRun": ["All"]})
+    assert each("GET") == before
+
+
+def test_history_and_trash(each):
+    name = each.create()
+    first = each("GET", name)
+    each.merge(name, {"spec": {"title": "Second"}})
+    only = f"metadata.name={name}"
+    history = each("GET", labelSelector="grafana.app/get-history=true", fieldSelector=only)["items"]
+    assert [one["metadata"]["generation"] for one in history] == [2, 1]
+    assert each("GET", name, resourceVersion=first["metadata"]["resourceVersion"])["spec"] == first["spec"]
+    each("DELETE", name)
+    [gone] = each("GET", labelSelector=TRASH, fieldSelector=only)["items"]
+    del gone["metadata"]["resourceVersion"]
+    assert each("POST", body=gone, status=201)["spec"]["title"] == "Second"
+    assert name not in each.names(labelSelector=TRASH)
+
+
+def test_pages_and_selectors(dashboards):
+    for name, labels in [("p1", {"tier": "1"}), ("p2", {"tier": "2"}), ("p3", {})]:
+        dashboards.create(name=name, labels={"paged": "", **labels})
+    token = dashboards("GET", labelSelector="paged", limit=2)["metadata"]["continue"]
+    last = dashboards("GET", labelSelector="paged", limit=1, **{"continue": token})
+    assert [one["metadata"]["name"] for one in last["items"]] == ["p3"] and "continue" not in last["metadata"]
+    wanted = {"tier==1": "p1", "tier!=1": "p2 p3", "tier in (1, 2)": "p1 p2", "tier notin (2)": "p1 p3", "!tier": "p3", "tier>1": "p2"}
+    assert {one: " ".join(dashboards.names(labelSelector="paged," + one)) for one in wanted} == wanted
+
+
+def test_labels_make_no_version_and_outlive_a_classic_save(api, dashboards):
+    name = dashboards.create(annotations={"grafana.app/message": "Born"})
+    before = dashboards("GET", name)["metadata"]
+    after = dashboards.merge(name, {"metadata": {"labels": {"a": "b"}}})["metadata"]
+    assert after["generation"] == 1 and after["resourceVersion"] != before["resourceVersion"]
+    api("POST", "/api/dashboards/db", json=api("GET", f"/api/dashboards/uid/{name}").json() | {"message": "By hand"})
+    assert dashboards("GET", name)["metadata"]["labels"]["a"] == "b"
+    assert [one["message"] for one in api("GET", f"/api/dashboards/uid/{name}/versions").json()] == ["By hand", "Born"]
+
+
+def test_a_classic_client_moves_a_dashboard_without_taking_its_tabs(api, dashboards, folders):
+    new = Resources(api, version="v2beta1")
+    name, folder = new.create(), folders.create()
+    stored = new("GET", name)["spec"]
+    moved = dashboards.merge(name, {"metadata": {"annotations": {FOLDER: folder}}})
+    assert moved["status"]["conversion"] == {"failed": False, "storedVersion": "v2beta1"}
+    assert (new("GET", name)["spec"], moved["metadata"]["annotations"][FOLDER]) == (stored, folder)
+
+
+def test_kinds_of_patches(dashboards):
+    dashboards("PATCH", "applied", "spec: {title: A, old: 1}", media=APPLY, status=201)
+    dashboards("PATCH", "applied", "spec: {title: A, tags: [x, z], a/b: 1, gone: 1}", media=APPLY)
+    operations = [{"op": "test", "path": "/spec/a~1b", "value": 1.0}, {"op": "add", "path": "/spec/tags/1", "value": "y"},
+                  {"op": "copy", "from": "/spec/title", "path": "/spec/tags/-"}, {"op": "move", "from": "/spec/a~1b", "path": "/spec/c"},
+                  {"op": "remove", "path": "/spec/tags/0"}, {"op": "replace", "path": "/spec/title", "value": "B"}]
+    dashboards("PATCH", "applied", operations, media=JSON_PATCH)
+    assert "patch[0]" in dashboards("PATCH", "applied", operations, media=JSON_PATCH, status=422)["message"]
+    assert dashboards.merge("applied", {"spec": {"gone": None}})["spec"] == {"title": "B", "tags": ["y", "z", "A"], "c": 1}
+
+
+def test_a_patch_that_doubles_the_object_again_and_again_is_cut(dashboards):
+    doubling = [{"op": "copy", "from": "/spec", "path": f"/spec/{i}"} for i in range(60)]
+    patch = [{"op": "add", "path": "/spec/text", "value": "x" * 1000}, *doubling]
+    assert "32 MiB" in dashboards("PATCH", dashboards.create(), patch, media=JSON_PATCH, status=413)["message"]
+
+
+def test_patches_at_one_time_lose_nothing(dashboards):
+    name = dashboards.create()
+    patches = [patch for key in "abcd" for patch in ({"spec": {key: 1}}, {"metadata": {"labels": {key: "1"}}})]
+    with concurrent.futures.ThreadPoolExecutor(8) as pool:
+        list(pool.map(lambda patch: dashboards.merge(name, patch), patches))
+    result = dashboards("GET", name)
+    assert set(result["spec"]) & set(result["metadata"]["labels"]) == set("abcd")
+
+
+@pytest.mark.parametrize("change, status, words", [
+    ({"spec": {}}, 400, "spec.title"),
+    ({"spec": {"title": "A", "refresh": "1s"}}, 400, "spec.refresh"),
+    ({"kind": "Folder"}, 400, "kind: expected Dashboard"),
+    ({"metadata": {}}, 422, "metadata.name"),
+    ({"metadata": {"name": "a b"}}, 422, "metadata.name"),
+    ({"metadata": {"name": "a", "resourceVersion": "1"}}, 400, "resourceVersion"),
+    ({"metadata": {"name": "a", "labels": {"a": "b c"}}}, 422, "metadata.labels"),
+    ({"metadata": {"name": "a", "annotations": {FOLDER: "nowhere"}}}, 404, "nowhere"),
+])
+def test_a_wrong_object_is_refused_by_its_field(dashboards, change, status, words):
+    assert words in dashboards("POST", body=dashboards.draft() | change, status=status)["message"]
+
+
+def test_every_error_is_a_status(node, api, dashboards, folders):
+    answers = {"Unauthorized": requests.get(node.url + "/apis", timeout=30).json(),
+               "Forbidden": Resources(api, namespace="org-9")("GET", status=403),
+               "NotFound": Resources(api, version="v9")("GET", status=404),
+               "MethodNotAllowed": dashboards("POST", "a", {}, status=405),
+               "UnsupportedMediaType": dashboards("PATCH", "a", {}, status=415),
+               "RequestEntityTooLarge": folders("DELETE", "a", " " * 5000, status=413),
+               "BadRequest": dashboards("GET", labelSelector="a in b", status=400)}
+    assert [one["reason"] for one in answers.values()] == list(answers)
+
+
+def test_the_namespace_chooses_the_organisation(node, dashboards):
+    other = Resources(node.api(), namespace="org-%d" % node.api()("POST", "/api/orgs", json={"name": "Other"}).json()["orgId"])
+    name = other.create()
+    assert other.names() == [name]
+    dashboards("GET", name, status=404)
+
+
+def test_rights_hold_in_lists_trash_and_watches(node, api, dashboards):
+    editor, viewer = Resources(account(node, "Editor")[1]), Resources(account(node, "Viewer")[1])
+    since, secret, common = dashboards.newest_version(), dashboards.create(), dashboards.create()
+    api("POST", f"/api/dashboards/uid/{secret}/permissions", json={"items": []})
+    editor("GET", secret, status=403)
+    editor.merge(secret, {"metadata": {"labels": {"a": "b"}}}, status=403)
+    viewer("DELETE", common, status=403)
+    assert {secret, common} & set(editor.names()) == {common}
+    for name in (secret, common):
+        api("DELETE", f"/api/dashboards/uid/{name}")
+    assert {secret, common} & set(editor.names(labelSelector=TRASH)) == {common}
+    with editor.watch(resourceVersion=since, fieldSelector=f"metadata.name={secret}") as events:
+        kind, told = next(events)
+    assert (kind, told["spec"]) == ("DELETED", {})
+
+
+def test_subresources_and_search(api, dashboards, folders):
+    top, inner = folders.create(), folders.create()
+    folders.merge(inner, {"metadata": {"annotations": {FOLDER: top}}, "spec": {"title": "Inner"}})
+    folders.merge(top, {"metadata": {"annotations": {FOLDER: inner}}}, status=400)
+    name = dashboards.create(annotations={FOLDER: inner})
+    assert [one["name"] for one in folders("GET", inner + "/parents")["items"]] == [top, inner]
+    assert {one["resource"] for one in folders("GET", top + "/counts")["counts"] if one["count"] == 1} == {"folders", "dashboards"}
+    assert folders("GET", top + "/access")["canAdmin"] and dashboards("GET", name + "/dto")["access"]["url"].startswith(f"/d/{name}/")
+    search = f"/apis/dashboard.grafana.app/v0alpha1/namespaces/default/search?type=dashboard&folder={inner}"
+    hits = api("GET", search).json()["hits"]
+    assert [one["name"] for one in hits] == [name]
+    folders("DELETE", top)
+    assert api("GET", search + "&deleted=true").json()["hits"] == hits
+
+
+def test_a_watch_tells_each_change_live_and_afterwards(each):
+    each.create()
+    since = each.newest_version()
+    with each.watch(resourceVersion=since) as live:
+        name = each.create()
+        each.merge(name, {"spec": {"title": "Watched"}})
+        each("DELETE", name)
+        with each.watch(resourceVersion=since) as late:
+            for events in (live, late):
+                told = [(kind, one["spec"]["title"]) for kind, one in itertools.islice(events, 3)]
+                assert told == [("ADDED", f"Title of {name}"), ("MODIFIED", "Watched"), ("DELETED", "Watched")]
+
+
+def test_a_watch_begins_with_what_there_is_and_follows_its_selector(dashboards):
+    name = dashboards.create(labels={"watched": "yes"})
+    with dashboards.watch(labelSelector="watched", sendInitialEvents="true", timeoutSeconds=2) as events:
+        assert [next(events)[0], next(events)[0]] == ["ADDED", "BOOKMARK"]
+        dashboards.merge(name, {"metadata": {"labels": None}})
+        assert [kind for kind, _ in events] == ["DELETED"]
+
+
+def test_a_watch_ends_at_an_unknown_version_and_with_its_token(node, api, dashboards):
+    with dashboards.watch(resourceVersion=10**9) as events:
+        assert [(kind, one["code"]) for kind, one in events] == [("ERROR", 410)]
+    number, viewer = account(node, "Viewer")
+    with Resources(viewer).watch(sendInitialEvents="false") as events:
+        api("DELETE", f"/api/serviceaccounts/{number}")
+        dashboards.create()
+        assert [(kind, one["code"]) for kind, one in events] == [("ERROR", 401)]

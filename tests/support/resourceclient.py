@@ -1,0 +1,48 @@
+"""A client of one kind below /apis."""
+import contextlib
+import json
+import uuid
+
+FOLDER = "grafana.app/folder"
+
+
+class Resources:
+    def __init__(self, api, kind="dashboard", version="v1", namespace="default"):
+        self.api, self.kind, self.version = api, kind, version
+        self.api_version = f"{kind}.grafana.app/{version}"
+        self.path = f"/apis/{self.api_version}/namespaces/{namespace}/{kind}s"
+
+    def __call__(self, method, name="", body=None, status=200, media="application/json", **query):
+        data = body if body is None or isinstance(body, str) else json.dumps(body)
+        answer = self.api(method, f"{self.path}/{name}".rstrip("/"), data=data, params=query, headers={"Content-Type": media})
+        assert answer.status_code == status, answer.text
+        return answer.json()
+
+    def draft(self, **metadata):
+        name = metadata.setdefault("name", uuid.uuid4().hex[:12])
+        spec = {"title": f"Title of {name}"}
+        if self.kind == "playlist":
+            spec |= {"interval": "1m", "items": [{"type": "dashboard_by_tag", "value": "wall"}]}
+        elif self.version.startswith("v2"):
+            spec |= {"elements": {}, "layout": {"kind": "TabsLayout", "spec": {"tabs": []}}}
+        return {"apiVersion": self.api_version, "kind": self.kind.title(), "metadata": metadata, "spec": spec}
+
+    def create(self, **metadata):
+        """The name of a new one."""
+        return self("POST", body=self.draft(**metadata), status=201)["metadata"]["name"]
+
+    def merge(self, name, patch, **options):
+        return self("PATCH", name, patch, media="application/merge-patch+json", **options)
+
+    def names(self, **query):
+        return [one["metadata"]["name"] for one in self("GET", **query)["items"]]
+
+    def newest_version(self):
+        return self("GET", limit=1)["metadata"]["resourceVersion"]
+
+    @contextlib.contextmanager
+    def watch(self, **query):
+        """Yields an iterator of (type, object)."""
+        with self.api("GET", self.path, params={"watch": "true", "timeoutSeconds": 15, **query}, stream=True) as answer:
+            assert answer.status_code == 200, answer.text
+            yield ((event["type"], event["object"]) for event in map(json.loads, filter(None, answer.iter_lines(None))))

@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict'
+import { after, before, it } from 'node:test'
+import { startNode } from './node.mjs'
+import { PHONE, axe, launch, open, picture, ready } from './support.mjs'
+
+let browser, node
+before(async () => ([browser, node] = await Promise.all([launch(), startNode()])))
+after(() => Promise.all([browser.close(), node.stop()]))
+
+for (const [colorScheme, viewport] of [['light', { width: 1440, height: 900 }], ['dark', PHONE]]) {
+  it(`finds a route and shows what it takes and answers, by keyboard, ${colorScheme}`, async () => {
+    const { page, errors } = await open({ browser, mock: node }, '/api-docs', { colorScheme, viewport })
+    await ready(page, 'apidocs')
+    await page.getByLabel('Find a route').fill('post create a folder')
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('Enter')
+    assert.match(await page.locator('details[open] dl').innerText(), /folders:create.*parentUid\?: string.*Answer 200.*id: integer/s)
+    assert.deepEqual(await axe(page), [])
+    await picture(page, `apidocs-${colorScheme}`)
+    assert.deepEqual(errors, [])
+  })
+}
