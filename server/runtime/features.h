@@ -32,8 +32,8 @@ namespace mdash {
 
 /// What the features have once a node: thread-safe, outlives the workers. Each stands after those that it needs.
 struct NodeFeatureParts final
-    : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, UsersNode, SessionsNode, ContentNode, DashboardsNode, DataSourcesNode,
-               QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, AlertDeliveryNode, IntegrationsNode, RehearsalNode,
+    : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
+               DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, AlertDeliveryNode, IntegrationsNode, RehearsalNode,
                AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode,
                FrontendNode, SourceReportsNode>
 {

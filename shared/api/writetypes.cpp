@@ -1,4 +1,5 @@
 // Writes the types of the HTTP API as TypeScript to the file that it is told.
+#include "api/administration.h"
 #include "api/alerthistory.h"
 #include "api/alertimport.h"
 #include "api/alertingshards.h"
@@ -27,6 +28,7 @@ int main(int count, char *arguments[])
     if (count != 2)
         qFatal("usage: mdash_write_types FILE");
     TypeScript types;
+    types.add<OrganisationPage, OrganisationAccess, AccessExplanation, DependantsReport>();
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();

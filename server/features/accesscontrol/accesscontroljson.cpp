@@ -45,10 +45,10 @@ std::vector<std::string> actionsOf(Right right, SecuredObject::Kind kind)
 void writeGrantee(JsonWriter &json, const ObjectGrant &grant)
 {
     if (grant.grantee.userId.isSet()) {
-        json.member("userId", grant.grantee.userId.value).member("userLogin", grant.userLogin);
+        json.member("userId", grant.grantee.userId.value).member("userUid", grant.userUid).member("userLogin", grant.userLogin);
         json.member("userAvatarUrl", avatarPath(grant.userEmail, grant.userLogin));
     } else if (grant.grantee.teamId.isSet()) {
-        json.member("teamId", grant.grantee.teamId.value).member("team", grant.teamName);
+        json.member("teamId", grant.grantee.teamId.value).member("teamUid", grant.teamUid).member("team", grant.teamName);
         json.member("teamAvatarUrl", avatarPath(grant.teamEmail, grant.teamName));
     } else {
         json.member("builtInRole", roleName(grant.grantee.role));
@@ -114,7 +114,7 @@ std::string teamGrantsJson(const std::vector<TeamMember> &members)
             const bool isAdministrator = member.permission == TeamPermission::Administrator;
             json.beginObject().member("id", member.userId.value).member("roleName", managedRole({member.userId, TeamId{}, OrgRole::None}));
             json.member("isManaged", true).member("isInherited", false).member("isServiceAccount", false);
-            json.member("userId", member.userId.value).member("userLogin", member.login);
+            json.member("userId", member.userId.value).member("userUid", member.userUid).member("userLogin", member.login);
             json.member("userAvatarUrl", avatarPath(member.email, member.login)).key("actions").beginArray().value("teams:read");
             if (isAdministrator)
                 json.value("teams:write").value("teams:delete").value("teams.permissions:read").value("teams.permissions:write");

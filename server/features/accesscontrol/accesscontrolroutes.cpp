@@ -36,11 +36,6 @@ bool isTeam(const Request &request)
     return request.param("resource") == "teams"_L1;
 }
 
-Result<TeamId> teamOfPath(const Request &request)
-{
-    return request.idParam("id").map([](qint64 id) { return TeamId{id}; });
-}
-
 Result<Grantee> readGrantee(BodyReader &entry)
 {
     const QString role = entry.text("builtInRole");
@@ -109,8 +104,8 @@ Result<SecuredObject> AccessControlRoutes::administrated(const Request &request,
     if (resource == "folders"_L1)
         return m_folders.administrated(caller, uid).map([](const auto &found) { return found.second; });
     if (resource == "serviceaccounts"_L1) {
-        return request.idParam("id")
-            .and_then([&](qint64 id) { return m_accounts.find(caller, UserId{id}, u"serviceaccounts.permissions:write"_s, Right::Admin); })
+        return m_accounts.idOf(caller.orgId, uid)
+            .and_then([&](UserId id) { return m_accounts.find(caller, id, u"serviceaccounts.permissions:write"_s, Right::Admin); })
             .map([](const ServiceAccount &account) { return SecuredObject::serviceAccount(account.id); });
     }
     if (resource != "dashboards"_L1)
@@ -125,12 +120,12 @@ Result<SecuredObject> AccessControlRoutes::administrated(const Request &request,
 Result<Response> AccessControlRoutes::list(const Request &request, const Principal &caller)
 {
     if (isTeam(request)) {
-        const auto id = teamOfPath(request);
+        const auto id = m_teams.idOf(caller.orgId, request.param("id"));
         if (!id)
             return tl::unexpected(id.error());
         return m_teams.requireAdministrator(caller, *id, u"teams.permissions:read"_s)
             .and_then([&] { return m_teams.members(caller, *id); })
-            .map([](const std::vector<TeamMember> &members) { return Response::json(teamGrantsJson(members)); });
+            .map([](const ListPage<TeamMember> &found) { return Response::json(teamGrantsJson(found.rows)); });
     }
     const auto object = administrated(request, caller);
     if (!object)
@@ -162,7 +157,7 @@ Result<void> AccessControlRoutes::give(const Request &request, const Principal &
 
 Result<void> AccessControlRoutes::giveInTeam(const Request &request, const Principal &caller, const std::vector<Wish> &wishes)
 {
-    const auto team = teamOfPath(request);
+    const auto team = m_teams.idOf(caller.orgId, request.param("id"));
     if (!team)
         return tl::unexpected(team.error());
     TeamsStore::MemberChanges changes;
@@ -224,7 +219,9 @@ Result<Response> AccessControlRoutes::setUser(const Request &request, const Prin
 
 Result<Response> AccessControlRoutes::setTeam(const Request &request, const Principal &caller)
 {
-    return request.idParam("teamId").and_then([&](qint64 id) { return setOne(request, caller, {UserId{}, TeamId{id}, OrgRole::None}); });
+    return m_teams.idOf(caller.orgId, request.param("teamId")).and_then([&](TeamId id) {
+        return setOne(request, caller, {UserId{}, id, OrgRole::None});
+    });
 }
 
 Result<Response> AccessControlRoutes::setRole(const Request &request, const Principal &caller)

@@ -43,6 +43,7 @@ void writeGrant(JsonWriter &json, const ObjectGrant &grant, bool isFolder)
     json.member("created", formatTimestamp(grant.createdAt)).member("updated", formatTimestamp(grant.updatedAt));
     json.member("userId", grant.grantee.userId.value).member("userLogin", grant.userLogin).member("userEmail", grant.userEmail).member("userAvatarUrl", "");
     json.member("teamId", grant.grantee.teamId.value).member("teamEmail", grant.teamEmail).member("teamAvatarUrl", "").member("team", grant.teamName);
+    json.member("userUid", grant.userUid).member("teamUid", grant.teamUid);
     if (grant.grantee.role != OrgRole::None)
         json.member("role", roleName(grant.grantee.role));
     json.member("permission", static_cast<int>(grant.right)).member("permissionName", rightName(grant.right));

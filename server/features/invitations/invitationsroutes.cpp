@@ -2,6 +2,7 @@
 
 #include "api/bodyreader.h"
 #include "base/timestamp.h"
+#include "features/people/listrequest.h"
 #include "features/sessions/sessionauthenticator.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -41,15 +42,17 @@ void InvitationsRoutes::declare(Router &router)
                 }});
 }
 
-Result<Response> InvitationsRoutes::list(const Request &, const Principal &caller)
+Result<Response> InvitationsRoutes::list(const Request &request, const Principal &caller)
 {
-    return m_invitations.list(caller.orgId).map([this](const std::vector<Invitation> &found) {
-        return Response::json(jsonBody([&](JsonWriter &json) {
+    return m_invitations.list(caller.orgId, listFilterOf(request)).map([this](const ListPage<Invitation> &found) {
+        Response response = Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
-            for (const Invitation &one : found)
+            for (const Invitation &one : found.rows)
                 write(json, one, m_mails.linkOf(one));
             json.endArray();
         }));
+        response.header("X-Total-Count", std::to_string(found.total));
+        return response;
     });
 }
 

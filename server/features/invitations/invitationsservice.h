@@ -20,7 +20,7 @@ public:
     using Outcome = std::variant<Invitation, User>;
     /// Fails with Forbidden if the role is above the caller's, with PreconditionFailed if he is a member already.
     Result<Outcome> invite(const Principal &caller, const QString &loginOrEmail, const QString &name, OrgRole role);
-    [[nodiscard]] Result<std::vector<Invitation>> list(OrgId orgId) { return m_store.list(orgId); }
+    [[nodiscard]] Result<ListPage<Invitation>> list(OrgId orgId, const ListFilter &filter) { return m_store.list(orgId, filter); }
     /// Fails with NotFound "Invite not found".
     [[nodiscard]] Result<Invitation> find(const QString &code);
     Result<void> noteMailed(const QString &code) { return m_store.noteMailed(code); }

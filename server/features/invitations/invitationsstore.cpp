@@ -1,5 +1,7 @@
 #include "features/invitations/invitationsstore.h"
 
+#include "features/people/namesstore.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -18,7 +20,7 @@ Invitation readInvitation(const Row &row)
 
 Result<void> InvitationsStore::insert(const NewInvitation &offer, const QString &code)
 {
-    return m_database.execute(u"DELETE FROM invitation WHERE created_at <= DBNOW - ?"_s, {m_lifetime})
+    return m_database.execute(u"DELETE FROM invitation WHERE created_at <= SCANNOW - ?"_s, {m_lifetime})
         .and_then([&](qint64) {
             return m_database.execute(
                 u"INSERT INTO invitation (org_id, code, email, name, role, invited_by, created_at) VALUES (?, ?, ?, ?, ?, ?, DBNOW)"_s,
@@ -27,9 +29,16 @@ Result<void> InvitationsStore::insert(const NewInvitation &offer, const QString 
         .map([](qint64) {});
 }
 
-Result<std::vector<Invitation>> InvitationsStore::list(OrgId orgId)
+Result<ListPage<Invitation>> InvitationsStore::list(OrgId orgId, const ListFilter &filter)
 {
-    return m_database.select(invitationColumns + u" AND i.org_id = ? ORDER BY i.id"_s, {m_lifetime, orgId}, readInvitation);
+    const NamedList waiting{.key = {},
+                            .namesSql =
+                                u"SELECT id, email, name FROM invitation WHERE org_id = ? AND created_at > SCANNOW - ? ORDER BY id"_s,
+                            .namesValues = {orgId, m_lifetime},
+                            .nameColumns = 2,
+                            .rowsSql = invitationColumns + u" AND i.id"_s,
+                            .rowsValues = {m_lifetime}};
+    return NamesStore(m_database, nullptr).page<Invitation>(waiting, filter, readInvitation);
 }
 
 Result<std::optional<Invitation>> InvitationsStore::find(const QString &code)

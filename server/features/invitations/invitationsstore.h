@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/invitations/invitation.h"
+#include "features/people/listpage.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -13,7 +14,7 @@ public:
 
     /// Also deletes the ones that are too old.
     Result<void> insert(const NewInvitation &offer, const QString &code);
-    [[nodiscard]] Result<std::vector<Invitation>> list(OrgId orgId);
+    [[nodiscard]] Result<ListPage<Invitation>> list(OrgId orgId, const ListFilter &filter);
     [[nodiscard]] Result<std::optional<Invitation>> find(const QString &code);
     /// The mail server took the link.
     Result<void> noteMailed(const QString &code);

@@ -4,7 +4,7 @@
 #include "features/organisations/organisationsjson.h"
 #include "features/organisations/organisationsroutes.h"
 #include "features/people/avatar.h"
-#include "platform/http/paging.h"
+#include "features/people/listrequest.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -30,7 +30,8 @@ void MembersRoutes::declare(Router &router)
     route(Method::Get, "/api/org/users", "org.users:read", &MembersRoutes::list);
     route(Method::Get, "/api/org/users/search", "org.users:read", &MembersRoutes::search);
     // Whoever may give rights on something must be able to name people.
-    route(Method::Get, "/api/org/users/lookup", "org.users:read|folders.permissions:write|teams.permissions:write", &MembersRoutes::lookup);
+    route(Method::Get, "/api/org/users/lookup",
+          "org.users:read|folders.permissions:write|teams.permissions:write|serviceaccounts.permissions:write", &MembersRoutes::lookup);
     router.add({Method::Post, "/api/org/users", Access::to("org.users:add"), 16_KiB, handler(this, &MembersRoutes::add),
                 WithoutDatabase::Fails, "org_user"});
     route(Method::Patch, "/api/org/users/:userId", "org.users:write", &MembersRoutes::setRole);
@@ -46,46 +47,36 @@ void MembersRoutes::declare(Router &router)
 
 Result<Response> MembersRoutes::list(const Request &request, const Principal &caller)
 {
-    MembersStore::Filter filter{request.query("query").value_or(QString())};
-    filter.limit = std::clamp<qint64>(request.queryInteger("limit", 0), 0, Paging::most);
-    if (filter.limit == 0)
-        filter.limit = Paging::most;
     return organisationOf(request, caller)
-        .and_then([&](OrgId id) { return m_organisations.members(id, filter); })
-        .map([&](const std::vector<OrgMember> &found) { return Response::json(membersJson(found, m_clock.now())); });
+        .and_then([&](OrgId id) { return m_organisations.members(id, listFilterOf(request)); })
+        .map([&](const ListPage<OrgMember> &found) { return Response::json(membersJson(found.rows, m_clock.now())); });
 }
 
 Result<Response> MembersRoutes::search(const Request &request, const Principal &caller)
 {
     const Paging paging = Paging::of(request);
-    const QString query = request.query("query").value_or(QString());
     const auto orgId = organisationOf(request, caller);
     if (!orgId)
         return tl::unexpected(orgId.error());
-    const auto found = m_organisations.members(*orgId, {query, paging.offset(), paging.perPage});
-    const auto total = m_organisations.countMembers(*orgId, query);
-    if (!found || !total)
-        return tl::unexpected(!found ? found.error() : total.error());
-    const std::string members = membersJson(*found, m_clock.now());
+    const auto found = m_organisations.members(*orgId, listFilterOf(request, paging));
+    if (!found)
+        return tl::unexpected(found.error());
+    const std::string members = membersJson(found->rows, m_clock.now());
     return Response::json(jsonBody([&](JsonWriter &json) {
         // Clients of different ages read different spellings.
-        json.beginObject().member("totalCount", *total).rawMember("OrgUsers", members).rawMember("orgUsers", members);
+        json.beginObject().member("totalCount", found->total).rawMember("OrgUsers", members).rawMember("orgUsers", members);
         json.member("page", paging.page).member("perPage", paging.perPage).endObject();
     }));
 }
 
 Result<Response> MembersRoutes::lookup(const Request &request, const Principal &caller)
 {
-    MembersStore::Filter filter{request.query("query").value_or(QString())};
-    filter.limit = std::clamp<qint64>(request.queryInteger("limit", 0), 0, Paging::most);
-    if (filter.limit == 0)
-        filter.limit = Paging::most;
-    return m_organisations.members(caller.orgId, filter).map([](const std::vector<OrgMember> &found) {
+    return m_organisations.members(caller.orgId, listFilterOf(request)).map([](const ListPage<OrgMember> &found) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
-            for (const OrgMember &one : found) {
+            for (const OrgMember &one : found.rows) {
                 json.beginObject().member("userId", one.userId.value).member("uid", one.uid).member("login", one.login);
-                json.member("avatarUrl", avatarPath(one.email, one.login)).endObject();
+                json.member("name", one.name).member("avatarUrl", avatarPath(one.email, one.login)).endObject();
             }
             json.endArray();
         }));

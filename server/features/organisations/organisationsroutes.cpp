@@ -1,7 +1,10 @@
 #include "features/organisations/organisationsroutes.h"
 
+#include "api/administration.h"
 #include "api/bodyreader.h"
+#include "api/describedjson.h"
 #include "features/organisations/organisationsjson.h"
+#include "features/people/listrequest.h"
 #include "model/accessdenied.h"
 #include "platform/http/paging.h"
 
@@ -29,6 +32,7 @@ void OrganisationsRoutes::declare(Router &router)
 
     const auto server = Access::serverAdmin();
     router.add({Method::Get, "/api/orgs", server, 1_KiB, handler(this, &OrganisationsRoutes::list)});
+    router.add({Method::Get, "/api/orgs/search", server, 1_KiB, handler(this, &OrganisationsRoutes::search)});
     router.add({Method::Post, "/api/orgs", m_usersMayCreate ? Access::user() : Access::to("orgs:create"), 16_KiB,
                 handler(this, &OrganisationsRoutes::create), WithoutDatabase::Fails, "org"});
     router.add({Method::Get, "/api/orgs/:orgId", read, 1_KiB, handler(this, &OrganisationsRoutes::get)});
@@ -53,6 +57,16 @@ Result<Response> OrganisationsRoutes::list(const Request &request, const Princip
                 json.beginObject().member("id", one.id.value).member("name", one.name).endObject();
             json.endArray();
         }));
+    });
+}
+
+Result<Response> OrganisationsRoutes::search(const Request &request, const Principal &)
+{
+    return m_organisations.search(listFilterOf(request, Paging::of(request))).map([](const ListPage<Organisation> &found) {
+        OrganisationPage page{found.total, {}};
+        for (const Organisation &one : found.rows)
+            page.orgs.push_back({one.id.value, one.name});
+        return Response::json(jsonOf(page));
     });
 }
 

@@ -17,6 +17,7 @@ public:
 
 private:
     Result<Response> list(const Request &request, const Principal &caller);
+    Result<Response> search(const Request &request, const Principal &caller);
     Result<Response> create(const Request &request, const Principal &caller);
     Result<Response> get(const Request &request, const Principal &caller);
     Result<Response> getByName(const Request &request, const Principal &caller);

@@ -21,6 +21,7 @@ public:
     [[nodiscard]] Result<Organisation> find(OrgId id);
     [[nodiscard]] Result<Organisation> findByName(const QString &name);
     [[nodiscard]] Result<std::vector<Organisation>> list(const OrganisationsStore::Filter &filter) { return m_organisations.list(filter); }
+    [[nodiscard]] Result<ListPage<Organisation>> search(const ListFilter &filter) { return m_organisations.search(filter); }
 
     /// The caller becomes its administrator, if he is a person. Fails with Conflict "Organization name taken".
     Result<OrgId> create(const Principal &caller, const QString &name);
@@ -29,8 +30,7 @@ public:
     Result<void> setAddress(OrgId id, const Address &address);
     Result<void> remove(const Principal &caller, OrgId id);
 
-    [[nodiscard]] Result<std::vector<OrgMember>> members(OrgId orgId, const MembersStore::Filter &filter) { return m_members.list(orgId, filter); }
-    [[nodiscard]] Result<qint64> countMembers(OrgId orgId, const QString &query) { return m_members.count(orgId, query); }
+    [[nodiscard]] Result<ListPage<OrgMember>> members(OrgId orgId, const ListFilter &filter) { return m_members.list(orgId, filter); }
     [[nodiscard]] Result<std::vector<Membership>> membershipsOf(UserId userId) { return m_members.membershipsOf(userId); }
 
     /// Answers the user who was added. Fails with NotFound "User not found"; with Conflict, whose answer names the user,

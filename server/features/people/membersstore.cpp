@@ -1,47 +1,30 @@
 #include "features/people/membersstore.h"
 
-#include "platform/storage/dialect.h"
-
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
-namespace {
 
-QString matchingMember(const Dialect &dialect)
+Result<ListPage<OrgMember>> MembersStore::list(OrgId orgId, const ListFilter &filter)
 {
-    return u" FROM org_user m JOIN user_account u ON u.id = m.user_id WHERE m.org_id = ? AND u.is_service_account = 0 AND (%1 OR %2 OR %3)"_s
-        .arg(dialect.containsIgnoringCase(u"u.login"_s), dialect.containsIgnoringCase(u"u.email"_s),
-             dialect.containsIgnoringCase(u"u.name"_s));
-}
-
-SqlValues valuesFor(OrgId orgId, const QString &query)
-{
-    const QString pattern = Dialect::likePattern(query);
-    return {orgId, pattern, pattern, pattern};
-}
-
-} // namespace
-
-Result<std::vector<OrgMember>> MembersStore::list(OrgId orgId, const Filter &filter)
-{
-    SqlValues values = valuesFor(orgId, filter.query);
-    values.emplace_back(filter.limit);
-    values.emplace_back(filter.offset);
-    return m_database.select(
-        u"SELECT u.id, u.uid, u.login, u.email, u.name, m.role, u.is_disabled, u.last_seen_at"_s + matchingMember(m_database.dialect())
-            + u" ORDER BY u.login, u.email LIMIT ? OFFSET ?"_s,
-        values, [&](const Row &row) {
-            return OrgMember{orgId, row.id<UserId>(0), row.text(1), row.text(2), row.text(3), row.text(4),
-                             parseRole(row.text(5)).value_or(OrgRole::None), row.truth(6), row.optionalInteger(7)};
-        });
-}
-
-Result<qint64> MembersStore::count(OrgId orgId, const QString &query)
-{
-    return m_database
-        .selectOne(u"SELECT COUNT(*)"_s + matchingMember(m_database.dialect()), valuesFor(orgId, query),
-                   [](const Row &row) { return row.integer(0); })
-        .map([](const std::optional<qint64> &count) { return count.value_or(0); });
+    const QString from = u" FROM org_user m JOIN user_account u ON u.id = m.user_id WHERE m.org_id = ?"_s;
+    const NamedList people{
+        .key = u"members %1"_s.arg(orgId.value),
+        .namesSql = u"SELECT u.id, u.login, u.email, u.name%1 AND u.is_service_account = 0 ORDER BY u.login"_s.arg(from),
+        .namesValues = {orgId},
+        .nameColumns = 3,
+        .rowsSql = u"SELECT u.id, u.uid, u.login, u.email, u.name, m.role, u.is_disabled, u.last_seen_at%1 AND m.user_id"_s.arg(from),
+        .rowsValues = {orgId}};
+    return m_names.page<OrgMember>(people, filter, [&](const Row &row) {
+        return OrgMember{orgId,
+                         row.id<UserId>(0),
+                         row.text(1),
+                         row.text(2),
+                         row.text(3),
+                         row.text(4),
+                         parseRole(row.text(5)).value_or(OrgRole::None),
+                         row.truth(6),
+                         row.optionalInteger(7)};
+    });
 }
 
 Result<std::optional<OrgRole>> MembersStore::roleOf(OrgId orgId, UserId userId)
@@ -72,7 +55,7 @@ Result<void> MembersStore::add(OrgId orgId, UserId userId, OrgRole role)
         if (!activated)
             return tl::unexpected(activated.error());
         transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
-        return {};
+        return m_names.noteChange();
     });
 }
 
@@ -130,7 +113,7 @@ Result<MembersStore::Change> MembersStore::remove(OrgId orgId, UserId userId)
                 return tl::unexpected(done.error());
         }
         transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
-        return Change::Done;
+        return m_names.noteChange().map([] { return Change::Done; });
     });
 }
 

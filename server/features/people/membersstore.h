@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/people/namesstore.h"
 #include "features/people/organisation.h"
 #include "platform/storage/database.h"
 
@@ -9,17 +10,10 @@ namespace mdash {
 class MembersStore
 {
 public:
-    explicit MembersStore(Database &database) : m_database(database) {}
+    explicit MembersStore(Database &database, KeptNameIndexes *kept = nullptr) : m_database(database), m_names(database, kept) {}
 
-    struct Filter
-    {
-        QString query{}; // part of login, e-mail or name
-        qint64 offset = 0;
-        qint64 limit = 1'000;
-    };
-    /// In order of login and e-mail.
-    [[nodiscard]] Result<std::vector<OrgMember>> list(OrgId orgId, const Filter &filter);
-    [[nodiscard]] Result<qint64> count(OrgId orgId, const QString &query);
+    /// By login, e-mail address or name, in order of login.
+    [[nodiscard]] Result<ListPage<OrgMember>> list(OrgId orgId, const ListFilter &filter);
     [[nodiscard]] Result<std::optional<OrgRole>> roleOf(OrgId orgId, UserId userId);
     /// In order of name.
     [[nodiscard]] Result<std::vector<Membership>> membershipsOf(UserId userId);
@@ -35,6 +29,7 @@ public:
 private:
     Result<std::optional<Change>> wouldNotLeaveAnAdministrator(OrgId orgId, UserId userId);
     Database &m_database;
+    NamesStore m_names;
 };
 
 } // namespace mdash

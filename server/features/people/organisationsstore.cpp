@@ -118,6 +118,15 @@ Result<std::vector<Organisation>> OrganisationsStore::list(const Filter &filter)
     return m_database.select(sql + u" ORDER BY id LIMIT ? OFFSET ?"_s, values, readOrganisation);
 }
 
+Result<ListPage<Organisation>> OrganisationsStore::search(const ListFilter &filter)
+{
+    const NamedList all{.key = u"orgs"_s,
+                        .namesSql = u"SELECT id, name FROM org ORDER BY name"_s,
+                        .namesValues = {},
+                        .rowsSql = orgColumns + u" WHERE id"_s};
+    return m_names.page<Organisation>(all, filter, readOrganisation);
+}
+
 Result<OrgId> OrganisationsStore::insertRow(const QString &name)
 {
     return m_database
@@ -131,21 +140,26 @@ Result<OrgId> OrganisationsStore::insert(const QString &name, UserId administrat
 {
     return m_database.transact([&](Transaction &) -> Result<OrgId> {
         const auto id = insertRow(name);
-        if (!id || !administrator.isSet())
+        if (!id)
             return id;
+        const auto noted = [&] { return m_names.noteChange().map([&] { return *id; }); };
+        if (!administrator.isSet())
+            return noted();
         const auto member = m_database.execute(
             u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
             {*id, administrator, roleName(OrgRole::Admin)});
         if (!member)
             return tl::unexpected(member.error());
-        return id;
+        return noted();
     });
 }
 
 Result<bool> OrganisationsStore::rename(OrgId id, const QString &name)
 {
-    return m_database.execute(u"UPDATE org SET name = ?, updated_at = DBNOW WHERE id = ?"_s, {name, id}).map([](qint64 rows) {
-        return rows > 0;
+    return m_database.transact([&](Transaction &) {
+        return m_database.execute(u"UPDATE org SET name = ?, updated_at = DBNOW WHERE id = ?"_s, {name, id}).and_then([this](qint64 rows) {
+            return m_names.noteChange().map([rows] { return rows > 0; });
+        });
     });
 }
 
@@ -175,7 +189,7 @@ Result<bool> OrganisationsStore::remove(OrgId id)
         if (!moved)
             return tl::unexpected(moved.error());
         transaction.publish(u"org"_s, QString::number(id.value));
-        return true;
+        return m_names.noteChange().map([] { return true; });
     });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/people/namesstore.h"
 #include "features/people/organisation.h"
 #include "platform/storage/database.h"
 
@@ -9,7 +10,7 @@ namespace mdash {
 class OrganisationsStore
 {
 public:
-    explicit OrganisationsStore(Database &database) : m_database(database) {}
+    explicit OrganisationsStore(Database &database, KeptNameIndexes *kept = nullptr) : m_database(database), m_names(database, kept) {}
 
     [[nodiscard]] Result<std::optional<Organisation>> find(OrgId id);
     [[nodiscard]] Result<std::optional<Organisation>> findByName(const QString &name);
@@ -24,6 +25,8 @@ public:
     };
     /// In order of id.
     [[nodiscard]] Result<std::vector<Organisation>> list(const Filter &filter);
+    /// In order of name.
+    [[nodiscard]] Result<ListPage<Organisation>> search(const ListFilter &filter);
 
     /// Makes the organisation with @p administrator as member, if set. Fails with Conflict if the name is taken.
     Result<OrgId> insert(const QString &name, UserId administrator);
@@ -39,6 +42,7 @@ public:
 private:
     Result<void> removeContent(OrgId id);
     Database &m_database;
+    NamesStore m_names;
 };
 
 } // namespace mdash

@@ -7,11 +7,23 @@
 
 namespace mdash {
 
+struct PeopleNode
+{
+    explicit PeopleNode(NodeBase &) {}
+
+    KeptNameIndexes indexes;
+};
+
 /// Rows of users, organisations and memberships, for the features that have rules for them.
 struct PeopleWorker
 {
-    explicit PeopleWorker(WorkerBase &worker) : users(worker.database), organisations(worker.database), members(worker.database) {}
+    using Needs = Uses<PeopleNode>;
+    PeopleWorker(WorkerBase &worker, Needs needs)
+        : indexes(needs.get<PeopleNode>().indexes), users(worker.database, &indexes), organisations(worker.database, &indexes),
+          members(worker.database, &indexes)
+    {}
 
+    KeptNameIndexes &indexes;
     UsersStore users;
     OrganisationsStore organisations;
     MembersStore members;

@@ -1,7 +1,6 @@
 #include "features/people/usersstore.h"
 
 #include "platform/crypto/random.h"
-#include "platform/storage/dialect.h"
 
 #include <QSet>
 
@@ -26,13 +25,6 @@ User readUser(const Row &row)
     return user;
 }
 
-QString matchingUser(const Dialect &dialect)
-{
-    return u" WHERE u.is_service_account = 0 AND (%1 OR %2 OR %3)"_s.arg(dialect.containsIgnoringCase(u"u.login"_s),
-                                                                        dialect.containsIgnoringCase(u"u.email"_s),
-                                                                        dialect.containsIgnoringCase(u"u.name"_s));
-}
-
 /// Ends all sessions of a user but one.
 const QString endSessions = u"UPDATE user_session SET revoked_at = DBNOW, revoked_why = ? WHERE user_id = ? AND id <> ? AND revoked_at IS NULL"_s;
 
@@ -50,20 +42,28 @@ Result<std::optional<User>> UsersStore::findByIdentifier(const QString &loginOrE
                                 {loginOrEmail.trimmed().toLower()}, readUser);
 }
 
-Result<std::vector<User>> UsersStore::list(const Filter &filter)
+Result<ListPage<User>> UsersStore::list(const ListFilter &filter)
 {
-    const QString pattern = Dialect::likePattern(filter.query);
-    return m_database.select(userColumns + matchingUser(m_database.dialect()) + u" ORDER BY u.login, u.id LIMIT ? OFFSET ?"_s,
-                             {pattern, pattern, pattern, filter.limit, filter.offset}, readUser);
+    static const NamedList people{.key = u"users"_s,
+                                  .namesSql =
+                                      u"SELECT id, login, email, name FROM user_account WHERE is_service_account = 0 ORDER BY login"_s,
+                                  .namesValues = {},
+                                  .nameColumns = 3,
+                                  .rowsSql = userColumns + u" WHERE u.id"_s};
+    return m_names.page<User>(people, filter, readUser);
 }
 
-Result<qint64> UsersStore::count(const QString &query)
+Result<UserId> UsersStore::idOf(const QString &idOrUid)
 {
-    const QString pattern = Dialect::likePattern(query);
-    return m_database
-        .selectOne(u"SELECT COUNT(*) FROM user_account u"_s + matchingUser(m_database.dialect()), {pattern, pattern, pattern},
-                   [](const Row &row) { return row.integer(0); })
-        .map([](const std::optional<qint64> &count) { return count.value_or(0); });
+    if (const qint64 number = idOrUid.toLongLong(); number > 0)
+        return UserId{number};
+    const auto found =
+        m_database.selectOne(u"SELECT id FROM user_account WHERE uid = ?"_s, {idOrUid}, [](const Row &row) { return row.id<UserId>(0); });
+    if (!found)
+        return tl::unexpected(found.error());
+    if (!*found)
+        return fail(ErrorCode::InvalidInput, u"id is invalid"_s);
+    return **found;
 }
 
 Result<UserId> UsersStore::insert(const NewUser &user)
@@ -89,7 +89,7 @@ Result<UserId> UsersStore::insertRows(const NewUser &user)
         if (!member)
             return tl::unexpected(member.error());
     }
-    return UserId{*id};
+    return m_names.noteChange().map([&] { return UserId{*id}; });
 }
 
 Result<void> UsersStore::insertIdentifiers(UserId id, const UserProfile &profile)
@@ -117,7 +117,7 @@ Result<bool> UsersStore::setProfile(UserId id, const UserProfile &profile)
             return false;
         if (const auto gone = m_database.execute(u"DELETE FROM user_identifier WHERE user_id = ?"_s, {id}); !gone)
             return tl::unexpected(gone.error());
-        return insertIdentifiers(id, profile).map([] { return true; });
+        return insertIdentifiers(id, profile).and_then([this] { return m_names.noteChange(); }).map([] { return true; });
     });
 }
 
@@ -235,7 +235,7 @@ Result<UsersStore::Change> UsersStore::remove(UserId id)
         if (const auto gone = m_database.execute(u"DELETE FROM user_account WHERE id = ?"_s, {id}); !gone)
             return tl::unexpected(gone.error());
         transaction.publish(u"session"_s, u"user %1"_s.arg(id.value));
-        return Change::Done;
+        return m_names.noteChange().map([] { return Change::Done; });
     });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/people/namesstore.h"
 #include "features/people/user.h"
 #include "platform/storage/database.h"
 
@@ -11,22 +12,17 @@ namespace mdash {
 class UsersStore
 {
 public:
-    explicit UsersStore(Database &database) : m_database(database) {}
+    explicit UsersStore(Database &database, KeptNameIndexes *kept = nullptr) : m_database(database), m_names(database, kept) {}
 
     /// People and service accounts.
     [[nodiscard]] Result<std::optional<User>> find(UserId id);
     /// By login or e-mail address, without case; people only.
     [[nodiscard]] Result<std::optional<User>> findByIdentifier(const QString &loginOrEmail);
 
-    struct Filter
-    {
-        QString query{}; // part of login, e-mail or name
-        qint64 offset = 0;
-        qint64 limit = 1'000;
-    };
-    /// People in order of login.
-    [[nodiscard]] Result<std::vector<User>> list(const Filter &filter);
-    [[nodiscard]] Result<qint64> count(const QString &query);
+    /// People by login, e-mail address or name, in order of login.
+    [[nodiscard]] Result<ListPage<User>> list(const ListFilter &filter);
+    /// What a path names by number or by uid. Fails with InvalidInput "id is invalid" if it is neither.
+    [[nodiscard]] Result<UserId> idOf(const QString &idOrUid);
 
     struct NewUser
     {
@@ -66,6 +62,7 @@ private:
     Result<std::optional<Change>> wouldNotLeaveAnAdministrator(UserId id);
     Result<void> insertIdentifiers(UserId id, const UserProfile &profile);
     Database &m_database;
+    NamesStore m_names;
 };
 
 } // namespace mdash

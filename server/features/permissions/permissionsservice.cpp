@@ -30,6 +30,11 @@ bool holdsByReach(const Action &action, const Reach &reach)
         || (action.team == Action::Team::Administrator && reach.administratesTeam);
 }
 
+bool sendsOwnQueries(const Action &action)
+{
+    return action.name == "datasources:query" || action.name == "datasources:explore";
+}
+
 bool canBeReached(const Action &action)
 {
     return action.grantedWith != Right::None || action.team != Action::Team::No;
@@ -72,13 +77,22 @@ bool PermissionsService::holdsByRole(const Action &action, const Principal &call
            (m_viewersCanEdit && caller.role == OrgRole::Viewer && action.name == "datasources:explore");
 }
 
+Result<bool> PermissionsService::keepsQuerying(const Principal &caller)
+{
+    if (caller.role != OrgRole::Viewer)
+        return true;
+    if (auto all = m_store.viewersMayQuery(caller.orgId); !all || *all)
+        return all;
+    return m_store.reachOf(caller.orgId, caller.userId, caller.role).map([](const Reach &reach) { return reach.highest >= Right::Edit; });
+}
+
 Result<bool> PermissionsService::hasAction(const Principal &caller, std::string_view action)
 {
     const Action *known = findAction(action);
     if (!known)
         return false;
     if (holdsByRole(*known, caller))
-        return true;
+        return sendsOwnQueries(*known) ? keepsQuerying(caller) : Result<bool>(true);
     if (!canBeReached(*known))
         return false;
     return m_store.reachOf(caller.orgId, caller.userId, caller.role).map([&](const Reach &reach) { return holdsByReach(*known, reach); });
@@ -89,8 +103,13 @@ Result<std::vector<const Action *>> PermissionsService::actionsOf(const Principa
     const auto reach = m_store.reachOf(caller.orgId, caller.userId, caller.role);
     if (!reach)
         return tl::unexpected(reach.error());
+    const auto queries = keepsQuerying(caller);
+    if (!queries)
+        return tl::unexpected(queries.error());
     std::vector<const Action *> held;
     for (const Action &action : allActions()) {
+        if (!*queries && sendsOwnQueries(action))
+            continue;
         if (holdsByRole(action, caller) || holdsByReach(action, *reach))
             held.push_back(&action);
     }

@@ -26,6 +26,8 @@ public:
     [[nodiscard]] Result<bool> hasAction(const Principal &caller, std::string_view action);
     /// Every action the caller has, in order of name.
     [[nodiscard]] Result<std::vector<const Action *>> actionsOf(const Principal &caller);
+    [[nodiscard]] Result<bool> viewersMayQuery(OrgId orgId) { return m_store.viewersMayQuery(orgId); }
+    Result<void> setViewersMayQuery(OrgId orgId, bool mayQuery) { return m_store.setViewersMayQuery(orgId, mayQuery); }
 
     /// Everybody's rights on @p object: own and inherited grants, and the defaults of roles that nothing overrides.
     /// An administrator's is not listed.
@@ -52,6 +54,8 @@ public:
 private:
     Result<void> check(OrgId orgId, const Grantee &grantee, Right right);
     [[nodiscard]] bool holdsByRole(const Action &action, const Principal &caller) const;
+    /// False for a viewer whose organisation has taken that from viewers, unless he may edit something: editing is querying.
+    [[nodiscard]] Result<bool> keepsQuerying(const Principal &caller);
     PermissionsStore &m_store;
     bool m_editorsCanAdmin, m_viewersCanEdit;
 };

@@ -131,7 +131,7 @@ Result<std::vector<ObjectGrant>> PermissionsStore::grantsOn(OrgId orgId, const S
     const QString condition = onTheWayTo(object, values);
     auto grants = m_database.select(
         u"SELECT g.id, g.kind, g.object_id, g.user_id, g.team_id, g.role, g.granted, g.created_at, g.updated_at,"
-        " u.login, u.email, t.name, t.email, u.is_service_account FROM object_grant g"
+        " u.login, u.email, t.name, t.email, u.is_service_account, u.uid, t.uid FROM object_grant g"
         " LEFT JOIN user_account u ON u.id = g.user_id LEFT JOIN team t ON t.id = g.team_id"
         " WHERE g.org_id = ? AND %1 ORDER BY g.id"_s.arg(condition),
         values, [&](const Row &row) {
@@ -147,6 +147,8 @@ Result<std::vector<ObjectGrant>> PermissionsStore::grantsOn(OrgId orgId, const S
             grant.teamName = row.text(11);
             grant.teamEmail = row.text(12);
             grant.isServiceAccount = row.truth(13);
+            grant.userUid = row.text(14);
+            grant.teamUid = row.text(15);
             return grant;
         });
     if (grants)
@@ -233,6 +235,17 @@ Result<bool> PermissionsStore::isMember(OrgId orgId, const Grantee &grantee)
     return m_database.selectOne(sql, {orgId, id}, [](const Row &) { return true; }).map([](const auto &found) {
         return found.has_value();
     });
+}
+
+Result<bool> PermissionsStore::viewersMayQuery(OrgId orgId)
+{
+    return m_database.selectOne(u"SELECT viewers_query FROM org WHERE id = ?"_s, {orgId}, [](const Row &row) { return row.truth(0); })
+        .map([](const std::optional<bool> &found) { return found.value_or(false); });
+}
+
+Result<void> PermissionsStore::setViewersMayQuery(OrgId orgId, bool mayQuery)
+{
+    return m_database.execute(u"UPDATE org SET viewers_query = ?, updated_at = DBNOW WHERE id = ?"_s, {mayQuery, orgId}).map([](qint64) {});
 }
 
 } // namespace mdash

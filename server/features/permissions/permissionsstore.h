@@ -56,6 +56,9 @@ public:
     /// Whether the user, service account or team belongs to the organisation.
     [[nodiscard]] Result<bool> isMember(OrgId orgId, const Grantee &grantee);
 
+    [[nodiscard]] Result<bool> viewersMayQuery(OrgId orgId);
+    Result<void> setViewersMayQuery(OrgId orgId, bool mayQuery);
+
 private:
     Database &m_database;
 };

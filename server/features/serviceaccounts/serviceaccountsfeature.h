@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/people/peoplefeature.h"
 #include "features/permissions/permissionsfeature.h"
 #include "features/serviceaccounts/apikeysroutes.h"
 #include "features/serviceaccounts/serviceaccountsroutes.h"
@@ -9,9 +10,10 @@ namespace mdash {
 
 struct ServiceAccountsWorker
 {
-    using Needs = Uses<PermissionsWorker>;
+    using Needs = Uses<PeopleNode, PermissionsWorker>;
     ServiceAccountsWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database), tokensStore(worker.database), service(store, needs.get<PermissionsWorker>().service),
+        : store(worker.database, &needs.get<PeopleNode>().indexes), tokensStore(worker.database),
+          service(store, needs.get<PermissionsWorker>().service),
           tokens(tokensStore, worker.node.settings->integer(QStringLiteral("auth"), QStringLiteral("api_key_max_seconds_to_live"))),
           routes(service), tokensRoutes(service, tokens), apiKeysRoutes(tokens)
     {}

@@ -40,7 +40,7 @@ Result<Response> ServiceAccountsRoutes::search(const Request &request, const Pri
     return m_accounts.list(caller, filter).map([&](const ServiceAccountsService::Page &found) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginObject().member("totalCount", found.total).key("serviceAccounts").beginArray();
-            for (const ServiceAccount &account : found.accounts)
+            for (const ServiceAccount &account : found.rows)
                 writeServiceAccount(json, account, nullptr);
             json.endArray().member("page", paging.page).member("perPage", paging.perPage).endObject();
         }));
@@ -72,15 +72,15 @@ Result<std::string> ServiceAccountsRoutes::profile(const ServiceAccount &account
 
 Result<Response> ServiceAccountsRoutes::get(const Request &request, const Principal &caller)
 {
-    return request.idParam("id")
-        .and_then([&](qint64 id) { return m_accounts.find(caller, UserId{id}, u"serviceaccounts:read"_s); })
+    return m_accounts.idOf(caller.orgId, request.param("id"))
+        .and_then([&](UserId id) { return m_accounts.find(caller, id, u"serviceaccounts:read"_s); })
         .and_then([this](const ServiceAccount &account) { return profile(account); })
         .map([](std::string json) { return Response::json(std::move(json)); });
 }
 
 Result<Response> ServiceAccountsRoutes::change(const Request &request, const Principal &caller)
 {
-    const auto id = request.idParam("id");
+    const auto id = m_accounts.idOf(caller.orgId, request.param("id"));
     const auto document = request.json();
     if (!id)
         return tl::unexpected(id.error());
@@ -94,7 +94,7 @@ Result<Response> ServiceAccountsRoutes::change(const Request &request, const Pri
     if (!role)
         return tl::unexpected(role.error());
     change.role = *role;
-    const auto changed = m_accounts.change(caller, UserId{*id}, change);
+    const auto changed = m_accounts.change(caller, *id, change);
     if (!changed)
         return tl::unexpected(changed.error());
     return profile(*changed).map([&](const std::string &profileText) {
@@ -107,7 +107,7 @@ Result<Response> ServiceAccountsRoutes::change(const Request &request, const Pri
 
 Result<Response> ServiceAccountsRoutes::remove(const Request &request, const Principal &caller)
 {
-    return request.idParam("id").and_then([&](qint64 id) { return m_accounts.remove(caller, UserId{id}); }).map([] {
+    return m_accounts.idOf(caller.orgId, request.param("id")).and_then([&](UserId id) { return m_accounts.remove(caller, id); }).map([] {
         return Response::message("Service account deleted");
     });
 }

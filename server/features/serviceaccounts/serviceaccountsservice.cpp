@@ -39,10 +39,7 @@ Result<ServiceAccountsService::Page> ServiceAccountsService::list(const Principa
         return Page{};
     if (caller.role != OrgRole::Admin)
         filter.givenTo = caller.userId;
-    const auto total = m_store.count(caller.orgId, filter);
-    if (!total)
-        return tl::unexpected(total.error());
-    return m_store.list(caller.orgId, filter).map([&](std::vector<ServiceAccount> found) { return Page{std::move(found), *total}; });
+    return m_store.list(caller.orgId, filter);
 }
 
 Result<ServiceAccount> ServiceAccountsService::create(const Principal &caller, const QString &name, OrgRole role, bool isDisabled)

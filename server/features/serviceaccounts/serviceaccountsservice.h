@@ -16,11 +16,9 @@ public:
     /// Fails with NotFound, or with Forbidden that names @p action unless the caller has @p least on it.
     [[nodiscard]] Result<ServiceAccount> find(const Principal &caller, UserId id, const QString &action, Right least = Right::Edit);
     [[nodiscard]] Result<QStringList> teamsOf(const ServiceAccount &account) { return m_store.teamsOf(account.orgId, account.id); }
-    struct Page
-    {
-        std::vector<ServiceAccount> accounts;
-        qint64 total = 0;
-    };
+    [[nodiscard]] Result<UserId> idOf(OrgId orgId, const QString &idOrUid) { return m_store.idOf(orgId, idOrUid); }
+
+    using Page = ListPage<ServiceAccount>;
     /// Those that the caller may change.
     [[nodiscard]] Result<Page> list(const Principal &caller, ServiceAccountsStore::Filter filter);
 

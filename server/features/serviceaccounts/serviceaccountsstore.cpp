@@ -1,7 +1,6 @@
 #include "features/serviceaccounts/serviceaccountsstore.h"
 
 #include "platform/crypto/random.h"
-#include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -23,24 +22,17 @@ ServiceAccount readAccount(const Row &row)
     return account;
 }
 
-/// Conditions after `accounts`; appends their values.
-QString matchingAccounts(const Dialect &dialect, OrgId orgId, const ServiceAccountsStore::Filter &filter, SqlValues &values)
+/// Conditions on `user_account u`; appends their values.
+QString matchingAccounts(const ServiceAccountsStore::Filter &filter, SqlValues &values)
 {
-    values.emplace_back(orgId);
     QString sql;
-    if (!filter.query.isEmpty()) {
-        const QString pattern = Dialect::likePattern(filter.query);
-        sql += u" AND (%1 OR %2)"_s.arg(dialect.containsIgnoringCase(u"u.name"_s), dialect.containsIgnoringCase(u"u.login"_s));
-        values.emplace_back(pattern);
-        values.emplace_back(pattern);
-    }
     if (filter.disabledOnly)
         sql += u" AND u.is_disabled = 1"_s;
     if (filter.withExpiredTokensOnly)
         sql += u" AND EXISTS (SELECT 1 FROM api_token e WHERE e.service_account_id = u.id AND e.expires_at < DBNOW)"_s;
     if (filter.givenTo.isSet()) {
         sql += u" AND EXISTS (SELECT 1 FROM object_grant g LEFT JOIN team_member t ON t.team_id = g.team_id AND t.user_id = ?"
-               " WHERE g.org_id = m.org_id AND g.kind = 'account' AND g.object_id = u.id AND (g.user_id = ? OR t.user_id IS NOT NULL))"_s;
+               " WHERE g.org_id = u.org_id AND g.kind = 'account' AND g.object_id = u.id AND (g.user_id = ? OR t.user_id IS NOT NULL))"_s;
         values.emplace_back(filter.givenTo);
         values.emplace_back(filter.givenTo);
     }
@@ -54,21 +46,31 @@ Result<std::optional<ServiceAccount>> ServiceAccountsStore::find(OrgId orgId, Us
     return m_database.selectOne(accountColumns + accounts + u" AND u.id = ?"_s, {orgId, id}, readAccount);
 }
 
-Result<std::vector<ServiceAccount>> ServiceAccountsStore::list(OrgId orgId, const Filter &filter)
+Result<ListPage<ServiceAccount>> ServiceAccountsStore::list(OrgId orgId, const Filter &filter)
 {
-    SqlValues values;
-    const QString where = matchingAccounts(m_database.dialect(), orgId, filter, values);
-    values.emplace_back(filter.limit);
-    values.emplace_back(filter.offset);
-    return m_database.select(accountColumns + accounts + where + u" ORDER BY u.name, u.id LIMIT ? OFFSET ?"_s, values, readAccount);
+    SqlValues values{orgId};
+    const QString where = matchingAccounts(filter, values);
+    const NamedList matching{
+        .key = where.isEmpty() ? u"accounts %1"_s.arg(orgId.value) : QString(),
+        .namesSql = u"SELECT u.id, u.name, u.login FROM user_account u WHERE u.org_id = ? AND u.is_service_account = 1%1"
+                    " ORDER BY u.name, u.id"_s.arg(where),
+        .namesValues = values,
+        .nameColumns = 2,
+        .rowsSql = accountColumns + u" FROM org_user m JOIN user_account u ON u.id = m.user_id WHERE m.org_id = ? AND m.user_id"_s,
+        .rowsValues = {orgId}};
+    return m_names.page<ServiceAccount>(matching, {filter.query, filter.offset, filter.limit}, readAccount);
 }
 
-Result<qint64> ServiceAccountsStore::count(OrgId orgId, const Filter &filter)
+Result<UserId> ServiceAccountsStore::idOf(OrgId orgId, const QString &idOrUid)
 {
-    SqlValues values;
-    const QString where = matchingAccounts(m_database.dialect(), orgId, filter, values);
-    return m_database.selectOne(u"SELECT COUNT(*)"_s + accounts + where, values, [](const Row &row) { return row.integer(0); })
-        .map([](const std::optional<qint64> &count) { return count.value_or(0); });
+    if (const qint64 number = idOrUid.toLongLong(); number > 0)
+        return UserId{number};
+    return m_database.selectOne(accountColumns + accounts + u" AND u.uid = ?"_s, {orgId, idOrUid}, readAccount)
+        .and_then([](const std::optional<ServiceAccount> &account) -> Result<UserId> {
+            if (!account)
+                return fail(ErrorCode::InvalidInput, u"id is invalid"_s);
+            return account->id;
+        });
 }
 
 Result<QStringList> ServiceAccountsStore::teamsOf(OrgId orgId, UserId id)
@@ -96,7 +98,7 @@ Result<UserId> ServiceAccountsStore::insert(OrgId orgId, const QString &name, co
         const auto named = m_database.execute(u"INSERT INTO user_identifier (name, user_id) VALUES (?, ?)"_s, {login.toLower(), *id});
         if (!member || !named)
             return tl::unexpected(!member ? member.error() : named.error());
-        return UserId{*id};
+        return m_names.noteChange().map([&] { return UserId{*id}; });
     });
 }
 
@@ -111,7 +113,7 @@ Result<void> ServiceAccountsStore::update(const ServiceAccount &account)
         if (!changed || !promoted)
             return tl::unexpected(!changed ? changed.error() : promoted.error());
         transaction.publish(u"permission"_s, u"user %1"_s.arg(account.id.value));
-        return {};
+        return m_names.noteChange();
     });
 }
 
@@ -132,7 +134,7 @@ Result<void> ServiceAccountsStore::remove(OrgId orgId, UserId id)
                 return tl::unexpected(gone.error());
         }
         transaction.publish(u"permission"_s, u"user %1"_s.arg(id.value));
-        return {};
+        return m_names.noteChange();
     });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/people/namesstore.h"
 #include "features/serviceaccounts/serviceaccount.h"
 #include "platform/storage/database.h"
 
@@ -9,7 +10,7 @@ namespace mdash {
 class ServiceAccountsStore
 {
 public:
-    explicit ServiceAccountsStore(Database &database) : m_database(database) {}
+    explicit ServiceAccountsStore(Database &database, KeptNameIndexes *kept = nullptr) : m_database(database), m_names(database, kept) {}
 
     [[nodiscard]] Result<std::optional<ServiceAccount>> find(OrgId orgId, UserId id);
 
@@ -23,8 +24,9 @@ public:
         UserId givenTo{}; // only those that the user or a team of his was given; unset: all
     };
     /// In order of name.
-    [[nodiscard]] Result<std::vector<ServiceAccount>> list(OrgId orgId, const Filter &filter);
-    [[nodiscard]] Result<qint64> count(OrgId orgId, const Filter &filter);
+    [[nodiscard]] Result<ListPage<ServiceAccount>> list(OrgId orgId, const Filter &filter);
+    /// What a path names by number or by uid. Fails with InvalidInput "id is invalid" if it is neither.
+    [[nodiscard]] Result<UserId> idOf(OrgId orgId, const QString &idOrUid);
     /// Names of the teams it belongs to.
     [[nodiscard]] Result<QStringList> teamsOf(OrgId orgId, UserId id);
 
@@ -36,6 +38,7 @@ public:
 
 private:
     Database &m_database;
+    NamesStore m_names;
 };
 
 } // namespace mdash

@@ -18,8 +18,8 @@ void ServiceAccountTokensRoutes::declare(Router &router)
 
 Result<UserId> ServiceAccountTokensRoutes::accountOf(const Request &request, const Principal &caller, const QString &action)
 {
-    return request.idParam("id")
-        .and_then([&](qint64 id) { return m_accounts.find(caller, UserId{id}, action); })
+    return m_accounts.idOf(caller.orgId, request.param("id"))
+        .and_then([&](UserId id) { return m_accounts.find(caller, id, action); })
         .map([](const ServiceAccount &account) { return account.id; });
 }
 

@@ -23,6 +23,7 @@ struct TeamMember
     UserId userId;
     QString login{}, email{}, name{};
     TeamPermission permission = TeamPermission::Member;
+    QString userUid{}, teamUid{};
 };
 
 } // namespace mdash

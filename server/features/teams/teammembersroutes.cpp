@@ -1,8 +1,8 @@
 #include "features/teams/teammembersroutes.h"
 
 #include "api/bodyreader.h"
+#include "features/people/listrequest.h"
 #include "features/teams/teamsjson.h"
-#include "features/teams/teamsroutes.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -21,14 +21,18 @@ void TeamMembersRoutes::declare(Router &router)
 
 Result<Response> TeamMembersRoutes::list(const Request &request, const Principal &caller)
 {
-    return teamOf(request).and_then([&](TeamId id) { return m_teams.members(caller, id); }).map([&](const std::vector<TeamMember> &found) {
-        return Response::json(teamMembersJson(caller.orgId, found));
-    });
+    return m_teams.idOf(caller.orgId, request.param("id"))
+        .and_then([&](TeamId id) { return m_teams.members(caller, id, listFilterOf(request)); })
+        .map([&](const ListPage<TeamMember> &found) {
+            Response response = Response::json(teamMembersJson(caller.orgId, found.rows));
+            response.header("X-Total-Count", std::to_string(found.total));
+            return response;
+        });
 }
 
 Result<Response> TeamMembersRoutes::add(const Request &request, const Principal &caller)
 {
-    const auto id = teamOf(request);
+    const auto id = m_teams.idOf(caller.orgId, request.param("id"));
     const auto document = request.json();
     if (!id || !document)
         return tl::unexpected(!id ? id.error() : document.error());
@@ -41,7 +45,7 @@ Result<Response> TeamMembersRoutes::add(const Request &request, const Principal 
 
 Result<Response> TeamMembersRoutes::replace(const Request &request, const Principal &caller)
 {
-    const auto id = teamOf(request);
+    const auto id = m_teams.idOf(caller.orgId, request.param("id"));
     const auto document = request.json();
     if (!id || !document)
         return tl::unexpected(!id ? id.error() : document.error());
@@ -54,7 +58,7 @@ Result<Response> TeamMembersRoutes::replace(const Request &request, const Princi
 
 Result<Response> TeamMembersRoutes::setPermission(const Request &request, const Principal &caller)
 {
-    const auto id = teamOf(request);
+    const auto id = m_teams.idOf(caller.orgId, request.param("id"));
     const auto userId = request.idParam("userId");
     const auto document = request.json();
     if (!id || !userId || !document)
@@ -72,7 +76,7 @@ Result<Response> TeamMembersRoutes::setPermission(const Request &request, const 
 
 Result<Response> TeamMembersRoutes::remove(const Request &request, const Principal &caller)
 {
-    const auto id = teamOf(request);
+    const auto id = m_teams.idOf(caller.orgId, request.param("id"));
     const auto userId = request.idParam("userId");
     if (!id || !userId)
         return tl::unexpected(!id ? id.error() : userId.error());

@@ -10,7 +10,8 @@ struct TeamsWorker
 {
     using Needs = Uses<PeopleWorker>;
     TeamsWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database), service(store, needs.get<PeopleWorker>().users), routes(service), membersRoutes(service)
+        : store(worker.database, &needs.get<PeopleWorker>().indexes), service(store, needs.get<PeopleWorker>().users), routes(service),
+          membersRoutes(service)
     {}
     void declare(Router &router)
     {

@@ -37,6 +37,7 @@ std::string teamMembersJson(OrgId orgId, const std::vector<TeamMember> &members)
         json.beginArray();
         for (const TeamMember &member : members) {
             json.beginObject().member("orgId", orgId.value).member("teamId", member.teamId.value);
+            json.member("teamUID", member.teamUid).member("userUID", member.userUid);
             json.member("userId", member.userId.value).member("auth_module", "").member("email", member.email);
             json.member("name", member.name).member("login", member.login).member("avatarUrl", avatarPath(member.email, member.login));
             json.key("labels").beginArray().endArray().member("permission", static_cast<int>(member.permission)).endObject();

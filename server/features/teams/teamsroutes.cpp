@@ -6,11 +6,6 @@
 
 namespace mdash {
 
-Result<TeamId> teamOf(const Request &request)
-{
-    return request.idParam("id").map([](qint64 id) { return TeamId{id}; });
-}
-
 void TeamsRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/teams/search", Access::to("teams:read"), 1_KiB, handler(this, &TeamsRoutes::search)});
@@ -28,9 +23,9 @@ Result<Response> TeamsRoutes::search(const Request &request, const Principal &ca
     TeamsStore::Filter filter{request.query("query").value_or(QString()), request.query("name").value_or(QString())};
     filter.offset = paging.offset();
     filter.limit = paging.perPage;
-    return m_teams.list(caller, filter).map([&](const TeamsService::Page &found) {
+    return m_teams.list(caller, filter).map([&](const ListPage<Team> &found) {
         return Response::json(jsonBody([&](JsonWriter &json) {
-            json.beginObject().member("totalCount", found.total).rawMember("teams", teamsJson(found.teams));
+            json.beginObject().member("totalCount", found.total).rawMember("teams", teamsJson(found.rows));
             json.member("page", paging.page).member("perPage", paging.perPage).endObject();
         }));
     });
@@ -59,7 +54,7 @@ Result<Response> TeamsRoutes::get(const Request &request, const Principal &calle
 
 Result<Response> TeamsRoutes::update(const Request &request, const Principal &caller)
 {
-    const auto id = teamOf(request);
+    const auto id = m_teams.idOf(caller.orgId, request.param("id"));
     const auto document = request.json();
     if (!id || !document)
         return tl::unexpected(!id ? id.error() : document.error());
@@ -72,7 +67,7 @@ Result<Response> TeamsRoutes::update(const Request &request, const Principal &ca
 
 Result<Response> TeamsRoutes::remove(const Request &request, const Principal &caller)
 {
-    return teamOf(request).and_then([&](TeamId id) { return m_teams.remove(caller, id); }).map([] {
+    return m_teams.idOf(caller.orgId, request.param("id")).and_then([&](TeamId id) { return m_teams.remove(caller, id); }).map([] {
         return Response::message("Team deleted");
     });
 }

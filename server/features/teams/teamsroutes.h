@@ -24,7 +24,4 @@ private:
     TeamsService &m_teams;
 };
 
-/// The path parameter `id` as a team.
-[[nodiscard]] Result<TeamId> teamOf(const Request &request);
-
 } // namespace mdash

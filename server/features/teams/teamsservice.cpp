@@ -67,35 +67,38 @@ Result<void> TeamsService::requireAdministrator(const Principal &caller, TeamId 
     });
 }
 
-Result<Team> TeamsService::find(const Principal &caller, const QString &idOrUid)
+Result<TeamId> TeamsService::idOf(OrgId orgId, const QString &idOrUid)
 {
     bool isNumber = false;
-    const TeamId id{idOrUid.toLongLong(&isNumber)};
-    auto team = isNumber ? m_teams.find(caller.orgId, id) : m_teams.findByUid(caller.orgId, idOrUid);
-    if (!team)
-        return tl::unexpected(team.error());
-    if (!*team && !isNumber)
-        return fail(ErrorCode::InvalidInput, u"id is invalid"_s);
-    if (!*team)
-        return fail(ErrorCode::NotFound, teamNotFound());
-    return requireMember(caller, (*team)->id).map([&] { return **team; });
+    if (const TeamId id{idOrUid.toLongLong(&isNumber)}; isNumber)
+        return id;
+    return m_teams.findByUid(orgId, idOrUid).and_then([](const std::optional<Team> &team) -> Result<TeamId> {
+        if (!team)
+            return fail(ErrorCode::InvalidInput, u"id is invalid"_s);
+        return team->id;
+    });
 }
 
-Result<TeamsService::Page> TeamsService::list(const Principal &caller, TeamsStore::Filter filter)
+Result<Team> TeamsService::find(const Principal &caller, const QString &idOrUid)
+{
+    return idOf(caller.orgId, idOrUid)
+        .and_then([&](TeamId id) { return existing(caller.orgId, id, teamNotFound()); })
+        .and_then([&](const Team &team) { return requireMember(caller, team.id).map([&] { return team; }); });
+}
+
+Result<ListPage<Team>> TeamsService::list(const Principal &caller, TeamsStore::Filter filter)
 {
     if (caller.role != OrgRole::Admin)
         filter.memberOnly = caller.userId;
-    const auto total = m_teams.count(caller.orgId, filter);
-    if (!total)
-        return tl::unexpected(total.error());
-    return m_teams.list(caller.orgId, filter).map([&](std::vector<Team> teams) { return Page{std::move(teams), *total}; });
+    return m_teams.list(caller.orgId, filter);
 }
 
 Result<std::vector<Team>> TeamsService::teamsOf(OrgId orgId, UserId userId)
 {
     TeamsStore::Filter filter;
     filter.memberOnly = userId;
-    return m_teams.list(orgId, filter);
+    filter.limit = ListFilter().limit;
+    return m_teams.list(orgId, filter).map([](ListPage<Team> found) { return std::move(found.rows); });
 }
 
 Result<Team> TeamsService::create(const Principal &caller, const QString &name, const QString &email)
@@ -129,11 +132,11 @@ Result<void> TeamsService::remove(const Principal &caller, TeamId id)
     return m_teams.remove(caller.orgId, id).map([](bool) {});
 }
 
-Result<std::vector<TeamMember>> TeamsService::members(const Principal &caller, TeamId id)
+Result<ListPage<TeamMember>> TeamsService::members(const Principal &caller, TeamId id, const ListFilter &filter)
 {
     if (const auto team = existing(caller.orgId, id, teamNotFound()); !team)
         return tl::unexpected(team.error());
-    return requireMember(caller, id).and_then([&] { return m_teams.members(caller.orgId, id); });
+    return requireMember(caller, id).and_then([&] { return m_teams.members(caller.orgId, id, filter); });
 }
 
 Result<void> TeamsService::addMember(const Principal &caller, TeamId id, UserId userId)

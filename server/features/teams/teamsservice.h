@@ -16,13 +16,10 @@ public:
 
     /// By id, or by uid where @p idOrUid is no number. Fails with NotFound "Team not found", with Forbidden for strangers.
     [[nodiscard]] Result<Team> find(const Principal &caller, const QString &idOrUid);
-    struct Page
-    {
-        std::vector<Team> teams;
-        qint64 total = 0;
-    };
+    /// What a path names by number or by uid. Fails with InvalidInput "id is invalid" if it is neither.
+    [[nodiscard]] Result<TeamId> idOf(OrgId orgId, const QString &idOrUid);
     /// Those that the caller may see.
-    [[nodiscard]] Result<Page> list(const Principal &caller, TeamsStore::Filter filter);
+    [[nodiscard]] Result<ListPage<Team>> list(const Principal &caller, TeamsStore::Filter filter);
     [[nodiscard]] Result<std::vector<Team>> teamsOf(OrgId orgId, UserId userId);
 
     /// Fails with Conflict "Team name taken".
@@ -30,7 +27,7 @@ public:
     Result<void> update(const Principal &caller, TeamId id, const QString &name, const QString &email);
     Result<void> remove(const Principal &caller, TeamId id);
 
-    [[nodiscard]] Result<std::vector<TeamMember>> members(const Principal &caller, TeamId id);
+    [[nodiscard]] Result<ListPage<TeamMember>> members(const Principal &caller, TeamId id, const ListFilter &filter = {});
     Result<void> addMember(const Principal &caller, TeamId id, UserId userId);
     Result<void> setPermission(const Principal &caller, TeamId id, UserId userId, TeamPermission permission);
     Result<void> removeMember(const Principal &caller, TeamId id, UserId userId);

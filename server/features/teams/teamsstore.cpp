@@ -1,7 +1,6 @@
 #include "features/teams/teamsstore.h"
 
 #include "platform/crypto/random.h"
-#include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -21,24 +20,24 @@ TeamPermission permissionAt(const Row &row, int column)
     return row.integer(column) >= static_cast<int>(TeamPermission::Administrator) ? TeamPermission::Administrator : TeamPermission::Member;
 }
 
-/// Conditions of a filter after `FROM team t`; appends their values.
-QString matchingTeams(const Dialect &dialect, OrgId orgId, const TeamsStore::Filter &filter, SqlValues &values)
+NamedList namedTeams(OrgId orgId, const TeamsStore::Filter &filter)
 {
-    QString sql = u" WHERE t.org_id = ?"_s;
-    values.emplace_back(orgId);
-    if (!filter.query.isEmpty()) {
-        sql += u" AND "_s + dialect.containsIgnoringCase(u"t.name"_s);
-        values.emplace_back(Dialect::likePattern(filter.query));
+    NamedList list{
+        .key = {}, .namesSql = u"SELECT t.id, t.name FROM team t"_s, .namesValues = {orgId}, .rowsSql = teamColumns + u" WHERE t.id"_s};
+    if (filter.memberOnly.isSet()) {
+        list.namesSql += u" JOIN team_member m ON m.team_id = t.id WHERE m.org_id = ? AND m.user_id = ?"_s;
+        list.namesValues.emplace_back(filter.memberOnly);
+    } else {
+        list.namesSql += u" WHERE t.org_id = ?"_s;
     }
     if (!filter.name.isEmpty()) {
-        sql += u" AND t.name = ?"_s;
-        values.emplace_back(filter.name);
+        list.namesSql += u" AND t.name = ?"_s;
+        list.namesValues.emplace_back(filter.name);
+    } else if (!filter.memberOnly.isSet()) {
+        list.key = u"teams %1"_s.arg(orgId.value);
     }
-    if (filter.memberOnly.isSet()) {
-        sql += u" AND EXISTS (SELECT 1 FROM team_member m WHERE m.team_id = t.id AND m.user_id = ?)"_s;
-        values.emplace_back(filter.memberOnly);
-    }
-    return sql;
+    list.namesSql += u" ORDER BY t.name"_s;
+    return list;
 }
 
 /// Tells the nodes in which team something has changed.
@@ -56,21 +55,9 @@ Result<std::optional<Team>> TeamsStore::findByUid(OrgId orgId, const QString &ui
     return m_database.selectOne(teamColumns + u" WHERE t.org_id = ? AND t.uid = ?"_s, {orgId, uid}, readTeam);
 }
 
-Result<std::vector<Team>> TeamsStore::list(OrgId orgId, const Filter &filter)
+Result<ListPage<Team>> TeamsStore::list(OrgId orgId, const Filter &filter)
 {
-    SqlValues values;
-    const QString where = matchingTeams(m_database.dialect(), orgId, filter, values);
-    values.emplace_back(filter.limit);
-    values.emplace_back(filter.offset);
-    return m_database.select(teamColumns + where + u" ORDER BY t.name LIMIT ? OFFSET ?"_s, values, readTeam);
-}
-
-Result<qint64> TeamsStore::count(OrgId orgId, const Filter &filter)
-{
-    SqlValues values;
-    const QString where = matchingTeams(m_database.dialect(), orgId, filter, values);
-    return m_database.selectOne(u"SELECT COUNT(*) FROM team t"_s + where, values, [](const Row &row) { return row.integer(0); })
-        .map([](const std::optional<qint64> &count) { return count.value_or(0); });
+    return m_names.page<Team>(namedTeams(orgId, filter), {filter.query, filter.offset, filter.limit}, readTeam);
 }
 
 Result<Team> TeamsStore::insert(OrgId orgId, const QString &name, const QString &email, UserId administrator)
@@ -83,17 +70,19 @@ Result<Team> TeamsStore::insert(OrgId orgId, const QString &name, const QString 
         if (!id)
             return tl::unexpected(id.error());
         team.id = TeamId{*id};
-        if (!administrator.isSet())
-            return team;
-        return insertMember(orgId, team.id, administrator, TeamPermission::Administrator).map([&] { return team; });
+        const auto joined =
+            administrator.isSet() ? insertMember(orgId, team.id, administrator, TeamPermission::Administrator) : Result<void>();
+        return joined.and_then([this] { return m_names.noteChange(); }).map([&] { return team; });
     });
 }
 
 Result<bool> TeamsStore::update(OrgId orgId, TeamId id, const QString &name, const QString &email)
 {
-    return m_database
-        .execute(u"UPDATE team SET name = ?, email = ?, updated_at = DBNOW WHERE org_id = ? AND id = ?"_s, {name, email, orgId, id})
-        .map(anyRow);
+    return m_database.transact([&](Transaction &) {
+        return m_database
+            .execute(u"UPDATE team SET name = ?, email = ?, updated_at = DBNOW WHERE org_id = ? AND id = ?"_s, {name, email, orgId, id})
+            .and_then([this](qint64 rows) { return m_names.noteChange().map([rows] { return rows > 0; }); });
+    });
 }
 
 Result<bool> TeamsStore::remove(OrgId orgId, TeamId id)
@@ -110,18 +99,23 @@ Result<bool> TeamsStore::remove(OrgId orgId, TeamId id)
                 return tl::unexpected(done.error());
         }
         transaction.publish(teamTopic, QString::number(id.value));
-        return true;
+        return m_names.noteChange().map([] { return true; });
     });
 }
 
-Result<std::vector<TeamMember>> TeamsStore::members(OrgId orgId, TeamId id)
+Result<ListPage<TeamMember>> TeamsStore::members(OrgId orgId, TeamId id, const ListFilter &filter)
 {
-    return m_database.select(
-        u"SELECT u.id, u.login, u.email, u.name, m.permission FROM team_member m JOIN user_account u ON u.id = m.user_id"
-        " WHERE m.org_id = ? AND m.team_id = ? ORDER BY u.login"_s,
-        {orgId, id}, [&](const Row &row) {
-            return TeamMember{id, row.id<UserId>(0), row.text(1), row.text(2), row.text(3), permissionAt(row, 4)};
-        });
+    const QString from = u" FROM team_member m JOIN user_account u ON u.id = m.user_id JOIN team t ON t.id = m.team_id"
+                         " WHERE t.org_id = ? AND m.team_id = ?"_s;
+    const NamedList people{.key = u"team %1 %2"_s.arg(orgId.value).arg(id.value),
+                           .namesSql = u"SELECT u.id, u.login, u.email, u.name%1 ORDER BY u.login"_s.arg(from),
+                           .namesValues = {orgId, id},
+                           .nameColumns = 3,
+                           .rowsSql = u"SELECT u.id, u.login, u.email, u.name, m.permission, u.uid, t.uid%1 AND m.user_id"_s.arg(from),
+                           .rowsValues = {orgId, id}};
+    return m_names.page<TeamMember>(people, filter, [&](const Row &row) {
+        return TeamMember{id, row.id<UserId>(0), row.text(1), row.text(2), row.text(3), permissionAt(row, 4), row.text(5), row.text(6)};
+    });
 }
 
 Result<std::optional<TeamPermission>> TeamsStore::permissionOf(OrgId orgId, TeamId id, UserId userId)
@@ -140,7 +134,7 @@ Result<void> TeamsStore::addMember(OrgId orgId, TeamId id, UserId userId, TeamPe
 {
     return m_database.transact([&](Transaction &transaction) {
         transaction.publish(teamTopic, QString::number(id.value));
-        return insertMember(orgId, id, userId, permission);
+        return insertMember(orgId, id, userId, permission).and_then([this] { return m_names.noteChange(); });
     });
 }
 
@@ -177,7 +171,7 @@ Result<bool> TeamsStore::removeMember(OrgId orgId, TeamId id, UserId userId)
 {
     return m_database.transact([&](Transaction &transaction) {
         transaction.publish(teamTopic, QString::number(id.value));
-        return deleteMember(orgId, id, userId);
+        return deleteMember(orgId, id, userId).and_then([this](bool found) { return m_names.noteChange().map([found] { return found; }); });
     });
 }
 
@@ -194,7 +188,7 @@ Result<void> TeamsStore::changeMembers(OrgId orgId, TeamId id, const MemberChang
             if (auto added = insertMember(orgId, id, userId, *permission); !added)
                 return added;
         }
-        return {};
+        return m_names.noteChange();
     });
 }
 
@@ -209,7 +203,7 @@ Result<void> TeamsStore::replaceMembers(OrgId orgId, TeamId id, const std::vecto
             if (auto added = insertMember(orgId, id, userId, permission); !added)
                 return added;
         }
-        return {};
+        return m_names.noteChange();
     });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/people/namesstore.h"
 #include "features/teams/team.h"
 #include "platform/storage/database.h"
 
@@ -9,7 +10,7 @@ namespace mdash {
 class TeamsStore
 {
 public:
-    explicit TeamsStore(Database &database) : m_database(database) {}
+    explicit TeamsStore(Database &database, KeptNameIndexes *kept = nullptr) : m_database(database), m_names(database, kept) {}
 
     [[nodiscard]] Result<std::optional<Team>> find(OrgId orgId, TeamId id);
     [[nodiscard]] Result<std::optional<Team>> findByUid(OrgId orgId, const QString &uid);
@@ -23,8 +24,7 @@ public:
         qint64 limit = 1'000;
     };
     /// In order of name.
-    [[nodiscard]] Result<std::vector<Team>> list(OrgId orgId, const Filter &filter);
-    [[nodiscard]] Result<qint64> count(OrgId orgId, const Filter &filter);
+    [[nodiscard]] Result<ListPage<Team>> list(OrgId orgId, const Filter &filter);
 
     /// @p administrator becomes a member, if set. Fails with Conflict if the name is taken.
     Result<Team> insert(OrgId orgId, const QString &name, const QString &email, UserId administrator);
@@ -32,7 +32,7 @@ public:
     Result<bool> update(OrgId orgId, TeamId id, const QString &name, const QString &email);
     Result<bool> remove(OrgId orgId, TeamId id);
 
-    [[nodiscard]] Result<std::vector<TeamMember>> members(OrgId orgId, TeamId id);
+    [[nodiscard]] Result<ListPage<TeamMember>> members(OrgId orgId, TeamId id, const ListFilter &filter);
     [[nodiscard]] Result<std::optional<TeamPermission>> permissionOf(OrgId orgId, TeamId id, UserId userId);
     [[nodiscard]] Result<bool> isInOrganisation(OrgId orgId, UserId userId);
     /// Fails with Conflict if the user is a member already.
@@ -50,6 +50,7 @@ private:
     Result<bool> updateMember(OrgId orgId, TeamId id, UserId userId, TeamPermission permission);
     Result<bool> deleteMember(OrgId orgId, TeamId id, UserId userId);
     Database &m_database;
+    NamesStore m_names;
 };
 
 } // namespace mdash

@@ -54,7 +54,7 @@ Reply AdminUsersRoutes::create(const Request &request, const Principal &)
 
 Reply AdminUsersRoutes::setPassword(const Request &request, const Principal &caller)
 {
-    const auto id = request.idParam("id");
+    const auto id = m_users.idOf(request.param("id"));
     const auto document = request.json();
     if (!id || !document)
         return refused(!id ? id.error() : document.error());
@@ -64,8 +64,8 @@ Reply AdminUsersRoutes::setPassword(const Request &request, const Principal &cal
         return refused(readable.error());
     if (const auto good = UsersService::checkPassword(password, u"New password too short"_s); !good)
         return refused(good.error());
-    const SessionId kept = caller.userId.value == *id ? caller.sessionId : SessionId{};
-    return continueOn(m_worker, m_hasher.hash(password), [this, id = UserId{*id}, kept](const Result<QString> &hash) -> Result<Response> {
+    const SessionId kept = caller.userId == *id ? caller.sessionId : SessionId{};
+    return continueOn(m_worker, m_hasher.hash(password), [this, id = *id, kept](const Result<QString> &hash) -> Result<Response> {
         return hash.and_then([&](const QString &phc) { return m_users.setPassword(id, phc, kept); }).map([] {
             return Response::message("User password updated");
         });
@@ -74,7 +74,7 @@ Reply AdminUsersRoutes::setPassword(const Request &request, const Principal &cal
 
 Result<Response> AdminUsersRoutes::setAdmin(const Request &request, const Principal &)
 {
-    const auto id = request.idParam("id");
+    const auto id = m_users.idOf(request.param("id"));
     const auto document = request.json();
     if (!id || !document)
         return tl::unexpected(!id ? id.error() : document.error());
@@ -82,26 +82,26 @@ Result<Response> AdminUsersRoutes::setAdmin(const Request &request, const Princi
     const bool isAdmin = body.boolean("isGrafanaAdmin");
     if (const auto readable = body.done(); !readable)
         return tl::unexpected(readable.error());
-    return m_users.setAdmin(UserId{*id}, isAdmin).map([] { return Response::message("User permissions updated"); });
+    return m_users.setAdmin(*id, isAdmin).map([] { return Response::message("User permissions updated"); });
 }
 
 Result<Response> AdminUsersRoutes::disable(const Request &request, const Principal &)
 {
-    return request.idParam("id").and_then([this](qint64 id) { return m_users.setDisabled(UserId{id}, true); }).map([] {
+    return m_users.idOf(request.param("id")).and_then([this](UserId id) { return m_users.setDisabled(id, true); }).map([] {
         return Response::message("User disabled");
     });
 }
 
 Result<Response> AdminUsersRoutes::enable(const Request &request, const Principal &)
 {
-    return request.idParam("id").and_then([this](qint64 id) { return m_users.setDisabled(UserId{id}, false); }).map([] {
+    return m_users.idOf(request.param("id")).and_then([this](UserId id) { return m_users.setDisabled(id, false); }).map([] {
         return Response::message("User enabled");
     });
 }
 
 Result<Response> AdminUsersRoutes::remove(const Request &request, const Principal &)
 {
-    return request.idParam("id").and_then([this](qint64 id) { return m_users.remove(UserId{id}); }).map([] {
+    return m_users.idOf(request.param("id")).and_then([this](UserId id) { return m_users.remove(id); }).map([] {
         return Response::message("User deleted");
     });
 }

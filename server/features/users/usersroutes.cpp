@@ -2,6 +2,7 @@
 
 #include "api/bodyreader.h"
 #include "features/organisations/organisationsjson.h"
+#include "features/people/listrequest.h"
 #include "features/users/usersjson.h"
 
 namespace mdash {
@@ -32,20 +33,16 @@ Result<UserProfile> profileOf(const Request &request)
 
 Result<Response> UsersRoutes::list(const Request &request, const Principal &)
 {
-    const Paging paging = Paging::of(request);
-    return m_users.list({request.query("query").value_or(QString()), paging.offset(), paging.perPage})
-        .map([this](const std::vector<User> &found) { return Response::json(userHitsJson(found, m_clock.now())); });
+    return m_users.list(listFilterOf(request, Paging::of(request))).map([this](const ListPage<User> &found) {
+        return Response::json(userHitsJson(found.rows, m_clock.now()));
+    });
 }
 
 Result<Response> UsersRoutes::search(const Request &request, const Principal &)
 {
     const Paging paging = Paging::of(request);
-    const QString query = request.query("query").value_or(QString());
-    const auto total = m_users.count(query);
-    if (!total)
-        return tl::unexpected(total.error());
-    return m_users.list({query, paging.offset(), paging.perPage}).map([&](const std::vector<User> &found) {
-        return Response::json(userPageJson(found, *total, paging, m_clock.now()));
+    return m_users.list(listFilterOf(request, paging)).map([&](const ListPage<User> &found) {
+        return Response::json(userPageJson(found.rows, found.total, paging, m_clock.now()));
     });
 }
 
@@ -58,34 +55,34 @@ Result<Response> UsersRoutes::lookup(const Request &request, const Principal &)
 
 Result<Response> UsersRoutes::get(const Request &request, const Principal &)
 {
-    return request.idParam("id")
-        .and_then([this](qint64 id) { return m_users.find(UserId{id}); })
-        .map([](const User &user) { return Response::json(profileJson(user)); });
+    return m_users.idOf(request.param("id")).and_then([this](UserId id) { return m_users.find(id); }).map([](const User &user) {
+        return Response::json(profileJson(user));
+    });
 }
 
 Result<Response> UsersRoutes::update(const Request &request, const Principal &)
 {
-    const auto id = request.idParam("id");
+    const auto id = m_users.idOf(request.param("id"));
     const auto profile = profileOf(request);
     if (!id || !profile)
         return tl::unexpected(!id ? id.error() : profile.error());
-    return m_users.setProfile(UserId{*id}, *profile).map([] { return Response::message("User updated"); });
+    return m_users.setProfile(*id, *profile).map([] { return Response::message("User updated"); });
 }
 
 Result<Response> UsersRoutes::organisations(const Request &request, const Principal &)
 {
-    return request.idParam("id")
-        .and_then([this](qint64 id) { return m_organisations.membershipsOf(UserId{id}); })
+    return m_users.idOf(request.param("id"))
+        .and_then([this](UserId id) { return m_organisations.membershipsOf(id); })
         .map([](const std::vector<Membership> &found) { return Response::json(membershipsJson(found)); });
 }
 
 Result<Response> UsersRoutes::setActiveOrg(const Request &request, const Principal &)
 {
-    const auto id = request.idParam("id");
+    const auto id = m_users.idOf(request.param("id"));
     const auto orgId = request.idParam("orgId");
     if (!id || !orgId)
         return tl::unexpected(!id ? id.error() : orgId.error());
-    return m_users.setActiveOrg(UserId{*id}, OrgId{*orgId}).map([] { return Response::message("Active organization changed"); });
+    return m_users.setActiveOrg(*id, OrgId{*orgId}).map([] { return Response::message("Active organization changed"); });
 }
 
 } // namespace mdash

@@ -25,8 +25,8 @@ public:
     /// Fails with NotFound "user not found".
     [[nodiscard]] Result<User> find(UserId id);
     [[nodiscard]] Result<User> findByIdentifier(const QString &loginOrEmail);
-    [[nodiscard]] Result<std::vector<User>> list(const UsersStore::Filter &filter) { return m_users.list(filter); }
-    [[nodiscard]] Result<qint64> count(const QString &query) { return m_users.count(query); }
+    [[nodiscard]] Result<ListPage<User>> list(const ListFilter &filter) { return m_users.list(filter); }
+    [[nodiscard]] Result<UserId> idOf(const QString &idOrUid) { return m_users.idOf(idOrUid); }
 
     /// The profile as it would be stored: trimmed, with the e-mail address as login if there is none. Fails with
     /// InvalidInput if it names neither, or a field is too long.

@@ -124,7 +124,7 @@ private Q_SLOTS:
         QVERIFY(accounts.find(admin, made.id, {})->isDisabled);
         QCOMPARE(accounts.change(fixture.caller(UserId{}, OrgRole::Editor), made.id, {{}, OrgRole::Admin, {}}).error().code, ErrorCode::Forbidden);
         QCOMPARE(accounts.list(admin, {u"REN"_s})->total, 1);
-        QCOMPARE(UsersStore(database).count({}).value(), 0); // no person
+        QCOMPARE(UsersStore(database).list({})->total, 0); // no person
         QVERIFY(accounts.remove(admin, made.id));
         QCOMPARE(accounts.remove(admin, made.id).error().code, ErrorCode::NotFound);
     }

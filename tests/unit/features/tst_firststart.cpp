@@ -64,7 +64,7 @@ private Q_SLOTS:
         start.prepare();
         QVERIFY(start.run(database));
         QVERIFY(*OrganisationsStore(database).hasAny());
-        QCOMPARE(*UsersStore(database).count({}), 0);
+        QCOMPARE(UsersStore(database).list({})->total, 0);
     }
 
 private:

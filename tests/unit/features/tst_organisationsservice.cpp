@@ -36,7 +36,7 @@ private Q_SLOTS:
         const UserId ada = fixture.addUser(u"ada"_s);
         const auto id = organisations.service.create(fixture.caller(ada, OrgRole::Viewer), u"R & D a/b"_s);
         QVERIFY(id);
-        const auto members = *organisations.service.members(*id, {});
+        const auto members = organisations.service.members(*id, {}).value().rows;
         QCOMPARE(members.size(), 1u);
         QCOMPARE(members[0].userId, ada);
         QCOMPARE(members[0].role, OrgRole::Admin);

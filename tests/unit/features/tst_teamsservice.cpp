@@ -21,7 +21,7 @@ private Q_SLOTS:
         TeamsService teams(store, users);
         const Principal admin = fixture.caller(fixture.addUser(u"ada"_s, OrgRole::Admin), OrgRole::Admin);
         const Team crew = *teams.create(admin, u"crew"_s, u"crew@example.org"_s);
-        const auto members = *teams.members(admin, crew.id);
+        const auto members = teams.members(admin, crew.id).value().rows;
         QCOMPARE(members.size(), 1u);
         QCOMPARE(members[0].permission, TeamPermission::Administrator);
         QCOMPARE(teams.find(admin, QString::number(crew.id.value))->memberCount, 1);
@@ -70,9 +70,9 @@ private Q_SLOTS:
         QVERIFY(teams.removeMember(admin, crew, bob));
         QCOMPARE(teams.removeMember(admin, crew, bob).error().code, ErrorCode::NotFound);
         QVERIFY(teams.replaceMembers(admin, crew, {u"bob@example.org"_s}, {u"admin"_s}));
-        QCOMPARE(teams.members(admin, crew)->size(), 2u);
+        QCOMPARE(teams.members(admin, crew)->rows.size(), 2u);
         QCOMPARE(teams.replaceMembers(admin, crew, {u"outsider"_s}, {}).error().code, ErrorCode::InvalidInput);
-        QCOMPARE(teams.members(admin, crew)->size(), 2u);
+        QCOMPARE(teams.members(admin, crew)->rows.size(), 2u);
     }
 
     void otherOrganisations_doNotSeeTheTeam()

@@ -54,7 +54,7 @@ private Q_SLOTS:
         fixture.addUser(u"ada"_s);
         const auto refused = users.insert({{login, email, {}, {}}, u"-"_s, fixture.orgId});
         QCOMPARE(refused.error().code, ErrorCode::Conflict);
-        QCOMPARE(*users.count({}), 1);
+        QCOMPARE(users.list({})->total, 1);
         QCOMPARE(fixture.number(u"SELECT COUNT(*) FROM org_user"_s), 1);
     }
 
@@ -80,12 +80,12 @@ private Q_SLOTS:
         UsersStore users(database);
         for (const QString &login : {u"ada"_s, u"bob"_s, u"100%_sure"_s})
             fixture.addUser(login);
-        QCOMPARE(users.list({})->size(), 3u);
-        QCOMPARE(users.list({u"DA"_s})->size(), 1u);
-        QCOMPARE(users.list({u"%_"_s})->size(), 1u);
-        QCOMPARE(*users.count(u"%"_s), 1);
-        QCOMPARE(users.list({{}, 1, 1})->size(), 1u);
-        QVERIFY(users.list({{}, 50, 10})->empty());
+        QCOMPARE(users.list({})->rows.size(), 3u);
+        QCOMPARE(users.list({u"DA"_s})->rows.size(), 1u);
+        QCOMPARE(users.list({u"%_"_s})->rows.size(), 1u);
+        QCOMPARE(users.list({u"%"_s})->total, 1);
+        QCOMPARE(users.list({{}, 1, 1})->rows.size(), 1u);
+        QVERIFY(users.list({{}, 50, 10})->rows.empty());
     }
 
     void setPassword_endsOtherSessions()

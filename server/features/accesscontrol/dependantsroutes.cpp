@@ -1,0 +1,66 @@
+#include "features/accesscontrol/dependantsroutes.h"
+
+#include "api/administration.h"
+#include "api/describedjson.h"
+#include "features/dashboards/dashboardsservice.h"
+#include "features/organisations/organisationsroutes.h"
+#include "features/teams/teamsservice.h"
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Others than administrators learn how many there are, since they may not see all of them.
+Result<Response> dependantsShownTo(const Principal &caller, Result<DependantsReport> report)
+{
+    if (!report)
+        return tl::unexpected(report.error());
+    if (caller.role != OrgRole::Admin && !caller.isServerAdmin) {
+        for (Dependants &each : report->uses)
+            each.titles.clear();
+    }
+    return Response::json(jsonOf(*report));
+}
+
+} // namespace
+
+void DependantsRoutes::declare(Router &router)
+{
+    router.add({Method::Get, "/api/orgs/:orgId/usage", Access::serverAdmin(), 0, handler(this, &DependantsRoutes::ofOrganisation)});
+    router.add(
+        {Method::Get, "/api/orgs/:orgId/users/:userId/usage", Access::to("org.users:read"), 0, handler(this, &DependantsRoutes::ofMember)});
+    router.add({Method::Get, "/api/teams/:id/usage", Access::to("teams:read"), 0, handler(this, &DependantsRoutes::ofTeam)});
+    router.add(
+        {Method::Get, "/api/dashboards/uid/:uid/usage", Access::to("dashboards:delete"), 0, handler(this, &DependantsRoutes::ofDashboard)});
+}
+
+Result<Response> DependantsRoutes::ofOrganisation(const Request &request, const Principal &caller)
+{
+    return organisationOf(request, caller).and_then([&](OrgId id) { return dependantsShownTo(caller, m_store.ofOrganisation(id)); });
+}
+
+Result<Response> DependantsRoutes::ofMember(const Request &request, const Principal &caller)
+{
+    const auto orgId = organisationOf(request, caller);
+    const auto userId = request.idParam("userId");
+    if (!orgId || !userId)
+        return tl::unexpected(!orgId ? orgId.error() : userId.error());
+    return dependantsShownTo(caller, m_store.ofMember(*orgId, UserId{*userId}));
+}
+
+Result<Response> DependantsRoutes::ofTeam(const Request &request, const Principal &caller)
+{
+    return m_teams.find(caller, request.param("id")).and_then([&](const Team &team) {
+        return dependantsShownTo(caller, m_store.ofTeam(caller.orgId, team.id));
+    });
+}
+
+Result<Response> DependantsRoutes::ofDashboard(const Request &request, const Principal &caller)
+{
+    return m_dashboards.get(caller, request.param("uid")).and_then([&](const DashboardView &view) {
+        return dependantsShownTo(caller, m_store.ofDashboard(caller.orgId, view.record.entry.id, view.record.entry.uid));
+    });
+}
+
+} // namespace mdash

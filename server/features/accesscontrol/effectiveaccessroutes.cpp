@@ -1,0 +1,129 @@
+#include "features/accesscontrol/effectiveaccessroutes.h"
+
+#include "api/administration.h"
+#include "api/describedjson.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+namespace {
+
+bool isAmongGrantees(const Principal &person, const std::vector<Team> &teams, const Grantee &grantee)
+{
+    if (grantee.role != OrgRole::None)
+        return person.role >= grantee.role;
+    return grantee.userId == person.userId || std::ranges::find(teams, grantee.teamId, &Team::id) != teams.end();
+}
+
+AccessReason accessReasonOf(const ObjectGrant &grant, const std::vector<FolderEntry> &folders)
+{
+    AccessReason reason;
+    reason.permission = rightName(grant.right);
+    reason.role = grant.grantee.role == OrgRole::None ? QString() : roleName(grant.grantee.role);
+    reason.team = grant.teamName;
+    reason.isDefault = grant.id == 0;
+    const auto holder = std::ranges::find(folders, FolderId{grant.holderId}, &FolderEntry::id);
+    if (grant.isInherited && holder != folders.end()) {
+        reason.folderUid = holder->uid;
+        reason.folderTitle = holder->title;
+    }
+    return reason;
+}
+
+} // namespace
+
+void EffectiveAccessRoutes::declare(Router &router)
+{
+    router.add({Method::Get, "/api/access-control/:resource/:id/users/:userId",
+                Access::to("dashboards.permissions:read|folders.permissions:read"), 0, handler(this, &EffectiveAccessRoutes::explain)});
+    router.add({Method::Get, "/api/org/access", Access::to("orgs:read"), 0, handler(this, &EffectiveAccessRoutes::ofViewers)});
+    router.add({Method::Put, "/api/org/access", Access::to("orgs:write"), 1_KiB, handler(this, &EffectiveAccessRoutes::setOfViewers)});
+}
+
+Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::subjectOf(const Request &request, const Principal &caller)
+{
+    const QString resource = request.param("resource"), uid = request.param("id");
+    if (resource == "folders"_L1) {
+        return m_folders.get(caller, uid).map([](const FolderView &view) {
+            return Subject{SecuredObject::folder(view.folder.id, idsOf(view.parents)), view.parents};
+        });
+    }
+    if (resource != "dashboards"_L1)
+        return fail(ErrorCode::NotFound, u"Not found"_s);
+    return m_dashboards.get(caller, uid).map([](const DashboardView &view) {
+        return Subject{DashboardsService::secured(view), view.folders};
+    });
+}
+
+Result<Response> EffectiveAccessRoutes::explain(const Request &request, const Principal &caller)
+{
+    const auto subject = subjectOf(request, caller);
+    const auto id = request.idParam("userId");
+    if (!subject || !id)
+        return tl::unexpected(!subject ? subject.error() : id.error());
+    const QString action = request.param("resource") + u".permissions:read"_s;
+    if (const auto allowed = m_permissions.require(caller, subject->secured, Right::Admin, action); !allowed)
+        return tl::unexpected(allowed.error());
+    const auto user = m_people.users.find(UserId{*id});
+    const auto role = m_people.members.roleOf(caller.orgId, UserId{*id});
+    if (!user || !role)
+        return tl::unexpected(!user ? user.error() : role.error());
+    if (!*user || !*role)
+        return fail(ErrorCode::NotFound, u"User not found"_s);
+    Principal asUser;
+    asUser.userId = UserId{*id};
+    asUser.orgId = caller.orgId;
+    asUser.role = **role;
+    asUser.isServerAdmin = (*user)->isAdmin;
+    return explanation(*subject, **user, asUser);
+}
+
+/// The verdict is that of the calls which judge the user's own requests.
+Result<Response> EffectiveAccessRoutes::explanation(const Subject &subject, const User &user, const Principal &asUser)
+{
+    const auto right = m_permissions.rightOn(asUser, subject.secured);
+    const auto queries = m_permissions.hasAction(asUser, "datasources:query");
+    if (!right || !queries)
+        return tl::unexpected(!right ? right.error() : queries.error());
+    auto grants = m_permissions.grantsOn(asUser.orgId, subject.secured);
+    const auto teams = m_teams.teamsOf(asUser.orgId, user.id);
+    if (!grants || !teams)
+        return tl::unexpected(!grants ? grants.error() : teams.error());
+    grants->push_back({0, {UserId{}, TeamId{}, OrgRole::Admin}, Right::Admin});
+
+    AccessExplanation told{user.login,
+                           roleName(asUser.role),
+                           user.isDisabled,
+                           user.isAdmin,
+                           *queries && !user.isDisabled,
+                           rightName(user.isDisabled ? Right::None : *right),
+                           {}};
+    for (const Right strength : {Right::Admin, Right::Edit, Right::View}) {
+        for (const ObjectGrant &grant : *grants) {
+            if (grant.right == strength && isAmongGrantees(asUser, *teams, grant.grantee))
+                told.reasons.push_back(accessReasonOf(grant, subject.folders));
+        }
+    }
+    return Response::json(jsonOf(told));
+}
+
+Result<Response> EffectiveAccessRoutes::ofViewers(const Request &, const Principal &caller)
+{
+    return m_permissions.viewersMayQuery(caller.orgId).map([](bool queries) {
+        return Response::json(jsonOf(OrganisationAccess{queries}));
+    });
+}
+
+Result<Response> EffectiveAccessRoutes::setOfViewers(const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    if (!document)
+        return tl::unexpected(document.error());
+    return readBody<OrganisationAccess>(document->root()).and_then([&](const OrganisationAccess &wanted) {
+        return m_permissions.setViewersMayQuery(caller.orgId, wanted.viewersMayQuery).map([&] { return Response::json(jsonOf(wanted)); });
+    });
+}
+
+} // namespace mdash

@@ -1,0 +1,23 @@
+#pragma once
+
+#include <QString>
+
+#include <vector>
+
+namespace mdash {
+
+struct ListFilter
+{
+    QString query{}; // part of a name, in any letter case
+    qint64 offset = 0;
+    qint64 limit = 1'000'000'000;
+};
+
+template<class Entry>
+struct ListPage
+{
+    std::vector<Entry> rows;
+    qint64 total = 0; // of all pages
+};
+
+} // namespace mdash

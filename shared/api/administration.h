@@ -1,0 +1,86 @@
+#pragma once
+
+#include "api/described.h"
+
+#include <QString>
+
+namespace mdash {
+
+struct OrganisationHit
+{
+    qint64 id = 0;
+    QString name;
+};
+
+/// GET /api/orgs/search.
+struct OrganisationPage
+{
+    qint64 totalCount = 0;
+    std::vector<OrganisationHit> orgs;
+};
+
+/// GET and PUT /api/org/access.
+struct OrganisationAccess
+{
+    bool viewersMayQuery = true;
+};
+
+/// One entry that gives somebody a permission: for a role, for a team, or with neither for him.
+struct AccessReason
+{
+    QString permission;
+    QString role, team;
+    QString folderUid, folderTitle; // where it is inherited from
+    bool isDefault = false; // nobody gave it
+};
+
+/// GET /api/access-control/:resource/:id/users/:userId.
+struct AccessExplanation
+{
+    QString login, role;
+    bool isDisabled = false, isServerAdmin = false, mayQuery = false;
+    QString permission; // View, Edit, Admin; empty: none
+    std::vector<AccessReason> reasons; // strongest first
+};
+
+/// Things of one kind that depend on another.
+struct Dependants
+{
+    QString kind;
+    qint64 count = 0;
+    std::vector<QString> titles; // the first ten, for administrators
+};
+
+/// GET …/usage of an organisation, member, team or dashboard: what its deletion would concern.
+struct DependantsReport
+{
+    std::vector<Dependants> uses;
+};
+
+template<>
+inline constexpr auto members<OrganisationHit> = std::tuple{member("id", &OrganisationHit::id), member("name", &OrganisationHit::name)};
+template<>
+inline constexpr auto members<OrganisationPage> =
+    std::tuple{member("totalCount", &OrganisationPage::totalCount), member("orgs", &OrganisationPage::orgs)};
+template<>
+inline constexpr auto members<OrganisationAccess> = std::tuple{member("viewersMayQuery", &OrganisationAccess::viewersMayQuery)};
+template<>
+inline constexpr auto members<AccessReason> = std::tuple{member("permission", &AccessReason::permission),
+                                                         sparse("role", &AccessReason::role),
+                                                         sparse("team", &AccessReason::team),
+                                                         sparse("folderUid", &AccessReason::folderUid),
+                                                         sparse("folderTitle", &AccessReason::folderTitle),
+                                                         sparse("isDefault", &AccessReason::isDefault)};
+template<>
+inline constexpr auto members<AccessExplanation> =
+    std::tuple{member("login", &AccessExplanation::login),           member("role", &AccessExplanation::role),
+               member("isDisabled", &AccessExplanation::isDisabled), member("isServerAdmin", &AccessExplanation::isServerAdmin),
+               member("mayQuery", &AccessExplanation::mayQuery),     member("permission", &AccessExplanation::permission),
+               member("reasons", &AccessExplanation::reasons)};
+template<>
+inline constexpr auto members<Dependants> =
+    std::tuple{member("kind", &Dependants::kind), member("count", &Dependants::count), member("titles", &Dependants::titles)};
+template<>
+inline constexpr auto members<DependantsReport> = std::tuple{member("uses", &DependantsReport::uses)};
+
+} // namespace mdash
