@@ -114,18 +114,21 @@ export async function send(path: string, options: RequestOptions = {}): Promise<
 /** Sends a request and checks the JSON of its answer. */
 export async function request<T>(path: string, decoder: Decoder<T>, options: RequestOptions = {}): Promise<Result<T>> {
   const answer = await send(path, options)
-  if (!answer.ok) return answer
+  return answer.ok ? decodedAnswer(answer.value, decoder, options.signal) : answer
+}
+
+export async function decodedAnswer<T>(response: Response, decoder: Decoder<T>, signal: AbortSignal | undefined): Promise<Result<T>> {
   let body: unknown
   try {
-    const text = await answer.value.text()
+    const text = await response.text()
     body = text === '' ? null : JSON.parse(text)
   } catch (problem) {
-    if (options.signal?.aborted) return fail(aborted)
-    if (decoder !== ignored) return fail({ kind: 'malformed', status: answer.value.status, message: problem instanceof Error ? problem.message : String(problem) })
+    if (signal?.aborted) return fail(aborted)
+    if (decoder !== ignored) return fail({ kind: 'malformed', status: response.status, message: problem instanceof Error ? problem.message : String(problem) })
   }
   const decoded = decoder(body, '')
   if (decoded.ok) return decoded
-  return fail({ kind: 'malformed', status: answer.value.status, field: decoded.error.field, message: `Expected ${decoded.error.expected} in ${decoded.error.field || 'the answer'}.` })
+  return fail({ kind: 'malformed', status: response.status, field: decoded.error.field, message: `Expected ${decoded.error.expected} in ${decoded.error.field || 'the answer'}.` })
 }
 
 /** Asks whether a node answers again, with its database; used while the banner is up. */

@@ -1,6 +1,7 @@
 // Data sources. Secrets go in and never come out.
 import { request } from './client'
 import { array, boolean, ignored, number, object, optional, record, string, unknown, withDefault, type Decoded } from './decode'
+import { plainList } from './lists'
 import type { Result } from './result'
 
 const listedDecoder = object({ uid: string, name: string, type: string, url: withDefault(string, ''), isDefault: withDefault(boolean, false), readOnly: withDefault(boolean, false) })
@@ -20,7 +21,7 @@ export type SourceDraft = Omit<DataSource, 'uid' | 'secureJsonFields' | 'readOnl
 const path = (uid: string): string => `api/datasources/uid/${encodeURIComponent(uid)}`
 const signalled = (signal: AbortSignal | undefined): { signal?: AbortSignal } => (signal ? { signal } : {})
 
-export const listSources = (signal?: AbortSignal): Promise<Result<ListedSource[]>> => request('api/datasources', array(listedDecoder), signalled(signal))
+export const listSources = plainList('api/datasources', listedDecoder)
 export const getSource = (uid: string, signal?: AbortSignal): Promise<Result<DataSource>> => request(path(uid), sourceDecoder, signalled(signal))
 export const deleteSource = (uid: string): Promise<Result<null>> => request(path(uid), ignored, { method: 'DELETE' })
 
@@ -33,3 +34,11 @@ export async function saveSource(uid: string | undefined, draft: SourceDraft): P
 export const checkSource = (uid: string, signal?: AbortSignal): Promise<Result<Health>> => request(`${path(uid)}/health`, healthDecoder, { patient: false, ...signalled(signal) })
 /** The same test where nobody asked for it: an unhealthy source is an answer, which counts as no error of the node. */
 export const probeSource = (uid: string, signal: AbortSignal): Promise<Result<Health>> => request(`${path(uid)}/health?quiet=true`, healthDecoder, { patient: false, signal })
+
+const nodeDecoder = object({ name: string, status: string, message: withDefault(string, '') })
+export type NodeHealth = Decoded<typeof nodeDecoder>
+/** Has every node of the cluster ask the source. */
+export const checkFromNodes = (uid: string, signal: AbortSignal) => request(`${path(uid)}/health/nodes`, object({ nodes: array(nodeDecoder) }), { patient: false, signal })
+
+const titled = array(object({ title: string }))
+export const sourceUsage = (uid: string) => request(`${path(uid)}/usage`, object({ dashboards: titled, rules: titled, more: unknown }), { patient: false })

@@ -3,6 +3,8 @@ import type { Route } from './router'
 const browse = (): ReturnType<Route['load']> => import('../pages/browse/page')
 const sources = (): ReturnType<Route['load']> => import('../pages/datasources/page')
 const source = (): ReturnType<Route['load']> => import('../pages/datasources/edit')
+const admin = (): ReturnType<Route['load']> => import('../pages/admin/page')
+const collections = (): ReturnType<Route['load']> => import('../pages/browse/collections')
 const imported = (): ReturnType<Route['load']> => import('../pages/import/page')
 const alerting = (): ReturnType<Route['load']> => import('../pages/alerting/page')
 const visit = (): ReturnType<Route['load']> => import('../sharing/visit')
@@ -35,5 +37,7 @@ export const routes: Route[] = [
   { pattern: 'alerting/*', page: 'alerting', load: alerting },
   { pattern: 'alerting', page: 'alerting', load: alerting },
   { pattern: 'api-docs', page: 'apidocs', load: () => import('../pages/apidocs/page') },
+  ...['admin/*', 'org/*'].map((pattern) => ({ pattern, page: 'admin', load: admin })),
+  ...['playlists/*', 'library-panels/*', 'dashboard/snapshots', 'dashboard/public', 'dashboards/f/*'].map((pattern) => ({ pattern, page: 'collections', load: collections })),
   { pattern: '*', page: 'notfound', load: () => import('../pages/notfound') },
 ]

@@ -1,7 +1,7 @@
 // Who is signed in, and what the node said about itself. Loaded beside the page, never before it.
 import { computed, signal } from '@preact/signals'
 import { request, whenSignedOut, withQuery, basePath } from '../api/client'
-import { array, boolean, number, object, optional, record, string, withDefault, type Decoded, type Reads } from '../api/decode'
+import { array, boolean, number, object, optional, record, string, unknown, withDefault, type Decoded, type Reads } from '../api/decode'
 import type { FrontendSession } from '../../generated/api'
 import { keep, kept } from './kept'
 import { adoptLanguage } from './language'
@@ -13,7 +13,7 @@ const settingsDecoder = object({
   clusterName: optional(string),
   liveEnabled: withDefault(boolean, false),
   nodes: optional(object({ up: number, total: number })),
-  datasources: withDefault(record(object({ uid: optional(string), type: string, name: string, isDefault: withDefault(boolean, false), id: optional(number) })), {}),
+  datasources: withDefault(record(object({ uid: optional(string), type: string, name: string, isDefault: withDefault(boolean, false), id: optional(number), jsonData: withDefault(record(unknown), {}) })), {}),
   dashboardCapabilities: optional(object({
     panels: array(string), datasources: array(string), variables: array(string), transformations: array(string), mappings: withDefault(array(string), []),
   })),
@@ -39,11 +39,12 @@ export const preferences = computed(() => session.value?.preferences)
 /** Whether the node lets this person do an action somewhere. A single folder can still say otherwise. */
 export const may = (action: string): boolean => session.value?.actions.includes(action) ?? false
 
-/** What a page needs. Menus, keys, buttons and the pages themselves all ask here. */
+/** What a page needs: any of these. Menus, keys, buttons and the pages themselves all ask here. */
 const PAGE_ACTIONS: Record<string, string> = {
   explore: 'datasources:explore', alerting: 'alert.rules:read', cluster: 'cluster:read', datasources: 'datasources:read', import: 'dashboards:create', newdashboard: 'dashboards:create',
+  admin: 'org.users:read teams:write teams:create serviceaccounts:read',
 }
-export const mayOpen = (page: string): boolean => !PAGE_ACTIONS[page] || may(PAGE_ACTIONS[page])
+export const mayOpen = (page: string): boolean => PAGE_ACTIONS[page]?.split(' ').some(may) ?? true
 /** What the preferences say of times. This browser keeps it: the first view of a page is asked for before they are here (early.js). */
 const CALENDAR = 'mdash.calendar'
 type Calendar = { browserZone?: string; weekStart?: string }

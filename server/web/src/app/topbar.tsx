@@ -23,11 +23,12 @@ export function sections(): Section[] {
     { page: 'alerting', label: t('nav.alerting'), path: 'alerting/list' },
     { page: 'cluster', label: t('cluster.title'), path: 'admin/cluster' },
     { page: 'datasources', label: t('nav.datasources'), path: 'datasources' },
+    { page: 'admin', label: t('nav.admin'), path: 'admin' },
   ].filter((section) => mayOpen(section.page))
 }
 
 /** Pages that stand under another section. */
-const PARENTS: Record<string, string> = { dashboard: 'dashboards', import: 'dashboards', newdashboard: 'dashboards', datasource: 'datasources' }
+const PARENTS: Record<string, string> = { dashboard: 'dashboards', import: 'dashboards', collections: 'dashboards', newdashboard: 'dashboards', datasource: 'datasources' }
 
 const currentSection = (): string => {
   const page = view.value?.route.page ?? ''
@@ -81,6 +82,7 @@ function accountItems(): MenuItem[] {
     { kind: 'head', label: user.value ? t('account.signedInAs', user.value.login) : t('account.menu') },
     { kind: 'link', label: t('account.preferences'), href: url('profile') },
     { kind: 'link', label: t('account.sessions'), href: url('profile/sessions') },
+    { kind: 'link', label: t('admin.organisations'), href: url('profile/select-org') },
     { label: t('help.open'), keys: '?', run: openHelp },
     { kind: 'line' },
     { label: t('account.signOut'), run: signOut },

@@ -6,6 +6,8 @@ export type Question = {
   title: string
   /** What the act does and what it does not. */
   effect: string
+  /** What it concerns, a line each. */
+  facts?: string[]
   /** Word on the button that does it. */
   act: string
   danger?: boolean

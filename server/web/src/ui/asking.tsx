@@ -20,6 +20,7 @@ export default function Asking({ question, answer }: { question: Question; answe
       </>
     )}>
       <p class="row top-start">{question.danger && <Glyph state="warning" large />}<span>{question.effect}</span></p>
+      {question.facts?.[0] && <ul class="dialog-facts">{question.facts.map((fact) => <li key={fact}>{fact}</li>)}</ul>}
       {question.typed !== undefined && (
         <div class="field"><label for={id}>{t('dialog.typeFirst', question.typed)}</label>
           <input id={id} class="input" value={typed} autocomplete="off" spellcheck={false} onInput={(event) => setTyped(event.currentTarget.value)} /></div>

@@ -17,6 +17,8 @@ export type ChoiceProps = {
   more?: number
   /** Every search goes to the server, also while all options are here. */
   asks?: boolean
+  /** The options are the server's answer to this text, whatever their own texts are. */
+  answers?: string | undefined
   onSearch?: (text: string) => void
   /** Value that stands for all and excludes the others, such as `$__all`. */
   allValue?: string

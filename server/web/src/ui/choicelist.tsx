@@ -23,9 +23,9 @@ export function ticked(selected: string[], value: string, allValue: string | und
 const fold = (text: string): string => text.toLocaleLowerCase()
 
 /** The popover of a choice. */
-export default function ChoiceList({ options, selected, onSelect, multi, label, more = 0, asks = false, onSearch, allValue, anchor, onClose }: ChoiceProps & { anchor: HTMLElement | null; onClose: () => void }): JSX.Element {
+export default function ChoiceList({ options, selected, onSelect, multi, label, more = 0, asks = false, answers, onSearch, allValue, anchor, onClose }: ChoiceProps & { anchor: HTMLElement | null; onClose: () => void }): JSX.Element {
   const [text, setText] = useState('')
-  const found = useMemo(() => options.filter((option) => fold(option.text).includes(fold(text))), [options, text])
+  const found = useMemo(() => options.filter((option) => text === answers || fold(option.text).includes(fold(text))), [options, text, answers])
   const shown = found.slice(0, SHOWN)
   const [active, setActive] = useState(() => Math.max(0, options.findIndex((option) => selected.includes(option.value))))
   const field = useRef<HTMLInputElement>(null)

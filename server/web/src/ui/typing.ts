@@ -6,10 +6,10 @@ import { useData, type Data } from './usedata'
 const PAUSE_MS = 400
 
 /** A text once it has stood still for a moment. */
-export function useSettled(text: string): string {
+export function useSettled(text: string, pause = PAUSE_MS): string {
   const [settled, setSettled] = useState(text)
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(text), PAUSE_MS)
+    const timer = setTimeout(() => setSettled(text), pause)
     return () => clearTimeout(timer)
   }, [text])
   return settled

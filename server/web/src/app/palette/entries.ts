@@ -1,5 +1,6 @@
 // What the palette can lead to: places, acts, folders, dashboards; recent ones first.
 import type { Hit } from '../../api/search'
+import { ADMIN_PLACES, DASHBOARD_PLACES, tabsOf } from '../../pages/admin/places'
 import { inThisFolder } from '../../pages/browse/thisfolder'
 import { t } from '../../ui/i18n'
 import type { Shapes } from '../../ui/icon'
@@ -19,6 +20,7 @@ import star from 'icon:star'
 export type Entry = { id: string; group: string; title: string; place?: string; keys?: string; icon: Shapes; match?: Match; run: () => void }
 
 const SHOWN = 8
+const TABS = [...DASHBOARD_PLACES.slice(1), ...ADMIN_PLACES]
 
 const hitEntry = (group: string, hit: Hit): Entry => ({
   id: `${group}:${hit.uid}`, group, title: hit.title, place: hit.folderTitle ?? '', icon: hit.type === 'dash-folder' ? folderIcon : hit.isStarred ? star : dashboardIcon,
@@ -31,6 +33,8 @@ function acts(): Entry[] {
   return [
     ...(mayOpen('import') ? [act('new', t('newDashboard.title'), () => navigate(inThisFolder('dashboards/new'))), act('import', t('browse.import'), () => navigate(inThisFolder('dashboards/import')))] : []),
     ...(may('datasources:create') ? [act('source', t('datasources.add'), () => navigate('datasources/new'))] : []),
+    ...TABS.flatMap(({ add }) => (add && may(add.needs) ? [act(add.path, t(add.name), () => navigate(add.path))] : [])),
+    act('organisation', t('account.switchOrganisation'), () => navigate('profile/select-org')),
     ...THEME_CHOICES.map((choice) => act(`theme-${choice}`, t('palette.theme', themeName(choice)), () => chooseTheme(choice))),
     act('density', density.value === 'compact' ? t('palette.comfortable') : t('palette.compact'), () => chooseDensity(density.value === 'compact' ? 'comfortable' : 'compact')),
     act('help', t('help.open'), openHelp, '?'),
@@ -41,6 +45,7 @@ function acts(): Entry[] {
 const places = (): Entry[] => [
   ...sections().map((section): Entry => ({ id: `place:${section.page}`, group: t('palette.places'), title: section.label, icon: arrow, run: () => navigate(section.path) })),
   { id: 'place:profile', group: t('palette.places'), title: t('account.preferences'), icon: arrow, run: () => navigate(url('profile')) },
+  ...tabsOf(TABS).map((tab): Entry => ({ id: `place:${tab.id}`, group: t('palette.places'), title: tab.label, icon: arrow, run: () => navigate(tab.href) })),
 ]
 
 /** What is shown for a typed text. `>` leaves acts only, `#` dashboards only. */

@@ -5,11 +5,12 @@ import { deleteFolder, moveFolder } from '../../api/folders'
 import type { ApiError, Result } from '../../api/result'
 import { forgetVisit } from '../../app/recent'
 import { Button } from '../../ui/button'
-import { ask } from '../../ui/ask'
 import { errorSentence } from '../../ui/errors'
 import { t } from '../../ui/i18n'
 import { toast } from '../../ui/toast'
 import type { TreeNode } from '../../ui/tree'
+import { askKnowing } from '../admin/deletion'
+import { concernedBy } from './contents'
 import { below, without } from './foldertree'
 import { MoveDialog } from './movedialog'
 import type { Row } from './listing'
@@ -41,7 +42,8 @@ export function BulkBar({ rows, tree, onClear, onChanged }: BulkBarProps): JSX.E
   const remove = async (): Promise<void> => {
     const folders = rows.filter((row) => row.kind === 'folder')
     const effect = folders.length > 0 ? t('browse.deleteEffectFolders') : t('browse.deleteEffect')
-    if (!await ask({ title: t('browse.deleteTitle', rows.length), effect, act: t('browse.delete'), danger: true, ...(folders[0] ? { typed: folders[0].title } : {}) })) return
+    const concerned = concernedBy(folders.map((row) => row.uid), rows.filter((row) => row.kind !== 'folder').map((row) => row.uid))
+    if (!await askKnowing({ title: t('browse.deleteTitle', rows.length), effect, act: t('browse.delete'), ...(folders[0] ? { typed: folders[0].title } : {}) }, concerned)) return
     setBusy(true)
     const { done, failed } = await each(rows, async (row) => {
       if (row.kind === 'folder') return deleteFolder(row.uid)

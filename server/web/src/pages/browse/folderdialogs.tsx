@@ -1,16 +1,17 @@
 import type { JSX } from 'preact'
 import { useEffect, useId, useState } from 'preact/hooks'
-import { createFolder, deleteFolder, folderCounts, moveFolder, renameFolder, type Folder } from '../../api/folders'
+import { createFolder, deleteFolder, moveFolder, renameFolder, type Folder } from '../../api/folders'
 import type { Result } from '../../api/result'
 import { navigate } from '../../app/router'
 import { Button } from '../../ui/button'
-import { ask } from '../../ui/ask'
 import { Dialog } from '../../ui/dialog'
 import { errorSentence } from '../../ui/errors'
 import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { toast } from '../../ui/toast'
 import type { TreeNode } from '../../ui/tree'
+import { askKnowing } from '../admin/deletion'
+import { concernedBy } from './contents'
 import { below, without } from './foldertree'
 import { MoveDialog } from './movedialog'
 
@@ -81,18 +82,12 @@ function MoveFolder({ folder, tree, onClose, onChanged }: { folder: TreeNode; tr
   return <MoveDialog title={t('browse.moveFolder', folder.label)} tree={without(tree, below(tree, folder.id))} busy={busy} onClose={onClose} onMove={(target, name) => void move(target, name)} />
 }
 
-function insideText(counts: { dashboard: number; folder: number } | undefined): string {
-  if (!counts) return t('browse.deleteEffectFolders')
-  return counts.dashboard + counts.folder === 0 ? t('browse.insideNothing') : t('browse.inside', counts.dashboard, counts.folder)
-}
-
 /** Asks first, and says what goes with it. */
 function DeleteFolder({ folder, onClose, onChanged }: { folder: TreeNode; onClose: () => void; onChanged: () => void }): null {
   useEffect(() => {
     const run = async (): Promise<void> => {
-      const counts = await folderCounts(folder.id)
-      const inside = insideText(counts.ok ? counts.value : undefined)
-      const yes = await ask({ title: t('browse.deleteFolderTitle', folder.label), effect: inside, act: t('browse.delete'), danger: true, typed: folder.label })
+      const question = { title: t('browse.deleteFolderTitle', folder.label), effect: t('browse.deleteEffectFolder'), act: t('browse.delete'), typed: folder.label }
+      const yes = await askKnowing(question, concernedBy([folder.id], []))
       onClose()
       if (!yes) return
       const answer = await deleteFolder(folder.id)

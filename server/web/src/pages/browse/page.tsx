@@ -11,6 +11,8 @@ import { Menu, type MenuItem } from '../../ui/menu'
 import { Failed } from '../../ui/states'
 import type { TreeNode } from '../../ui/tree'
 import { useData } from '../../ui/usedata'
+import { LinkTabs } from '../../ui/tabs'
+import { DASHBOARD_PLACES, tabsOf } from '../admin/places'
 import { BulkBar } from './bulkbar'
 import { FilterBar } from './filterbar'
 import { FolderDialog, type FolderAct } from './folderdialogs'
@@ -48,6 +50,7 @@ export default function BrowsePage({ params }: PageProps): JSX.Element {
     <Page name="dashboards" state={listing.loading && !listing.value ? 'loading' : 'ready'} title={title} said={listing.value ? t('browse.said', listing.value.rows.length, title) : ''}>
       <div class="page">
         <Head folderUid={folderUid} listing={listing.value} title={title} onAct={setAct} />
+        <LinkTabs label={t('nav.dashboards')} current="dashboards" tabs={tabsOf(DASHBOARD_PLACES)} />
         <div class="browse-columns">
           <FolderTree tree={tree} selected={folderUid} />
           <div class="stack">
@@ -78,6 +81,7 @@ function Head({ folderUid, listing, title, onAct }: { folderUid: string | undefi
       )}
       <h1 class="clip">{title}</h1>
       <span class="grow" />
+      {folder?.canAdmin && <a class="btn" href={url(`${folder.url}/permissions`)}>{t('permission.title')}</a>}
       {mayCreate && <Button icon={folderIcon} label={t('browse.newFolder')} onClick={() => onAct({ kind: 'create', parent: folder?.uid })} />}
       {mayCreate && <a class="btn" href={url(inThisFolder('dashboards/import'))}><Icon of={fileText} />{t('browse.import')}</a>}
       {mayCreate && <a class="btn primary" href={url(inThisFolder('dashboards/new'))}><Icon of={plus} />{t('newDashboard.title')}</a>}

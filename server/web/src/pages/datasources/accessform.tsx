@@ -64,7 +64,7 @@ export function HeaderFields({ access, stored, disabled, noteOf, onAccess }: Pro
   )
 }
 
-export function CertificateFields({ access, disabled, noteOf, onAccess }: Props): JSX.Element {
+export function CertificateFields({ access, disabled, noteOf, onAccess, hasServerName }: Props & { hasServerName: boolean }): JSX.Element {
   const pem = (name: 'tlsCACert' | 'tlsClientCert' | 'tlsClientKey', label: string): JSX.Element => (
     <Field label={label} {...noteOf(name)}>
       {(ids) => (
@@ -93,7 +93,7 @@ export function CertificateFields({ access, disabled, noteOf, onAccess }: Props)
       />
       {access.withClient && pem('tlsClientCert', t('datasources.clientCertificate'))}
       {access.withClient && pem('tlsClientKey', t('datasources.clientKey'))}
-      {(access.withCa || access.withClient) && (
+      {hasServerName && (access.withCa || access.withClient) && (
         <TextField
           label={t('datasources.serverName')}
           disabled={disabled}

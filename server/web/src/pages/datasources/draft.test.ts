@@ -14,7 +14,7 @@ describe('a data source draft', () => {
   })
 
   it('takes settings away that were emptied', () => {
-    expect(toSend({ ...draftOf(stored), timeInterval: '' }, stored).jsonData).not.toHaveProperty('timeInterval')
+    expect(toSend({ ...draftOf(stored), settings: { timeInterval: '' } }, stored).jsonData).not.toHaveProperty('timeInterval')
   })
 
   it('sends a typed password once', () => {
@@ -43,8 +43,20 @@ describe('a data source draft', () => {
     expect(toSend({ ...influx, flux: true, organization: 'o', bucket: 'b' }, undefined)).toMatchObject({ jsonData: { version: 'Flux', organization: 'o', defaultBucket: 'b' }, secureJsonData: { token: 't' } })
   })
 
+  it('asks a database by host and user, and lets it be written only on demand', () => {
+    const draft = { ...emptyDraft('mysql'), name: 'M', url: 'db:3306', user: 'reader', password: 'word', database: 'shop', settings: { rowLimit: '500' } }
+    expect(errorsOf(draft, true)).toEqual({})
+    expect(toSend(draft, undefined)).toMatchObject({ user: 'reader', database: 'shop', secureJsonData: { password: 'word' } })
+    expect(toSend(draft, undefined).jsonData).toEqual({ database: 'shop', rowLimit: 500 })
+    expect(errorsOf({ ...draft, url: 'mysql://db', user: '', settings: { rowLimit: 'many' } }, true)).toEqual({ url: 'host', user: 'missing', rowLimit: 'count' })
+  })
+
+  it('finds the index where older files have it', () => {
+    expect(draftOf({ ...stored, type: 'elasticsearch', database: 'logs-*' }).settings).toMatchObject({ index: 'logs-*', timeField: '@timestamp' })
+  })
+
   it('says which fields need another value', () => {
-    expect(errorsOf({ ...emptyDraft('prometheus'), url: 'ftp://x', timeInterval: 'soon', basicAuth: true }, true)).toEqual({ name: 'missing', url: 'url', timeInterval: 'interval', basicAuthUser: 'missing' })
+    expect(errorsOf({ ...emptyDraft('prometheus'), url: 'ftp://x', settings: { timeInterval: 'soon' }, basicAuth: true }, true)).toEqual({ name: 'missing', url: 'url', timeInterval: 'interval', basicAuthUser: 'missing' })
     expect(errorsOf({ ...emptyDraft('testdata'), name: 'T' }, false)).toEqual({})
   })
 })

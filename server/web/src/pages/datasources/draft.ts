@@ -1,6 +1,7 @@
 // The form of a data source as one value: from what is stored, to what is sent.
 import type { DataSource, SourceDraft } from '../../api/datasources'
 import { accessOf, accessSecrets, HEADER_NAME, isHeaderName, type Access } from './access'
+import { kindOf, settingsOf, type Setting } from './kinds'
 
 export type Draft = Access & {
   type: string
@@ -11,8 +12,11 @@ export type Draft = Access & {
   basicAuthUser: string
   /** Empty: the stored password stays. */
   basicAuthPassword: string
-  timeInterval: string
-  httpMethod: string
+  /** Those of its kind, as typed; a switch that is on is `true`. */
+  settings: Record<string, string>
+  /** Of a database; an empty password leaves the stored one. */
+  user: string
+  password: string
   tlsSkipVerify: boolean
   /** InfluxDB: asked in Flux, else in InfluxQL */
   flux: boolean
@@ -22,27 +26,39 @@ export type Draft = Access & {
   /** Empty: the stored token stays. */
   token: string
 }
-export type DraftError = 'missing' | 'url' | 'interval' | 'header' | 'pem' | 'again'
+export type DraftError = 'missing' | 'url' | 'host' | 'count' | 'interval' | 'header' | 'pem' | 'again'
 /** By field; those of headers by the names that they are stored under. */
 export type DraftErrors = Partial<Record<keyof Draft, DraftError>> & Record<string, DraftError | undefined>
 
 export const emptyDraft = (type: string): Draft => ({
-  type, name: '', url: '', isDefault: false, basicAuth: false, basicAuthUser: '', basicAuthPassword: '', timeInterval: '', httpMethod: 'POST', tlsSkipVerify: false,
+  type, name: '', url: '', isDefault: false, basicAuth: false, basicAuthUser: '', basicAuthPassword: '', user: '', password: '', tlsSkipVerify: false,
+  settings: Object.fromEntries(settingsOf(type).map(({ key, start }) => [key, start ?? ''])),
   flux: false, database: '', organization: '', bucket: '', token: '', ...accessOf({}),
 })
 
 const text = (value: unknown, fallback = ''): string => (typeof value === 'string' ? value : fallback)
 
+/** Files of different ages have it in different places; so they have the index of a search engine. */
+const databaseOf = ({ jsonData, database }: DataSource): string => text(jsonData['dbName']) || text(jsonData['database']) || database
+
+function storedSettings(source: DataSource): Record<string, string> {
+  const fallback = ({ key, start, required }: Setting): string => (key === 'index' ? databaseOf(source) : (required && start) || '')
+  return Object.fromEntries(settingsOf(source.type).map((setting) => [setting.key, String(source.jsonData[setting.key] || fallback(setting))]))
+}
+
 export const draftOf = (source: DataSource): Draft => ({
   type: source.type, name: source.name, url: source.url, isDefault: source.isDefault, basicAuth: source.basicAuth, basicAuthUser: source.basicAuthUser, basicAuthPassword: '',
-  timeInterval: text(source.jsonData['timeInterval']), httpMethod: text(source.jsonData['httpMethod'], 'POST'), tlsSkipVerify: source.jsonData['tlsSkipVerify'] === true,
-  flux: source.jsonData['version'] === 'Flux', database: text(source.jsonData['dbName'], source.database), organization: text(source.jsonData['organization']), bucket: text(source.jsonData['defaultBucket']), token: '',
+  settings: storedSettings(source), user: source.user, password: '', tlsSkipVerify: source.jsonData['tlsSkipVerify'] === true,
+  flux: source.jsonData['version'] === 'Flux', database: databaseOf(source), organization: text(source.jsonData['organization']), bucket: text(source.jsonData['defaultBucket']), token: '',
   ...accessOf(source.jsonData),
+  // PostgreSQL has no switches for its certificates: those that are stored are used.
+  ...(kindOf(source.type)?.sql === 'postgres' ? { withCa: source.secureJsonFields['tlsCACert'] === true, withClient: source.secureJsonFields['tlsClientCert'] === true } : {}),
 })
 
 /** By name, those that are in use; empty where nothing was typed. */
 const secretsOf = (draft: Draft): Record<string, string> =>
-  ({ ...(draft.basicAuth ? { basicAuthPassword: draft.basicAuthPassword } : {}), ...(draft.flux ? { token: draft.token } : {}), ...accessSecrets(draft) })
+  ({ ...(draft.basicAuth ? { basicAuthPassword: draft.basicAuthPassword } : {}), ...(draft.flux ? { token: draft.token } : {}),
+    ...(kindOf(draft.type)?.sql ? { password: draft.password } : {}), ...accessSecrets(draft) })
 
 function originOf(address: string): string {
   try { return new URL(address.includes('://') ? address : `http://${address}`).origin } catch { return address }
@@ -65,13 +81,30 @@ function secretsToSend(draft: Draft, stored: DataSource | undefined): Record<str
   return Object.fromEntries([...dropped.map((name) => [name, '']), ...Object.entries(used).filter(([, typed]) => typed)])
 }
 
+function settingError({ form, required }: Setting, typed: string): DraftError | undefined {
+  if (!typed) return required ? 'missing' : undefined
+  if (form === 'duration' && !/^>?\d+(ms|s|m|h|d)$/.test(typed)) return 'interval'
+  return form === 'count' && !/^[1-9]\d{0,8}$/.test(typed) ? 'count' : undefined
+}
+
+function addressError(address: string, isDatabase: boolean): DraftError | undefined {
+  if (!address) return 'missing'
+  if (isDatabase) return /:\/\/|[\s@]/.test(address) ? 'host' : undefined
+  return isHttpUrl(address) ? undefined : 'url'
+}
+
 /** Which fields cannot be sent as they are. */
 export function errorsOf(draft: Draft, needsUrl: boolean, stored?: DataSource): DraftErrors {
   const errors: DraftErrors = {}
   if (!draft.name.trim()) errors.name = 'missing'
-  if (needsUrl && !draft.url.trim()) errors.url = 'missing'
-  else if (needsUrl && !isHttpUrl(draft.url.trim())) errors.url = 'url'
-  if (draft.timeInterval && !/^\d+(ms|s|m|h|d)$/.test(draft.timeInterval.trim())) errors.timeInterval = 'interval'
+  const isDatabase = kindOf(draft.type)?.sql !== undefined
+  const wrongAddress = needsUrl && addressError(draft.url.trim(), isDatabase)
+  if (wrongAddress) errors.url = wrongAddress
+  if (isDatabase && !draft.user.trim()) errors.user = 'missing'
+  for (const setting of settingsOf(draft.type)) {
+    const error = settingError(setting, draft.settings[setting.key]?.trim() ?? '')
+    if (error) errors[setting.key] = error
+  }
   if (draft.basicAuth && !draft.basicAuthUser.trim()) errors.basicAuthUser = 'missing'
   for (const header of draft.headers) if (!isHeaderName(header.name)) errors[`httpHeaderName${header.slot}`] = 'header'
   for (const [name, typed] of Object.entries(secretsOf(draft))) {
@@ -92,10 +125,12 @@ export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraf
     if (keep) jsonData[key] = value
     else delete jsonData[key]
   }
-  if (draft.type === 'prometheus') {
-    put('httpMethod', draft.httpMethod, true)
-    put('timeInterval', draft.timeInterval.trim(), draft.timeInterval.trim() !== '')
+  for (const { key, form } of settingsOf(draft.type)) {
+    const typed = draft.settings[key]?.trim() ?? ''
+    put(key, form === 'switch' ? typed === 'true' : form === 'count' ? Number(typed) : typed, typed !== '')
   }
+  const database = (kindOf(draft.type)?.sql ? draft.database : draft.settings['index'])?.trim()
+  if (database !== undefined) put('database', database, database !== '' && draft.type !== 'elasticsearch')
   if (draft.type === 'influxdb') {
     put('version', draft.flux ? 'Flux' : 'InfluxQL', true)
     for (const [key, value] of [['dbName', draft.database], ['organization', draft.organization], ['defaultBucket', draft.bucket]] as const) put(key, value.trim(), value.trim() !== '')
@@ -106,7 +141,7 @@ export function toSend(draft: Draft, stored: DataSource | undefined): SourceDraf
   put('serverName', draft.serverName.trim(), draft.serverName.trim() !== '')
   for (const header of draft.headers) put(`httpHeaderName${header.slot}`, header.name.trim(), true)
   return {
-    name: draft.name.trim(), type: draft.type, access: 'proxy', url: draft.url.trim(), user: stored?.user ?? '', database: stored?.database ?? '', basicAuth: draft.basicAuth,
+    name: draft.name.trim(), type: draft.type, access: 'proxy', url: draft.url.trim(), user: draft.user.trim(), database: database ?? stored?.database ?? '', basicAuth: draft.basicAuth,
     basicAuthUser: draft.basicAuth ? draft.basicAuthUser.trim() : '', withCredentials: stored?.withCredentials ?? false, isDefault: draft.isDefault, jsonData,
     secureJsonData: secretsToSend(draft, stored), ...(stored ? { version: stored.version } : {}),
   }

@@ -1,6 +1,8 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { checkSource, deleteSource, getSource, saveSource, type DataSource } from '../../api/datasources'
+import { checkSource, deleteSource, getSource, saveSource, sourceUsage, type DataSource } from '../../api/datasources'
+import { mapped } from '../../api/lists'
+import type { Use } from '../../api/permissions'
 import { ok, type Result } from '../../api/result'
 import { Page } from '../../app/page'
 import { navigate, url, type PageProps } from '../../app/router'
@@ -8,19 +10,21 @@ import { loadSettings, may, sessionKnown } from '../../app/session'
 import { announce } from '../../ui/announce'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
-import { ask } from '../../ui/ask'
 import { errorSentence } from '../../ui/errors'
 import { t } from '../../ui/i18n'
 import { Failed, Loading } from '../../ui/states'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
+import { askKnowing, namedUse } from '../admin/deletion'
 import { NotPermitted } from '../notpermitted'
 import { draftOf, emptyDraft, errorsOf, toSend, type Draft, type DraftErrors } from './draft'
 import { KindChoice, SourceForm } from './form'
 import { kindName, kindOf } from './kinds'
+import { NodeReach } from './nodes'
+import '../../ui/records.css'
 import './datasources.css'
 
-type Verdict = { good: boolean; sentence: string }
+type Verdict = { good: boolean; sentence: string; /** Of a test, not of a save that failed. */ isTested: boolean }
 
 /** Adds a data source or changes one, and asks it whether it works. */
 export default function DataSourceEditPage({ params }: PageProps): JSX.Element {
@@ -41,6 +45,9 @@ export default function DataSourceEditPage({ params }: PageProps): JSX.Element {
 type Acts = { verdict: Verdict | undefined; busy: Busy | undefined; test: (uid: string) => Promise<void>; save: (draft: Draft) => Promise<void>; remove: () => Promise<void> }
 type Busy = 'save' | 'test' | 'delete'
 
+const usersOf = async (uid: string): Promise<Result<Use[]>> => mapped(await sourceUsage(uid), ({ dashboards, rules }) =>
+  [namedUse('dashboards', dashboards.map((one) => one.title)), namedUse('rules', rules.map((one) => one.title))])
+
 /** What can be done with the source, and what came of it. */
 function useActs(stored: DataSource | undefined): Acts {
   const [verdict, setVerdict] = useState<Verdict | undefined>(undefined)
@@ -50,12 +57,13 @@ function useActs(stored: DataSource | undefined): Acts {
     setBusy(what)
     const answer = await work
     setBusy(undefined)
-    if (!answer.ok) setVerdict({ good: false, sentence: what === 'test' && answer.error.kind === 'refused' ? answer.error.message : errorSentence(answer.error) })
+    if (!answer.ok) setVerdict({ good: false, isTested: what === 'test', sentence: what === 'test' && answer.error.kind === 'refused' ? answer.error.message : errorSentence(answer.error) })
     return answer
   }
   const test = async (uid: string): Promise<void> => {
+    setVerdict(undefined)
     const answer = await during('test', checkSource(uid))
-    if (answer.ok) setVerdict({ good: answer.value.status === 'OK', sentence: answer.value.message || t('datasources.works') })
+    if (answer.ok) setVerdict({ good: answer.value.status === 'OK', isTested: true, sentence: answer.value.message || t('datasources.works') })
   }
   const save = async (draft: Draft): Promise<void> => {
     setVerdict(undefined)
@@ -67,7 +75,7 @@ function useActs(stored: DataSource | undefined): Acts {
     else navigate(`datasources/edit/${encodeURIComponent(answer.value.uid)}?test`, { replace: true })
   }
   const remove = async (): Promise<void> => {
-    if (!stored || !await ask({ title: t('datasources.deleteTitle', stored.name), effect: t('datasources.deleteEffect'), act: t('browse.delete'), danger: true, typed: stored.name })) return
+    if (!stored || !await askKnowing({ title: t('datasources.deleteTitle', stored.name), effect: t('datasources.deleteEffect'), act: t('browse.delete'), typed: stored.name }, usersOf(stored.uid))) return
     const answer = await during('delete', deleteSource(stored.uid))
     if (!answer.ok) return
     void loadSettings()
@@ -102,9 +110,10 @@ function Editor({ stored, onSaved }: { stored: DataSource | undefined; onSaved: 
       {stored && !kind && <Banner state="unknown" word={kindName(draft.type)}>{t('datasources.unknownKind')}</Banner>}
       <SourceForm draft={draft} errors={errors} kind={kind} stored={stored} disabled={fixed} onDraft={(change) => setDraft({ ...draft, ...change })} />
       {verdict && Object.keys(errors).length === 0 && <div ref={reveal}><Banner state={verdict.good ? 'ok' : 'down'} word={verdict.good ? t('datasources.worksWord') : t('datasources.failsWord')}>{verdict.sentence}</Banner></div>}
+      {stored && verdict?.isTested && may('datasources:write') && <NodeReach uid={stored.uid} />}
       <div class="row wrap">
         {!fixed && <Button type="submit" kind="primary" label={stored ? t('datasources.saveTest') : t('datasources.addTest')} busy={busy === 'save'} />}
-        {stored && <Button label={t('datasources.test')} busy={busy === 'test'} onClick={() => void test(stored.uid)} />}
+        {stored && may('datasources:query') && <Button label={t('datasources.test')} busy={busy === 'test'} onClick={() => void test(stored.uid)} />}
         <span class="grow" />
         {stored && !fixed && <Button kind="danger" label={t('datasources.deleteAsk')} busy={busy === 'delete'} onClick={() => void remove()} />}
       </div>

@@ -5,7 +5,7 @@ import { Check, SelectField, TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { CertificateFields, HeaderFields } from './accessform'
 import { isMoved, type Draft, type DraftError, type DraftErrors } from './draft'
-import { KINDS, type Kind } from './kinds'
+import { KINDS, type Kind, type Setting } from './kinds'
 
 /** What kind is added. */
 export function KindChoice({ type, onType }: { type: string; onType: (type: string) => void }): JSX.Element {
@@ -25,7 +25,19 @@ export function KindChoice({ type, onType }: { type: string; onType: (type: stri
 const sentenceOf = (error: DraftError | undefined): string | undefined => error && {
   missing: t('field.missing'), url: t('datasources.urlExpected'), interval: t('datasources.intervalExpected'),
   header: t('datasources.headerExpected'), pem: t('datasources.pemExpected'), again: t('datasources.again'),
+  host: t('source.hostExpected'), count: t('source.countExpected'),
 }[error]
+
+type SettingProps = { setting: Setting; value: string; onValue: (value: string) => void; error: string | undefined; disabled: boolean }
+
+function SettingField({ setting: { label, help, form, placeholder }, ...field }: SettingProps): JSX.Element {
+  const about = { label: t(label), help: help && t(help) }
+  if (form === 'switch') {
+    return <div><Check label={about.label} disabled={field.disabled} checked={field.value === 'true'} onChecked={(isOn) => field.onValue(isOn ? 'true' : '')} /><p class="help">{about.help}</p></div>
+  }
+  if (Array.isArray(form)) return <SelectField {...about} {...field} options={[...new Set(['', ...form, field.value])].map((value) => ({ value, text: value || t('source.unset') }))} />
+  return <TextField {...about} {...field} autocomplete="off" spellcheck={false} placeholder={placeholder ?? ''} />
+}
 
 type FormProps = { draft: Draft; errors: DraftErrors; kind: Kind | undefined; stored: DataSource | undefined; disabled: boolean; onDraft: (change: Partial<Draft>) => void }
 
@@ -40,19 +52,22 @@ export function SourceForm({ draft, errors, kind, stored, disabled, onDraft }: F
       <Card title={t('datasources.connection')}>
         <div class="card-body form">
           <TextField {...common} label={t('table.name')} value={draft.name} onValue={(name) => onDraft({ name })} error={sentenceOf(errors.name)} placeholder={kind?.name() ?? ''} />
-          {(kind?.url ?? true) && <TextField {...common} type="url" label={t('datasources.url')} value={draft.url} onValue={(address) => onDraft({ url: address })} error={sentenceOf(errors.url)} placeholder={kind?.placeholder ?? ''} help={t('datasources.urlHelp')} />}
+          {(kind?.url ?? true) && <TextField {...common} type={kind?.sql ? 'text' : 'url'} label={kind?.sql ? t('source.host') : t('datasources.url')} value={draft.url} onValue={(address) => onDraft({ url: address })} error={sentenceOf(errors.url)} placeholder={kind?.placeholder ?? ''} help={t('datasources.urlHelp')} />}
+          {kind?.sql && <TextField {...common} label={t('datasources.database')} value={draft.database} onValue={(database) => onDraft({ database })} />}
           <Check label={t('datasources.isDefault')} checked={draft.isDefault} disabled={disabled} onChecked={(isDefault) => onDraft({ isDefault })} />
         </div>
       </Card>
       {(kind?.url ?? true) && (
         <Card title={t('datasources.credentials')}>
           <div class="card-body form">
-            <Check label={t('datasources.basicAuth')} checked={draft.basicAuth} disabled={disabled} onChecked={(basicAuth) => onDraft({ basicAuth })} />
+            {kind?.sql && <TextField {...common} label={t('admin.login')} value={draft.user} onValue={(user) => onDraft({ user })} error={sentenceOf(errors.user)} />}
+            {kind?.sql && <TextField {...common} autocomplete="new-password" type="password" label={t('login.password')} value={draft.password} onValue={(password) => onDraft({ password })} {...noteOf('password', t('datasources.passwordKept'))} />}
+            {!kind?.sql && <Check label={t('datasources.basicAuth')} checked={draft.basicAuth} disabled={disabled} onChecked={(basicAuth) => onDraft({ basicAuth })} />}
             {draft.basicAuth && <TextField {...common} label={t('login.user')} value={draft.basicAuthUser} onValue={(basicAuthUser) => onDraft({ basicAuthUser })} error={sentenceOf(errors.basicAuthUser)} />}
             {draft.basicAuth && <TextField {...common} autocomplete="new-password" type="password" label={t('login.password')} value={draft.basicAuthPassword} onValue={(basicAuthPassword) => onDraft({ basicAuthPassword })} {...noteOf('basicAuthPassword', t('datasources.passwordKept'))} />}
-            <HeaderFields {...access} />
-            <CertificateFields {...access} />
-            <Check label={t('datasources.skipTls')} checked={draft.tlsSkipVerify} disabled={disabled} onChecked={(tlsSkipVerify) => onDraft({ tlsSkipVerify })} />
+            {!kind?.sql && <HeaderFields {...access} />}
+            <CertificateFields {...access} hasServerName={!kind?.sql} />
+            {kind?.sql !== 'postgres' && <Check label={t('datasources.skipTls')} checked={draft.tlsSkipVerify} disabled={disabled} onChecked={(tlsSkipVerify) => onDraft({ tlsSkipVerify })} />}
           </div>
         </Card>
       )}
@@ -67,11 +82,13 @@ export function SourceForm({ draft, errors, kind, stored, disabled, onDraft }: F
           </div>
         </Card>
       )}
-      {draft.type === 'prometheus' && (
-        <Card title={t('datasources.queries')}>
+      {kind?.settings && (
+        <Card title={t('source.settings')}>
           <div class="card-body form">
-            <TextField {...common} label={t('datasources.interval')} value={draft.timeInterval} onValue={(timeInterval) => onDraft({ timeInterval })} error={sentenceOf(errors.timeInterval)} placeholder="15s" help={t('datasources.intervalHelp')} />
-            <SelectField label={t('datasources.method')} value={draft.httpMethod} disabled={disabled} onValue={(httpMethod) => onDraft({ httpMethod })} options={[{ value: 'POST', text: 'POST' }, { value: 'GET', text: 'GET' }]} help={t('datasources.methodHelp')} />
+            {kind.settings.map((setting) => (
+              <SettingField key={setting.key} setting={setting} disabled={disabled} error={sentenceOf(errors[setting.key])}
+                value={draft.settings[setting.key] ?? ''} onValue={(value) => onDraft({ settings: { ...draft.settings, [setting.key]: value } })} />
+            ))}
           </div>
         </Card>
       )}

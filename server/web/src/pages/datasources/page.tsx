@@ -3,12 +3,10 @@ import { listSources, type ListedSource } from '../../api/datasources'
 import { Page } from '../../app/page'
 import { url } from '../../app/router'
 import { may } from '../../app/session'
-import { Button } from '../../ui/button'
-import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
-import { Blank, Failed, Loading } from '../../ui/states'
-import { Table, type Column } from '../../ui/table'
-import { useData } from '../../ui/usedata'
+import { Icon } from '../../ui/icon'
+import { PagedList, usePages } from '../../ui/pagedlist'
+import type { Column } from '../../ui/table'
 import { kindName } from './kinds'
 import plus from 'icon:plus'
 
@@ -21,19 +19,14 @@ const columns = (): Column<ListedSource>[] => [
 
 /** Where the data of dashboards comes from. */
 export default function DataSourcesPage(): JSX.Element {
-  const list = useData('datasources', listSources)
+  const list = usePages(listSources)
   return (
     <Page name="datasources" state={list.loading && !list.value ? 'loading' : 'ready'} title={t('nav.datasources')}>
       <div class="page">
         <div class="page-head"><h1>{t('nav.datasources')}</h1><span class="grow" />
           {may('datasources:create') && <a class="btn primary" href={url('datasources/new')}><Icon of={plus} />{t('datasources.add')}</a>}
         </div>
-        <section class="card">
-          {list.error ? <Failed error={list.error} acts={<Button label={t('states.retry')} onClick={list.again} />} />
-            : list.value === undefined ? <Loading />
-              : list.value.length === 0 ? <Blank state="unknown" title={t('datasources.none')} acts={may('datasources:create') ? <a class="btn" href={url('datasources/new')}>{t('datasources.add')}</a> : undefined}>{t('datasources.noneDo')}</Blank>
-                : <Table label={t('nav.datasources')} columns={columns()} rows={list.value} keyOf={(source) => source.uid} />}
-        </section>
+        <PagedList label={t('nav.datasources')} pages={list} columns={columns()} keyOf={(source) => source.uid} about={t('datasources.noneDo')} />
       </div>
     </Page>
   )

@@ -1,35 +1,27 @@
-import type { ComponentChildren, JSX } from 'preact'
-import { Page } from '../../app/page'
-import { url, type PageProps } from '../../app/router'
-import { sessionKnown, user } from '../../app/session'
-import { t } from '../../ui/i18n'
-import { Loading } from '../../ui/states'
-import { LinkTabs } from '../../ui/tabs'
+import type { JSX } from 'preact'
+import { user } from '../../app/session'
+import { msg, t } from '../../ui/i18n'
+import type { AreaPlace } from '../admin/places'
+import { Area, type Spot } from '../area'
+import { OwnMemberships } from './memberships'
 import { PasswordForm } from './passwordform'
 import { PreferencesForm } from './preferencesform'
 import { Sessions } from './sessions'
 
-/** The signed-in person's own page: preferences, password, sessions. */
-export default function ProfilePage({ params }: PageProps): JSX.Element {
-  const tab = params['tab'] === 'sessions' || params['tab'] === 'password' ? params['tab'] : 'preferences'
-  const ready = sessionKnown.value
-  const names = { preferences: t('account.preferences'), password: t('account.password'), sessions: t('account.sessions') }
-  return (
-    <Page name="profile" state={ready ? 'ready' : 'loading'} title={names[tab]}>
-      <div class="page">
-        <div class="page-head"><h1>{user.value?.name || user.value?.login || t('account.menu')}</h1><span class="soft">{user.value?.email ?? ''}</span></div>
-        <LinkTabs label={t('account.menu')} current={tab} tabs={[
-          { id: 'preferences', label: names.preferences, href: url('profile') },
-          { id: 'password', label: names.password, href: url('profile/password') },
-          { id: 'sessions', label: names.sessions, href: url('profile/sessions') },
-        ]} />
-        {ready ? body(tab) : <Loading />}
-      </div>
-    </Page>
-  )
-}
+const PLACES: AreaPlace[] = [
+  { path: 'profile', name: msg('account.preferences') },
+  { path: 'profile/password', name: msg('account.password') },
+  { path: 'profile/sessions', name: msg('account.sessions') },
+  { path: 'profile/select-org', name: msg('account.memberships') },
+]
+const SPOTS: Spot[] = [
+  { pattern: 'profile/password', tab: 'profile/password', part: PasswordForm },
+  { pattern: 'profile/sessions', tab: 'profile/sessions', part: () => <Sessions /> },
+  { pattern: 'profile/select-org', tab: 'profile/select-org', part: OwnMemberships },
+  { pattern: 'profile/*', tab: 'profile', part: PreferencesForm },
+]
 
-function body(tab: 'preferences' | 'password' | 'sessions'): ComponentChildren {
-  if (tab === 'sessions') return <Sessions />
-  return tab === 'password' ? <PasswordForm /> : <PreferencesForm />
+/** The signed-in person's own page. */
+export default function ProfilePage(): JSX.Element {
+  return <Area name="profile" title={user.value?.name || user.value?.login || t('account.menu')} places={PLACES} spots={SPOTS} />
 }

@@ -1,23 +1,23 @@
 import type { JSX } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
+import { useMemo } from 'preact/hooks'
 import { changePreferences } from '../../api/account'
-import { search } from '../../api/search'
-import { chooseSingleKeys, singleKeys } from '../../app/shortcuts'
-import { languageName, languages } from '../../app/language'
 import { request } from '../../api/client'
-import { loadSession, preferencesDecoder, type Preferences } from '../../app/session'
-import { chooseDensity, chooseTheme, density, themeChoice, themeName, THEME_CHOICES, type ThemeChoice } from '../../app/theme'
-import { Button } from '../../ui/button'
+import { ok } from '../../api/result'
+import { search } from '../../api/search'
+import { loadSession, preferencesDecoder, user, type Preferences } from '../../app/session'
 import { Card } from '../../ui/card'
-import { Choice } from '../../ui/choice'
-import { errorSentence } from '../../ui/errors'
-import { Check, Field, SelectField } from '../../ui/field'
-import { Icon } from '../../ui/icon'
+import { Check, SelectField } from '../../ui/field'
+import { FormCard, useRecord } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
-import { Failed, Loading } from '../../ui/states'
-import { toast } from '../../ui/toast'
+import { Loaded } from '../../ui/loaded'
+import { Picker, SearchPicker } from '../../ui/picker'
 import { useData } from '../../ui/usedata'
-import chevron from 'icon:chevron-down'
+import { optionText } from '../admin/cells'
+import { contentFinder } from '../admin/finders'
+import { ProfileForm } from './profileform'
+import { languageName, languages } from '../../app/language'
+import { chooseSingleKeys, singleKeys } from '../../app/shortcuts'
+import { chooseDensity, chooseTheme, density, themeChoice, themeName, THEME_CHOICES, type ThemeChoice } from '../../app/theme'
 import '../datasources/datasources.css'
 
 const LANGUAGES = languages().map((tag) => ({ value: tag === 'en' ? '' : tag, text: languageName(tag) }))
@@ -32,8 +32,12 @@ function zones(): string[] {
 
 /** What holds in this browser, and what holds wherever one signs in. */
 export function PreferencesForm(): JSX.Element {
-  const own = useData('own-preferences', (signal) => request('api/user/preferences', preferencesDecoder, { signal }))
-  return <div class="source-form"><HereCard />{own.error ? <Failed error={own.error} /> : own.value ? <EverywhereCard kept={own.value} /> : <Loading />}</div>
+  return (
+    <div class="record-columns">
+      <div class="stack">{user.value && <ProfileForm person={user.value} onSaved={() => void loadSession()} />}<HereCard /></div>
+      <PreferencesCard owner="user" title={t('preferences.everywhere')} />
+    </div>
+  )
 }
 
 function HereCard(): JSX.Element {
@@ -49,52 +53,29 @@ function HereCard(): JSX.Element {
   )
 }
 
-function EverywhereCard({ kept }: { kept: Preferences }): JSX.Element {
-  const [zone, setZone] = useState(kept.timezone)
-  const [home, setHome] = useState(kept.homeDashboardUID)
-  const [theme, setTheme] = useState(kept.theme)
-  const [weekStart, setWeekStart] = useState(kept.weekStart)
-  const [language, setLanguage] = useState(kept.language)
-  const [busy, setBusy] = useState(false)
-  const dashboards = useData('home-choices', (signal) => search({ type: 'dash-db', limit: 1000 }, signal))
-  const zoneOptions = useMemo(() => [{ value: '', text: t('preferences.zoneBrowser') }, { value: 'utc', text: 'UTC' }, ...zones().map((name) => ({ value: name, text: name }))], [])
-  const homeOptions = [{ value: '', text: t('preferences.homeDefault') }, ...(dashboards.value ?? []).map((hit) => ({ value: hit.uid, text: hit.title, hint: hit.folderTitle ?? '' }))]
-  const save = async (event: Event): Promise<void> => {
-    event.preventDefault()
-    setBusy(true)
-    const answer = await changePreferences({ theme, timezone: zone, homeDashboardUID: home, language, weekStart })
-    setBusy(false)
-    if (!answer.ok) {
-      toast(errorSentence(answer.error), { state: 'warning' })
-      return
-    }
-    toast(t('preferences.saved'))
-    void loadSession()
-  }
-  const themes = [{ value: '', text: t('preferences.themeNone') }, { value: 'light', text: themeName('light') }, { value: 'dark', text: themeName('dark') }]
-  return (
-    <Card title={t('preferences.everywhere')}>
-      <form class="card-body form" onSubmit={(event) => void save(event)}>
-        <SelectField label={t('preferences.theme')} value={theme} onValue={setTheme} options={themes} help={t('preferences.themeHelp')} />
-        <Picker label={t('preferences.zone')} value={zone} onValue={setZone} options={zoneOptions} />
-        <SelectField label={t('preferences.week')} value={weekStart} onValue={setWeekStart} options={WEEK_STARTS} />
-        <Picker label={t('preferences.home')} value={home} onValue={setHome} options={homeOptions} />
-        <SelectField label={t('preferences.language')} value={language} onValue={setLanguage} options={LANGUAGES} help={t('preferences.languageHelp')} />
-        <div class="row"><Button type="submit" kind="primary" label={t('preferences.save')} busy={busy} /></div>
-      </form>
-    </Card>
-  )
+/** `owner`: `user`, `org` or `teams/<id>`. */
+type CardProps = { owner: string; title: string }
+
+export function PreferencesCard(props: CardProps): JSX.Element {
+  const stored = useData(props.owner, (signal) => request(`api/${props.owner}/preferences`, preferencesDecoder, { signal }))
+  return <Loaded data={stored}>{(kept) => <StoredPreferences {...props} kept={kept} />}</Loaded>
 }
 
-/** A labelled select with search, for long lists. */
-function Picker({ label, value, onValue, options }: { label: string; value: string; onValue: (value: string) => void; options: { value: string; text: string; hint?: string }[] }): JSX.Element {
-  const shown = options.find((option) => option.value === value)?.text ?? value
+function StoredPreferences({ owner, title, kept }: CardProps & { kept: Preferences }): JSX.Element {
+  const [draft, bind] = useRecord(kept)
+  const home = draft.homeDashboardUID
+  const hits = useData(home, (signal) => (home ? search({ dashboardUIDs: [home] }, signal) : Promise.resolve(ok([]))))
+  const unset = { value: '', text: t('datasources.default') }
+  const zoneOptions = useMemo(() => [unset, { value: 'browser', text: t('preferences.zoneBrowser') }, { value: 'utc', text: 'UTC' }, ...zones().map((name) => ({ value: name, text: name }))], [])
+  const themes = [unset, ...THEME_CHOICES.map((choice) => ({ value: choice, text: themeName(choice) }))]
   return (
-    <Field label={label}>
-      {(ids) => (
-        <Choice label={label} options={options} selected={[value]} onSelect={([chosen]) => onValue(chosen ?? '')}
-          trigger={(button) => <button type="button" id={ids.id} {...button} class="input" aria-label={`${label}: ${shown}`}><span class="clip grow">{shown}</span><Icon of={chevron} class="i-s" /></button>} />
-      )}
-    </Field>
+    <FormCard title={title} done={t('preferences.saved')} save={() => changePreferences(draft, owner)} onSaved={() => void loadSession()}>
+      <SelectField {...bind('theme')} label={t('preferences.theme')} options={themes} help={t('preferences.themeHelp')} />
+      <Picker label={t('preferences.zone')} options={zoneOptions} value={{ value: draft.timezone, text: optionText(zoneOptions, draft.timezone) }} onValue={({ value }) => bind('timezone').onValue(value)} />
+      <SelectField {...bind('weekStart')} label={t('preferences.week')} options={WEEK_STARTS} />
+      <SearchPicker label={t('preferences.home')} find={contentFinder('dash-db', unset)} value={home ? { value: home, text: hits.value?.[0]?.title ?? home } : unset}
+        onValue={({ value }) => bind('homeDashboardUID').onValue(value)} />
+      <SelectField {...bind('language')} label={t('preferences.language')} options={LANGUAGES} help={t('preferences.languageHelp')} />
+    </FormCard>
   )
 }

@@ -1,0 +1,119 @@
+// Users, organisations, teams, invitations and service accounts.
+import type { OrganisationHit, ProfileReport, UserReport } from '../../generated/api'
+import { request } from './client'
+import { array, boolean, number, object, optional, string, withDefault, type Decoded, type Reads } from './decode'
+import { countedList, order, plainList, write } from './lists'
+import type { Result } from './result'
+
+const person = { login: string, name: string, email: string }
+const made = object({ id: number })
+type Done = Promise<Result<null>>
+
+const listedUser = object({ ...person, id: number, isAdmin: boolean, isDisabled: boolean, lastSeenAt: string } satisfies Reads<UserReport>)
+const profile = object({
+  ...person,
+  id: number,
+  theme: string,
+  isGrafanaAdmin: boolean,
+  isDisabled: boolean,
+} satisfies Reads<ProfileReport>)
+const membership = object({ orgId: number, name: string, role: string })
+export type ListedUser = Decoded<typeof listedUser>
+export type Profile = Decoded<typeof profile>
+export type Person = Pick<Profile, 'login' | 'name' | 'email'>
+export type Membership = Decoded<typeof membership>
+
+/** Without an id: who is signed in. */
+const userPath = (id: number | string | undefined): string => (id === undefined ? 'api/user' : `api/users/${encodeURIComponent(id)}`)
+
+export const listUsers = countedList('api/users/search', 'users', listedUser)
+export const getUser = (id: string, signal: AbortSignal) => request(userPath(id), profile, { signal })
+export const createUser = (user: Person & { password: string }) => write('POST', 'api/admin/users', user, made)
+export const setPassword = (id: number, password: string): Done => order('PUT', `api/admin/users/${id}/password`, { password })
+export const setServerAdmin = (id: number, isGrafanaAdmin: boolean): Done =>
+  order('PUT', `api/admin/users/${id}/permissions`, { isGrafanaAdmin })
+export const setDisabled = (id: number, isDisabled: boolean): Done =>
+  order('POST', `api/admin/users/${id}/${isDisabled ? 'disable' : 'enable'}`)
+export const deleteUser = (id: number): Done => order('DELETE', `api/admin/users/${id}`)
+export const membershipsOf = (id: number | undefined, signal: AbortSignal) => request(`${userPath(id)}/orgs`, array(membership), { signal })
+
+export async function changeProfile(id: number | undefined, { login, name, email }: Person): Done {
+  const stored = await request(userPath(id), profile, { patient: false })
+  return stored.ok ? order('PUT', userPath(id), { login, name, email, theme: stored.value.theme }) : stored
+}
+
+const organisation = object({ id: number, name: string } satisfies Reads<OrganisationHit>)
+const member = object({ ...person, userId: number, role: string, isDisabled: boolean, lastSeenAt: string })
+export type Organisation = Decoded<typeof organisation>
+export type Member = Decoded<typeof member>
+
+export const listOrganisations = countedList('api/orgs/search', 'orgs', organisation)
+export const getOrganisation = (id: number, signal: AbortSignal) => request(`api/orgs/${id}`, organisation, { signal })
+export const createOrganisation = (name: string) => write('POST', 'api/orgs', { name }, object({ orgId: number }))
+export const renameOrganisation = (id: number, name: string): Done => order('PUT', `api/orgs/${id}`, { name })
+export const deleteOrganisation = (id: number): Done => order('DELETE', `api/orgs/${id}`)
+export const switchOrganisation = (id: number): Done => order('POST', `api/user/using/${id}`)
+export const membersOf = (orgId: number) => countedList(`api/orgs/${orgId}/users/search`, 'orgUsers', member)
+export const lookUpMembers = plainList('api/org/users/lookup', object({ userId: number, login: string, name: withDefault(string, '') }))
+export const addMember = (orgId: number, loginOrEmail: string, role: string): Done =>
+  order('POST', `api/orgs/${orgId}/users`, { loginOrEmail, role })
+export const setMemberRole = (orgId: number, userId: number, role: string): Done =>
+  order('PATCH', `api/orgs/${orgId}/users/${userId}`, { role })
+/** By this path the account stays, also where it was in no other organisation. */
+export const removeMember = (orgId: number, userId: number): Done => order('DELETE', `api/orgs/${orgId}/users/${userId}`)
+
+const invitation = object({
+  code: string,
+  email: string,
+  name: string,
+  role: string,
+  url: string,
+  invitedByLogin: string,
+  createdOn: string,
+  emailSent: boolean,
+})
+export type Invitation = Decoded<typeof invitation>
+
+export const listInvitations = plainList('api/org/invites', invitation)
+/** Answers a `userId` where somebody had an account already and is a member now. */
+export const invite = (offer: { loginOrEmail: string; name: string; role: string; sendEmail: boolean }) =>
+  write('POST', 'api/org/invites', offer, object({ userId: optional(number) }))
+export const revokeInvitation = (code: string): Done => order('PATCH', `api/org/invites/${code}/revoke`)
+
+const team = object({ id: number, name: string, email: string, memberCount: number })
+const teamMember = object({ ...person, userId: number, permission: number })
+export type Team = Decoded<typeof team>
+export type TeamMember = Decoded<typeof teamMember>
+type TeamDraft = Pick<Team, 'name' | 'email'>
+
+export const listTeams = countedList('api/teams/search', 'teams', team)
+export const teamsOf = (userId: number | undefined, signal: AbortSignal) => request(`${userPath(userId)}/teams`, array(team), { signal })
+export const getTeam = (id: string, signal: AbortSignal) => request(`api/teams/${encodeURIComponent(id)}`, team, { signal })
+export const createTeam = (draft: TeamDraft) => write('POST', 'api/teams', draft, object({ teamId: number }))
+export const changeTeam = (id: number, draft: TeamDraft): Done => order('PUT', `api/teams/${id}`, draft)
+export const deleteTeam = (id: number): Done => order('DELETE', `api/teams/${id}`)
+export const teamMembersOf = (id: number) => plainList(`api/teams/${id}/members`, teamMember)
+
+const account = object({ id: number, orgId: number, name: string, login: string, role: string, isDisabled: boolean, tokens: number })
+const token = object({
+  id: number,
+  name: string,
+  created: string,
+  lastUsedAt: optional(string),
+  expiration: optional(string),
+  hasExpired: boolean,
+  isRevoked: boolean,
+})
+export type ServiceAccount = Decoded<typeof account>
+export type Token = Decoded<typeof token>
+const accountPath = (id: number | string): string => `api/serviceaccounts/${encodeURIComponent(id)}`
+
+export const listAccounts = countedList('api/serviceaccounts/search', 'serviceAccounts', account)
+export const getAccount = (id: string, signal: AbortSignal) => request(accountPath(id), account, { signal })
+export const createAccount = (draft: { name: string; role: string }) => write('POST', 'api/serviceaccounts', draft, made)
+export const changeAccount = (id: number, change: Partial<ServiceAccount>): Done => order('PATCH', accountPath(id), change)
+export const deleteAccount = (id: number): Done => order('DELETE', accountPath(id))
+export const tokensOf = (id: number, signal: AbortSignal) => request(`${accountPath(id)}/tokens`, array(token), { signal })
+export const issueToken = (id: number, name: string, secondsToLive: number) =>
+  write('POST', `${accountPath(id)}/tokens`, { name, secondsToLive }, object({ key: string }))
+export const deleteToken = (id: number, tokenId: number): Done => order('DELETE', `${accountPath(id)}/tokens/${tokenId}`)

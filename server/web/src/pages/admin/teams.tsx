@@ -1,0 +1,124 @@
+import type { JSX } from 'preact'
+import type { Lister } from '../../api/lists'
+import { changeTeam, createTeam, deleteTeam, getTeam, listTeams, teamMembersOf, type Team, type TeamMember } from '../../api/people'
+import { usesOf, type Secured } from '../../api/permissions'
+import { ok } from '../../api/result'
+import { navigate } from '../../app/router'
+import { loadSession, may } from '../../app/session'
+import { Button } from '../../ui/button'
+import { TextField } from '../../ui/field'
+import { FormCard, useRecord, type Bind } from '../../ui/formcard'
+import { t } from '../../ui/i18n'
+import { Loaded } from '../../ui/loaded'
+import { PagedList, usePages } from '../../ui/pagedlist'
+import { FormDialog } from '../../ui/saving'
+import { useData } from '../../ui/usedata'
+import type { SpotProps } from '../area'
+import { teamColumns } from '../profile/memberships'
+import { PreferencesCard } from '../profile/preferencesform'
+import { Adder, EntryHead, NameField, personColumns, type Closes } from './cells'
+import { askAndDelete } from './deletion'
+import { grantColumns, NewGrant, type GrantEntry } from './grants'
+
+const TEAM_ADMIN = 4
+const noTeams: Lister<Team> = () => Promise.resolve(ok({ rows: [], total: 0 }))
+
+export function TeamList({ adding }: SpotProps): JSX.Element {
+  const pages = usePages(may('teams:read') ? listTeams : noTeams)
+  const acts = may('teams:create') && (
+    <Adder label={t('admin.newTeam')} open={adding}>
+      {(close) => <NewTeam onClose={close} />}
+    </Adder>
+  )
+  const about = t('admin.teamsAbout')
+  return (
+    <PagedList label={t('admin.teams')} pages={pages} columns={teamColumns()} keyOf={(one) => String(one.id)} acts={acts} about={about} />
+  )
+}
+
+const TeamFields = ({ bind }: { bind: Bind<{ name: string; email: string }> }): JSX.Element => (
+  <>
+    <NameField {...bind('name')} />
+    <TextField {...bind('email')} label={t('admin.email')} inputMode="email" autocomplete="off" />
+  </>
+)
+
+async function openNew({ teamId }: { teamId: number }): Promise<void> {
+  await loadSession() // who makes a team administrates it
+  navigate(`org/teams/edit/${teamId}`)
+}
+
+function NewTeam({ onClose }: Closes): JSX.Element {
+  const [draft, bind] = useRecord({ name: '', email: '' })
+  return (
+    <FormDialog
+      narrow
+      title={t('admin.newTeam')}
+      act={t('admin.create')}
+      save={() => createTeam(draft)}
+      onSaved={(made) => void openNew(made)}
+      onClose={onClose}
+    >
+      <TeamFields bind={bind} />
+    </FormDialog>
+  )
+}
+
+const remove = ({ id, name }: Team): Promise<void> =>
+  askAndDelete({
+    name,
+    effect: t('admin.deleteTeamEffect'),
+    uses: usesOf(`teams/${id}`),
+    remove: () => deleteTeam(id),
+    onDone: () => navigate('org/teams'),
+  })
+
+export function TeamPage({ params }: SpotProps): JSX.Element {
+  const stored = useData('team', (signal) => getTeam(params['id'] ?? '', signal))
+  return (
+    <Loaded data={stored}>
+      {(team) => (
+        <>
+          <EntryHead name={team.name}>
+            {may('teams:delete') && <Button kind="danger" label={t('browse.deleteAsk')} onClick={() => void remove(team)} />}
+          </EntryHead>
+          <div class="record-columns">
+            <TeamMembers id={team.id} />
+            {may('teams:write') && <TeamSettings team={team} onSaved={stored.again} />}
+          </div>
+        </>
+      )}
+    </Loaded>
+  )
+}
+
+function TeamSettings({ team, onSaved }: { team: Team; onSaved: () => void }): JSX.Element {
+  const [draft, bind] = useRecord({ name: team.name, email: team.email })
+  return (
+    <div class="stack">
+      <FormCard title={t('admin.team')} save={() => changeTeam(team.id, draft)} onSaved={onSaved}>
+        <TeamFields bind={bind} />
+      </FormCard>
+      <PreferencesCard owner={`teams/${team.id}`} title={t('admin.defaults')} />
+    </div>
+  )
+}
+
+function TeamMembers({ id }: { id: number }): JSX.Element {
+  const pages = usePages(teamMembersOf(id))
+  const secured: Secured = { kind: 'teams', uid: String(id) }
+  const isManaged = may('teams.permissions:write')
+  const entryOf = ({ userId, login, permission }: TeamMember): GrantEntry => ({
+    grantee: { userId },
+    name: login,
+    permission: permission === TEAM_ADMIN ? 'Admin' : 'Member',
+    isManaged,
+  })
+  const columns = [...personColumns<TeamMember>((one) => one.userId).slice(0, 2), ...grantColumns(secured, entryOf, pages.again)]
+  const acts = isManaged && (
+    <Adder label={t('admin.addMember')}>
+      {(close) => <NewGrant title={t('admin.addMember')} secured={secured} onSaved={pages.again} onClose={close} />}
+    </Adder>
+  )
+  return <PagedList label={t('admin.members')} pages={pages} columns={columns} keyOf={(one) => String(one.userId)} acts={acts} />
+}

@@ -1,0 +1,103 @@
+import type { JSX } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { deleteToken, issueToken, tokensOf, type Token } from '../../api/people'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { TextField } from '../../ui/field'
+import { sinceText } from '../../ui/format'
+import { useRecord } from '../../ui/formcard'
+import { t } from '../../ui/i18n'
+import { Loaded } from '../../ui/loaded'
+import { FormDialog } from '../../ui/saving'
+import { Table, type Column } from '../../ui/table'
+import { useData } from '../../ui/usedata'
+import { actsColumn, Adder, copyAndTell, Named, NameField, RowAct, timeColumn, type Closes } from './cells'
+import { askAndDelete } from './deletion'
+
+const DAY_SECONDS = 86_400
+
+export function Tokens({ accountId, onChanged }: { accountId: number; onChanged: () => void }): JSX.Element {
+  const tokens = useData('tokens', (signal) => tokensOf(accountId, signal))
+  const [secret, setSecret] = useState<string>()
+  const changed = (key?: string): void => {
+    setSecret(key)
+    tokens.again()
+    onChanged()
+  }
+  const remove = ({ id, name, lastUsedAt }: Token): Promise<void> =>
+    askAndDelete({
+      name,
+      effect: lastUsedAt ? t('admin.tokenUsed', sinceText(Date.parse(lastUsedAt), Date.now())) : t('admin.tokenUnused'),
+      remove: () => deleteToken(accountId, id),
+      onDone: changed,
+    })
+  const columns: Column<Token>[] = [
+    {
+      id: 'name',
+      title: t('table.name'),
+      cell: (one) => <Named name={one.name} badge={one.isRevoked ? t('admin.revoked') : one.hasExpired && t('admin.expired')} />,
+    },
+    timeColumn(t('admin.created'), (one) => one.created),
+    timeColumn(t('admin.lastUsed'), (one) => one.lastUsedAt),
+    timeColumn(t('admin.expires'), (one) => one.expiration),
+    actsColumn((one) => <RowAct label={t('browse.delete')} of={one.name} run={() => remove(one)} />),
+  ]
+  const adder = (
+    <Adder small label={t('admin.newToken')}>
+      {(close) => <NewToken accountId={accountId} onIssued={changed} onClose={close} />}
+    </Adder>
+  )
+  return (
+    <Card title={t('admin.tokens')} aside={adder} class="records">
+      {secret && <IssuedToken key={secret} secret={secret} onClose={() => setSecret(undefined)} />}
+      <Loaded data={tokens}>
+        {(rows) =>
+          rows.length === 0 ? (
+            <p class="card-body soft">{t('list.none')}</p>
+          ) : (
+            <Table label={t('admin.tokens')} columns={columns} rows={rows} keyOf={(one) => String(one.id)} />
+          )
+        }
+      </Loaded>
+    </Card>
+  )
+}
+
+function NewToken({ accountId, onIssued, onClose }: Closes & { accountId: number; onIssued: (key: string) => void }): JSX.Element {
+  const [{ name, days }, bind] = useRecord({ name: '', days: '' })
+  return (
+    <FormDialog
+      narrow
+      title={t('admin.newToken')}
+      act={t('admin.create')}
+      save={() => issueToken(accountId, name, Math.round(Number(days) * DAY_SECONDS))}
+      onSaved={({ key }) => onIssued(key)}
+      onClose={onClose}
+    >
+      <NameField {...bind('name')} />
+      <TextField {...bind('days')} type="number" min={0.001} max={3600} step="any" label={t('admin.days')} help={t('admin.daysHelp')} />
+    </FormDialog>
+  )
+}
+
+/** On the page, not in a dialogue, which a stray click would close for good. */
+function IssuedToken({ secret, onClose }: Closes & { secret: string }): JSX.Element {
+  const box = useRef<HTMLDivElement>(null)
+  useEffect(() => box.current?.querySelector('input')?.focus(), [])
+  return (
+    <div ref={box} class="card-body record-form">
+      <TextField
+        label={t('admin.yourToken')}
+        help={t('admin.tokenOnce')}
+        readOnly
+        value={secret}
+        onValue={() => {}}
+        onFocus={(event) => event.currentTarget.select()}
+      />
+      <div class="row">
+        <Button kind="primary" label={t('admin.copy')} onClick={() => void copyAndTell(secret)} />
+        <Button label={t('choice.done')} onClick={onClose} />
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,57 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { deleteLibraryPanel, listLibraryPanels, type LibraryPanel } from '../../api/collections'
+import { url } from '../../app/router'
+import { may } from '../../app/session'
+import { Dialog } from '../../ui/dialog'
+import { t } from '../../ui/i18n'
+import { Icon } from '../../ui/icon'
+import { PagedList, usePages } from '../../ui/pagedlist'
+import type { Column } from '../../ui/table'
+import { actsColumn, Named, RowAct } from '../admin/cells'
+import { askAndDelete } from '../admin/deletion'
+import { Connections } from './connections'
+import plus from 'icon:plus'
+
+export function LibraryList(): JSX.Element {
+  const pages = usePages(listLibraryPanels)
+  const [used, setUsed] = useState<LibraryPanel>()
+  const remove = (panel: LibraryPanel): unknown =>
+    panel.meta.connectedDashboards > 0
+      ? setUsed(panel)
+      : askAndDelete({
+          name: panel.name,
+          effect: t('collections.unused'),
+          remove: () => deleteLibraryPanel(panel.uid),
+          onDone: pages.again,
+        })
+  const columns: Column<LibraryPanel>[] = [
+    {
+      id: 'name',
+      title: t('table.name'),
+      cell: (one) => <Named name={one.name} path={`library-panels/edit/${encodeURIComponent(one.uid)}`} />,
+    },
+    { id: 'type', title: t('datasources.kind'), hide: 'phone', cell: (one) => one.type },
+    { id: 'folder', title: t('table.folder'), hide: 'phone', cell: (one) => (one.folderUid ? one.meta.folderName : t('browse.root')) },
+    { id: 'used', title: t('collections.usedBy'), number: true, cell: (one) => t('collections.dashboards', one.meta.connectedDashboards) },
+    actsColumn((one) => may('library.panels:delete') && <RowAct label={t('browse.delete')} of={one.name} run={() => remove(one)} />),
+  ]
+  const acts = may('library.panels:create') && (
+    <a class="btn primary" href={url('library-panels/new')}>
+      <Icon of={plus} />
+      {t('collections.newPanel')}
+    </a>
+  )
+  const about = t('collections.libraryAbout')
+  return (
+    <>
+      <PagedList label={t('collections.library')} pages={pages} columns={columns} keyOf={(one) => one.uid} acts={acts} about={about} />
+      {used && (
+        <Dialog title={t('collections.inUse', used.name)} onClose={() => setUsed(undefined)}>
+          <p>{t('collections.inUseDo')}</p>
+          <Connections panel={used} />
+        </Dialog>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,438 @@
+// Ids and English texts of the pages of administration; the notation is that of web.h.
+
+//% "Switch organisation"
+qtTrId("account.switchOrganisation");
+//% "Viewer"
+qtTrId("role.viewer");
+//% "Editor"
+qtTrId("role.editor");
+//% "Admin"
+qtTrId("role.admin");
+//% "No role"
+qtTrId("role.none");
+//% "Role"
+qtTrId("admin.role");
+//% "Viewers look, editors also make dashboards and alerts, admins also keep people and data sources."
+qtTrId("admin.roleHelp");
+//% "Never"
+qtTrId("admin.never");
+//% "User name"
+qtTrId("admin.login");
+//% "Disabled"
+qtTrId("admin.disabled");
+//% "E-mail"
+qtTrId("admin.email");
+//% "Copied"
+qtTrId("admin.copied");
+//% "Copy link"
+qtTrId("admin.copyLink");
+//% "Tokens"
+qtTrId("admin.tokens");
+//% "Alert rules"
+qtTrId("uses.rules");
+//% "Permissions on folders"
+qtTrId("uses.folderPermissions");
+//% "Permissions on dashboards"
+qtTrId("uses.dashboardPermissions");
+//% "Alert rules, which then tell nobody any more"
+qtTrId("uses.rulesInside");
+//% "Home dashboard of"
+qtTrId("uses.homes");
+//% "%1: %2"
+qtTrId("uses.counted");
+//% "%1: %2 and %3 more"
+qtTrId("uses.more");
+//% "Removed %1"
+qtTrId("admin.removed");
+//% "Remove “%1”?"
+qtTrId("admin.removeTitle");
+//% "Remove"
+qtTrId("admin.remove");
+//% "%1: nothing is chosen."
+qtTrId("admin.notChosen");
+//% "Edit"
+qtTrId("permission.edit");
+//% "Member"
+qtTrId("permission.member");
+//% "View"
+qtTrId("permission.view");
+//% "Permission, %1"
+qtTrId("permission.of");
+//% "What the team is permitted no longer holds for this member."
+qtTrId("permission.leaveEffect");
+//% "This entry ends at once. What other entries permit stays."
+qtTrId("permission.removeEffect");
+//% "Permission"
+qtTrId("permission.level");
+//% "For"
+qtTrId("permission.for");
+//% "Its link stops working, for everybody who has it."
+qtTrId("admin.linkEnds");
+//% "Sent"
+qtTrId("admin.mailed");
+//% "Invited by"
+qtTrId("admin.invitedBy");
+//% "Created"
+qtTrId("admin.created");
+//% "An invitation is a link by which somebody makes an account and joins this organisation."
+qtTrId("admin.invitationsAbout");
+//% "Sent an invitation to %1"
+qtTrId("admin.invitationSent");
+//% "Invited %1. Copy the link and pass it on."
+qtTrId("admin.invited");
+//% "Invite to this organisation"
+qtTrId("admin.inviteTitle");
+//% "%1 has an account and is a member now"
+qtTrId("admin.joined");
+//% "E-mail or user name"
+qtTrId("admin.emailOrLogin");
+//% "Who has an account already becomes a member at once."
+qtTrId("admin.inviteHelp");
+//% "Send the link by e-mail"
+qtTrId("admin.sendMail");
+//% "This server sends no e-mail: you get a link to pass on."
+qtTrId("admin.noMail");
+//% "Access"
+qtTrId("admin.access");
+//% "Add member"
+qtTrId("admin.addMember");
+//% "User"
+qtTrId("admin.user");
+//% "What may %1 do, and why?"
+qtTrId("why.of");
+//% "Change your own role?"
+qtTrId("admin.ownRoleTitle");
+//% "Only an administrator can change it back."
+qtTrId("admin.ownRoleEffect");
+//% "Change my role"
+qtTrId("admin.ownRole");
+//% "Role, %1"
+qtTrId("admin.roleOf");
+//% "The user leaves this organisation and its teams, and loses all permissions in it. The account stays."
+qtTrId("admin.removeMemberEffect");
+//% "Add"
+qtTrId("admin.add");
+//% "Current"
+qtTrId("admin.current");
+//% "Id"
+qtTrId("admin.id");
+//% "It has dashboards, data sources and alerts of its own, which no other sees. You become its admin."
+qtTrId("admin.organisationAbout");
+//% "Everything in it is deleted, for everybody. The accounts of people stay."
+qtTrId("admin.deleteOrganisationEffect");
+//% "Switch to another organisation first."
+qtTrId("admin.leaveFirst");
+//% "Preferences of members who have none of their own"
+qtTrId("admin.defaults");
+//% "Administration"
+qtTrId("nav.admin");
+//% "Permissions"
+qtTrId("permission.title");
+//% "Who keeps it"
+qtTrId("permission.keepers");
+//% "From a folder above"
+qtTrId("permission.inherited");
+//% "Add permission"
+qtTrId("permission.add");
+//% "The strongest entry counts. What a folder permits holds for everything in it. Changes hold at once."
+qtTrId("permission.rule");
+//% "Who may do what, and why"
+qtTrId("why.title");
+//% "Members"
+qtTrId("admin.members");
+//% "Invitations"
+qtTrId("admin.invitations");
+//% "Invite"
+qtTrId("admin.invite");
+//% "Teams"
+qtTrId("admin.teams");
+//% "New team"
+qtTrId("admin.newTeam");
+//% "Service accounts"
+qtTrId("admin.accounts");
+//% "New service account"
+qtTrId("admin.newAccount");
+//% "This organisation"
+qtTrId("admin.thisOrganisation");
+//% "All users"
+qtTrId("admin.users");
+//% "New user"
+qtTrId("admin.newUser");
+//% "Organisations"
+qtTrId("admin.organisations");
+//% "New organisation"
+qtTrId("admin.newOrganisation");
+//% "HTTP API"
+qtTrId("admin.apiDocs");
+//% "Browse"
+qtTrId("collections.browse");
+//% "Playlists"
+qtTrId("collections.playlists");
+//% "New playlist"
+qtTrId("collections.newPlaylist");
+//% "Library panels"
+qtTrId("collections.library");
+//% "New library panel"
+qtTrId("collections.newPanel");
+//% "Snapshots"
+qtTrId("collections.snapshots");
+//% "Public dashboards"
+qtTrId("collections.public");
+//% "A program signs in with a token of a service account, not with the password of a person."
+qtTrId("admin.accountsAbout");
+//% "Programs that use its tokens are refused from now on."
+qtTrId("admin.deleteAccountEffect");
+//% "Service account"
+qtTrId("admin.account");
+//% "Disabled: its tokens are refused"
+qtTrId("admin.accountDisabled");
+//% "A team gets permissions on folders and dashboards for all its members at once."
+qtTrId("admin.teamsAbout");
+//% "Its members lose what the team was permitted. Their accounts stay."
+qtTrId("admin.deleteTeamEffect");
+//% "Team"
+qtTrId("admin.team");
+//% "It was last used %1. Programs that have it are refused from now on."
+qtTrId("admin.tokenUsed");
+//% "It was never used."
+qtTrId("admin.tokenUnused");
+//% "Revoked"
+qtTrId("admin.revoked");
+//% "Expired"
+qtTrId("admin.expired");
+//% "Last used"
+qtTrId("admin.lastUsed");
+//% "Expires"
+qtTrId("admin.expires");
+//% "New token"
+qtTrId("admin.newToken");
+//% "Days until it expires"
+qtTrId("admin.days");
+//% "Empty: it never does."
+qtTrId("admin.daysHelp");
+//% "Your new token"
+qtTrId("admin.yourToken");
+//% "Copy it now: it is shown this once."
+qtTrId("admin.tokenOnce");
+//% "Copy"
+qtTrId("admin.copy");
+//% "End server administration"
+qtTrId("admin.demote");
+//% "Make server administrator"
+qtTrId("admin.promote");
+//% "Server administrators keep all users and organisations, and the cluster."
+qtTrId("admin.promoteEffect");
+//% "All sessions end, and nobody can sign in with this account. Its roles and permissions stay."
+qtTrId("admin.disableEffect");
+//% "Disable"
+qtTrId("admin.disable");
+//% "The account goes with its memberships, permissions and stars. Dashboards that it made stay."
+qtTrId("admin.deleteUserEffect");
+//% "Enable"
+qtTrId("admin.enable");
+//% "The sessions of this user end."
+qtTrId("admin.passwordHelp");
+//% "Add to an organisation"
+qtTrId("admin.join");
+//% "Server administrator"
+qtTrId("admin.serverAdmin");
+//% "Yes"
+qtTrId("admin.yes");
+//% "Create"
+qtTrId("admin.create");
+//% "Viewers need no right to query"
+qtTrId("admin.viewersSwitch");
+//% "On: viewers see their dashboards as before, and cannot send data sources queries of their own. Programs that query with a viewer's token then need the role Editor."
+qtTrId("admin.viewersHelp");
+//% "Check a user"
+qtTrId("why.person");
+//% "Folder or dashboard"
+qtTrId("why.thing");
+//% "%1 may view, edit and delete it, and give permissions on it."
+qtTrId("why.admin");
+//% "%1 may view, edit and delete it."
+qtTrId("why.edit");
+//% "%1 may view it."
+qtTrId("why.view");
+//% "%1 cannot see it."
+qtTrId("why.none");
+//% "%1, as a member of the team “%2”"
+qtTrId("why.team");
+//% "%1, given to this account"
+qtTrId("why.personal");
+//% "%1, as every admin of the organisation"
+qtTrId("why.roleAdmin");
+//% "%1, by the role %2, which the role %3 includes"
+qtTrId("why.lowerRole");
+//% "%1, by the default of the role %2"
+qtTrId("why.default");
+//% "%1, given to the role %2"
+qtTrId("why.role");
+//% "The account is disabled, so none of its permissions holds."
+qtTrId("why.disabled");
+//% "No entry here or on a folder above names this account, one of its teams, or its role (%1)."
+qtTrId("why.noEntry");
+//% "on the folder “%1”"
+qtTrId("why.folder");
+//% "A server administrator can take any role."
+qtTrId("why.serverAdmin");
+//% "Apart from that, this account may send queries of its own to every data source."
+qtTrId("why.queries");
+//% "Open folder"
+qtTrId("collections.openFolder");
+//% "Everything in it is deleted with it, for everybody."
+qtTrId("browse.deleteEffectFolder");
+//% "Expected a host and a port, like localhost:5432."
+qtTrId("source.hostExpected");
+//% "Expected a whole number above 0."
+qtTrId("source.countExpected");
+//% "Not set"
+qtTrId("source.unset");
+//% "Host and port"
+qtTrId("source.host");
+//% "Settings"
+qtTrId("source.settings");
+//% "Timeout in seconds"
+qtTrId("source.timeout");
+//% "Smallest interval"
+qtTrId("source.step");
+//% "Most rows of an answer"
+qtTrId("source.rowLimit");
+//% "Most connections of a node"
+qtTrId("source.connections");
+//% "Let queries change data"
+qtTrId("source.allowWrites");
+//% "Off: each query runs read-only. Give the database user no more rights than everybody who may query should have."
+qtTrId("source.allowWritesHelp");
+//% "TLS mode"
+qtTrId("source.sslmode");
+//% "It has TimescaleDB"
+qtTrId("source.timescale");
+//% "Time zone of the session"
+qtTrId("source.timezone");
+//% "Index"
+qtTrId("source.index");
+//% "A name such as logs-*, or with a period below such as [logs-]YYYY.MM.DD."
+qtTrId("source.indexHelp");
+//% "Period of an index"
+qtTrId("source.period");
+//% "Time field"
+qtTrId("source.timeField");
+//% "Field of a log line's text"
+qtTrId("source.messageField");
+//% "Field of a log line's level"
+qtTrId("source.levelField");
+//% "Tables and series by SQL"
+qtTrId("source.sql");
+//% "Series by paths and functions"
+qtTrId("source.graphite");
+//% "Logs and aggregations of documents"
+qtTrId("source.search");
+//% "Reaches it"
+qtTrId("source.reaches");
+//% "Did not say"
+qtTrId("source.silent");
+//% "Cannot use it"
+qtTrId("source.cannotReach");
+//% "Node"
+qtTrId("source.node");
+//% "From each node"
+qtTrId("source.fromNodes");
+//% "%n dashboards that you may not see"
+//~ one %n dashboard that you may not see
+//~ other %n dashboards that you may not see
+qtTrId("collections.hidden", n);
+//% "Library panel"
+qtTrId("collections.panel");
+//% "Save for %n dashboards"
+//~ one Save for %n dashboard
+//~ other Save for %n dashboards
+qtTrId("collections.saveFor", n);
+//% "Panel as JSON"
+qtTrId("collections.model");
+//% "No dashboard uses it."
+qtTrId("collections.unused");
+//% "Used by"
+qtTrId("collections.usedBy");
+//% "%n dashboards"
+//~ one %n dashboard
+//~ other %n dashboards
+qtTrId("collections.dashboards", n);
+//% "A library panel is kept once and shown in many dashboards."
+qtTrId("collections.libraryAbout");
+//% "“%1” is in use"
+qtTrId("collections.inUse");
+//% "It can be deleted when no dashboard shows it any more."
+qtTrId("collections.inUseDo");
+//% "A playlist needs a dashboard or a tag."
+qtTrId("collections.noItems");
+//% "Add a dashboard"
+qtTrId("collections.addDashboard");
+//% "Add all dashboards with a tag"
+qtTrId("collections.addTag");
+//% "All with the tag “%1”"
+qtTrId("collections.tagged");
+//% "Dashboard number %1"
+qtTrId("collections.numbered");
+//% "%1 (deleted, or not for you to see)"
+qtTrId("collections.gone");
+//% "Up"
+qtTrId("collections.up");
+//% "Down"
+qtTrId("collections.down");
+//% "Play"
+qtTrId("collections.play");
+//% "Kiosk"
+qtTrId("collections.kiosk");
+//% "Screens can no longer play it. Its dashboards stay."
+qtTrId("collections.deletePlaylistEffect");
+//% "Time for each dashboard"
+qtTrId("collections.interval");
+//% "A playlist shows dashboards in turn, as on a screen at the wall."
+qtTrId("collections.playlistsAbout");
+//% "Switch to"
+qtTrId("account.switch");
+//% "Organisations and teams"
+qtTrId("account.memberships");
+//% "Profile"
+qtTrId("account.profile");
+//% "Change profile"
+qtTrId("account.changeProfile");
+//% "Sign out everywhere…"
+qtTrId("sessions.endAll");
+//% "Signed in nowhere."
+qtTrId("sessions.none");
+//% "A snapshot keeps what a dashboard showed, for everybody who has its link. Make one with Share on a dashboard."
+qtTrId("collections.snapshotsAbout");
+//% "Its public link stops working for good. The dashboard stays."
+qtTrId("collections.revokeEffect");
+//% "Dashboard"
+qtTrId("collections.dashboard");
+//% "Paused"
+qtTrId("collections.paused");
+//% "Make a dashboard public"
+qtTrId("collections.publish");
+//% "Everybody who has the link of a public dashboard sees its live data, without signing in."
+qtTrId("collections.publicAbout");
+//% "The link works"
+qtTrId("collections.enabled");
+//% "Visitors choose the time range"
+qtTrId("collections.timeSelection");
+//% "Visitors see annotations"
+qtTrId("collections.annotations");
+//% "Saved"
+qtTrId("admin.saved");
+//% "Search: %1"
+qtTrId("list.search");
+//% "None yet"
+qtTrId("list.none");
+//% "%1–%2 of %3"
+qtTrId("list.range");
+//% "Previous"
+qtTrId("list.previous");
+//% "This is the first page."
+qtTrId("list.first");
+//% "Next"
+qtTrId("list.next");
+//% "This is the last page."
+qtTrId("list.last");
