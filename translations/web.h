@@ -278,8 +278,6 @@ qtTrId("connection.label");
 qtTrId("toast.label");
 
 // more
-//% "Nothing is in it."
-qtTrId("browse.insideNothing");
 //% "waits for its database"
 qtTrId("status.waits");
 

@@ -423,16 +423,20 @@ qtTrId("collections.annotations");
 //% "Saved"
 qtTrId("admin.saved");
 //% "Search: %1"
-qtTrId("list.search");
+qtTrId("paged.search");
 //% "None yet"
-qtTrId("list.none");
+qtTrId("paged.none");
 //% "%1–%2 of %3"
-qtTrId("list.range");
+qtTrId("paged.range");
 //% "Previous"
-qtTrId("list.previous");
+qtTrId("paged.previous");
 //% "This is the first page."
-qtTrId("list.first");
+qtTrId("paged.first");
 //% "Next"
-qtTrId("list.next");
+qtTrId("paged.next");
 //% "This is the last page."
-qtTrId("list.last");
+qtTrId("paged.last");
+//% "Others"
+qtTrId("uses.others");
+//% "there may be more than could be listed"
+qtTrId("uses.unsearched");

@@ -114,8 +114,6 @@ qtTrId("browse.deleteTitle", n);
 qtTrId("browse.deleteEffect");
 //% "Everything inside the folders is deleted too, for everybody."
 qtTrId("browse.deleteEffectFolders");
-//% "Deleted with it, for everybody: dashboards %1, folders %2."
-qtTrId("browse.inside");
 //% "Deleted %n items"
 //~ one Deleted %n item
 //~ other Deleted %n items
@@ -317,8 +315,6 @@ qtTrId("preferences.compact");
 qtTrId("preferences.theme");
 //% "A choice made in a browser wins there."
 qtTrId("preferences.themeHelp");
-//% "System"
-qtTrId("preferences.themeNone");
 //% "Time zone"
 qtTrId("preferences.zone");
 //% "As the browser"
@@ -335,8 +331,6 @@ qtTrId("preferences.saturday");
 qtTrId("preferences.sunday");
 //% "Home"
 qtTrId("preferences.home");
-//% "Overview"
-qtTrId("preferences.homeDefault");
 //% "Language"
 qtTrId("preferences.language");
 //% "More languages come in a later release."

@@ -196,4 +196,9 @@ export const ROUTES = [
     return { body: { id: source.id, message: 'Data source deleted' } }
   })],
   ['GET', 'api/datasources/uid/:uid/health', sourceOf(health)],
+  ['GET', 'api/datasources/uid/:uid/health/nodes', () => ({ body: { nodes: [{ name: 'node-a', status: 'OK' }] } })],
+  ['GET', 'api/datasources/uid/:uid/usage', () => ({ body: { dashboards: [], rules: [], more: false } })],
+  ['GET', 'api/dashboards/uid/:uid/usage', () => ({ body: { uses: [] } })],
+  ['GET', 'api/playlists', () => ({ body: [] })],
+  ['GET', 'api/org/access', () => ({ body: { viewersMayQuery: true } })],
 ]

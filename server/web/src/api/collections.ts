@@ -16,6 +16,8 @@ export type PlaylistItem = Decoded<typeof item>
 const playlistPath = (uid: string): string => `api/playlists/${encodeURIComponent(uid)}`
 
 export const listPlaylists = plainList('api/playlists', playlist)
+export const playlistsWith = (dashboardUid: string) =>
+  request(withQuery('api/playlists', { dashboardUid }), array(playlist), { patient: false })
 export const getPlaylist = (uid: string, signal: AbortSignal) => request(playlistPath(uid), playlist, { signal })
 export const savePlaylist = ({ uid, ...draft }: Playlist) =>
   uid ? order('PUT', playlistPath(uid), draft) : order('POST', 'api/playlists', draft)

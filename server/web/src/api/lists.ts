@@ -1,6 +1,6 @@
 // What the pages of administration share in speaking to a node: pages of lists, and changes.
 import { decodedAnswer, request, send, withQuery, type Method } from './client'
-import { array, ignored, number, object, record, string, unknown, type Decoder } from './decode'
+import { array, ignored, number, object, record, unknown, type Decoder } from './decode'
 import { fail, ok, type Result } from './result'
 
 export const PAGE_SIZE = 50

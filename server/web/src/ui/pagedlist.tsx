@@ -51,13 +51,13 @@ type Props<Row> = Omit<Parameters<typeof Table<Row>>[0], 'rows'> & {
 }
 
 export function PagedList<Row>({ pages, about, acts, ...table }: Props<Row>): JSX.Element {
-  const name = t('list.search', table.label)
+  const name = t('paged.search', table.label)
   const nothing = pages.wanted.query ? (
     <Blank state="unknown" title={t('browse.noneFound')}>
       {t('choice.nothing')}
     </Blank>
   ) : (
-    <Blank state="unknown" title={t('list.none')}>
+    <Blank state="unknown" title={t('paged.none')}>
       {about}
     </Blank>
   )
@@ -90,12 +90,12 @@ function Pager({ page, total, onPage }: { page: number; total: number; onPage: (
   return (
     <div class="row">
       <span class="soft grow" aria-live="polite">
-        {total > 0 && t('list.range', countText((page - 1) * PAGE_SIZE + 1), countText(last), countText(total))}
+        {total > 0 && t('paged.range', countText((page - 1) * PAGE_SIZE + 1), countText(last), countText(total))}
       </span>
       {total > PAGE_SIZE && (
         <>
-          <Button label={t('list.previous')} disabledReason={page === 1 ? t('list.first') : undefined} onClick={() => onPage(page - 1)} />
-          <Button label={t('list.next')} disabledReason={last === total ? t('list.last') : undefined} onClick={() => onPage(page + 1)} />
+          <Button label={t('paged.previous')} disabledReason={page === 1 ? t('paged.first') : undefined} onClick={() => onPage(page - 1)} />
+          <Button label={t('paged.next')} disabledReason={last === total ? t('paged.last') : undefined} onClick={() => onPage(page + 1)} />
         </>
       )}
     </div>

@@ -19,6 +19,7 @@ const KINDS: Record<string, PlainId> = {
   folderPermissions: msg('uses.folderPermissions'),
   dashboardPermissions: msg('uses.dashboardPermissions'),
   rulesInside: msg('uses.rulesInside'),
+  others: msg('uses.others'),
   homes: msg('uses.homes'),
   playlists: msg('collections.playlists'),
   publicLinks: msg('collections.public'),

@@ -53,7 +53,7 @@ export function Tokens({ accountId, onChanged }: { accountId: number; onChanged:
       <Loaded data={tokens}>
         {(rows) =>
           rows.length === 0 ? (
-            <p class="card-body soft">{t('list.none')}</p>
+            <p class="card-body soft">{t('paged.none')}</p>
           ) : (
             <Table label={t('admin.tokens')} columns={columns} rows={rows} keyOf={(one) => String(one.id)} />
           )

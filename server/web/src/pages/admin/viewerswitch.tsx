@@ -29,6 +29,7 @@ export function ViewerSwitch(): JSX.Element {
               <input
                 type="checkbox"
                 role="switch"
+                aria-checked={chosen ?? !viewersMayQuery}
                 aria-describedby="viewer-switch"
                 checked={chosen ?? !viewersMayQuery}
                 onChange={(event) => void choose(event.currentTarget.checked)}

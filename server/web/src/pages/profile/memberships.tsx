@@ -25,7 +25,7 @@ export function TeamsCard({ userId }: { userId?: number }): JSX.Element {
       <Loaded data={teams}>
         {(rows) =>
           rows.length === 0 ? (
-            <p class="card-body soft">{t('list.none')}</p>
+            <p class="card-body soft">{t('paged.none')}</p>
           ) : (
             <Table label={t('admin.teams')} columns={teamColumns()} rows={rows} keyOf={(one) => String(one.id)} />
           )

@@ -1,0 +1,251 @@
+// An administrator's first day, on a real node: each test goes on where the one before ended.
+import assert from 'node:assert/strict'
+import { after, afterEach, before, describe, it } from 'node:test'
+import { freePort, startNode } from './node.mjs'
+import { axe, launch, open, picture } from './support.mjs'
+
+const MARKUP = '<i>On call</i>'
+const LOOKS = [1440, 390, 820].flatMap((width) => ['light', 'dark'].map((colorScheme) => ({ width, colorScheme })))
+
+let browser, node, page, context, errors
+let looks = 0
+
+async function api(method, path, data) {
+  const answer = await context.request.fetch(`${node.url}/api/${path}`, { method, data })
+  assert.ok(answer.ok(), `${path}: ${await answer.text()}`)
+  return answer.json()
+}
+const dialog = () => page.locator('dialog[open]')
+const press = (name, within = page, role = 'button') => within.getByRole(role, { name, exact: true }).press('Enter')
+const follow = (name) => press(name, page.locator('main'), 'link')
+const seen = (text, within = page.locator('body :is(main, .toasts)')) => within.getByText(text).first().waitFor()
+async function fill(values, within = dialog()) {
+  for (const [label, value] of Object.entries(values)) await within.getByLabel(label, { exact: true }).fill(value)
+}
+async function pick(label, typed, name = typed) {
+  await press(new RegExp(`^${label}:`))
+  await page.locator('.chooser input').fill(typed)
+  await page.locator('.chooser .active', { hasText: name }).waitFor()
+  await page.keyboard.press('Enter')
+}
+async function sent(act) {
+  await Promise.all([page.waitForResponse((answer) => answer.request().method() !== 'GET' && answer.ok()), act()])
+}
+const confirm = (name) => sent(() => press(name, dialog()))
+async function go(path) {
+  await page.evaluate((to) => {
+    history.pushState(null, '', to)
+    dispatchEvent(new PopStateEvent('popstate'))
+  }, node.url + path)
+  await page.locator('.arriving').waitFor({ state: 'detached' })
+}
+/** Themes and widths take turns; with MDASH_ALL_LOOKS each page gets all of them. */
+async function look(name) {
+  await page.locator('main[data-state=ready]').waitFor()
+  for (const { width, colorScheme } of process.env.MDASH_ALL_LOOKS ? LOOKS : [LOOKS[looks++ % LOOKS.length]]) {
+    await page.evaluate(() => document.querySelectorAll('.toast button').forEach((button) => button.click()))
+    await page.setViewportSize({ width, height: 900 })
+    await page.emulateMedia({ colorScheme })
+    await picture(page, `admin-${name}-${width}-${colorScheme}`)
+    errors.push(...(await axe(page)).map((line) => `${name} ${width} ${line}`))
+    if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) errors.push(`${name} is wider than ${width}`)
+  }
+  await page.setViewportSize({ width: 1440, height: 900 })
+}
+
+before(async () => {
+  ;[browser, node] = await Promise.all([launch(), startNode({ subPath: '/md', settings: { MD_USERS_DEFAULT_THEME: 'system' } })])
+  ;({ page, context, errors } = await open({ browser, mock: node }, '/'))
+  page.setDefaultTimeout(15_000)
+})
+afterEach(() =>
+  assert.deepEqual(
+    errors.splice(0).filter((line) => !/status of (400|412)/.test(line)),
+    [],
+  ),
+)
+after(async () => {
+  await browser?.close()
+  await node?.stop()
+})
+
+describe('administration by keyboard', () => {
+  it('offers the switch for viewers among the first steps', async () => {
+    await sent(() => page.getByRole('switch', { name: 'Viewers need no right to query' }).press('Space'))
+    assert.deepEqual(await api('GET', 'org/access'), { viewersMayQuery: false })
+    await look('home')
+    await api('POST', 'folders', { uid: 'prod', title: 'Production' })
+    for (const title of ['Latency', 'Errors']) await api('POST', 'dashboards/db', { folderUid: 'prod', dashboard: { uid: title, title } })
+  })
+
+  it('makes a user from the palette, keeps the form when the name is taken, and changes the role', async () => {
+    await page.keyboard.press('Control+k')
+    await page.getByRole('combobox').fill('>New user')
+    await page.keyboard.press('Enter')
+    await fill({ 'User name': 'admin', Name: 'Night shift', 'E-mail': 'pager@example.org', Password: 'night' })
+    await press('Create')
+    await seen('already exists')
+    await fill({ 'User name': 'night' })
+    await confirm('Create')
+    await press(/^Role, /)
+    await sent(() => press('No role', page, 'menuitemradio'))
+    assert.equal((await api('GET', 'org/users?query=night'))[0].role, 'None')
+    await look('user')
+    await follow('Members')
+    await look('members')
+  })
+
+  it('gives a team a folder and says why its member may edit', async () => {
+    await go('/org/teams/new')
+    await fill({ Name: MARKUP })
+    await confirm('Create')
+    await press('Add member')
+    await pick('User', 'pager@', 'night')
+    await confirm('Add')
+    await pick('Home', 'Errors')
+    await sent(() => press('Save', page.getByRole('region', { name: /^Preferences/ })))
+    assert.equal((await api('GET', 'teams/1/preferences')).homeDashboardUID, 'Errors')
+    await look('team')
+    await go('/dashboards/f/prod')
+    await follow('Permissions')
+    await pick('Check a user', 'night')
+    await seen('night cannot see it.')
+    await press('Add permission')
+    await dialog().getByLabel('For').selectOption('Team')
+    await pick('Team', 'On call')
+    await dialog().getByLabel('Permission').selectOption('Edit')
+    await confirm('Add')
+    await seen(`Edit, as a member of the team “${MARKUP}”`)
+    await look('permissions')
+  })
+
+  it('pages and searches on the node, and says what a team has before deleting it', async () => {
+    for (let number = 10; number < 62; number += 1) await api('POST', 'teams', { name: `Team ${number}` })
+    await go('/org/teams')
+    await press('Next')
+    await seen('51–53 of 53')
+    await page.getByRole('searchbox').fill('CALL')
+    await follow(MARKUP)
+    await press('Delete…')
+    await seen('Permissions on folders: Production', dialog())
+    await look('deletion')
+    await confirm('Delete')
+    await seen('1–50 of 52')
+  })
+
+  it('shows a token once, which works until it is deleted', async () => {
+    await go('/org/serviceaccounts/create')
+    await fill({ Name: 'Pipeline' })
+    await confirm('Create')
+    await press('New token')
+    await fill({ Name: 'deploy', 'Days until it expires': '30' })
+    await confirm('Create')
+    const headers = { Authorization: `Bearer ${await page.getByLabel('Your new token').inputValue()}` }
+    assert.equal((await fetch(`${node.url}/api/search`, { headers })).status, 200)
+    await look('account')
+    await press('Delete: deploy')
+    await confirm('Delete')
+    assert.equal((await fetch(`${node.url}/api/search`, { headers })).status, 401)
+  })
+
+  it('invites, and takes the invitation back', async () => {
+    await go('/org/users/invite')
+    await fill({ 'E-mail or user name': 'guest@example.org' })
+    await look('invitation')
+    await confirm('Invite')
+    await press('Delete: guest@example.org')
+    await confirm('Delete')
+    assert.deepEqual(await api('GET', 'org/invites'), [])
+  })
+
+  it('offers a member no administration, and ends his session', async () => {
+    const other = await open({ browser, mock: node }, '/admin/users', { user: 'night' })
+    await seen('You may not see this', other.page)
+    assert.equal(await other.page.getByRole('link', { name: 'Administration' }).count(), 0)
+    await go('/admin/users/edit/2')
+    await press('Sign out everywhere…')
+    await confirm('End session')
+    assert.equal((await other.context.request.get(`${node.url}/api/user`)).status(), 401)
+    await other.context.close()
+  })
+
+  it('saves a database, says which node cannot reach it, and what uses it', async () => {
+    await go('/connections/datasources/new')
+    await page.getByRole('radio', { name: 'PostgreSQL' }).press('Space')
+    await fill(
+      { Name: 'Shop', 'Host and port': `127.0.0.1:${await freePort()}`, Database: 'shop', 'User name': 'reader', Password: 'word' },
+      page,
+    )
+    await press('Add and test')
+    await seen('Cannot use it')
+    await look('source')
+    const { uid, type, jsonData, secureJsonFields } = await api('GET', 'datasources/name/Shop')
+    assert.deepEqual([jsonData, secureJsonFields], [{ database: 'shop' }, { password: true }])
+    await api('POST', 'dashboards/db', {
+      dashboard: { title: 'Orders', panels: [{ id: 1, type: 'table', datasource: { uid, type }, targets: [{ refId: 'A' }] }] },
+    })
+    await press('Delete…')
+    await seen('Dashboards: Orders', dialog())
+    await press('Cancel')
+  })
+
+  it('makes a playlist in the order chosen', async () => {
+    await go('/playlists/new')
+    await fill({ Name: 'Wall' }, page)
+    await pick('Add a dashboard', 'Latency')
+    await pick('Add a dashboard', 'Errors')
+    await press('Up: Errors')
+    await look('playlist')
+    await sent(() => press('Save'))
+    await seen('1–1 of 1')
+    const { items } = await api('GET', `playlists/${(await api('GET', 'playlists'))[0].uid}`)
+    assert.deepEqual(
+      items.map((item) => item.value),
+      ['Errors', 'Latency'],
+    )
+  })
+
+  it('keeps a library panel while a dashboard shows it', async () => {
+    await go('/library-panels/new')
+    await fill({ Name: 'Load' }, page)
+    await look('library')
+    await sent(() => press('Save'))
+    const [{ uid }] = (await api('GET', 'library-elements')).result.elements
+    await api('POST', 'dashboards/db', { dashboard: { title: 'Hosts', panels: [{ id: 1, libraryPanel: { uid, name: 'Load' } }] } })
+    await page.getByRole('searchbox').fill('loa')
+    await seen('1 dashboard')
+    await press('Delete: Load')
+    await seen('Hosts', dialog())
+    await page.keyboard.press('Escape')
+  })
+
+  it('deletes a snapshot, and pauses a public link', async () => {
+    await api('POST', 'snapshots', { name: 'Last outage', dashboard: { title: 'Then', panels: [] } })
+    await go('/dashboard/snapshots?query=outa')
+    await press('Delete: Last outage')
+    await confirm('Delete')
+    await follow('Public dashboards')
+    await press('Make a dashboard public')
+    await pick('Dashboard', 'Latency')
+    await confirm('Save')
+    await press('Edit: Latency')
+    await page.getByLabel('The link works').press('Space')
+    await confirm('Save')
+    await seen('Paused')
+    await look('public')
+  })
+
+  it('makes an organisation and switches to it', async () => {
+    await go('/org/new')
+    await fill({ Name: 'Laboratory' })
+    await confirm('Create')
+    await seen('1–1 of 1')
+    await go('/profile/select-org')
+    await Promise.all([page.waitForEvent('load'), press('Switch to: Laboratory')])
+    await press('Administration', page, 'link')
+    await follow('This organisation')
+    assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Laboratory')
+    assert.equal(await page.getByRole('switch').isChecked(), false)
+    await look('organisation')
+  })
+})
