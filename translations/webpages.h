@@ -196,8 +196,6 @@ qtTrId("datasources.byHand");
 qtTrId("datasources.default");
 //% "Use it where a panel names no data source"
 qtTrId("datasources.isDefault");
-//% "No data sources yet"
-qtTrId("datasources.none");
 //% "A data source tells where the data of dashboards comes from."
 qtTrId("datasources.noneDo");
 //% "Connection"

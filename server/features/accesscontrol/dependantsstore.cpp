@@ -70,6 +70,7 @@ Result<DependantsReport> DependantsStore::ofDashboard(OrgId orgId, DashboardId i
 {
     return answer({
         {u"rules"_s, u"SELECT title FROM alert_rule WHERE org_id = ? AND dashboard_uid = ?"_s, {orgId, uid}},
+        {u"publicLinks"_s, u"SELECT d.title FROM public_dashboard p JOIN dashboard d ON d.id = p.dashboard_id WHERE d.id = ?"_s, {id}},
         {u"homes"_s,
          u"SELECT COALESCE(u.login, t.name, o.name) FROM preference p JOIN org o ON o.id = p.org_id"
          " LEFT JOIN user_account u ON u.id = p.user_id LEFT JOIN team t ON t.id = p.team_id"

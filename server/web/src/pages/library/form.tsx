@@ -1,6 +1,7 @@
 import { record, unknown } from '../../api/decode'
+import type { JsonObject } from '../../editor/json'
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import { getLibraryPanel, saveLibraryPanel, type LibraryPanel } from '../../api/collections'
 import { ok, type Result } from '../../api/result'
 import { navigate } from '../../app/router'
@@ -8,14 +9,18 @@ import { may } from '../../app/session'
 import type { Option } from '../../ui/choice'
 import { FormCard, useRecord } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
+import { later } from '../../ui/later'
 import { Loaded } from '../../ui/loaded'
 import { SearchPicker } from '../../ui/picker'
+import { Loading } from '../../ui/states'
 import { useData } from '../../ui/usedata'
 import { EntryHead, NameField } from '../admin/cells'
 import { contentFinder } from '../admin/finders'
 import { JsonField } from '../alerting/forms/fields'
 import type { SpotProps } from '../area'
+import { NotPermitted } from '../notpermitted'
 import { Connections } from './connections'
+import './library.css'
 
 const EMPTY: LibraryPanel = {
   uid: '',
@@ -26,18 +31,20 @@ const EMPTY: LibraryPanel = {
   model: { type: 'timeseries', targets: [{ refId: 'A' }] },
   meta: { folderName: '', connectedDashboards: 0 },
 }
+const NO_DASHBOARD = { schemaVersion: 41 }
+const VIEW = { from: 'now-6h', to: 'now', variables: {} }
+
+const usePanelEditor = later(async () => ({ default: (await import('../../editor/panel/paneleditor')).PanelEditor }))
 
 export function LibraryPanelPage({ params: { uid } }: SpotProps): JSX.Element {
   const stored = useData('panel', (signal) => (uid ? getLibraryPanel(uid, signal) : Promise.resolve(ok(EMPTY))))
+  if (!uid && !may('library.panels:create')) return <NotPermitted>{t('error.forbiddenDo')}</NotPermitted>
   return (
     <Loaded data={stored}>
       {(panel) => (
         <>
           <EntryHead name={panel.name || t('collections.newPanel')} />
-          <div class="record-columns">
-            {may('library.panels:write') && <LibraryForm stored={panel} />}
-            {uid && <Connections panel={panel} />}
-          </div>
+          {may('library.panels:write') ? <LibraryForm stored={panel} /> : <Connections panel={panel} />}
         </>
       )}
     </Loaded>
@@ -48,19 +55,32 @@ function LibraryForm({ stored }: { stored: LibraryPanel }): JSX.Element {
   const root = { value: '', text: t('browse.root') }
   const [draft, bind] = useRecord(stored)
   const [folder, setFolder] = useState<Option>(stored.folderUid ? { value: stored.folderUid, text: stored.meta.folderName } : root)
+  const Editor = usePanelEditor(true)
+  const panel = useMemo(() => ({ id: 1, ...draft.model, libraryPanel: undefined }) as JsonObject, [draft.model])
   const used = stored.meta.connectedDashboards
   const save = (): Promise<Result<null>> =>
     saveLibraryPanel({ ...draft, folderUid: folder.value, model: { title: draft.name, ...draft.model } })
   return (
-    <FormCard
-      title={t('collections.panel')}
-      act={used > 0 ? t('collections.saveFor', used) : t('preferences.save')}
-      save={save}
-      onSaved={() => navigate('library-panels')}
-    >
-      <NameField {...bind('name')} />
-      <SearchPicker label={t('table.folder')} find={contentFinder('dash-folder', root)} value={folder} onValue={setFolder} />
-      <JsonField {...bind('model')} label={t('collections.model')} decoder={record(unknown)} />
-    </FormCard>
+    <>
+      <div class="record-columns">
+        <FormCard
+          title={t('collections.panel')}
+          act={used > 0 ? t('collections.saveFor', used) : t('preferences.save')}
+          save={save}
+          onSaved={() => navigate('library-panels')}
+        >
+          <NameField {...bind('name')} />
+          <SearchPicker label={t('table.folder')} find={contentFinder('dash-folder', root)} value={folder} onValue={setFolder} />
+          <details>
+            <summary>{t('collections.model')}</summary>
+            <JsonField {...bind('model')} label={t('collections.model')} decoder={record(unknown)} />
+          </details>
+        </FormCard>
+        {stored.uid && <Connections panel={stored} />}
+      </div>
+      <div class="library-editor">
+        {Editor ? <Editor panel={panel} dashboard={NO_DASHBOARD} view={VIEW} onChange={bind('model').onValue} /> : <Loading />}
+      </div>
+    </>
   )
 }
