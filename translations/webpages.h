@@ -162,7 +162,7 @@ qtTrId("newDashboard.about");
 qtTrId("newDashboard.create");
 //% "Not created."
 qtTrId("newDashboard.failed");
-//% "It starts without panels. This release has no panel editor: panels come by import, or through the HTTP API."
+//% "It begins with the panel that you brought."
 qtTrId("newDashboard.panels");
 //% "Making dashboards takes the role Editor."
 qtTrId("newDashboard.notPermitted");

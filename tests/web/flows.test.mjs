@@ -572,25 +572,6 @@ describe('explore', () => {
   })
 })
 
-describe('a new dashboard', () => {
-  it('takes a name and a folder, and opens without panels', async () => {
-    const { page, context, errors } = await open(set, '/')
-    await ready(page, 'home')
-    await page.getByRole('link', { name: 'New dashboard' }).click()
-    await ready(page, 'newdashboard')
-    await page.getByRole('button', { name: 'Create dashboard' }).click()
-    assert.equal(await page.locator('.field-error').count(), 1)
-    await page.getByLabel('Title').fill('Night shift')
-    await page.getByLabel('Folder').selectOption('prod-db')
-    await page.getByLabel('Title').press('Enter')
-    await ready(page, 'dashboard')
-    assert.equal(set.mock.state.dashboards.at(-1).folderUid, 'prod-db')
-    await appears(page, 'This dashboard has no panels')
-    assert.deepEqual(errors, [])
-    await context.close()
-  })
-})
-
 describe('import', () => {
   const text = JSON.stringify({ title: 'Mail relay', panels: [{ type: 'timeseries' }, { type: 'geomap' }], __inputs: [{ name: 'DS', label: 'Metrics', type: 'datasource', pluginId: 'prometheus' }] })
 

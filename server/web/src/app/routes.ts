@@ -19,6 +19,7 @@ export const routes: Route[] = [
   { pattern: 'dashboard/snapshot/:key', page: 'visit', load: visit },
   { pattern: 'public-dashboards/:token', page: 'visit', load: visit },
   { pattern: 'playlists/play/:uid', page: 'player', load: () => import('../sharing/player') },
+  { pattern: 'd-edit/:uid', page: 'editor', load: () => import('../editor/page') },
   { pattern: 'dashboards/import', page: 'import', load: imported },
   { pattern: 'dashboard/import', page: 'import', load: imported },
   { pattern: 'dashboards/new', page: 'newdashboard', load: created },

@@ -1,4 +1,5 @@
 // Keys of the dashboard page, compatible with what people have in their fingers.
+import { useEffect } from 'preact/hooks'
 import { announce } from '../ui/announce'
 import { copyText, pastedText } from '../ui/clipboard'
 import { t } from '../ui/i18n'
@@ -7,6 +8,7 @@ import { openDialog } from './dialogs'
 import type { DashboardModel } from './model'
 import { copyPanelLink, togglePanelView } from './panelmenu'
 import { absoluteText, parseClipboard, rangeProblem } from './time/range'
+import { isEditable, toEditor } from './toeditor'
 
 /** The panel that keys act on: the one with the focus, else the one under the pointer, else the one shown alone. */
 export function chosenPanel(model: DashboardModel): string | null {
@@ -57,8 +59,12 @@ function timeKeys(model: DashboardModel): Shortcut[] {
 
 /** Adds the keys while the page is on screen. */
 export function useDashboardKeys(model: DashboardModel) {
+  const mayEdit = isEditable(model)
+  const isSentOn = mayEdit && /[?&]edit(Panel|view)=/.test(location.search)
+  useEffect(() => { if (isSentOn) toEditor(model, {}, true) }, [isSentOn])
   useShortcuts(t('keys.time'), timeKeys(model))
   useShortcuts(t('keys.dashboard'), [
+    ...(mayEdit ? [{ keys: 'd e', label: t('edit.edit'), run: () => toEditor(model) }] : []),
     { keys: 'd r', label: t('refresh.now'), run: model.reload },
     { keys: 'd k', label: t('dash.kiosk'), run: () => cycleKiosk(model) },
     { keys: 'd E', label: t('keys.openRows'), run: () => model.session.toggleRows(true) },
@@ -68,6 +74,7 @@ export function useDashboardKeys(model: DashboardModel) {
     { keys: 'Esc', label: t('keys.leave'), run: () => { if (model.url.peek().viewPanel) model.change({ viewPanel: null }); else if (new URLSearchParams(location.search).has('kiosk')) model.change({ kiosk: null }) } },
   ])
   useShortcuts(t('keys.panel'), [
+    ...(mayEdit ? [{ keys: 'e', label: t('edit.edit'), run: () => toEditor(model, { editPanel: chosenPanel(model) ?? '' }) }] : []),
     { keys: 'v', label: t('menu.view'), run: () => onPanel(model, (key) => togglePanelView(model, key)) },
     { keys: 'f', label: t('menu.view'), run: () => onPanel(model, (key) => togglePanelView(model, key)) },
     { keys: 'i', label: t('menu.inspect'), run: () => onPanel(model, (key) => openDialog(model, 'inspect', key)) },

@@ -11,8 +11,10 @@ import { statusOf, type PanelCell } from './cell'
 import { useDashboard } from './context'
 import { openDialog } from './dialogs'
 import { download } from './download'
-import type { DashboardModel } from './model'
+import { HOME_UID, type DashboardModel } from './model'
 import { lockedLink } from './sharelink'
+import { isEditable, toEditor } from './toeditor'
+import pencilIcon from 'icon:pencil'
 import copyIcon from 'icon:copy'
 import downloadIcon from 'icon:download'
 import externalIcon from 'icon:external-link'
@@ -49,12 +51,14 @@ function items(model: DashboardModel, cell: PanelCell, tabular: boolean, onTabul
   const links = (view?.links ?? []).filter((link) => isSafe(link.url))
   return [
     { label: viewed ? t('menu.back') : t('menu.view'), icon: eyeIcon, keys: 'v', run: () => togglePanelView(model, cell.key) },
+    ...(isEditable(model) ? [{ label: t('edit.edit'), icon: pencilIcon, keys: 'e', run: () => toEditor(model, { editPanel: cell.key }) }] : []),
     { label: t('menu.inspect'), icon: infoIcon, keys: 'i', run: () => openDialog(model, 'inspect', cell.key) },
     ...(mayOpen('explore') && !view?.text ? [{ label: t('nav.explore'), icon: searchIcon, run: () => void import('./fullview').then(({ explorePanel }) => explorePanel(model, cell)) }] : []),
     ...(may('alert.rules:create') && !view?.text && !view?.list ? [{ label: t('alerting.newFromPanel'), icon: bellIcon, run: () => void import('./alertfrompanel').then(({ alertOnPanel }) => alertOnPanel(model, cell)) }] : []),
     ...(tabulated && !view.table ? [{ label: tabular ? t('menu.asDrawing') : t('menu.asTable'), icon: tableIcon, keys: 'Alt+t', run: onTabular }] : []),
     { kind: 'line' },
     { label: t('menu.copyLink'), icon: copyIcon, keys: 'p s', run: () => copyPanelLink(model, cell.key) },
+    ...(may('dashboards:write') && model.uid !== HOME_UID ? [{ label: t('edit.copy'), icon: copyIcon, run: () => void import('../editor/copying').then(({ copyStoredPanel }) => copyStoredPanel(model.uid, cell.key)) }] : []),
     ...(tabulated ? [{ label: t('menu.csv'), icon: downloadIcon, run: () => { void import('./csv').then(({ downloadView }) => downloadView(view, view.title || cell.key, model.zone.peek())) } }] : []),
     ...(view && statusOf(cell) === 'done' ? [{ label: t('menu.picture'), icon: downloadIcon, run: () => { void savePicture(cell, view.title || cell.key) } }] : []),
     ...(links.length ? [{ kind: 'line' as const }, ...links.map((link): MenuItem => ({ kind: 'link', label: link.text || link.url, icon: externalIcon, ...targetOf(link) }))] : []),

@@ -12,17 +12,20 @@ import { Star } from '../../pages/star'
 import { useDashboard } from '../context'
 import { openDialog } from '../dialogs'
 import { HOME_UID } from '../model'
+import { isEditable, toEditor } from '../toeditor'
 import { RefreshControl } from './refresh'
 import { TimePicker } from './timepicker'
 import chevronIcon from 'icon:chevron-down'
 import externalIcon from 'icon:external-link'
 import moreIcon from 'icon:ellipsis-vertical'
+import pencilIcon from 'icon:pencil'
 import shareIcon from 'icon:share-2'
 import zoomOutIcon from 'icon:zoom-out'
 
 function moreItems(model: ReturnType<typeof useDashboard>): MenuItem[] {
   const dashboard = model.session.dashboard.value
   return [
+    ...(isEditable(model) ? [{ label: t('edit.settings'), run: () => toEditor(model, { editview: 'settings' }) }] : []),
     ...(model.uid === HOME_UID ? [] : [{ label: t('dash.export'), run: () => void import('../export').then(({ exportJson }) => exportJson(model.uid)) }]),
     ...(dashboard?.canEdit && dashboard.missingSources ? [{ label: t('sources.choose'), run: () => openDialog(model, 'sources') }] : []),
     { label: t('dash.kiosk'), keys: 'd k', run: () => model.change({ kiosk: '' }) },
@@ -72,6 +75,7 @@ export function Head(): JSX.Element | null {
       <span class="grow" />
       {!dashboard?.hideTimePicker && <span class="row hide-phone"><TimeControls /></span>}
       {mode === 'off' && <Button class="hide-phone" icon={shareIcon} label={t('share.open')} keys="d s" onClick={() => openDialog(model, 'share')} />}
+      {mode === 'off' && isEditable(model) && <Button icon={pencilIcon} label={t('edit.edit')} keys="d e" onClick={() => toEditor(model)} />}
       {mode === 'off' && <Menu label={t('dash.more')} items={moreItems(model)} trigger={(button) => <Button {...button} kind="ghost" icon={moreIcon} name={t('dash.more')} />} />}
     </div>
   )

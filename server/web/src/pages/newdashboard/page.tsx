@@ -1,29 +1,26 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { saveDashboard } from '../../api/dashboards'
-import type { ApiError } from '../../api/result'
-import { search } from '../../api/search'
+import { saveDashboard, type Saved } from '../../api/dashboards'
+import { fail, ok, type Result } from '../../api/result'
 import { Page } from '../../app/page'
 import { navigate, place, url } from '../../app/router'
 import { mayOpen, sessionKnown } from '../../app/session'
+import { FolderField } from '../../editor/folderfield'
+import { takeHandedPanel } from '../../editor/handover'
+import { objectAt, parsedJson } from '../../editor/json'
+import { useQuestion } from '../../editor/question/fields'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { errorSentence } from '../../ui/errors'
-import { SelectField, TextField } from '../../ui/field'
+import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
-import { useData } from '../../ui/usedata'
-import { folderOptions, folderTree } from '../browse/foldertree'
+import { useSending } from '../../ui/saving'
 import { NotPermitted } from '../notpermitted'
+import { EMPTY, firstVersion, QUESTION, STARTS } from './starts'
 import '../datasources/datasources.css'
 
-const SCHEMA_VERSION = 39
-
-/** What a dashboard is before it has panels. */
-export const blankDashboard = (title: string): Record<string, unknown> =>
-  ({ title, tags: [], timezone: 'browser', schemaVersion: SCHEMA_VERSION, time: { from: 'now-6h', to: 'now' }, refresh: '', panels: [], templating: { list: [] }, annotations: { list: [] } })
-
-/** A name and a folder make a dashboard. */
+/** A name, a folder and a beginning make a dashboard, which then opens in the editor. */
 export default function NewDashboardPage(): JSX.Element {
   return (
     <Page name="newdashboard" state={sessionKnown.value ? 'ready' : 'loading'} title={t('newDashboard.title')}>
@@ -37,28 +34,37 @@ export default function NewDashboardPage(): JSX.Element {
 
 function Form(): JSX.Element {
   const [title, setTitle] = useState('')
-  const [folder, setFolder] = useState(place.value.query.get('folder') ?? '')
+  const [folder, setFolder] = useState(place.value.query.get('folder') ?? place.value.query.get('folderUid') ?? '')
   const [tried, setTried] = useState(false)
-  const [error, setError] = useState<ApiError | undefined>(undefined)
-  const [busy, setBusy] = useState(false)
-  const folders = useData('folders', (signal) => search({ type: 'dash-folder', limit: 1000 }, signal))
-  const create = async (event: Event): Promise<void> => {
+  const [start, setStart] = useState(EMPTY)
+  const [handed] = useState(() => takeHandedPanel())
+  const { busy, error, send } = useSending()
+  const question = useQuestion()
+  const suggested = start === QUESTION ? question.text.trim() : start.template ? t(start.word) : ''
+  const name = title.trim() || suggested
+  const save = async (): Promise<Result<Saved>> => {
+    const panels = start === QUESTION ? await question.panels() : ok(handed ? [objectAt(parsedJson(handed))] : [])
+    if (!panels.ok) return panels
+    return firstVersion(start, name, panels.value).then((json) => saveDashboard(json, { folderUid: folder }), (problem) => fail({ kind: 'unreachable', status: 0, message: String(problem) }))
+  }
+  const create = (event: Event): void => {
     event.preventDefault()
     setTried(true)
-    if (!title.trim()) return
-    setBusy(true)
-    const answer = await saveDashboard(blankDashboard(title.trim()), { folderUid: folder })
-    setBusy(false)
-    if (answer.ok) navigate(answer.value.url)
-    else setError(answer.error)
+    if (name) send(save(), ({ uid }) => navigate(`d-edit/${encodeURIComponent(uid)}`, { replace: true }))
   }
   return (
     <Card title={t('newDashboard.about')}>
-      <form class="card-body form" onSubmit={(event) => void create(event)} noValidate>
+      <form class="card-body form" onSubmit={create} noValidate>
         {error && <Banner state="down" word={t('newDashboard.failed')}>{errorSentence(error)}</Banner>}
-        <TextField label={t('import.title')} value={title} onValue={setTitle} error={tried && !title.trim() ? t('field.missing') : undefined} autofocus autocomplete="off" maxLength={189} />
-        <SelectField label={t('table.folder')} value={folder} onValue={setFolder} options={[{ value: '', text: t('browse.root') }, ...folderOptions(folderTree(folders.value ?? []))]} />
-        <p class="soft">{t('newDashboard.panels')}</p>
+        <TextField label={t('import.title')} value={title} onValue={setTitle} placeholder={suggested} error={tried && !name ? t('field.missing') : undefined} autofocus autocomplete="off" maxLength={189} />
+        <FolderField value={folder} onValue={setFolder} />
+        {handed ? <p class="soft">{t('newDashboard.panels')}</p> : (
+          <fieldset class="edit-options">
+            <legend>{t('edit.startWith')}</legend>
+            {STARTS.map((one) => <label key={one.word}><input type="radio" name="start" checked={one === start} onChange={() => setStart(one)} /><b>{t(one.word)}</b> <span>{t(one.about)}</span></label>)}
+          </fieldset>
+        )}
+        {start === QUESTION && question.fields}
         <div class="row"><Button type="submit" kind="primary" label={t('newDashboard.create')} busy={busy} /></div>
       </form>
     </Card>

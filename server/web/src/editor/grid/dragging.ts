@@ -1,0 +1,110 @@
+// Moving and resizing by the pointer. The panel floats by its style alone; grids are drawn again only when its cell changes.
+import { move } from '../acts'
+import { COLUMNS } from '../document/boxes'
+import { ROW_STEP, type Steps } from '../document/layout'
+import type { Editing } from '../editing'
+import { isSame } from '../json'
+import { grab, held, putDown, resized, type Held } from './holding'
+
+const GAP = 8
+const SLACK = 4
+/** px from the window's top and bottom within which the page scrolls */
+const [TOP_EDGE, BOTTOM_EDGE] = [100, 50]
+
+const columnStep = (grid: DOMRect): number => (grid.width + GAP) / COLUMNS
+
+/** Calls `follow` each frame from when the pointer has moved; `end` learns where it was let go, or nothing after Esc. */
+function track(down: PointerEvent, follow: (at: PointerEvent) => void, end: (at?: PointerEvent) => void): void {
+  const listening = new AbortController()
+  const options = { signal: listening.signal, capture: true }
+  let [last, frame] = [down, 0]
+  const tick = (): void => {
+    frame = requestAnimationFrame(tick)
+    scrollBy(0, (Math.min(0, last.clientY - TOP_EDGE) + Math.max(0, last.clientY - innerHeight + BOTTOM_EDGE)) / 3)
+    follow(last)
+  }
+  const finish = (at?: PointerEvent): void => {
+    listening.abort()
+    cancelAnimationFrame(frame)
+    if (frame && at) follow(at)
+    if (frame) end(at)
+  }
+  addEventListener(
+    'pointermove',
+    (event) => {
+      last = event
+      if (frame || Math.hypot(event.clientX - down.clientX, event.clientY - down.clientY) < SLACK) return
+      if (down.target instanceof Element) down.target.setPointerCapture(event.pointerId)
+      tick()
+    },
+    options,
+  )
+  addEventListener('pointerup', finish, options)
+  addEventListener('pointercancel', () => finish(), options)
+  addEventListener(
+    'keydown',
+    (event) => {
+      if (event.key === 'Escape') finish()
+    },
+    options,
+  )
+}
+
+function nearestGrid(y: number): { steps: Steps; rect: DOMRect } | undefined {
+  const distance = ({ rect }: { rect: DOMRect }): number => Math.max(rect.top - y, y - rect.bottom, 0)
+  return [...document.querySelectorAll<HTMLElement>('[data-grid]')]
+    .map((grid) => ({ steps: JSON.parse(grid.dataset['grid'] ?? '') as Steps, rect: grid.getBoundingClientRect() }))
+    .toSorted((a, b) => distance(a) - distance(b))[0]
+}
+
+/** The closed tab or row under the pointer. */
+const closedSectionAt = (at: PointerEvent): string | null | undefined =>
+  document
+    .elementsFromPoint(at.clientX, at.clientY)
+    .find((one) => one.hasAttribute('data-drop'))
+    ?.getAttribute('data-drop')
+
+function wish(next: Held): void {
+  if (!isSame(next, held.peek())) held.value = next
+}
+
+export function dragToMove(editing: Editing, name: string, down: PointerEvent, tile: HTMLElement): void {
+  const [first, from, home] = [grab(editing, name), tile.getBoundingClientRect(), tile.parentElement]
+  if (!first || !home) return
+  const height = home.offsetHeight
+  const follow = (at: PointerEvent): void => {
+    const [left, top] = [from.left + at.clientX - down.clientX, from.top + at.clientY - down.clientY]
+    const grid = nearestGrid(at.clientY)
+    // The page must not shrink under the pointer.
+    home.style.minHeight = `${height}px`
+    tile.toggleAttribute('data-floating', true)
+    Object.assign(tile.style, { width: `${from.width}px`, height: `${from.height}px`, translate: `${left}px ${top}px` })
+    if (!grid) return
+    const [x, y] = [Math.round((left - grid.rect.left) / columnStep(grid.rect)), Math.round((top - grid.rect.top) / ROW_STEP)]
+    wish({ ...first, steps: grid.steps, box: { ...first.box, x, y } })
+  }
+  track(down, follow, (at) => {
+    const section = at && closedSectionAt(at)
+    home.style.minHeight = ''
+    tile.removeAttribute('data-floating')
+    Object.assign(tile.style, { width: '', height: '', translate: '' })
+    if (!at || section) held.value = null
+    if (section) move(editing, name, JSON.parse(section) as Steps)
+    else putDown(editing)
+  })
+}
+
+export function dragToResize(editing: Editing, name: string, down: PointerEvent, tile: HTMLElement): void {
+  const [first, home, fromY] = [grab(editing, name), tile.parentElement, down.clientY + scrollY]
+  if (!first || !home) return
+  const grid = home.getBoundingClientRect()
+  const follow = (at: PointerEvent): void => {
+    home.style.minHeight = `${grid.height}px`
+    wish({ ...first, box: resized(first.box, (at.clientX - down.clientX) / columnStep(grid), (at.clientY + scrollY - fromY) / ROW_STEP) })
+  }
+  track(down, follow, (at) => {
+    home.style.minHeight = ''
+    if (!at) held.value = null
+    putDown(editing)
+  })
+}

@@ -1,0 +1,154 @@
+// One grid of live panels that can be taken hold of.
+import { createContext, type JSX } from 'preact'
+import { useContext, useMemo } from 'preact/hooks'
+import type { PanelCell } from '../../dashboards/cell'
+import { Panel } from '../../dashboards/panel'
+import { Button } from '../../ui/button'
+import { t } from '../../ui/i18n'
+import { Menu } from '../../ui/menu'
+import { createPanel } from '../acts'
+import { headOf } from '../document/board'
+import type { Box } from '../document/boxes'
+import { boxesOf, childrenOf, kindOf, nameOf, withItem, type Steps } from '../document/layout'
+import { panelTitle } from '../document/names'
+import { useEditing, type Editing } from '../editing'
+import { isSame, objectAt, textAt, valueAt, type JsonObject } from '../json'
+import { openPart } from '../places'
+import { dragToMove, dragToResize } from './dragging'
+import { held, putDown, steerByKey, toggleHold } from './holding'
+import { panelItems } from './menus'
+import gripIcon from 'icon:grip-vertical'
+import moreIcon from 'icon:ellipsis-vertical'
+import pencilIcon from 'icon:pencil'
+import plusIcon from 'icon:plus'
+
+/** By the name of a panel; of one that repeats, its first clone. */
+export const CellsContext = createContext(new Map<string, PanelCell | undefined>())
+
+/** What viewers get and the editor does not play out. */
+export const notesOf = (spec: JsonObject, repeat = textAt(spec, 'repeat.value')): string[] => [
+  ...(repeat ? [t('edit.repeats', repeat)] : []),
+  ...(valueAt(spec, 'conditionalRendering.spec.items.0') ? [t('edit.hasRule')] : []),
+]
+
+type FaceProps = {
+  name: string
+  title: string
+  notes: string
+  cell: PanelCell | undefined
+  isLinked: boolean
+  isHeld: boolean
+  isSized: boolean
+}
+
+function Face({ name, title, notes, cell, isLinked, isHeld, isSized }: FaceProps): JSX.Element {
+  const editing = useEditing()
+  const panel = useMemo(() => cell && <Panel key={cell.key} cell={cell} alone />, [cell])
+  return (
+    <>
+      <div class="tile-head">
+        <Button
+          kind="ghost"
+          small
+          class="tile-grip"
+          icon={gripIcon}
+          name={t('edit.grip', title)}
+          keys="Enter"
+          data-focus={name}
+          aria-pressed={isHeld}
+          onClick={(event) => event.detail === 0 && toggleHold(editing, name)}
+          onKeyDown={(event) => steerByKey(editing, event)}
+          onBlur={() => isHeld && putDown(editing)}
+        />
+        <span class="grow" />
+        <Button
+          kind="ghost"
+          small
+          icon={pencilIcon}
+          name={t('edit.editNamed', title)}
+          keys="e"
+          onClick={() => openPart({ editPanel: name })}
+        />
+        <Menu
+          label={t('menu.of', title)}
+          items={panelItems(editing, name, isLinked)}
+          trigger={(button) => <Button {...button} kind="ghost" small icon={moreIcon} name={t('menu.of', title)} />}
+        />
+      </div>
+      {panel ?? (
+        <div class="panel alone">
+          <div class="p-head">
+            <h2 class="clip">{title}</h2>
+          </div>
+        </div>
+      )}
+      {notes && <span class="badge info tile-notes">{notes}</span>}
+      {isSized && <span class="tile-corner" />}
+    </>
+  )
+}
+
+const areaOf = ({ x, y, w, h }: Box): { gridArea: string } => ({ gridArea: `${y + 1} / ${x + 1} / span ${h} / span ${w}` })
+
+/** While panels give way to another, only their outermost element changes. */
+function Tile({ box, ...face }: FaceProps & { box: Box }): JSX.Element {
+  const content = useMemo(() => <Face {...face} />, Object.values(face))
+  return (
+    <div class={face.isHeld ? 'tile held' : 'tile'} data-tile={face.name} style={areaOf(box)}>
+      {content}
+    </div>
+  )
+}
+
+function takeHold(editing: Editing, event: PointerEvent): void {
+  const target = event.target as HTMLElement
+  const tile = target.closest<HTMLElement>('[data-tile]')
+  if (!tile || event.button !== 0 || target.closest('a, button:not(.tile-grip), .popover')) return
+  if (target.closest('.tile-corner')) dragToResize(editing, tile.dataset['tile'] ?? '', event, tile)
+  else if (target.closest('.tile-head, .p-head')) dragToMove(editing, tile.dataset['tile'] ?? '', event, tile)
+}
+
+export function Tiles({ steps, isOptional = false }: { steps: Steps; isOptional?: boolean }): JSX.Element {
+  const [editing, cells] = [useEditing(), useContext(CellsContext)]
+  const [board, hold] = [editing.board.value, held.value]
+  const grid = objectAt(board, steps)
+  const tiles = useMemo(() => {
+    const items = new Map(childrenOf(grid).map((item) => [nameOf(item), objectAt(item, 'spec')]))
+    return boxesOf(grid).map(({ name, ...box }) => {
+      const head = headOf(board, name)
+      const isLinked = Boolean(head['libraryPanel'])
+      const notes = [...(isLinked ? [t('edit.libraryPanel')] : []), ...notesOf(items.get(name) ?? {}, textAt(head, 'repeat') || undefined)]
+      return { name, box, isLinked, title: panelTitle(board, name), notes: notes.join(' · '), isSized: kindOf(grid) === 'GridLayout' }
+    })
+  }, [board, grid])
+  const tried = new Map(hold && isSame(hold.steps, steps) ? boxesOf(withItem(grid, hold.item, hold.box)).map((box) => [box.name, box]) : [])
+  const shadow = hold && tried.get(hold.name)
+  const touch = (): void => editing.reveal(steps)
+  return (
+    <div
+      class="tiles"
+      data-grid={JSON.stringify(steps)}
+      onFocusIn={touch}
+      onPointerDown={(event) => {
+        touch()
+        takeHold(editing, event)
+      }}
+    >
+      {shadow && <div class="tile-shadow" style={areaOf(shadow)} />}
+      {tiles.map((tile) => (
+        <Tile
+          key={tile.name}
+          {...tile}
+          box={tried.get(tile.name) ?? tile.box}
+          cell={cells.get(tile.name)}
+          isHeld={hold?.name === tile.name}
+        />
+      ))}
+      {tiles.length === 0 && !shadow && !isOptional && (
+        <div class="tiles-empty">
+          <Button icon={plusIcon} label={t('edit.addPanel')} onClick={() => createPanel(editing)} />
+        </div>
+      )}
+    </div>
+  )
+}

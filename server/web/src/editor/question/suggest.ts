@@ -1,0 +1,231 @@
+// From a question such as "CPU by host" to PromQL over the metrics that a source has. Words are matched, nothing is understood.
+import { msg, t, type PlainId } from '../../ui/i18n'
+
+export type Question = { words: string[]; by: string[]; matchers: string[]; top: number; quantile: number; aggregation: string }
+/** `expr` gives the single series; the question's matchers go into each of its braces. */
+export type Candidate = { metric: string; title: string; expr: string; unit: string; aggregation: string }
+
+const MOST = 6
+const rate = (metric: string, matcher = ''): string => `rate(${metric}{${matcher}}[$__rate_interval])`
+const DISKS = '{fstype!~"tmpfs|overlay|squashfs"}'
+
+/** What people mean by a word where the usual exporters run, and a metric's name alone does not say. */
+const RECIPES: [words: string, title: PlainId, metric: string, expr: string, unit: string, aggregation: string][] = [
+  [
+    'cpu processor busy',
+    msg('edit.cpuBusy'),
+    'node_cpu_seconds_total',
+    `1 - ${rate('node_cpu_seconds_total', 'mode="idle"')}`,
+    'percentunit',
+    'avg',
+  ],
+  [
+    'cpu processor busy',
+    msg('edit.cpuBusy'),
+    'windows_cpu_time_total',
+    `1 - ${rate('windows_cpu_time_total', 'mode="idle"')}`,
+    'percentunit',
+    'avg',
+  ],
+  [
+    'cpu processor container',
+    msg('edit.cpuCores'),
+    'container_cpu_usage_seconds_total',
+    rate('container_cpu_usage_seconds_total', 'image!=""'),
+    'short',
+    'sum',
+  ],
+  [
+    'memory ram mem',
+    msg('edit.memoryUsed'),
+    'node_memory_MemAvailable_bytes',
+    '1 - node_memory_MemAvailable_bytes{} / node_memory_MemTotal_bytes{}',
+    'percentunit',
+    'avg',
+  ],
+  [
+    'memory ram mem container',
+    msg('edit.memoryUsed'),
+    'container_memory_working_set_bytes',
+    'container_memory_working_set_bytes{image!=""}',
+    'bytes',
+    'sum',
+  ],
+  [
+    'disk space filesystem storage full',
+    msg('edit.diskUsed'),
+    'node_filesystem_avail_bytes',
+    `1 - node_filesystem_avail_bytes${DISKS} / node_filesystem_size_bytes${DISKS}`,
+    'percentunit',
+    'max',
+  ],
+  [
+    'network traffic bandwidth received',
+    msg('edit.received'),
+    'node_network_receive_bytes_total',
+    rate('node_network_receive_bytes_total', 'device!="lo"'),
+    'Bps',
+    'sum',
+  ],
+  [
+    'network traffic bandwidth sent',
+    msg('edit.sent'),
+    'node_network_transmit_bytes_total',
+    rate('node_network_transmit_bytes_total', 'device!="lo"'),
+    'Bps',
+    'sum',
+  ],
+  ['up down availability target', msg('edit.targetsUp'), 'up', 'up{}', 'percentunit', 'avg'],
+]
+const ALIKE = [
+  'host instance node hostname nodename server machine',
+  'service job app application',
+  'route path handler endpoint uri',
+  'status code status_code',
+  'disk device mountpoint',
+  'interface device',
+  'core cpu',
+  'memory ram mem',
+  'cpu processor',
+  'latency duration slow',
+  'error failed failure',
+  'traffic request',
+  'free avail',
+].map((line) => line.split(' '))
+const FILLERS = new Set(
+  'a all an and are do does for how in is many me much my number of on our over rate show the time to usage use used utilisation utilization what where which with'.split(
+    ' ',
+  ),
+)
+const AGGREGATIONS = new Map(
+  Object.entries({
+    average: 'avg',
+    avg: 'avg',
+    mean: 'avg',
+    max: 'max',
+    maximum: 'max',
+    highest: 'max',
+    min: 'min',
+    minimum: 'min',
+    lowest: 'min',
+    sum: 'sum',
+  }),
+)
+
+const singular = (word: string): string => word.replace(/(?<=..[^su])s$/, '')
+const alike = (word: string): string[] => [word, ...ALIKE.filter((group) => group.includes(word)).flat()]
+const wordsOf = (text: string): string[] =>
+  (text.match(/[\p{L}\d_:]+/gu) ?? []).filter((word) => !FILLERS.has(word) && !AGGREGATIONS.has(word)).map(singular)
+
+export function readQuestion(text: string): Question {
+  const MATCHER = /\b([a-z_]\w*)\s*(=~|!~|!=|=)\s*(?:"([^"]*)"|([^\s,]+))/gi
+  const [TOP, QUANTILE] = [/\btop (\d{1,3})\b/, /\bp(\d{2,3})\b|\b(\d\d)th percentile/]
+  const rest = text
+    .replace(MATCHER, ' ')
+    .toLowerCase()
+    .replace(/\bper sec(ond)?\b/, ' ')
+    .replace('response time', 'latency')
+    .replace('median', 'p50')
+  const [subject = '', ...groups] = rest
+    .replace(TOP, ' ')
+    .replace(QUANTILE, ' ')
+    .split(/\b(?:by|per|each)\b/)
+  const [, short, long] = QUANTILE.exec(rest) ?? []
+  return {
+    words: wordsOf(subject),
+    by: wordsOf(groups.join(' ')),
+    matchers: [...text.matchAll(MATCHER)].map(
+      ([, label, operator, quoted, bare]) => `${label}${operator}${JSON.stringify(quoted ?? bare)}`,
+    ),
+    top: Number(TOP.exec(rest)?.[1] ?? 0),
+    quantile: Number(`0.${short ?? long ?? 95}`),
+    aggregation:
+      rest
+        .split(/\W+/)
+        .map((word) => AGGREGATIONS.get(word))
+        .find(Boolean) ?? '',
+  }
+}
+
+/** By the conventions for names: the ending says the type, the word before it the unit. */
+function plainCandidate(metric: string, quantile: number): Candidate {
+  const [, stem = metric, ending] = /^(.*)_(total|count|sum|bucket)$/.exec(metric) ?? []
+  const unit =
+    [
+      ['_bytes', 'bytes'],
+      ['_seconds', 's'],
+      ['_ratio', 'percentunit'],
+      ['_percent', 'percent'],
+      ['_celsius', 'celsius'],
+    ].find(([word = '']) => stem.endsWith(word))?.[1] ?? 'short'
+  const title = (ending === 'count' || ending === 'sum' ? metric : stem)
+    .replace(/[_:]+/g, ' ')
+    .replace(/^./, (first) => first.toUpperCase())
+  if (ending === 'bucket')
+    return { metric, title: `${title}, p${Math.round(quantile * 1000) / 10}`, expr: rate(metric), unit, aggregation: 'sum' }
+  if (!ending) return { metric, title, expr: `${metric}{}`, unit, aggregation: unit === 'bytes' || unit === 'short' ? 'sum' : 'avg' }
+  const perSecond = ending === 'count' ? undefined : { bytes: 'Bps', s: 'percentunit' }[unit]
+  return { metric, title, expr: rate(metric), unit: perSecond ?? 'ops', aggregation: 'sum' }
+}
+
+/** 0 unless each word, or one like it, is in the name. Whole words and short names count more. */
+function fit(metric: string, words: string[]): number {
+  const name = metric.toLowerCase()
+  const parts = name.split(/[_:]/).map(singular)
+  const points = words.map((word) => {
+    if (parts.includes(word) || singular(name) === word) return 3
+    if (alike(word).some((other) => parts.includes(other))) return 2
+    return Number(alike(word).some((other) => other.length > 2 && name.includes(other)))
+  })
+  return points.includes(0)
+    ? 0
+    : points.reduce((sum, one) => sum + one, 0) + 1 / (parts.length + (/_(sum|count|created|info)$/.test(name) ? 9 : 1))
+}
+
+export function candidatesFor({ words, quantile }: Question, metrics: string[]): Candidate[] {
+  if (words.length === 0) return []
+  const known = RECIPES.filter(
+    ([about, , metric]) => words.every((word) => about.split(' ').includes(word)) && metrics.includes(metric),
+  ).map(([, title, metric, expr, unit, aggregation]) => ({ metric, title: t(title), expr, unit, aggregation }))
+  const named = metrics
+    .filter((metric) => /^[\w:]+$/.test(metric))
+    .map((metric) => ({ metric, points: fit(metric, words) }))
+    .filter(({ points }) => points > 0)
+    .toSorted((a, b) => b.points - a.points)
+  return [...known, ...named.slice(0, MOST).map(({ metric }) => plainCandidate(metric, quantile))].slice(0, MOST)
+}
+
+export type Suggestion = {
+  title: string
+  expr: string
+  legend: string
+  unit: string
+  /** Words after "by" for which the metric has no label */ unknown: string[]
+}
+
+export function suggestionOf(question: Question, candidate: Candidate, labels: string[]): Suggestion {
+  // A label that the expression has fixed tells nothing apart.
+  const free = labels.filter((label) => /^\w+$/.test(label) && !candidate.expr.includes(`{${label}="`))
+  const labelFor = (word: string): string | undefined =>
+    alike(word)
+      .map((other) => free.find((label) => singular(label.toLowerCase()) === other))
+      .find(Boolean) ?? free.find((label) => label.split('_').includes(word) && label !== '__name__')
+  const by = [...new Set(question.by.flatMap((word) => labelFor(word) ?? []))]
+  const series = candidate.expr.replace(/\{(.*?)\}/g, (_, own: string) =>
+    own || question.matchers.length > 0 ? `{${[own, ...question.matchers].filter(Boolean).join(', ')}}` : '',
+  )
+  const isHistogram = candidate.metric.endsWith('_bucket')
+  const grouped = `${question.aggregation || candidate.aggregation}${by.length > 0 ? ` by (${by.join(', ')}) ` : ''}(${series})`
+  const all = isHistogram
+    ? `histogram_quantile(${question.quantile}, sum by (${['le', ...by].join(', ')}) (${series}))`
+    : question.top && by.length === 0
+      ? series
+      : grouped
+  return {
+    title: by.length > 0 ? t('edit.titleBy', candidate.title, question.by.filter(labelFor).join(', ')) : candidate.title,
+    expr: question.top ? `topk(${question.top}, ${all})` : all,
+    legend: by.map((label) => `{{${label}}}`).join(' ') || (question.top ? '__auto' : candidate.title),
+    unit: candidate.unit,
+    unknown: question.by.filter((word) => !labelFor(word)),
+  }
+}

@@ -1,0 +1,57 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { msg, t } from '../../ui/i18n'
+import type { Change } from '../document/changes'
+import type { Json } from '../json'
+
+const VERBS = {
+  added: ['ok', msg('edit.added')],
+  removed: ['down', msg('edit.removed')],
+  changed: ['info', msg('edit.changed')],
+  moved: ['', msg('edit.moved')],
+} as const
+const LONGEST_VALUE = 2000
+/** So many changes stand open at first. */
+const FEW = 6
+
+export function valueText(value: Json | undefined): string {
+  const text = typeof value === 'string' && value !== '' ? value : JSON.stringify(value ?? null)
+  return text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}…` : text
+}
+
+function Entry({ change, startsOpen }: { change: Change; startsOpen: boolean }): JSX.Element {
+  const [isOpen, setOpen] = useState(startsOpen)
+  const [state, verb] = VERBS[change.verb]
+  return (
+    <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>
+        <span class={`badge ${state}`}>{t(verb)}</span> {t(change.noun)} <b>{change.title}</b>
+      </summary>
+      {isOpen && (
+        <dl>
+          {change.differences.map(({ path, before, after }, at) => (
+            <div key={at}>
+              <dt>{path}</dt>
+              <dd class="mono">
+                {before !== undefined && <del>{valueText(before)}</del>}
+                {after !== undefined && <ins>{valueText(after)}</ins>}
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </details>
+  )
+}
+
+export function ChangeList({ title, changes }: { title: string; changes: Change[] }): JSX.Element {
+  return (
+    <section class="edit-changes" aria-label={title}>
+      <h3>{title}</h3>
+      {changes.length === 0 && <p class="soft">{t('edit.noDifference')}</p>}
+      {changes.map((change, at) => (
+        <Entry key={`${at} ${change.title}`} change={change} startsOpen={change.verb === 'changed' && changes.length <= FEW} />
+      ))}
+    </section>
+  )
+}

@@ -1,0 +1,41 @@
+// Ways out for a draft that is not to be saved over its dashboard.
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { saveDashboard, type Saved } from '../../api/dashboards'
+import { downloadDashboard } from '../../dashboards/export'
+import { TextField } from '../../ui/field'
+import { t } from '../../ui/i18n'
+import { FormDialog } from '../../ui/saving'
+import { toast } from '../../ui/toast'
+import { useEditing, type Editing } from '../editing'
+import { FolderField } from '../folderfield'
+import { textAt } from '../json'
+import { leaveEditor } from '../places'
+import { withDialect } from '../stored'
+
+export const downloadDraft = ({ uid, work }: Editing): void => downloadDashboard({ uid, ...withDialect(work.peek().json) })
+
+export function CopyDialog(): JSX.Element {
+  const editing = useEditing()
+  const { json, library } = editing.work.value
+  const [title, setTitle] = useState(t('edit.copyOf', textAt(json, 'title')))
+  const [folderUid, setFolder] = useState(editing.stored.value.folderUid)
+  const onSaved = (saved: Saved): void => {
+    editing.set(t('edit.discard'), { json: editing.stored.value.json })
+    toast(t('edit.savedCopy', title))
+    leaveEditor(saved.uid)
+  }
+  return (
+    <FormDialog
+      narrow
+      title={t('edit.copyTitle')}
+      save={() => saveDashboard({ ...withDialect(json), title: title.trim() }, { folderUid })}
+      onSaved={onSaved}
+      onClose={editing.closeDialog}
+    >
+      <TextField label={t('edit.title')} value={title} onValue={setTitle} error={title.trim() ? undefined : t('field.missing')} />
+      <FolderField value={folderUid} onValue={setFolder} />
+      {Object.keys(library).length > 0 && <p class="soft">{t('edit.copyLibrary')}</p>}
+    </FormDialog>
+  )
+}

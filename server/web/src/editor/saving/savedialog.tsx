@@ -1,0 +1,184 @@
+// Saving shows the difference first. It compares with what is stored now, and merges if that is newer than the draft's beginning.
+import type { JSX } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
+import { saveDashboard } from '../../api/dashboards'
+import { ok, type Result } from '../../api/result'
+import { mayOpen, user } from '../../app/session'
+import { useDashboard } from '../../dashboards/context'
+import { Banner } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { Dialog } from '../../ui/dialog'
+import { errorSentence } from '../../ui/errors'
+import { Check, TextField } from '../../ui/field'
+import { msg, t } from '../../ui/i18n'
+import { FormDialog, refusal } from '../../ui/saving'
+import { Loading } from '../../ui/states'
+import { toast } from '../../ui/toast'
+import { useData } from '../../ui/usedata'
+import { isV2 } from '../document/board'
+import { changesBetween, differences, type Change } from '../document/changes'
+import type { Conflict } from '../document/merge'
+import { rebased } from '../document/rebase'
+import { useEditing, type Editing } from '../editing'
+import { FolderField } from '../folderfield'
+import { isSame, type JsonObject } from '../json'
+import { saveLibraryPanel } from '../library/elements'
+import { inOneForm, loadStored, withDialect, type Stored } from '../stored'
+import { ChangeList } from './changelist'
+import { Conflicts, keyOf, type Sides } from './conflicts'
+import { CopyDialog, downloadDraft } from './copydialog'
+import { withViewAsDefault } from './defaults'
+
+type Compared = { newest: Stored; base: JsonObject; mine: JsonObject; theirs: JsonObject }
+
+async function compare(editing: Editing, signal: AbortSignal): Promise<Result<Compared>> {
+  const newest = await loadStored(editing.uid, signal)
+  if (!newest.ok) return newest
+  const all = await inOneForm([editing.stored.peek().json, editing.work.peek().json, newest.value.json])
+  if (!all.ok) return all
+  const [base = {}, mine = {}, theirs = {}] = all.value
+  return ok({ newest: newest.value, base, mine, theirs })
+}
+
+/** What a save would write, and what that changes. */
+function outcomeOf(
+  editing: Editing,
+  { base, mine, theirs }: Compared,
+  sides: Sides,
+  finish: (json: JsonObject) => JsonObject,
+): { json: JsonObject; conflicts: Conflict[]; changes: Change[] } {
+  const { json, library } = editing.work.peek()
+  const conflicts: Conflict[] = []
+  const both = isSame(base, theirs)
+    ? undefined
+    : rebased(base, mine, theirs, (conflict) => {
+        conflicts.push(conflict)
+        return conflict[sides[keyOf(conflict)] ?? 'mine']
+      })
+  const ofLibrary = Object.values(library).map((edit): Change => ({
+    noun: msg('edit.libraryPanel'),
+    title: edit.name,
+    verb: 'changed',
+    differences: differences(edit.before, edit.model),
+  }))
+  return { json: finish(both ?? json), conflicts, changes: [...changesBetween(theirs, finish(both ?? mine)), ...ofLibrary] }
+}
+
+async function write(
+  editing: Editing,
+  newest: Stored,
+  json: JsonObject,
+  options: { folderUid: string; message: string },
+): Promise<Result<number>> {
+  const saved = await saveDashboard({ ...withDialect(json), id: newest.id, uid: editing.uid, version: newest.version }, options)
+  if (!saved.ok) return saved
+  const { version } = saved.value
+  const library = { ...editing.work.peek().library }
+  const failures: string[] = []
+  for (const [uid, edit] of Object.entries(library)) {
+    const answer = await saveLibraryPanel(uid, edit)
+    if (answer.ok) delete library[uid]
+    else failures.push(t('edit.libraryUnsaved', edit.name, errorSentence(answer.error)))
+  }
+  editing.adopt(t('edit.takeSaved'), { ...newest, json, version, folderUid: options.folderUid, isUpgraded: false }, { json, library })
+  return failures.length > 0 ? refusal(failures.join(' ')) : ok(version)
+}
+
+function OtherWays(): JSX.Element {
+  const editing = useEditing()
+  return (
+    <>
+      <Button label={t('edit.download')} onClick={() => downloadDraft(editing)} />
+      {mayOpen('newdashboard') && (
+        <Button
+          label={t('edit.saveAs')}
+          onClick={() => {
+            editing.dialog.value = <CopyDialog />
+          }}
+        />
+      )}
+    </>
+  )
+}
+
+function Meanwhile({ compared: { newest, base, theirs }, count }: { compared: Compared; count: number }): JSX.Element {
+  const changes = useMemo(() => changesBetween(base, theirs), [base, theirs])
+  const word =
+    newest.updatedBy === user.value?.login
+      ? t('edit.youSaved', newest.version)
+      : t('edit.theySaved', newest.updatedBy || t('notice.somebody'), newest.version)
+  return (
+    <>
+      <Banner state={count > 0 ? 'warning' : 'info'} word={word}>
+        {count > 0 ? t('edit.choose', count) : t('edit.mergedWell')}
+      </Banner>
+      <ChangeList title={t('edit.theirChanges')} changes={changes} />
+    </>
+  )
+}
+
+function SaveForm({ compared, again }: { compared: Compared; again: () => void }): JSX.Element {
+  const [editing, model] = [useEditing(), useDashboard()]
+  const { newest, base, theirs } = compared
+  const [message, setMessage] = useState('')
+  const [folder, setFolder] = useState<string>()
+  const [sides, setSides] = useState<Sides>({})
+  const [keepsView, setKeepsView] = useState(false)
+  const { json, conflicts, changes } = useMemo(
+    () => outcomeOf(editing, compared, sides, (draft) => (keepsView ? withViewAsDefault(draft, model) : draft)),
+    [compared, sides, keepsView],
+  )
+  const [isMerged, folderUid] = [!isSame(base, theirs), folder ?? newest.folderUid]
+  const save = async (): Promise<Result<number>> => {
+    const answer = await write(editing, newest, json, { folderUid, message })
+    if (answer.ok || answer.error.kind === 'unreachable') return answer
+    again()
+    if (answer.error.kind === 'conflict') setSides({})
+    return answer
+  }
+  const { range, variables } = model.url.value
+  return (
+    <FormDialog
+      title={t('edit.saveTitle')}
+      act={isMerged ? t('edit.mergeAndSave') : t('edit.save')}
+      beside={<OtherWays />}
+      save={save}
+      onSaved={(version) => toast(t('edit.saved', version))}
+      onClose={editing.closeDialog}
+    >
+      <div class="edit-pair">
+        <TextField
+          label={t('edit.message')}
+          placeholder={t('edit.messageHint')}
+          value={message}
+          onValue={setMessage}
+          maxLength={500}
+          autocomplete="off"
+        />
+        <FolderField value={folderUid} onValue={setFolder} />
+      </div>
+      {(range || Object.keys(variables).length > 0) && <Check label={t('edit.keepView')} checked={keepsView} onChecked={setKeepsView} />}
+      {isV2(json) !== isV2(newest.json) && (
+        <Banner state="info" word={t('edit.otherForm')}>
+          {isV2(json) ? t('edit.savedAsV2') : t('edit.savedAsClassic')}
+        </Banner>
+      )}
+      {isMerged && <Meanwhile compared={compared} count={conflicts.length} />}
+      {conflicts.length > 0 && <Conflicts conflicts={conflicts} base={base} sides={sides} onSides={setSides} />}
+      <ChangeList title={t('edit.myChanges')} changes={changes} />
+    </FormDialog>
+  )
+}
+
+/** `locked` says why the dashboard cannot be saved over. */
+export function SaveDialog({ locked }: { locked: string }): JSX.Element {
+  const editing = useEditing()
+  const { value, error, again } = useData('newest', (signal) => compare(editing, signal))
+  if (value && !locked) return <SaveForm compared={value} again={again} />
+  const reason = locked || (error && (error.kind === 'missing' ? t('edit.gone') : errorSentence(error)))
+  return (
+    <Dialog wide title={t('edit.saveTitle')} onClose={editing.closeDialog} buttons={<OtherWays />}>
+      {reason ? <p>{reason}</p> : <Loading />}
+    </Dialog>
+  )
+}

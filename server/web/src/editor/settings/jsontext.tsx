@@ -1,0 +1,76 @@
+// The draft as text. What passes the check becomes the draft; what does not, changes nothing.
+import type { JSX } from 'preact'
+import { useMemo, useRef, useState } from 'preact/hooks'
+import { fail, ok, type Result } from '../../api/result'
+import { CodeField } from '../../queries/codefield'
+import { Button } from '../../ui/button'
+import { errorSentence } from '../../ui/errors'
+import { t } from '../../ui/i18n'
+import { isV2 } from '../document/board'
+import { schemaProblems } from '../document/schema'
+import { useEditing } from '../editing'
+import { isObject, objectAt, objectsAt, valueAt, type JsonObject } from '../json'
+import { downloadDraft } from '../saving/copydialog'
+import { arrangeable, converted, unwrapped } from '../stored'
+
+const MOST_PROBLEMS = 10
+
+const isOlderDialect = (json: JsonObject): boolean =>
+  Object.values(objectAt(json, 'elements')).some(
+    (element) =>
+      (valueAt(element, 'spec.vizConfig.kind') ?? 'VizConfig') !== 'VizConfig' ||
+      objectsAt(element, 'spec.data.spec.transformations').some((step) => step['kind'] !== 'Transformation'),
+  )
+
+/** Oddities that are `known` came with the stored dashboard, and keep nobody from changing something else. */
+async function read(text: string, known: Set<string>): Promise<Result<JsonObject, string[]>> {
+  let parsed: unknown
+  try {
+    parsed = JSON.parse(text)
+  } catch (problem) {
+    return fail([t('edit.noJson', (problem as Error).message)])
+  }
+  const json = isObject(parsed) ? unwrapped(parsed) : {}
+  const problems = schemaProblems(json).filter((problem) => !known.has(withoutIndexes(problem)))
+  if (problems.length > 0) return fail(problems)
+  const answer = await (isOlderDialect(json) ? converted(json, 'v2') : arrangeable(json))
+  return answer.ok ? ok(answer.value) : fail([errorSentence(answer.error)])
+}
+
+const withoutIndexes = (problem: string): string => problem.replace(/\[\d+\]/g, '')
+
+export function JsonText(): JSX.Element {
+  const editing = useEditing()
+  const [{ json }, stored] = [editing.work.value, editing.stored.value]
+  const known = useMemo(() => new Set(schemaProblems(stored.json).map(withoutIndexes)), [stored])
+  const [typed, setTyped] = useState<{ text: string; means: JsonObject; problems: string[] }>()
+  const newest = useRef('')
+  const { text, problems } = typed?.means === json ? typed : { text: JSON.stringify(json, null, 2), problems: [] }
+  const onChange = async (next: string): Promise<void> => {
+    newest.current = next
+    setTyped({ text: next, means: json, problems })
+    const answer = await read(next, known)
+    if (newest.current !== next) return
+    if (answer.ok) editing.set(t('edit.editJson'), { json: answer.value }, { key: 'json' })
+    setTyped({ text: next, means: editing.work.peek().json, problems: answer.ok ? [] : answer.error })
+  }
+  return (
+    <>
+      <div class="row">
+        <p class="grow soft">{isV2(json) ? t('edit.jsonV2') : t('edit.jsonClassic')}</p>
+        <Button label={t('edit.download')} onClick={() => downloadDraft(editing)} />
+      </div>
+      <div class="edit-json">
+        <CodeField language="json" label={t('edit.jsonLabel')} value={text} onChange={(next) => void onChange(next)} />
+      </div>
+      <div role="status">
+        {problems.length > 0 && <b>{t('edit.problems', problems.length)}</b>}
+        {problems.slice(0, MOST_PROBLEMS).map((problem) => (
+          <p key={problem} class="field-error">
+            {problem}
+          </p>
+        ))}
+      </div>
+    </>
+  )
+}

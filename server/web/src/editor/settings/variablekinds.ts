@@ -1,0 +1,112 @@
+// The kinds of variables: what a new one has, and its form.
+import { choice, code, flag, numeric, text, type Alternative, type Setting } from '../../queries/form/setting'
+import { knownSources, usualSource } from '../../queries/sources'
+import { msg, type PlainId } from '../../ui/i18n'
+import { isObject, textAt, type JsonObject } from '../json'
+
+type Kind = { word: PlainId; fresh: JsonObject; settings: Setting[] }
+
+export const numbered = (...words: PlainId[]): Alternative[] => words.map((word, at) => [at, word])
+
+export const COMMON = [
+  text('label', msg('edit.label')),
+  choice('hide', msg('edit.display'), numbered(msg('edit.withLabel'), msg('edit.withoutLabel'), msg('edit.notShown'))),
+  text('description', msg('edit.description'), { wide: true }),
+]
+const SEVERAL = [
+  flag('multi', msg('edit.multi')),
+  flag('includeAll', msg('edit.includeAll')),
+  text('allValue', msg('edit.allValue'), { when: ['includeAll', true], example: '.*', wide: true }),
+]
+const REGEX = text('regex', msg('edit.regex'), { example: '/^prod-(.*)/', wide: true })
+const SORT = choice(
+  'sort',
+  msg('edit.sort'),
+  numbered(
+    msg('edit.sortNone'),
+    msg('edit.sortAz'),
+    msg('edit.sortZa'),
+    msg('edit.sortUp'),
+    msg('edit.sortDown'),
+    msg('edit.sortAzCase'),
+    msg('edit.sortZaCase'),
+    msg('edit.sortNatural'),
+    msg('edit.sortNaturalDown'),
+  ),
+)
+
+/** A query is a text, or an object that has one. */
+const textMember = (query: JsonObject): string | undefined => ['query', 'rawSql', 'target'].find((name) => name in query)
+export function queryText(query: JsonObject['query']): string {
+  if (!isObject(query)) return textAt(query)
+  const [member, label] = [textMember(query), textAt(query, 'label')]
+  if (member || !label) return textAt(query, member)
+  return `label_values(${[textAt(query, 'stream'), label].filter(Boolean).join(', ')})`
+}
+const QUERY = code('query', msg('edit.query'), {
+  example: 'label_values(up, instance)',
+  shape: {
+    read: queryText,
+    write: (shown, stored) => {
+      const member = isObject(stored) && textMember(stored)
+      return member ? { ...stored, [member]: shown } : shown
+    },
+  },
+})
+
+export function variableKinds(): Record<string, Kind> {
+  const datasource = usualSource()
+  const types = [...new Set(knownSources().map((source) => source.type))].map((type): Alternative => [type])
+  const chosen = { multi: false, includeAll: false, options: [] }
+  const on = { text: 'true', value: 'true' }
+  const off = { text: 'false', value: 'false' }
+  const values = msg('edit.values')
+  return {
+    query: {
+      word: msg('edit.kindQuery'),
+      fresh: { ...chosen, datasource, query: '', regex: '', refresh: 2, sort: 1 },
+      settings: [QUERY, REGEX, SORT, ...SEVERAL],
+    },
+    custom: {
+      word: msg('edit.kindCustom'),
+      fresh: { ...chosen, query: '' },
+      settings: [text('query', values, { wide: true, example: 'eu, us, Asia : ap' }), ...SEVERAL],
+    },
+    textbox: { word: msg('edit.kindText'), fresh: { query: '' }, settings: [text('query', msg('edit.value'))] },
+    constant: { word: msg('edit.kindConstant'), fresh: { query: '', hide: 2 }, settings: [text('query', msg('edit.value'))] },
+    datasource: {
+      word: msg('edit.kindSource'),
+      fresh: { ...chosen, query: datasource.type, regex: '', refresh: 1 },
+      settings: [choice('query', msg('edit.sourceType'), types), REGEX, ...SEVERAL],
+    },
+    interval: {
+      word: msg('edit.kindInterval'),
+      fresh: { query: '1m,5m,30m,1h,6h,1d', options: [], refresh: 2, auto: false, auto_count: 30, auto_min: '10s' },
+      settings: [
+        text('query', values, { wide: true }),
+        flag('auto', msg('edit.auto')),
+        numeric('auto_count', msg('edit.autoCount'), { when: ['auto', true], usual: 30, bounds: [1, 10_000] }),
+        text('auto_min', msg('edit.autoMin'), { when: ['auto', true], usual: '10s' }),
+      ],
+    },
+    adhoc: { word: msg('edit.kindFilters'), fresh: { datasource, filters: [], baseFilters: [] }, settings: [] },
+    groupby: { word: msg('edit.kindGroupBy'), fresh: { datasource, multi: true, options: [] }, settings: [] },
+    switch: {
+      word: msg('edit.kindSwitch'),
+      fresh: { current: off, options: [on, off] },
+      settings: [text('options.0.value', msg('edit.whenOn')), text('options.1.value', msg('edit.whenOff'))],
+    },
+  }
+}
+
+/** What is saved beside a query, and would contradict a new one. */
+export function withQueryFollowed(variable: JsonObject): JsonObject {
+  const value = queryText(variable['query'])
+  const isSingle = variable['type'] === 'textbox' || variable['type'] === 'constant'
+  return {
+    ...variable,
+    ...('options' in variable && { options: [] }),
+    ...(isSingle && { current: { text: value, value } }),
+    ...(variable['type'] === 'query' && { definition: value, refresh: variable['refresh'] || 1 }),
+  }
+}

@@ -1,0 +1,163 @@
+import type { JSX } from 'preact'
+import { useLayoutEffect, useState } from 'preact/hooks'
+import type { VariableLine, ViewRequest } from '../../api/panelview'
+import { ok, type Result } from '../../api/result'
+import { reader } from '../../app/session'
+import { useDashboard } from '../../dashboards/context'
+import { PickField } from '../../pages/alerting/forms/fields'
+import { SettingFields, type Editing as Edited } from '../../queries/form/settingfields'
+import { SourcePicker } from '../../queries/sourcepicker'
+import { ask } from '../../ui/ask'
+import { TextField } from '../../ui/field'
+import { t } from '../../ui/i18n'
+import { FormError, refusal } from '../../ui/saving'
+import { useAnswer } from '../../ui/typing'
+import { variableListing, variablesAt, entriesOf, type Board } from '../document/board'
+import { itemsIn, nameOf, type Steps } from '../document/layout'
+import { panelTitle } from '../document/names'
+import { usesVariable, withUsesRenamed } from '../document/references'
+import { useEditing } from '../editing'
+import { objectAt, textAt, withValue, type JsonObject } from '../json'
+import { askPreview } from '../livepanels'
+import { Entries } from './entries'
+import { COMMON, queryText, variableKinds, withQueryFollowed } from './variablekinds'
+
+const MOST_SHOWN = 30
+
+async function resolve(
+  { name, dashboard, view }: { name: string; dashboard: JsonObject; view: ViewRequest },
+  signal: AbortSignal,
+): Promise<Result<VariableLine>> {
+  const lines: VariableLine[] = []
+  const end = await askPreview(() => dashboard)(view, (line) => line.kind === 'variable' && lines.push(line), signal)
+  const own = lines.findLast((line) => line.name === name)
+  if (own) return own.error ? refusal(own.error) : ok(own)
+  return refusal(end.kind === 'refused' ? end.message : t('error.unreachable'))
+}
+
+function Preview({ name, list }: { name: string; list: JsonObject[] }): JSX.Element {
+  const { uid, range, url } = useDashboard()
+  const view = { ...range.value, ...reader.value, variables: withValue(url.value.variables, [name], undefined) }
+  const { value, error, loading } = useAnswer({ name, dashboard: { uid, schemaVersion: 39, templating: { list } }, view }, resolve)
+  const texts = value?.options.length ? value.options.map((option) => option.text) : (value?.current.text.filter(Boolean) ?? [])
+  if (error) return <FormError error={error} />
+  return (
+    <div class="row wrap edit-values" role="status" aria-busy={loading}>
+      <span class="caption soft">{value ? t('edit.preview', texts.length + (value.more ?? 0)) : t('states.loading')}</span>
+      {texts.slice(0, MOST_SHOWN).map((text, at) => (
+        <span key={at} class="chip">
+          <span class="clip">{text}</span>
+        </span>
+      ))}
+    </div>
+  )
+}
+
+/** The name holds when the field is left: a half typed one could be that of something else. */
+function NameField({ name, taken, onName }: { name: string; taken: string[]; onName: (name: string) => void }): JSX.Element {
+  const [typed, setTyped] = useState(name)
+  useLayoutEffect(() => setTyped(name), [name])
+  const problemOf = (text: string): string | undefined => {
+    if (text === name) return undefined
+    if (!/^(?!__|\d)\w+$/.test(text)) return t('edit.nameExpected')
+    return taken.includes(text) ? t('edit.nameTaken') : undefined
+  }
+  return (
+    <TextField
+      label={t('edit.name')}
+      value={typed}
+      onValue={setTyped}
+      error={problemOf(typed)}
+      help={t('edit.nameHelp', `$${typed}`)}
+      autocomplete="off"
+      spellcheck={false}
+      onChange={({ currentTarget: { value } }) => problemOf(value) ?? onName(value)}
+    />
+  )
+}
+
+const ofKind = (type: string, { name, label, description }: JsonObject): JsonObject => ({
+  name,
+  label,
+  description,
+  type,
+  hide: 0,
+  ...variableKinds()[type]?.fresh,
+})
+
+function VariableForm({ value, onValue, at, section }: Edited & { at: number; section: Steps | undefined }): JSX.Element {
+  const editing = useEditing()
+  const [board, kinds] = [editing.board.value, variableKinds()]
+  const [name, type, listing, list] = [
+    textAt(value, 'name'),
+    textAt(value, 'type'),
+    variableListing(board, section),
+    variablesAt(board, section ?? []),
+  ]
+  const rename = (to: string): void =>
+    editing.change(t('edit.rename', name), (now) =>
+      withValue(withUsesRenamed(now, section, name, to), [...listing.steps, at, ...(now.isV2 ? ['spec'] : []), 'name'], to),
+    )
+  return (
+    <>
+      <div class="edit-pair">
+        <NameField name={name} taken={entriesOf(board, listing).map((other) => textAt(other, 'name'))} onName={rename} />
+        <PickField
+          label={t('edit.kind')}
+          value={type}
+          options={Object.entries(kinds).map(([id, kind]) => ({ value: id, text: t(kind.word) }))}
+          onValue={(next) => onValue(ofKind(next, value))}
+        />
+      </div>
+      {kinds[type]?.fresh['datasource'] && (
+        <SourcePicker value={value['datasource']} variables={list} onChange={(datasource) => onValue({ ...value, datasource })} />
+      )}
+      <SettingFields
+        settings={kinds[type]?.settings ?? []}
+        value={value}
+        onValue={(next, typedAt) => onValue(next['query'] === value['query'] ? next : withQueryFollowed(next), typedAt)}
+      />
+      {value['query'] && <Preview name={name} list={list} />}
+      <SettingFields settings={COMMON} value={value} onValue={onValue} />
+    </>
+  )
+}
+
+async function mayRemove(board: Board, section: Steps, name: string): Promise<boolean> {
+  const layout = objectAt(board, [...section, 'layout'])
+  const users = [
+    ...variablesAt(board, section)
+      .filter((other) => usesVariable(other, name))
+      .map((other) => `$${textAt(other, 'name')}`),
+    ...itemsIn(layout)
+      .map(nameOf)
+      .filter((panel) => usesVariable(board.elements[panel], name))
+      .map((panel) => panelTitle(board, panel)),
+    ...(usesVariable(layout, name) ? [t('edit.layout')] : []),
+  ]
+  const effect = t('edit.usedBy', users.length, users.slice(0, MOST_SHOWN).join(', '))
+  return users.length === 0 || ask({ title: t('edit.removeNamed', name), effect, act: t('edit.remove'), danger: true })
+}
+
+/** Of the dashboard, or of one row or tab. */
+export function VariableList({ section }: { section?: Steps }): JSX.Element {
+  const board = useEditing().board.value
+  const make = (like = ofKind('query', { name: 'variable' })): JsonObject => {
+    const taken = new Set(variablesAt(board, section ?? []).map((variable) => variable['name']))
+    let count = 1
+    while (taken.has(textAt(like, 'name') + count)) count += 1
+    return { ...like, name: textAt(like, 'name') + count }
+  }
+  return (
+    <Entries
+      listing={variableListing(board, section)}
+      act={t('edit.editVariables')}
+      add={t('edit.addVariable')}
+      make={make}
+      hint={(variable) => queryText(variable['query'])}
+      mayRemove={(variable) => mayRemove(board, section ?? [], textAt(variable, 'name'))}
+    >
+      {(entry, at) => <VariableForm {...entry} at={at} section={section} />}
+    </Entries>
+  )
+}

@@ -1,0 +1,716 @@
+// Ids and English texts of the dashboard editor; the notation is explained in web.h.
+
+//% "Add panel"
+qtTrId("edit.addPanel");
+//% "New panel"
+qtTrId("edit.newPanel");
+//% "No panel has been copied."
+qtTrId("edit.nothingCopied");
+//% "Duplicate “%1”"
+qtTrId("edit.duplicateNamed");
+//% "Remove “%1”"
+qtTrId("edit.removeNamed");
+//% "“%1” is removed. Ctrl+Z brings it back."
+qtTrId("edit.removedSaid");
+//% "Resize “%1”"
+qtTrId("edit.resizeNamed");
+//% "Move “%1”"
+qtTrId("edit.moveNamed");
+//% "Change to schema v2"
+qtTrId("edit.toV2");
+//% "Tabs, the automatic grid, rules that show a part and variables of a section exist in schema v2 only. The dashboard will be saved in that form, without members that it has no place for; tools that know only the classic form get a simplified view."
+qtTrId("edit.toV2Effect");
+//% "Tab %1"
+qtTrId("edit.tabNumber");
+//% "Row %1"
+qtTrId("edit.rowNumber");
+//% "Add tab"
+qtTrId("edit.addTab");
+//% "Add row"
+qtTrId("edit.addRow");
+//% "“%1” is copied. Paste it while editing any dashboard."
+qtTrId("edit.copied");
+//% "%1: column %2, line %3, %4 wide, %5 high"
+qtTrId("edit.placeOf");
+//% "Panel"
+qtTrId("edit.panel");
+//% "Tab"
+qtTrId("edit.tab");
+//% "Row"
+qtTrId("edit.row");
+//% "Variable"
+qtTrId("edit.variable");
+//% "Annotation"
+qtTrId("edit.annotation");
+//% "Link"
+qtTrId("edit.link");
+//% "Settings"
+qtTrId("edit.settings");
+//% "place"
+qtTrId("edit.place");
+//% "Panel %1"
+qtTrId("edit.panelNumber");
+//% "Dashboard"
+qtTrId("edit.dashboard");
+//% "%1 is missing: expected %2."
+qtTrId("edit.schemaMissing");
+//% "%1 is %2: expected %3."
+qtTrId("edit.schemaWrong");
+//% "text"
+qtTrId("edit.schemaText");
+//% "text that is not empty"
+qtTrId("edit.schemaWord");
+//% "true or false"
+qtTrId("edit.schemaFlag");
+//% "a number"
+qtTrId("edit.schemaNumber");
+//% "a number from %1 to %2"
+qtTrId("edit.schemaBetween");
+//% "one of %1"
+qtTrId("edit.schemaOneOf");
+//% "a list"
+qtTrId("edit.schemaList");
+//% "an entry"
+qtTrId("edit.schemaEntry");
+//% "an object"
+qtTrId("edit.schemaObject");
+//% "%1 is %2 more than once: expected each to have its own."
+qtTrId("edit.schemaTwice");
+//% "The JSON is nested deeper than %1 levels."
+qtTrId("edit.schemaDeep");
+//% "the panel that the layout names"
+qtTrId("edit.schemaElement");
+//% "Continue the draft"
+qtTrId("edit.takeDraft");
+//% "Undone: %1"
+qtTrId("edit.undone");
+//% "Redone: %1"
+qtTrId("edit.redone");
+//% "Paste panel"
+qtTrId("edit.pasteKey");
+//% "Held. Arrows move, Shift with arrows resizes, Enter puts down, Esc cancels."
+qtTrId("edit.held");
+//% "Put down."
+qtTrId("edit.putDown");
+//% "Put back."
+qtTrId("edit.putBack");
+//% "The automatic grid sets the size of its panels."
+qtTrId("edit.autoSized");
+//% "Column %1, line %2, %3 wide, %4 high"
+qtTrId("edit.heldAt");
+//% "Move"
+qtTrId("edit.move");
+//% "Row or tab"
+qtTrId("edit.section");
+//% "Edit"
+qtTrId("edit.edit");
+//% "Duplicate"
+qtTrId("edit.duplicate");
+//% "Copy panel"
+qtTrId("edit.copy");
+//% "Move to a row or tab…"
+qtTrId("edit.moveTo");
+//% "Show or hide by a rule"
+qtTrId("edit.rules");
+//% "Unlink from the library"
+qtTrId("edit.unlink");
+//% "Make a library panel…"
+qtTrId("edit.toLibrary");
+//% "Remove"
+qtTrId("edit.remove");
+//% "From a question…"
+qtTrId("edit.fromQuestion");
+//% "Library panel…"
+qtTrId("edit.fromLibrary");
+//% "Copied panel"
+qtTrId("edit.paste");
+//% "Add a row inside"
+qtTrId("edit.rowInside");
+//% "Add a tab inside"
+qtTrId("edit.tabInside");
+//% "Title and settings"
+qtTrId("edit.sectionSettings");
+//% "Move left"
+qtTrId("edit.moveLeft");
+//% "Move up"
+qtTrId("edit.moveUp");
+//% "Move right"
+qtTrId("edit.moveRight");
+//% "Move down"
+qtTrId("edit.moveDown");
+//% "%1 (copy)"
+qtTrId("edit.copyOf");
+//% "Remove, keep its panels"
+qtTrId("edit.dissolve");
+//% "Remove with its panels"
+qtTrId("edit.removeAll");
+//% "Untitled"
+qtTrId("edit.untitled");
+//% "Change “%1”"
+qtTrId("edit.sectionMenu");
+//% "Header hidden"
+qtTrId("edit.hideHeader");
+//% "Closed at first"
+qtTrId("edit.collapse");
+//% "Repeats by %1"
+qtTrId("edit.repeats");
+//% "Shown by a rule"
+qtTrId("edit.hasRule");
+//% "Move or resize “%1”"
+qtTrId("edit.grip");
+//% "Edit “%1”"
+qtTrId("edit.editNamed");
+//% "Library panel"
+qtTrId("edit.libraryPanel");
+//% "Discard the draft"
+qtTrId("edit.discardTitle");
+//% "All changes since the last save are lost."
+qtTrId("edit.discardEffect");
+//% "Undo"
+qtTrId("edit.undo");
+//% "Redo"
+qtTrId("edit.redo");
+//% "Editing"
+qtTrId("edit.editing");
+//% "Close editor"
+qtTrId("edit.close");
+//% "Back to the panels"
+qtTrId("edit.back");
+//% "Undo: %1"
+qtTrId("edit.undoNamed");
+//% "Nothing to undo"
+qtTrId("edit.noUndo");
+//% "Redo: %1"
+qtTrId("edit.redoNamed");
+//% "Nothing to redo"
+qtTrId("edit.noRedo");
+//% "Draft, which this browser cannot keep"
+qtTrId("edit.draftFailed");
+//% "Draft, kept in this browser"
+qtTrId("edit.draft");
+//% "Save…"
+qtTrId("edit.saveDots");
+//% "Make a library panel"
+qtTrId("edit.makeLibraryPanel");
+//% "Add to the library"
+qtTrId("edit.addToLibrary");
+//% "Name"
+qtTrId("edit.name");
+//% "It is in the library at once. A change to it shows on every dashboard that uses it."
+qtTrId("edit.libraryEffect");
+//% "Kind"
+qtTrId("edit.kind");
+//% "Add"
+qtTrId("edit.add");
+//% "Add “%1”"
+qtTrId("edit.addNamed");
+//% "Add a library panel"
+qtTrId("edit.addLibraryPanel");
+//% "Search"
+qtTrId("edit.search");
+//% "%1 of %2 are shown."
+qtTrId("edit.shownOf");
+//% "No library panel was found. The menu of a panel makes one."
+qtTrId("edit.libraryNone");
+//% "Somebody else changed %2 of the library panel “%1”. Undo that change, or unlink the panel to keep yours."
+qtTrId("edit.libraryClash");
+//% "Unsaved draft of %1."
+qtTrId("edit.otherDraft");
+//% "It is from another tab, or from one that was closed."
+qtTrId("edit.otherDraftFrom");
+//% "Saving shows those changes and merges them with yours."
+qtTrId("edit.willMerge");
+//% "Not saved here."
+qtTrId("edit.lockedWord");
+//% "Provisioned."
+qtTrId("edit.provisionedWord");
+//% "The next change of the file %1 replaces what is saved here."
+qtTrId("edit.provisioned");
+//% "Older form."
+qtTrId("edit.upgradedWord");
+//% "Its panels lack ids or places on the grid. Saving writes the whole dashboard in today’s classic form."
+qtTrId("edit.upgraded");
+//% "Library panel “%1”."
+qtTrId("edit.libraryWord");
+//% "Saving changes it wherever it is used: on %n dashboards so far."
+//~ one Saving changes it wherever it is used: on %n dashboard so far.
+//~ other Saving changes it wherever it is used: on %n dashboards so far.
+qtTrId("edit.libraryUsers", n);
+//% "You may not change this dashboard. You can save a copy."
+qtTrId("edit.lockedRight");
+//% "This dashboard is provisioned from the file %1. Download the JSON to replace that file, or save a copy."
+qtTrId("edit.lockedFile");
+//% "This dashboard is managed by %1. Download the JSON to change it there, or save a copy."
+qtTrId("edit.lockedTool");
+//% "Make editable"
+qtTrId("edit.makeEditable");
+//% "This dashboard is marked as read-only"
+qtTrId("edit.readOnly");
+//% "Changing this dashboard takes the right to edit it."
+qtTrId("edit.notPermitted");
+//% "Add panels from a question"
+qtTrId("edit.questionTitle");
+//% "None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name."
+//~ one The source has %n metric, and it does not fit “%1”.
+//~ other None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name.
+qtTrId("edit.noMetric", n);
+//% "Ask a question, and tick at least one panel."
+qtTrId("edit.noneTicked");
+//% "Question"
+qtTrId("edit.question");
+//% "In English, such as “CPU by host”, “p99 latency by route” or “top 5 memory by pod”."
+qtTrId("edit.questionHelp");
+//% "Panels"
+qtTrId("edit.suggested");
+//% "It has no label for “%1”."
+qtTrId("edit.noLabel");
+//% "CPU busy"
+qtTrId("edit.cpuBusy");
+//% "CPU cores used"
+qtTrId("edit.cpuCores");
+//% "Memory used"
+qtTrId("edit.memoryUsed");
+//% "Disk space used"
+qtTrId("edit.diskUsed");
+//% "Network received"
+qtTrId("edit.received");
+//% "Network sent"
+qtTrId("edit.sent");
+//% "Targets up"
+qtTrId("edit.targetsUp");
+//% "%1 by %2"
+qtTrId("edit.titleBy");
+//% "Added"
+qtTrId("edit.added");
+//% "Removed"
+qtTrId("edit.removed");
+//% "Changed"
+qtTrId("edit.changed");
+//% "Moved"
+qtTrId("edit.moved");
+//% "Nothing differs."
+qtTrId("edit.noDifference");
+//% "Both changed %1"
+qtTrId("edit.bothChanged");
+//% "Keep mine"
+qtTrId("edit.mine");
+//% "Take the saved one"
+qtTrId("edit.theirs");
+//% "Discard"
+qtTrId("edit.discard");
+//% "Saved as “%1”."
+qtTrId("edit.savedCopy");
+//% "Save as a new dashboard"
+qtTrId("edit.copyTitle");
+//% "Title"
+qtTrId("edit.title");
+//% "Changes to library panels stay in the draft of this dashboard."
+qtTrId("edit.copyLibrary");
+//% "The dashboard is saved, the library panel “%1” is not. %2"
+qtTrId("edit.libraryUnsaved");
+//% "Take over what was saved"
+qtTrId("edit.takeSaved");
+//% "Download JSON"
+qtTrId("edit.download");
+//% "Save as…"
+qtTrId("edit.saveAs");
+//% "You saved version %1 elsewhere."
+qtTrId("edit.youSaved");
+//% "%1 saved version %2 meanwhile."
+qtTrId("edit.theySaved");
+//% "Both changed %n things: choose what holds. The rest is merged."
+//~ one Both changed %n thing: choose what holds. The rest is merged.
+//~ other Both changed %n things: choose what holds. The rest is merged.
+qtTrId("edit.choose", n);
+//% "The changes of both are kept."
+qtTrId("edit.mergedWell");
+//% "Saved meanwhile"
+qtTrId("edit.theirChanges");
+//% "Save dashboard"
+qtTrId("edit.saveTitle");
+//% "Merge and save"
+qtTrId("edit.mergeAndSave");
+//% "Save"
+qtTrId("edit.save");
+//% "Saved as version %1."
+qtTrId("edit.saved");
+//% "Message"
+qtTrId("edit.message");
+//% "What changed, and why"
+qtTrId("edit.messageHint");
+//% "Open with the time range and the variables that are chosen now"
+qtTrId("edit.keepView");
+//% "Another form."
+qtTrId("edit.otherForm");
+//% "The dashboard is saved as schema v2 from now on."
+qtTrId("edit.savedAsV2");
+//% "The dashboard is saved in the classic form from now on."
+qtTrId("edit.savedAsClassic");
+//% "What this save changes"
+qtTrId("edit.myChanges");
+//% "This dashboard has been deleted. Your draft can be saved as a new one."
+qtTrId("edit.gone");
+//% "Colour"
+qtTrId("edit.colour");
+//% "Enabled"
+qtTrId("edit.enabled");
+//% "Which ones"
+qtTrId("edit.which");
+//% "Those of this dashboard"
+qtTrId("edit.ofDashboard");
+//% "Those with tags"
+qtTrId("edit.withTags");
+//% "At most"
+qtTrId("edit.limit");
+//% "Tags"
+qtTrId("edit.tags");
+//% "One of the tags is enough"
+qtTrId("edit.matchAny");
+//% "Text"
+qtTrId("edit.text");
+//% "Labels as tags"
+qtTrId("edit.tagKeys");
+//% "Only on these panels"
+qtTrId("edit.onPanels");
+//% "On all but these instead"
+qtTrId("edit.exceptPanels");
+//% "Edit annotations"
+qtTrId("edit.editAnnotations");
+//% "Add annotation query"
+qtTrId("edit.addAnnotation");
+//% "Standard"
+qtTrId("edit.standard");
+//% "In pixels"
+qtTrId("edit.inPixels");
+//% "Fill the screen"
+qtTrId("edit.fillScreen");
+//% "Columns at most"
+qtTrId("edit.columns");
+//% "Least width"
+qtTrId("edit.columnWidth");
+//% "Narrow"
+qtTrId("edit.narrow");
+//% "Wide"
+qtTrId("edit.wide");
+//% "Width in pixels"
+qtTrId("edit.widthPixels");
+//% "Height"
+qtTrId("edit.rowHeight");
+//% "Short"
+qtTrId("edit.short");
+//% "Tall"
+qtTrId("edit.tall");
+//% "Height in pixels"
+qtTrId("edit.heightPixels");
+//% "Edit layout"
+qtTrId("edit.editLayout");
+//% "Classic dashboard."
+qtTrId("edit.classicWord");
+//% "Tabs, the automatic grid, rules that show a part and variables of a section need schema v2."
+qtTrId("edit.classicLacks");
+//% "Grid of 24 columns"
+qtTrId("edit.grid");
+//% "Automatic grid"
+qtTrId("edit.autoGrid");
+//% "Rows"
+qtTrId("edit.rows");
+//% "Tabs"
+qtTrId("edit.tabs");
+//% "Arranged in"
+qtTrId("edit.arrangedIn");
+//% "A grid takes all panels; the rows or tabs go, with their rules and variables."
+qtTrId("edit.flattens");
+//% "A variable"
+qtTrId("edit.onVariable");
+//% "The time range"
+qtTrId("edit.onRange");
+//% "The panel’s data"
+qtTrId("edit.onData");
+//% "Depends on"
+qtTrId("edit.dependsOn");
+//% "Comparison"
+qtTrId("edit.comparison");
+//% "is"
+qtTrId("edit.equals");
+//% "is not"
+qtTrId("edit.notEquals");
+//% "matches"
+qtTrId("edit.matches");
+//% "does not match"
+qtTrId("edit.notMatches");
+//% "There is data"
+qtTrId("edit.hasData");
+//% "Shorter than"
+qtTrId("edit.shorterThan");
+//% "Conditions"
+qtTrId("edit.conditions");
+//% "Add condition"
+qtTrId("edit.addCondition");
+//% "Then"
+qtTrId("edit.then");
+//% "Show it"
+qtTrId("edit.showIt");
+//% "Hide it"
+qtTrId("edit.hideIt");
+//% "When"
+qtTrId("edit.when");
+//% "All conditions hold"
+qtTrId("edit.allHold");
+//% "One condition holds"
+qtTrId("edit.oneHolds");
+//% "Fixed place."
+qtTrId("edit.fixedWord");
+//% "Use an automatic grid"
+qtTrId("edit.useAutoGrid");
+//% "A single panel comes and goes only in an automatic grid. Whole rows and tabs can have rules in any layout."
+qtTrId("edit.rulesNeedAuto");
+//% "When “%1” is shown"
+qtTrId("edit.rulesOf");
+//% "This row or tab is no longer there."
+qtTrId("edit.noSection");
+//% "Repeat for each value of"
+qtTrId("edit.repeat");
+//% "No variable"
+qtTrId("edit.noRepeat");
+//% "Variables that hold only here"
+qtTrId("edit.ownVariables");
+//% "Charts share"
+qtTrId("edit.cursor");
+//% "Nothing"
+qtTrId("edit.cursorOff");
+//% "The crosshair"
+qtTrId("edit.cursorLine");
+//% "Crosshair and tooltip"
+qtTrId("edit.cursorTips");
+//% "Editable"
+qtTrId("edit.editable");
+//% "Time zone"
+qtTrId("edit.zone");
+//% "The reader’s"
+qtTrId("edit.readers");
+//% "The browser’s"
+qtTrId("edit.browsers");
+//% "First day of the week"
+qtTrId("edit.weekStart");
+//% "Monday"
+qtTrId("edit.monday");
+//% "Saturday"
+qtTrId("edit.saturday");
+//% "Sunday"
+qtTrId("edit.sunday");
+//% "First month of the fiscal year"
+qtTrId("edit.fiscal");
+//% "Refresh periods to choose from"
+qtTrId("edit.refreshChoices");
+//% "Hide the time picker"
+qtTrId("edit.hidePicker");
+//% "Edit settings"
+qtTrId("edit.editSettings");
+//% "Expected a time such as now-6h or 2026-01-31 08:00."
+qtTrId("edit.momentExpected");
+//% "Expected a period such as 30s or 5m, or nothing."
+qtTrId("edit.periodExpected");
+//% "Time"
+qtTrId("edit.time");
+//% "Refresh every"
+qtTrId("edit.refresh");
+//% "Leave out the last"
+qtTrId("edit.nowDelay");
+//% "This is not JSON: %1"
+qtTrId("edit.noJson");
+//% "Edit JSON"
+qtTrId("edit.editJson");
+//% "Schema v2. What passes the check is in the draft at once."
+qtTrId("edit.jsonV2");
+//% "Classic schema. What passes the check is in the draft at once."
+qtTrId("edit.jsonClassic");
+//% "JSON of the dashboard"
+qtTrId("edit.jsonLabel");
+//% "Not in the draft: %n problems"
+//~ one Not in the draft: %n problem
+//~ other Not in the draft: %n problems
+qtTrId("edit.problems", n);
+//% "Leads to"
+qtTrId("edit.leadsTo");
+//% "An address"
+qtTrId("edit.anAddress");
+//% "Dashboards with tags"
+qtTrId("edit.taggedDashboards");
+//% "Address"
+qtTrId("edit.address");
+//% "Tooltip"
+qtTrId("edit.tooltip");
+//% "As a menu"
+qtTrId("edit.asMenu");
+//% "With the time range"
+qtTrId("edit.keepTime");
+//% "With the variables"
+qtTrId("edit.includeVars");
+//% "In a new tab"
+qtTrId("edit.newTab");
+//% "Edit links"
+qtTrId("edit.editLinks");
+//% "Add link"
+qtTrId("edit.addLink");
+//% "General"
+qtTrId("edit.general");
+//% "Variables"
+qtTrId("edit.variables");
+//% "Annotations"
+qtTrId("edit.annotations");
+//% "Links"
+qtTrId("edit.links");
+//% "Permissions"
+qtTrId("edit.permissions");
+//% "JSON"
+qtTrId("edit.json");
+//% "Label"
+qtTrId("edit.label");
+//% "Shown"
+qtTrId("edit.display");
+//% "With its label"
+qtTrId("edit.withLabel");
+//% "Without a label"
+qtTrId("edit.withoutLabel");
+//% "Not at all"
+qtTrId("edit.notShown");
+//% "Description"
+qtTrId("edit.description");
+//% "Several values at once"
+qtTrId("edit.multi");
+//% "Offer “All”"
+qtTrId("edit.includeAll");
+//% "Value of “All”"
+qtTrId("edit.allValue");
+//% "Keep what matches"
+qtTrId("edit.regex");
+//% "Order"
+qtTrId("edit.sort");
+//% "As they come"
+qtTrId("edit.sortNone");
+//% "A to Z"
+qtTrId("edit.sortAz");
+//% "Z to A"
+qtTrId("edit.sortZa");
+//% "Numbers, rising"
+qtTrId("edit.sortUp");
+//% "Numbers, falling"
+qtTrId("edit.sortDown");
+//% "A to Z, whatever the case"
+qtTrId("edit.sortAzCase");
+//% "Z to A, whatever the case"
+qtTrId("edit.sortZaCase");
+//% "Natural, rising"
+qtTrId("edit.sortNatural");
+//% "Natural, falling"
+qtTrId("edit.sortNaturalDown");
+//% "Query"
+qtTrId("edit.query");
+//% "Values, separated by commas"
+qtTrId("edit.values");
+//% "Values of a query"
+qtTrId("edit.kindQuery");
+//% "List of values"
+qtTrId("edit.kindCustom");
+//% "Text box"
+qtTrId("edit.kindText");
+//% "Value"
+qtTrId("edit.value");
+//% "Constant"
+qtTrId("edit.kindConstant");
+//% "Data source"
+qtTrId("edit.kindSource");
+//% "Type of source"
+qtTrId("edit.sourceType");
+//% "Interval"
+qtTrId("edit.kindInterval");
+//% "Offer “auto”"
+qtTrId("edit.auto");
+//% "Steps in the time range"
+qtTrId("edit.autoCount");
+//% "Shortest step"
+qtTrId("edit.autoMin");
+//% "Label filters"
+qtTrId("edit.kindFilters");
+//% "Group by"
+qtTrId("edit.kindGroupBy");
+//% "Switch"
+qtTrId("edit.kindSwitch");
+//% "Value when on"
+qtTrId("edit.whenOn");
+//% "Value when off"
+qtTrId("edit.whenOff");
+//% "Preview: %n values"
+//~ one Preview: %n value
+//~ other Preview: %n values
+qtTrId("edit.preview", n);
+//% "Expected letters, digits and _, with no digit or __ in front."
+qtTrId("edit.nameExpected");
+//% "Another variable has this name."
+qtTrId("edit.nameTaken");
+//% "Written as %1. Its uses follow a new name."
+qtTrId("edit.nameHelp");
+//% "Rename “%1”"
+qtTrId("edit.rename");
+//% "Layout"
+qtTrId("edit.layout");
+//% "%n parts use it: %1"
+//~ one %n part uses it: %1
+//~ other %n parts use it: %1
+qtTrId("edit.usedBy", n);
+//% "Edit variables"
+qtTrId("edit.editVariables");
+//% "Add variable"
+qtTrId("edit.addVariable");
+//% "Restore version %1"
+qtTrId("edit.restoreNumber");
+//% "It is saved at once as a new version, and takes the place of your unsaved changes. Undo brings those back."
+qtTrId("edit.restoreOverDraft");
+//% "It is saved at once as a new version. The versions in between stay."
+qtTrId("edit.restoreEffect");
+//% "Restore"
+qtTrId("edit.restore");
+//% "Compare versions"
+qtTrId("edit.compareTitle");
+//% "From"
+qtTrId("edit.from");
+//% "To"
+qtTrId("edit.to");
+//% "From version %1 to %2"
+qtTrId("edit.between");
+//% "Compare"
+qtTrId("edit.compare");
+//% "Compare version %1"
+qtTrId("edit.compareNumber");
+//% "Version"
+qtTrId("edit.version");
+//% "Saved"
+qtTrId("edit.savedAt");
+//% "By"
+qtTrId("edit.savedBy");
+//% "Versions"
+qtTrId("edit.versions");
+//% "Show older ones"
+qtTrId("edit.older");
+//% "Begin with"
+qtTrId("edit.startWith");
+//% "An empty dashboard"
+qtTrId("edit.startEmpty");
+//% "You add the panels in the editor."
+qtTrId("edit.startEmptyAbout");
+//% "A question"
+qtTrId("edit.startQuestion");
+//% "Panels are made of the metrics that your source has."
+qtTrId("edit.startQuestionAbout");
+//% "Linux host"
+qtTrId("edit.startHost");
+//% "Template for a Prometheus that scrapes node exporters."
+qtTrId("edit.startHostAbout");
+//% "Prometheus server"
+qtTrId("edit.startPrometheus");
+//% "Template for a Prometheus that scrapes itself."
+qtTrId("edit.startPrometheusAbout");
+//% "Nodes of this cluster"
+qtTrId("edit.startCluster");
+//% "Template that needs no data source."
+qtTrId("edit.startClusterAbout");
