@@ -10,18 +10,17 @@ function(mdash_add_console_library name)
 endfunction()
 
 mdash_add_console_library(mdash_console_client
-    SOURCES client/clusterclient.cpp client/clusternews.cpp client/httpline.cpp client/nodeaddress.cpp client/nodesearch.cpp client/signin.cpp client/trustedcertificates.cpp client/viewlines.cpp
-    LINKS mdash_api Qt6::Network)
+    SOURCES client/clusterclient.cpp client/clusternews.cpp client/httpline.cpp client/nodeaddress.cpp client/nodesearch.cpp client/signin.cpp client/trustedcertificates.cpp
+    LINKS mdash_viewreader Qt6::Network)
 mdash_add_console_library(mdash_console_models
     SOURCES models/alertingrows.cpp models/clusterrows.cpp models/dashboardrows.cpp models/dashboardtext.cpp models/filteredrows.cpp models/jobs.cpp models/keyedmodel.cpp models/licencetexts.cpp
             models/nodefigures.cpp models/orders.cpp models/peoplerows.cpp models/texts.cpp
     LINKS mdash_console_client mdash_panels)
 mdash_add_console_library(mdash_console_widgets
     SOURCES widgets/banner.cpp widgets/chart.cpp widgets/clustermap.cpp widgets/colours.cpp widgets/consolestyle.cpp widgets/filterbar.cpp widgets/icons.cpp widgets/page.cpp
-            widgets/rowdelegate.cpp widgets/rowsview.cpp widgets/statelabel.cpp widgets/ticks.cpp
-    LINKS mdash_console_models Qt6::Widgets
+            widgets/rowdelegate.cpp widgets/rowsview.cpp widgets/statelabel.cpp
+    LINKS mdash_console_models mdash_drawing Qt6::Widgets
     PRIVATE_LINKS Qt6::Charts Qt6::Svg)
-qt_add_resources(mdash_console_widgets mdash_console_tokens PREFIX / BASE ${PROJECT_SOURCE_DIR}/resources FILES ${PROJECT_SOURCE_DIR}/resources/tokens.json)
 qt_add_resources(mdash_console_widgets mdash_console_icons PREFIX / BASE ${PROJECT_SOURCE_DIR}/resources/icons FILES ${PROJECT_SOURCE_DIR}/resources/icons/icons.json)
 mdash_add_console_library(mdash_console_shell
     SOURCES shell/commandpalette.cpp shell/connectpanel.cpp shell/looks.cpp shell/mainwindow.cpp shell/navigation.cpp shell/picture.cpp

@@ -1,8 +1,8 @@
 #include "widgets/chart.h"
 
+#include "drawing/ticks.h"
 #include "frames/valueformat.h"
 #include "widgets/colours.h"
-#include "widgets/ticks.h"
 
 #include <QAreaSeries>
 #include <QCategoryAxis>
@@ -59,14 +59,14 @@ QCategoryAxis *makeAxis(QChart &chart, Qt::Alignment side)
     return axis;
 }
 
-void setTicks(QCategoryAxis &axis, const std::vector<Tick> &ticks, double low, double high)
+void setTicks(QCategoryAxis &axis, const std::vector<drawing::Tick> &ticks, double low, double high)
 {
     for (const QString &label : axis.categoriesLabels())
         axis.remove(label);
     axis.setRange(low, high);
     axis.setStartValue(low - (high - low) * 1e-3);
     QString unique; // the axis knows its texts by their names
-    for (const Tick &tick : ticks) {
+    for (const drawing::Tick &tick : ticks) {
         const bool isTaken = axis.categoriesLabels().contains(tick.text);
         unique += isTaken ? u"\u200b"_s : QString();
         axis.append(isTaken ? tick.text + unique : tick.text, tick.at);
@@ -170,13 +170,13 @@ private:
         if (m_content.to <= m_content.from)
             return;
         const Bounds bounds = boundsOf(m_content);
-        const auto numbers = roundNumbers(bounds.low, bounds.high, std::clamp(height() / 45, 1, 5));
+        const auto numbers = drawing::roundNumbers(bounds.low, bounds.high, std::clamp(height() / 45, 1, 5));
         const ValueFormat format(m_content.unit.id, m_content.unit.decimals);
-        std::vector<Tick> ticks;
+        std::vector<drawing::Tick> ticks;
         for (const double number : numbers)
             ticks.push_back({number, QString::fromStdString(format.format(number).joined())});
         setTicks(*m_value, ticks, m_content.min.value_or(numbers.front()), m_content.max.value_or(numbers.back()));
-        setTicks(*m_time, timeTicks(m_content.from, m_content.to, std::clamp(width() / 75, 1, 10)), static_cast<double>(m_content.from),
+        setTicks(*m_time, drawing::timeTicks(m_content.from, m_content.to, std::clamp(width() / 75, 1, 10)), static_cast<double>(m_content.from),
                  static_cast<double>(m_content.to));
     }
     void paintAnew()

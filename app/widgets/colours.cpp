@@ -1,8 +1,7 @@
 #include "widgets/colours.h"
 
-#include "base/json.h"
+#include "drawing/theme.h"
 
-#include <QFile>
 #include <QHash>
 
 #include <array>
@@ -15,17 +14,7 @@ namespace {
 constexpr std::array<std::string_view, 3> lookNames{"light", "dark", "contrast"};
 constexpr std::array<std::string_view, 7> stateNames{"unknown", "ok", "degraded", "warning", "down", "unknown", "info"};
 
-/// The tokens as the program was built with them; read once.
-JsonValue tokens()
-{
-    static const auto document = [] {
-        QFile file(u":/tokens.json"_s);
-        if (!file.open(QIODevice::ReadOnly))
-            qFatal("tokens.json is not in the program");
-        return JsonDocument::parse(file.readAll().toStdString()).value();
-    }();
-    return document.root();
-}
+using drawing::tokens;
 
 std::string_view nameOf(Look look)
 {
@@ -77,14 +66,6 @@ constexpr std::array roles{RoleName{"Window", QPalette::Window},
                            RoleName{"Link", QPalette::Link},
                            RoleName{"LinkVisited", QPalette::LinkVisited}};
 
-/// `text` or one of the palette's names of dashboards, such as `semi-dark-red`; invalid if it is none.
-QColor namedColour(const QPalette &palette, const std::string &name, bool isText)
-{
-    const std::string_view look = nameOf(lookOf(palette));
-    const JsonValue named = tokens()["named"][name];
-    return !named.exists() ? QColor() : isText ? colourIn(named["text"][look]) : colourIn(named["fill"]);
-}
-
 } // namespace
 
 QPalette paletteOf(Look look)
@@ -134,16 +115,8 @@ QColor seriesColour(const QPalette &palette, int number)
 
 QColor panelColour(const QPalette &palette, const QString &name, bool isText)
 {
-    if (name.startsWith("series-"_L1))
-        return seriesColour(palette, std::max(0, name.mid(7).toInt() - 1));
-    if (name == "transparent"_L1)
-        return Qt::transparent;
-    if (name.startsWith(u'#') && name.size() == 9) // the alpha comes last
-        return QColor(u'#' + name.mid(7) + name.mid(1, 6));
-    if (name.startsWith(u'#'))
-        return QColor(name);
-    const QColor named = namedColour(palette, name.toStdString(), isText);
-    return named.isValid() ? named : palette.color(QPalette::Text);
+    const drawing::Theme theme(nameOf(lookOf(palette)));
+    return isText ? theme.ink(name.toStdString()) : theme.fill(name.toStdString());
 }
 
 } // namespace mdash::console

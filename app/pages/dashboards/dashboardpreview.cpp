@@ -57,10 +57,10 @@ void DashboardPreview::refresh()
         if (question != m_question)
             return;
         const auto content = answer ? readDashboardContent(answer->body) : Result<DashboardContent>(tl::unexpected(answer.error()));
-        if (content && content->problem.isEmpty() && !content->panels.empty())
+        if (content && content->problem.isEmpty() && !content->dashboard.layout.empty())
             return show(*content);
         say(!content                  ? content.error().detail
-            : content->panels.empty() ? tr("%1 has no panels yet.").arg(content->title)
+            : content->dashboard.layout.empty() ? tr("%1 has no panels yet.").arg(QString::fromStdString(content->dashboard.title))
                                       : content->problem);
         m_isShown = true;
         Q_EMIT ready();
@@ -84,14 +84,14 @@ void DashboardPreview::show(const DashboardContent &content)
     m_panels.clear();
     m_toDraw.clear();
     auto *canvas = new QWidget;
-    for (const PlacedPanel &place : content.panels) {
-        if (place.type == "row"_L1) {
-            m_panels.emplace_back(place, new QLabel(place.title, canvas));
+    for (const view::Placed &place : content.dashboard.layout) {
+        if (place.type == "row") {
+            m_panels.emplace_back(place, new QLabel(QString::fromStdString(place.title), canvas));
             continue;
         }
-        auto *card = new PanelCard(place.title, canvas);
-        if (const auto view = content.views.find({place.id, place.repeatIndex}); view != content.views.end())
-            m_toDraw.emplace_back(card, view->second);
+        auto *card = new PanelCard(QString::fromStdString(place.title), canvas);
+        if (const PanelView *view = content.viewOf(place))
+            m_toDraw.emplace_back(card, *view);
         m_panels.emplace_back(place, card);
     }
     const int position = verticalScrollBar()->value();

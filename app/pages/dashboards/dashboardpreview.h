@@ -1,8 +1,8 @@
 #pragma once
 
 #include "api/content.h"
+#include "api/dashboardcontent.h"
 #include "client/clusterclient.h"
-#include "client/viewlines.h"
 
 #include <QScrollArea>
 
@@ -40,7 +40,7 @@ private:
     ClusterClient &m_client;
     QString m_uid;
     QWidget *m_canvas = nullptr;
-    std::vector<std::pair<PlacedPanel, QWidget *>> m_panels;
+    std::vector<std::pair<view::Placed, QWidget *>> m_panels;
     std::vector<std::pair<PanelCard *, PanelView>> m_toDraw;
     bool m_isShown = false;
     int m_question = 0; // the newest; answers of older ones are dropped

@@ -1,4 +1,4 @@
-foreach(part IN ITEMS states templates routing rules alerts files outbox integrations evaluation delivery
+foreach(part IN ITEMS states templates routing rules alerts files outbox integrations evaluation pictures delivery
                       editing history rehearsal legacy import received trial)
     add_subdirectory(${part})
 endforeach()

@@ -21,6 +21,7 @@ struct Mail
     QString html; // a document that says the same
     QString id;   // equal for each try to tell the same, so that mail programs fold the copies; empty: a new one
     std::vector<MailAddress> others{}; // who gets the same message; each sees whom else it is for
+    std::string picture{}; // a PNG, which the HTML names `cid:panel.png`
 };
 
 /// A mail as the mail server gets it. Addresses are plain ASCII.
@@ -30,6 +31,7 @@ struct MailMessage
     std::vector<std::string> to;
     std::vector<std::string> head; // fields of RFC 5322, folded; without those of MIME
     std::string text, html; // UTF-8, lines end with \r\n
+    std::string picture{};
 };
 
 /// @p text as it goes to a mail server, its domain in ASCII. Fails with InvalidInput for what is no address of that form.

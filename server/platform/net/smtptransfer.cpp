@@ -35,12 +35,26 @@ void SmtpTransfer::append(List &list, const char *text)
     list.reset(curl_slist_append(list.release(), text));
 }
 
-curl_mimepart *SmtpTransfer::addPart(const char *type)
+curl_mimepart *SmtpTransfer::addPart(curl_mime *whole, const char *type)
 {
-    curl_mimepart *part = curl_mime_addpart(m_parts.get());
+    curl_mimepart *part = curl_mime_addpart(whole);
     curl_mime_type(part, type);
     curl_mime_encoder(part, "base64");
     return part;
+}
+
+void SmtpTransfer::addHtml(CURL *easy)
+{
+    curl_mime *whole = m_message.picture.empty() ? m_parts.get() : curl_mime_init(easy);
+    curl_mime_data(addPart(whole, "text/html; charset=UTF-8"), m_message.html.data(), m_message.html.size());
+    if (m_message.picture.empty())
+        return;
+    curl_mimepart *picture = addPart(whole, "image/png"), *related = curl_mime_addpart(m_parts.get());
+    curl_mime_data(picture, m_message.picture.data(), m_message.picture.size());
+    curl_slist *head = curl_slist_append(nullptr, "Content-Disposition: inline; filename=\"panel.png\"");
+    curl_mime_headers(picture, curl_slist_append(head, "Content-ID: <panel.png>"), 1);
+    curl_mime_type(related, "multipart/related; type=\"text/html\"");
+    curl_mime_subparts(related, whole); // which owns it from now on
 }
 
 Result<void> SmtpTransfer::run()
@@ -94,8 +108,8 @@ void SmtpTransfer::setMessage()
     curl_easy_setopt(easy, CURLOPT_MAIL_FROM, m_message.from.c_str());
     curl_easy_setopt(easy, CURLOPT_MAIL_RCPT, m_receivers.get());
     // Of unknown length, so that onRead() is asked for an empty text, too.
-    curl_mime_data_cb(addPart("text/plain; charset=UTF-8"), -1, &SmtpTransfer::onRead, nullptr, nullptr, this);
-    curl_mime_data(addPart("text/html; charset=UTF-8"), m_message.html.data(), m_message.html.size());
+    curl_mime_data_cb(addPart(m_parts.get(), "text/plain; charset=UTF-8"), -1, &SmtpTransfer::onRead, nullptr, nullptr, this);
+    addHtml(easy);
     curl_easy_setopt(easy, CURLOPT_HTTPHEADER, m_head.get());
     curl_easy_setopt(easy, CURLOPT_MIMEPOST, m_parts.get());
     curl_easy_setopt(easy, CURLOPT_HEADERFUNCTION, &SmtpTransfer::onReply);

@@ -29,7 +29,8 @@ private:
     using List = std::unique_ptr<curl_slist, FreeList>;
 
     static void append(List &list, const char *text);
-    curl_mimepart *addPart(const char *type);
+    static curl_mimepart *addPart(curl_mime *whole, const char *type);
+    void addHtml(CURL *easy);
     void setServer();
     void setMessage();
     [[nodiscard]] Error errorOf(CURLcode code) const;

@@ -1,9 +1,9 @@
-#include "widgets/ticks.h"
+#include "drawing/ticks.h"
 
 #include <QTest>
 
 using namespace Qt::Literals::StringLiterals;
-using namespace mdash::console;
+using namespace mdash::drawing;
 
 class tst_Ticks : public QObject
 {

@@ -45,7 +45,7 @@ struct AlertDeliveryNode::Graph
 };
 
 AlertDeliveryNode::AlertDeliveryNode(NodeBase &node, Needs needs)
-    : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_metrics(*node.registry)
+    : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_pictures(needs.get<AlertPicturesNode>()), m_metrics(*node.registry)
 {}
 
 AlertDeliveryNode::~AlertDeliveryNode()
@@ -66,7 +66,8 @@ void AlertDeliveryNode::start()
                                                            .mailer = m_node.mailer,
                                                            .clock = m_node.clock,
                                                            .boot = m_node.boot,
-                                                           .metrics = m_metrics});
+                                                           .metrics = m_metrics,
+ .pictureAt = std::bind_front(&AlertPicturesNode::png, &m_pictures)});
     m_thread = std::thread([this] { run(); });
 }
 
@@ -98,7 +99,8 @@ std::unique_ptr<AlertDeliveryNode::Graph> AlertDeliveryNode::connect()
                    .rootUrl = m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString(),
                    .configOf = [&made](OrgId orgId, qint64 version) { return made.configOf(orgId, version); },
                    .whyUnsendable = {},
-                   .hasRoom = {}};
+                   .hasRoom = {},
+ .imageUrlOf = std::bind_front(&AlertPicturesNode::urlOf, &m_pictures)};
     graph->notifier = std::make_unique<Notifier>(*graph->database, *m_sender,
                                                  NotifierMeans{.node = std::move(node), .boot = m_node.boot, .metrics = m_metrics});
     return graph;

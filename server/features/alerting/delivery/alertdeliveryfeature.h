@@ -3,6 +3,7 @@
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/delivery/messageledgerroutes.h"
 #include "features/alerting/delivery/notifier.h"
+#include "features/alerting/pictures/alertpicturesfeature.h"
 #include "platform/cluster/jobs.h"
 #include "platform/feature/workerbase.h"
 
@@ -12,7 +13,7 @@ namespace mdash {
 class AlertDeliveryNode
 {
 public:
-    using Needs = Uses<SecretsNode>;
+    using Needs = Uses<SecretsNode, AlertPicturesNode>;
     AlertDeliveryNode(NodeBase &node, Needs needs);
     ~AlertDeliveryNode();
     void start();
@@ -26,6 +27,7 @@ private:
 
     NodeBase &m_node;
     KeyRing &m_keys;
+    AlertPicturesNode &m_pictures;
     DeliveryMetrics m_metrics;
     std::unique_ptr<MessageSender> m_sender; // from start() to stop()
     bool m_wasAway = false; // the database, at the last look

@@ -20,6 +20,7 @@ struct FlushNode
     std::function<QString(const Integration &)> whyUnsendable;
     /// Whether this node would send a message of the integration at once.
     std::function<bool(const Integration &)> hasRoom;
+    std::function<std::string(const AlertInstance &)> imageUrlOf{};
 };
 
 /// What a flush has written.

@@ -22,6 +22,8 @@ constexpr Millis connectTime = 3s, guardTime = 5s;
 constexpr Millis shortestPatience = 30s, longestPatience = 120s;
 constexpr int mostOpen = 50, mostOfOneReceiver = 8, mostMails = 4;
 constexpr Millis storesAgainAfter = 1s;
+constexpr Millis pictureTime = 3s, pictureLook = 20ms;
+static_assert(pictureTime + connectTime < OutboxStore::claimTime);
 constexpr Millis grace = 5s; // for messages under way when the node stops
 
 } // namespace
@@ -40,6 +42,7 @@ struct MessageSender::Sending
     std::shared_ptr<BodyGate> gate; // of a request
     std::promise<bool> mayBegin; // of a mail
     std::string receipt; // that this try leaves
+    QFuture<Result<std::string>> picture; // finished without a result where none is wanted
 };
 
 MessageSender::MessageSender(SenderMeans means)
@@ -146,10 +149,23 @@ void MessageSender::begin(const SendingPtr &sending)
     if (!receipt)
         return end(sending, {{.detail = receipt.error().detail}});
     outgoing.receipt = *std::move(receipt);
-    if (outgoing.settings.type().type == "email")
+    if (outgoing.wantsPicture() && outgoing.claim.attempt == 0)
+        sending->picture = m_means.pictureAt(QString::fromStdString(outgoing.imageUrl()));
+    if (!dispatch(sending))
+        m_begun.push_back(sending);
+}
+
+bool MessageSender::dispatch(const SendingPtr &sending)
+{
+    if (!sending->picture.isFinished() && m_means.boot.now() - sending->startedAt < pictureTime)
+        return false;
+    if (sending->picture.resultCount() > 0)
+        sending->outgoing.picture = sending->picture.result().value_or(std::string());
+    if (sending->outgoing.settings.type().type == "email")
         sendMail(sending);
     else
         sendRequests(sending);
+    return true;
 }
 
 void MessageSender::sendRequests(const SendingPtr &sending)
@@ -205,6 +221,8 @@ void MessageSender::end(const SendingPtr &sending, SendOutcome outcome)
 {
     DeliveryReport &report = outcome.report;
     sending->receipt = std::move(outcome.receipt);
+    if (report.result == DeliveryResult::Rejected && sending->armedAt > 0 && !sending->outgoing.picture.empty())
+        report.result = DeliveryResult::NotDelivered; // perhaps for its picture, which the next try leaves out
     report.armedAt = sending->armedAt;
     report.endedAt = databaseTime(*sending);
     {
@@ -234,10 +252,10 @@ void MessageSender::run()
     std::unique_lock lock(m_mutex);
     for (;;) {
         const auto isWoken = [this] { return !m_events.empty() || m_isOver; };
-        if (m_unstored.empty())
+        if (m_unstored.empty() && m_begun.empty())
             m_changed.wait(lock, isWoken);
         else
-            m_changed.wait_for(lock, storesAgainAfter, isWoken);
+            m_changed.wait_for(lock, m_begun.empty() ? storesAgainAfter : pictureLook, isWoken);
         std::deque<Event> events;
         events.swap(m_events);
         const bool isOver = m_isOver;
@@ -250,6 +268,7 @@ void MessageSender::run()
             else
                 begin(event.sending);
         }
+        m_begun.remove_if([this](const SendingPtr &sending) { return dispatch(sending); });
         std::deque<Event> unstored;
         unstored.swap(m_unstored);
         for (Event &event : unstored) {

@@ -10,6 +10,7 @@
 #include <condition_variable>
 #include <deque>
 #include <future>
+#include <list>
 #include <mutex>
 #include <set>
 #include <thread>
@@ -29,6 +30,7 @@ struct SenderMeans
     const Clock &clock;
     const BootClock &boot;
     DeliveryMetrics &metrics;
+    std::function<QFuture<Result<std::string>>(const QString &url)> pictureAt;
 };
 
 /// Brings claimed messages to their receivers. A message's body is let go only after the database knows that it may arrive. One thread with
@@ -79,6 +81,8 @@ private:
 
     void begin(const SendingPtr &sending);
     [[nodiscard]] bool isLeftToOthers(Database &database, OrgId orgId);
+    /// False while it waits for its picture.
+    bool dispatch(const SendingPtr &sending);
     void sendRequests(const SendingPtr &sending);
     void sendMail(const SendingPtr &sending);
     void post(Event event);
@@ -109,6 +113,7 @@ private:
     std::unique_ptr<Database> m_database;
     std::unique_ptr<OutboxStore> m_outbox;
     std::deque<Event> m_unstored; // results that the database has not taken yet
+    std::list<SendingPtr> m_begun; // and not yet dispatched
     std::set<OrgId> m_leftToOthers; // their alerts go to external Alertmanagers only
     Millis m_leftToOthersUntil{0};
 

@@ -61,6 +61,8 @@ QString alertMailHtml(const OutgoingMessage &message)
     } else {
         html += mailParagraph(message.text());
     }
+    if (!message.picture.empty())
+        html += u"<p><img src=\"cid:panel.png\" alt=\"The panel of the rule\" style=\"max-width:100%\"></p>\n"_s;
     return html + u"</body>\n</html>\n"_s;
 }
 
@@ -145,7 +147,8 @@ void sendAlertMails(Mailer &mailer, const OutgoingMessage &message, std::functio
                       .mail = {.subject = fromUtf8(message.title()).simplified(),
                                .text = fromUtf8(message.text()) + u'\n',
                                .html = alertMailHtml(message),
-                               .id = fromUtf8(message.claim.nkey)},
+                               .id = fromUtf8(message.claim.nkey),
+ .picture = message.picture},
                       .waiting = mailAddresses(message.settings),
                       .reached = fromUtf8(message.receipt).split(u' ', Qt::SkipEmptyParts),
                       .isForAll = message.settings.isOn("singleEmail"),

@@ -19,7 +19,11 @@ ServiceRequests discordRequests(const OutgoingMessage &message)
         json.rawMember("allowed_mentions", R"({"parse":[]})");
     json.key("embeds").beginArray().beginObject().member("type", "rich").member("title", cutToLength(message.title(), mostOfTitle));
     json.member("url", message.link()).member("color", fromUtf8(message.colour().substr(1)).toInt(nullptr, 16));
+    if (!message.picture.empty())
+        json.rawMember("image", R"({"url":"attachment://panel.png"})");
     json.key("footer").beginObject().member("text", senderName).endObject().endObject().endArray().endObject();
+    if (!message.picture.empty())
+        return {picturePost(message.settings.text("url"), {{"payload_json", body}}, "files[0]", message.picture)};
     return {jsonPost(message.settings.text("url"), std::move(body))};
 }
 

@@ -18,6 +18,8 @@ ServiceRequests googleChatRequests(const OutgoingMessage &message)
     json.key("widgets").beginArray();
     json.beginObject().key("textParagraph").beginObject().member("text", cutToBytes(message.text(), bytesOfText)).endObject().endObject();
 
+    if (const std::string url = message.imageUrl(); url.starts_with("https://")) // it takes no others
+        json.beginObject().key("image").beginObject().member("imageUrl", url).endObject().endObject();
     json.beginObject().key("buttonList").beginObject().key("buttons").beginArray().beginObject().member("text", "Show alerts");
     json.key("onClick").beginObject().key("openLink").beginObject().member("url", message.link()).endObject().endObject();
     json.endObject().endArray().endObject().endObject();

@@ -42,7 +42,7 @@ tmpl::Value recordOfAlert(const ToldAlert &alert, OrgId orgId)
         {"PanelURL", {alert.panelUrl}},
         {"Values", tmpl::mapOf(values)},
         {"ValueString", {alert.instance.value}},
-        {"ImageURL", {std::string()}},
+        {"ImageURL", {alert.imageUrl}},
         {"EmbeddedImage", {std::string()}},
         {"RuleUID", {alert.instance.ruleUid.toStdString()}},
         {"OrgID", {qint64{orgId.value}}},
@@ -74,6 +74,10 @@ MessageData::MessageData(const MessageSubject &about, const std::vector<AlertIns
     for (const bool isFiring : {true, false}) {
         for (const std::size_t i : isFiring ? content.firing : content.resolved)
             alerts.emplace_back(instances[i], isFiring, about.orgId, about.rootUrl);
+    }
+    if (about.imageUrlOf) {
+        for (ToldAlert &alert : alerts)
+            alert.imageUrl = about.imageUrlOf(alert.instance);
     }
     commonLabels = commonOnes(alerts, &ToldAlert::labels);
     commonAnnotations = commonOnes(alerts, &ToldAlert::annotations);

@@ -17,7 +17,7 @@ struct ToldAlert
     const AlertInstance &instance;
     bool isFiring;
     Labels labels, annotations;
-    std::string generatorUrl, silenceUrl, dashboardUrl, panelUrl;
+    std::string generatorUrl, silenceUrl, dashboardUrl, panelUrl, imageUrl;
 };
 
 /// The alerts of a message, firing ones first, and what they share. What it is made of outlives it.

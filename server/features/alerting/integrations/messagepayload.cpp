@@ -21,6 +21,8 @@ std::string alertJson(const ToldAlert &alert)
     json.rawMember("labels", writeLabels(alert.labels)).rawMember("annotations", writeLabels(alert.annotations));
     json.member("startsAt", formatTimestamp(instance.startsAt)).member("endsAt", formatTimestamp(alert.endsAt()));
     json.member("generatorURL", alert.generatorUrl).member("fingerprint", instance.labelsHash).member("silenceURL", alert.silenceUrl);
+    if (!alert.imageUrl.empty())
+        json.member("imageURL", alert.imageUrl);
     json.member("dashboardURL", alert.dashboardUrl).member("panelURL", alert.panelUrl).key("values").beginObject();
     for (const auto &[refId, number] : readAlertValues(instance.value))
         json.member(refId, number);

@@ -16,6 +16,7 @@ struct MessageSubject
     const NotificationConfig *config = nullptr; // for its templates
     const Integration *integration = nullptr; // that is told
     QStringList notes; // sentences that people read before all else: "In place of ops-mail: …"
+    std::function<std::string(const AlertInstance &)> imageUrlOf{}; // none: no pictures
 };
 
 struct MessagePayload

@@ -1,5 +1,7 @@
 #include "features/alerting/integrations/outgoingmessage.h"
 
+#include "platform/crypto/random.h"
+
 namespace mdash {
 
 OutgoingMessage::OutgoingMessage(ClaimedMessage message, const Integration &integration)
@@ -27,6 +29,32 @@ std::string OutgoingMessage::notes() const
 std::string OutgoingMessage::link() const
 {
     return std::string(payload()["externalURL"].string()) + "alerting/list?orgId=" + std::to_string(claim.orgId.value);
+}
+
+std::string OutgoingMessage::imageUrl() const
+{
+    for (const JsonValue &alert : payload()["alerts"].elements()) {
+        if (alert["imageURL"].isString())
+            return std::string(alert["imageURL"].string());
+    }
+    return {};
+}
+
+bool OutgoingMessage::wantsPicture() const
+{
+    const std::string_view type = settings.type().type;
+    return (type == "email" || type == "discord" || type == "telegram" || type == "pushover") && !imageUrl().empty();
+}
+
+EgressRequest picturePost(std::string url, const SettingPairs &fields, const std::string &fileField, const std::string &png)
+{
+    const std::string boundary = randomAlphanumeric(40), head = "--" + boundary + "\r\nContent-Disposition: form-data; name=\"";
+    EgressRequest request = jsonPost(std::move(url), {});
+    request.headers = {{"Content-Type", "multipart/form-data; boundary=" + boundary}};
+    for (const auto &[name, value] : fields)
+        request.body += head + name + "\"\r\n\r\n" + value + "\r\n";
+    request.body += head + fileField + "\"; filename=\"panel.png\"\r\nContent-Type: image/png\r\n\r\n" + png + "\r\n--" + boundary + "--\r\n";
+    return request;
 }
 
 EgressRequest jsonPost(std::string url, std::string body)

@@ -23,12 +23,17 @@ public:
     [[nodiscard]] std::string notes() const;
     /// Where people see what fires.
     [[nodiscard]] std::string link() const;
+    /// Of the first alert that has a picture; else empty.
+    [[nodiscard]] std::string imageUrl() const;
+    /// Whether the service is sent the picture itself, not its address.
+    [[nodiscard]] bool wantsPicture() const;
     /// Red or green, as #rrggbb.
     [[nodiscard]] std::string_view colour() const { return isFiring() ? "#D63232" : "#36a64f"; }
 
     const ClaimedMessage claim;
     const IntegrationSettings settings;
     std::string receipt; // SendOutcome::receipt of an earlier try, or of the message that this one edits
+    std::string picture; // PNG; empty if it was not drawn in time
 
 private:
     const Result<JsonDocument> m_payload;
@@ -46,5 +51,7 @@ using ServiceRequests = std::vector<EgressRequest>;
 inline constexpr std::string_view senderName = "Metrics Dashboard";
 
 [[nodiscard]] EgressRequest jsonPost(std::string url, std::string body);
+/// multipart/form-data with @p fields, and @p png as the file `panel.png` of @p fileField.
+[[nodiscard]] EgressRequest picturePost(std::string url, const SettingPairs &fields, const std::string &fileField, const std::string &png);
 
 } // namespace mdash

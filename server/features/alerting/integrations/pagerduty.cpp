@@ -33,7 +33,9 @@ ServiceRequests pagerDutyRequests(const OutgoingMessage &message)
     json.beginObject().member("routing_key", message.settings.text("integrationKey")).member("dedup_key", message.claim.groupId);
     json.member("event_action", message.isFiring() ? "trigger" : "resolve");
     writePagerDutyPayload(json.key("payload"), message);
-    json.member("client", message.rendered("client")).member("client_url", message.rendered("client_url")).key("links").beginArray();
+    if (const std::string url = message.imageUrl(); url.starts_with("https://")) // it takes no others
+        json.key("images").beginArray().beginObject().member("src", url).endObject().endArray();
+    json.member("client",  message.rendered("client")).member("client_url", message.rendered("client_url")).key("links").beginArray();
     json.beginObject().member("href", message.link()).member("text", "Show alerts").endObject().endArray().endObject();
     return {jsonPost(message.settings.text("url"), std::move(body))};
 }

@@ -50,6 +50,7 @@ void writeSlackAttachment(JsonWriter &json, const OutgoingMessage &message)
     writeText(json, "pretext", slackMentions(message));
     json.member("title", title).member("fallback", title).member("title_link", message.link());
     json.member("text", cutToLength(message.text(), mostOfText)).rawMember("mrkdwn_in", R"(["pretext","text"])");
+    writeText(json, "image_url", message.imageUrl());
     json.member("footer", senderName).member("ts", message.claim.decidedAt / 1'000).endObject();
 }
 

@@ -21,6 +21,8 @@ ServiceRequests teamsRequests(const OutgoingMessage &message)
     if (const std::string_view section = message.rendered("sectiontitle"); !section.empty())
         block(section, bytesOfTitle).member("weight", "bolder").endObject();
     block(message.text(), bytesOfText).endObject();
+    if (const std::string url = message.imageUrl(); !url.empty())
+        json.beginObject().member("type", "Image").member("url", url).endObject();
     json.endArray().key("actions").beginArray();
     json.beginObject().member("type", "Action.OpenUrl").member("title", "Show alerts").member("url", message.link()).endObject();
     json.endArray().endObject().endObject().endArray().endObject();

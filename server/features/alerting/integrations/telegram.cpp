@@ -10,11 +10,22 @@ namespace {
 
 constexpr std::string_view telegramWantsPlain = "plain"; // as a receipt
 
+/// The parameters of sendMessage as those of sendPhoto.
+SettingPairs telegramPhotoFields(const JsonDocument &body)
+{
+    SettingPairs fields;
+    for (const auto &[name, value] : body.root().members()) {
+        if (name != "link_preview_options")
+            fields.emplace_back(name == "text" ? "caption" : name, value.isString() ? std::string(value.string()) : value.json());
+    }
+    return fields;
+}
+
 } // namespace
 
 ServiceRequests telegramRequests(const OutgoingMessage &message)
 {
-    constexpr qsizetype mostOfText = 4'096;
+    constexpr qsizetype mostOfText = 4'096, mostOfCaption = 1'024;
     const IntegrationSettings &settings = message.settings;
     const std::string mode = settings.text("parse_mode");
     const QString text = fromUtf8(message.text());
@@ -31,13 +42,17 @@ ServiceRequests telegramRequests(const OutgoingMessage &message)
         json.member("message_thread_id", thread);
     if (settings.isOn("disable_web_page_preview"))
         json.rawMember("link_preview_options", R"({"is_disabled":true})");
+    else if (const std::string url = message.imageUrl(); !url.empty())
+        json.key("link_preview_options").beginObject().member("url", url).endObject();
     if (settings.isOn("disable_notifications") || settings.isOn("disable_notification"))
         json.member("disable_notification", true);
     if (settings.isOn("protect_content"))
         json.member("protect_content", true);
     json.endObject();
-    const std::string path = "/bot" + percentEncode(settings.text("bottoken"), ":") + "/sendMessage";
-    return {jsonPost(std::string(trimmed(settings.text("apiUrl"), "/")) + path, std::move(body))};
+    const std::string bot = std::string(trimmed(settings.text("apiUrl"), "/")) + "/bot" + percentEncode(settings.text("bottoken"), ":");
+    if (const auto fields = JsonDocument::parse(body).map(telegramPhotoFields); fields && !message.picture.empty() && text.size() <= mostOfCaption)
+        return {picturePost(bot + "/sendPhoto", *fields, "photo", message.picture)};
+    return {jsonPost(bot + "/sendMessage", std::move(body))};
 }
 
 void readTelegramAnswer(const ServiceAnswer &answer, SendOutcome &outcome)

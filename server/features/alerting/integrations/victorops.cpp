@@ -15,6 +15,8 @@ ServiceRequests victorOpsRequests(const OutgoingMessage &message)
     json.beginObject().member("message_type", message.isFiring() ? whileFiring : "RECOVERY").member("entity_id", message.claim.groupId);
     json.member("entity_display_name", cutToLength(message.title(), mostOfName));
     json.member("state_message", cutToLength(message.text(), mostOfMessage)).member("timestamp", message.claim.decidedAt / 1'000);
+    if (const std::string url = message.imageUrl(); !url.empty())
+        json.member("image_url", url);
     json.member("monitoring_tool", senderName).member("alert_url", message.link()).endObject();
     return {jsonPost(message.settings.text("url"), std::move(body))};
 }

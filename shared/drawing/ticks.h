@@ -1,10 +1,11 @@
 #pragma once
 
 #include <QString>
+#include <QTimeZone>
 
 #include <vector>
 
-namespace mdash::console {
+namespace mdash::drawing {
 
 /// A place on an axis that carries a text.
 struct Tick
@@ -18,6 +19,6 @@ struct Tick
 [[nodiscard]] std::vector<double> roundNumbers(double low, double high, int count);
 
 /// Round local times within [@p from, @p to] (epoch ms), at most @p count: 11:45, or a date where days go by.
-[[nodiscard]] std::vector<Tick> timeTicks(qint64 from, qint64 to, int count);
+[[nodiscard]] std::vector<Tick> timeTicks(qint64 from, qint64 to, int count, const QTimeZone &zone = QTimeZone::systemTimeZone());
 
-} // namespace mdash::console
+} // namespace mdash::drawing

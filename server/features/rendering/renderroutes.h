@@ -1,0 +1,27 @@
+#pragma once
+
+#include "features/panels/panelsservice.h"
+#include "features/rendering/renderqueue.h"
+#include "platform/http/router.h"
+
+namespace mdash {
+
+class RenderRoutes
+{
+public:
+    RenderRoutes(RenderQueue &queue, PanelsService &panels) : m_queue(queue), m_panels(panels) {}
+    void declare(Router &router);
+
+    /// The dashboard as @p caller sees it. @p view has time and variables; its panels follow from the order.
+    [[nodiscard]] QFuture<Result<std::string>> draw(const Principal &caller, const QString &uid, const RenderJob &job, ViewRequest view);
+
+private:
+    Reply render(const Request &request, const Principal &caller);
+
+    RenderQueue &m_queue;
+    PanelsService &m_panels;
+};
+
+[[nodiscard]] Reply fileReply(QFuture<Result<std::string>> file, std::string contentType);
+
+} // namespace mdash

@@ -1,0 +1,90 @@
+#include "renderer/sheet.h"
+
+#include "drawing/panel.h"
+
+#include <cmath>
+
+namespace mdash::drawing {
+namespace {
+
+constexpr double gap = 8, gridRow = 30 + gap, gridColumns = 24, headHeight = 52;
+
+} // namespace
+
+Sheet::Sheet(const RenderOrder &order, const DashboardContent &content) : m_order(order), m_content(content)
+{
+    const double column = (order.width - gap) / gridColumns, top = order.hasHead ? headHeight : gap;
+    m_height = order.panelId ? order.height : top;
+    for (const view::Placed &place : content.dashboard.layout) {
+        if (order.panelId) {
+            if (place.id == order.panelId && content.viewOf(place) && m_boxes.empty())
+                m_boxes.emplace_back(QRectF(0, 0, order.width, order.height), &place);
+        } else if (place.h > 0) {
+            const QRectF box(QPointF(std::round(place.x * column) + gap, top + place.y * gridRow),
+                             QPointF(std::round((place.x + place.w) * column), top + (place.y + place.h) * gridRow - gap));
+            m_boxes.emplace_back(box, &place);
+            m_height = std::max(m_height, box.bottom() + gap);
+        }
+    }
+}
+
+double Sheet::pageEnd(double top, double pageHeight) const
+{
+    std::optional<double> best;
+    for (const auto &[box, place] : m_boxes) {
+        const double end = box.bottom() + gap;
+        const auto isCut = [end](const auto &other) { return other.first.top() < end && other.first.bottom() > end; };
+        if (place->type != "row" && end > best.value_or(top) && end <= top + pageHeight && std::ranges::none_of(m_boxes, isCut))
+            best = end;
+    }
+    return top + pageHeight >= m_height ? m_height : best.value_or(top + pageHeight);
+}
+
+Canvas Sheet::canvasOn(QPainter &painter) const
+{
+    const std::string &own = m_content.dashboard.timezone;
+    const QTimeZone zone(QByteArray::fromStdString(own.empty() || own == "browser" ? m_order.zone : own));
+    painter.setRenderHint(QPainter::Antialiasing);
+    return {painter, Theme(m_order.theme), zone.isValid() ? zone : QTimeZone::utc()};
+}
+
+void Sheet::drawHead(const Canvas &canvas) const
+{
+    const view::DashboardLine &dashboard = m_content.dashboard;
+    const auto time = [&](qint64 at) { return QDateTime::fromMSecsSinceEpoch(at, canvas.zone).toString(u"yyyy-MM-dd HH:mm"); };
+    std::string facts = Canvas::tr("%1 to %2 (%3)").arg(time(dashboard.range.from), time(dashboard.range.to), QString::fromUtf8(canvas.zone.id())).toStdString();
+    for (const auto &[name, variable] : m_content.variables) {
+        if (variable.hide == 2)
+            continue;
+        std::string lead = "  ·  " + (variable.label.empty() ? name : variable.label) + ": ";
+        for (const std::string &text : variable.current.text)
+            facts += std::exchange(lead, ", ") + text;
+    }
+    QRectF box(gap, 4, m_order.width - 2 * gap, headHeight - gap);
+    canvas.text(cut(box, Qt::TopEdge, 26), dashboard.title, {.size = 18, .isBold = true});
+    canvas.text(box, facts, {12, canvas.theme.token("text2")});
+}
+
+void Sheet::draw(Canvas canvas, double top, double bottom) const
+{
+    const QRectF page(0, 0, m_order.width, bottom - top);
+    const Clip clip(canvas, page);
+    canvas.painter.fillRect(page, canvas.theme.token("canvas"));
+    canvas.painter.translate(0, -top);
+    if (m_order.hasHead && !m_order.panelId && top < headHeight)
+        drawHead(canvas);
+    for (const auto &[box, place] : m_boxes) {
+        if (box.bottom() <= top || box.top() >= bottom)
+            continue;
+        canvas.annotations = m_content.annotations;
+        std::erase_if(canvas.annotations, [id = place->id](const auto &mark) { return !mark.panels.empty() && std::ranges::count(mark.panels, id) == 0; });
+        if (const PanelView *view = m_content.viewOf(*place))
+            drawPanel(canvas, box, *view, !place->transparent);
+        else if (place->type != "row")
+            canvas.sentence(box, Canvas::tr("Left out: the dashboard has too many panels for one picture."), canvas.theme.token("text3"));
+        else if (!place->tab || place->collapsed != true)
+            canvas.text(box, (place->collapsed == true ? "▸ " : "") + place->title, {.size = 14, .isBold = true});
+    }
+}
+
+} // namespace mdash::drawing

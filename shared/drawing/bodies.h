@@ -1,0 +1,26 @@
+#pragma once
+
+#include "drawing/canvas.h"
+
+namespace mdash::drawing {
+
+// One for each kind of view::Body.
+void drawBody(const Canvas &canvas, QRectF area, const view::TimeSeriesBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::TrendBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::StatsBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::TableBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::SlicesBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::HeatmapBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::BarsBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::SpansBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::LogsBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::TextBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::XyBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::MapBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::GraphBody &body);
+void drawBody(const Canvas &canvas, QRectF area, const view::CanvasBody &body);
+
+/// @p values over the whole of @p area, without axes.
+void drawSparkline(const Canvas &canvas, const QRectF &area, const view::Numbers &values, const QColor &colour);
+
+} // namespace mdash::drawing

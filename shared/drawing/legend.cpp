@@ -1,0 +1,89 @@
+#include "drawing/legend.h"
+
+namespace mdash::drawing {
+namespace {
+
+constexpr double legendLine = 18, swatchRoom = 20, legendColumn = 76, legendShare = 0.35;
+
+void drawEntry(const Canvas &canvas, QRectF box, const QColor &colour, std::string_view text)
+{
+    canvas.painter.fillRect(QRectF(box.left(), box.center().y() - 2, 14, 4), colour);
+    canvas.text(box.adjusted(swatchRoom, 0, 0, 0), text, {12, canvas.theme.token("text2")});
+}
+
+void drawLeftOut(const Canvas &canvas, const QRectF &box, std::size_t count)
+{
+    if (count > 0)
+        canvas.text(box, Canvas::tr("%1 more").arg(count).toStdString(), {12, canvas.theme.token("text3"), alignedRight});
+}
+
+void drawLegendTable(const Canvas &canvas, QRectF box, const view::Legend &legend, const std::vector<LegendEntry> &entries)
+{
+    const double width = std::min(legendColumn, box.width() / static_cast<double>(legend.columns.size() + 1));
+    QRectF head = cut(box, Qt::TopEdge, legend.columns.empty() ? 0 : legendLine);
+    for (std::size_t i = legend.columns.size(); i-- > 0;)
+        canvas.text(cut(head, Qt::RightEdge, width), legend.columns[i].title, {11, canvas.theme.token("text3"), alignedRight});
+    for (std::size_t left = entries.size(); const LegendEntry &entry : entries) {
+        QRectF row = cut(box, Qt::TopEdge, legendLine);
+        if (left > 1 && box.height() < legendLine - 1)
+            return drawLeftOut(canvas, row, left);
+        --left;
+        for (std::size_t i = entry.values.size(); i-- > 0;)
+            canvas.text(cut(row, Qt::RightEdge, width), entry.values[i], {.align = alignedRight});
+        drawEntry(canvas, row, entry.colour, entry.name);
+    }
+}
+
+void drawLegendList(const Canvas &canvas, QRectF &area, const view::Legend &legend, const std::vector<LegendEntry> &entries)
+{
+    std::vector<std::pair<QRectF, std::string>> placed;
+    QPointF at;
+    for (const LegendEntry &entry : entries) {
+        std::string text = entry.name;
+        for (std::size_t i = 0; i < std::min(entry.values.size(), legend.columns.size()); ++i)
+            text += "  " + legend.columns[i].title + ": " + entry.values[i];
+        const bool isLastLine = at.y() + 2 * legendLine > area.height() * legendShare;
+        const double room = area.width() - (isLastLine && &entry != &entries.back() ? legendColumn : 0);
+        const double width = std::min(swatchRoom + textWidth(text), room);
+        if (at.x() + width > room) {
+            if (isLastLine)
+                break;
+            at = {0, at.y() + legendLine};
+        }
+        placed.emplace_back(QRectF(at, QSizeF(width, legendLine)), std::move(text));
+        at.rx() += width + 14;
+    }
+    QRectF box = cut(area, Qt::BottomEdge, at.y() + legendLine);
+    for (std::size_t i = 0; i < placed.size(); ++i)
+        drawEntry(canvas, placed[i].first.translated(box.topLeft()), entries[i].colour, placed[i].second);
+    drawLeftOut(canvas, cut(box, Qt::BottomEdge, legendLine), entries.size() - placed.size());
+}
+
+} // namespace
+
+void drawLegend(const Canvas &canvas, QRectF &area, const view::Legend &legend, const std::vector<LegendEntry> &entries)
+{
+    if (!legend.shown || entries.empty())
+        return;
+    if (legend.placement == "right") {
+        const auto longest = std::ranges::max_element(entries, {}, [](const LegendEntry &each) { return each.name.size(); });
+        const double wanted = 2 * swatchRoom + textWidth(longest->name) + legendColumn * static_cast<double>(legend.columns.size());
+        const QRectF box = cut(area, Qt::RightEdge, std::min(legend.width.value_or(wanted), area.width() * 0.55));
+        drawLegendTable(canvas, box.adjusted(10, 0, 0, 0), legend, entries);
+    } else if (legend.mode == "table") {
+        const double wanted = legendLine * static_cast<double>(entries.size() + (legend.columns.empty() ? 0 : 1));
+        drawLegendTable(canvas, cut(area, Qt::BottomEdge, std::min(wanted, area.height() * legendShare)), legend, entries);
+    } else {
+        drawLegendList(canvas, area, legend, entries);
+    }
+}
+
+void drawKey(const Canvas &canvas, QRectF &area, const view::Legend &legend, const std::vector<view::LegendItem> &items)
+{
+    std::vector<LegendEntry> entries;
+    for (const view::LegendItem &item : items)
+        entries.push_back({item.name, canvas.theme.fill(item.colour)});
+    drawLegend(canvas, area, legend, entries);
+}
+
+} // namespace mdash::drawing

@@ -1,0 +1,41 @@
+#include "drawing/panel.h"
+
+#include "base/utf8.h"
+#include "drawing/bodies.h"
+
+namespace mdash::drawing {
+
+void drawPanel(const Canvas &canvas, QRectF area, const PanelView &view, bool hasFrame)
+{
+    const Clip clip(canvas, area);
+    const QColor quiet = canvas.theme.token("text3");
+    if (hasFrame) {
+        canvas.painter.setPen(canvas.theme.token("borderSubtle"));
+        canvas.painter.setBrush(canvas.theme.token("surface"));
+        canvas.painter.drawRoundedRect(area.adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
+    }
+    area.adjust(10, view.title.empty() ? 8 : 2, -10, -6);
+    if (!view.title.empty()) {
+        QRectF head = cut(area, Qt::TopEdge, 28);
+        canvas.text(cut(head, Qt::RightEdge, std::min(textWidth(view.timeInfo), head.width() / 2)), view.timeInfo, {12, quiet});
+        canvas.text(head, view.title, {.size = 13, .isBold = true});
+    }
+    const bool isEmpty = std::holds_alternative<std::monostate>(view.body) || view.state == view::PanelState::NoData;
+    if (view.error && isEmpty)
+        return canvas.sentence(area, fromUtf8(view.error->message), canvas.theme.ink("red"));
+    const auto warning = std::find_if(view.notices.begin(), view.notices.end(), [](const Notice &each) { return each.severity != "info"; });
+    if (view.error || warning != view.notices.end())
+        canvas.text(cut(area, Qt::BottomEdge, 16), view.error ? view.error->message : warning->text, {11, canvas.theme.ink("orange")});
+    if (isEmpty)
+        return canvas.sentence(area, view.noValue.empty() ? Canvas::tr("No data") : fromUtf8(view.noValue), quiet);
+    if (area.isEmpty())
+        return;
+    std::visit([&](const auto &body) {
+        if constexpr (requires { drawBody(canvas, area, body); })
+            drawBody(canvas, area, body);
+        else
+            canvas.sentence(area, Canvas::tr("This list is shown in the browser only."), quiet);
+    }, view.body);
+}
+
+} // namespace mdash::drawing

@@ -1,0 +1,80 @@
+#include "drawing/bodies.h"
+
+#include <numeric>
+
+namespace mdash::drawing {
+namespace {
+
+using Cells = std::vector<view::Cell>;
+constexpr double tableRow = 26, cellPadding = 6;
+
+/// The first @p most in the table's order.
+std::vector<const Cells *> firstRows(const view::TableBody &body, std::size_t most)
+{
+    std::vector<const Cells *> rows;
+    for (const Cells &row : body.rows)
+        rows.push_back(&row);
+    if (body.sort) {
+        std::ranges::stable_sort(rows, [&](const Cells *a, const Cells *b) {
+            const view::Cell &first = (body.sort->desc ? b : a)->at(body.sort->column), &second = (body.sort->desc ? a : b)->at(body.sort->column);
+            return std::tie(first.value, first.text) < std::tie(second.value, second.text);
+        });
+    }
+    rows.resize(std::min(rows.size(), most));
+    return rows;
+}
+
+std::vector<double> columnWidths(const view::TableBody &body, const std::vector<const Cells *> &rows, double room)
+{
+    constexpr double narrowest = 48, widest = 400;
+    std::vector<double> widths;
+    for (const view::TableColumn &column : body.columns) {
+        double width = std::max(narrowest, textWidth(column.name));
+        for (const Cells *row : rows)
+            width = std::max(width, textWidth(row->at(widths.size()).text));
+        widths.push_back(column.width.value_or(std::min(width, widest) + 2 * cellPadding));
+    }
+    const double stretch = room / std::accumulate(widths.begin(), widths.end(), 0.0);
+    for (double &width : widths)
+        width = std::max(narrowest, width * stretch);
+    return widths;
+}
+
+void drawCell(const Canvas &canvas, QRectF box, const view::Cell &cell, const view::TableColumn &column)
+{
+    const QColor ink = canvas.theme.ink(cell.colour == "transparent" ? "text" : cell.colour);
+    if (!cell.background.empty())
+        canvas.painter.fillRect(box, canvas.theme.fill(cell.background));
+    box.adjust(cellPadding, 4, -cellPadding, -4);
+    if (cell.ratio)
+        canvas.painter.fillRect(QRectF(box.topLeft(), QSizeF(box.width() * *cell.ratio, box.height())), faded(ink, 0.25));
+    drawSparkline(canvas, box, cell.spark, ink);
+    canvas.text(box, cell.text, {12, cell.background.empty() ? ink : canvas.theme.on(cell.background), alignmentNamed(column.align) | Qt::AlignVCenter});
+}
+
+} // namespace
+
+void drawBody(const Canvas &canvas, QRectF area, const view::TableBody &body)
+{
+    const QRectF head = cut(area, Qt::TopEdge, body.showHeader ? tableRow : 0), foot = cut(area, Qt::BottomEdge, body.footer.empty() ? 0 : tableRow);
+    const QRectF note = cut(area, Qt::BottomEdge, static_cast<double>(body.total) * tableRow > area.height() ? 14 : 0);
+    const auto rows = firstRows(body, static_cast<std::size_t>(area.height() / tableRow));
+    const auto widths = columnWidths(body, rows, area.width());
+    const auto drawRow = [&](QRectF box, const Cells &cells, std::string_view rule) {
+        if (box.isEmpty())
+            return;
+        canvas.painter.fillRect(cut(box, Qt::BottomEdge, 1), canvas.theme.token(rule));
+        for (std::size_t i = 0; i < std::min(cells.size(), widths.size()) && !box.isEmpty(); ++i)
+            drawCell(canvas, cut(box, Qt::LeftEdge, widths[i]), cells[i], body.columns[i]);
+    };
+    Cells names;
+    for (const view::TableColumn &column : body.columns)
+        names.push_back({.text = column.name});
+    drawRow(head, names, "borderControl");
+    for (const Cells *row : rows)
+        drawRow(cut(area, Qt::TopEdge, tableRow), *row, "borderSubtle");
+    drawRow(foot, body.footer, "borderControl");
+    canvas.text(note, Canvas::tr("%1 of %2 rows").arg(rows.size()).arg(body.total).toStdString(), {11, canvas.theme.token("text3"), alignedRight});
+}
+
+} // namespace mdash::drawing

@@ -1,0 +1,58 @@
+#include "base/utf8.h"
+#include "drawing/bodies.h"
+
+#include <QAbstractTextDocumentLayout>
+#include <QTextDocument>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::drawing {
+namespace {
+
+/// Without attributes and pictures, by which Qt would read files.
+QString markupOf(const std::vector<view::TextNode> &nodes)
+{
+    QString markup;
+    for (const view::TextNode &node : nodes) {
+        if (node.tag.empty())
+            markup += fromUtf8(node.text).toHtmlEscaped();
+        else if (node.tag != "img")
+            markup += (node.children.empty() ? u"<%1/>%2"_s : u"<%1>%2</%1>"_s).arg(fromUtf8(node.tag), markupOf(node.children));
+    }
+    return markup;
+}
+
+} // namespace
+
+void drawBody(const Canvas &canvas, QRectF area, const view::TextBody &body)
+{
+    constexpr qsizetype longest = 100'000;
+    QTextDocument document;
+    document.setDefaultFont(fontOf({13}));
+    document.setDocumentMargin(0);
+    document.setTextWidth(area.width());
+    document.setHtml(markupOf(body.nodes).left(longest));
+    QAbstractTextDocumentLayout::PaintContext context;
+    context.palette.setColor(QPalette::Text, canvas.theme.token("text"));
+    context.clip = {{}, area.size()};
+    const Clip clip(canvas, area);
+    canvas.painter.translate(area.topLeft());
+    document.documentLayout()->draw(&canvas.painter, context);
+}
+
+void drawBody(const Canvas &canvas, QRectF area, const view::LogsBody &body)
+{
+    constexpr double lineHeight = 18;
+    static const QMap<std::string, std::string> colours{{"critical", "purple"}, {"error", "red"}, {"warning", "orange"}, {"info", "green"}, {"debug", "blue"}};
+    for (const view::LogLine &line : body.lines) {
+        if (area.height() < lineHeight)
+            return;
+        QRectF row = cut(area, Qt::TopEdge, lineHeight);
+        canvas.painter.fillRect(cut(row, Qt::LeftEdge, 9).adjusted(0, 1, -6, -1), canvas.theme.fill(colours.value(line.level, "transparent")));
+        const std::string time = QDateTime::fromMSecsSinceEpoch(line.time, canvas.zone).toString(u"yyyy-MM-dd HH:mm:ss").toStdString();
+        canvas.text(cut(row, Qt::LeftEdge, body.showTime ? textWidth(time) + 8 : 0), time, {12, canvas.theme.token("text3")});
+        canvas.text(row, line.text);
+    }
+}
+
+} // namespace mdash::drawing

@@ -1,0 +1,223 @@
+#include "drawing/bodies.h"
+#include "drawing/legend.h"
+#include "drawing/plot.h"
+#include "drawing/stacking.h"
+
+namespace mdash::drawing {
+namespace {
+
+using Run = std::vector<std::size_t>; // places of points that one line joins
+
+std::vector<Run> runsOf(const view::Series &series, const view::Numbers &x, const view::Numbers &values)
+{
+    const double *most = std::get_if<double>(&series.spanNulls);
+    const double bridged = most ? *most : std::get<bool>(series.spanNulls) ? HUGE_VAL : -1;
+    std::vector<Run> runs;
+    for (std::size_t i = 0, last = 0; i < x.size(); ++i) {
+        if (!std::isfinite(values[i]))
+            continue;
+        if (runs.empty() || (i > last + 1 && x[i] - x[last] > bridged))
+            runs.emplace_back();
+        runs.back().push_back(last = i);
+    }
+    return runs;
+}
+
+/// Without @p values, along the axis.
+QPolygonF pathOf(const Plot &plot, const view::Numbers &x, const view::Numbers &values, const Run &run, std::string_view interpolation)
+{
+    QPolygonF path;
+    for (const std::size_t i : run) {
+        const QPointF point = plot.at(x[i], values.empty() ? std::min(std::max(0.0, plot.y.low), plot.y.high) : values[i]);
+        if (!path.isEmpty() && interpolation.starts_with("step"))
+            path << (interpolation == "stepAfter" ? QPointF(point.x(), path.last().y()) : QPointF(path.last().x(), point.y()));
+        path << point;
+    }
+    return path;
+}
+
+QBrush seriesBrush(const Canvas &canvas, const Plot &plot, const view::Series &series, double opacity, bool isArea)
+{
+    const QColor colour = faded(canvas.theme.ink(series.colour), opacity);
+    QLinearGradient gradient(plot.box.bottomLeft(), plot.box.topLeft());
+    if (series.gradient == "scheme" && !series.stops.empty()) {
+        for (QColor below; const view::ColourStop &stop : series.stops) {
+            const double at = std::clamp(plot.y.share(stop.from.value_or(-HUGE_VAL)), 0.0, 1.0);
+            if (below.isValid())
+                gradient.setColorAt(at * 0.999, below);
+            if (at >= 1)
+                break;
+            gradient.setColorAt(at, below = faded(canvas.theme.ink(stop.colour), opacity));
+        }
+        return gradient;
+    }
+    gradient.setStops({{0, faded(colour, 0)}, {1, colour}});
+    return isArea && series.gradient == "opacity" ? QBrush(gradient) : QBrush(colour);
+}
+
+double halfBarOf(const Plot &plot, const view::Numbers &x)
+{
+    return 0.3 * (x.size() > 1 ? (x.back() - x.front()) / static_cast<double>(x.size() - 1) : (plot.x.high - plot.x.low) / 20);
+}
+
+void drawSeries(const Canvas &canvas, const Plot &plot, const view::Numbers &x, const view::Series &series, const Layer &layer)
+{
+    const QBrush ink = seriesBrush(canvas, plot, series, 1, false), ground = seriesBrush(canvas, plot, series, series.fill, true);
+    const double half = halfBarOf(plot, x), radius = series.pointSize.value_or(5) / 2;
+    const bool isSparse = plot.box.width() > 16 * static_cast<double>(x.size());
+    for (const Run &run : runsOf(series, x, layer.top)) {
+        if (series.draw == "bars") {
+            canvas.painter.setPen(strokeOf(ink, series.width));
+            canvas.painter.setBrush(ground);
+            for (const std::size_t i : run)
+                canvas.painter.drawRect(plot.between(x[i] - half, layer.base.empty() ? 0 : layer.base[i], x[i] + half, layer.top[i]));
+            continue;
+        }
+        if (series.draw == "line") {
+            const QPolygonF top = pathOf(plot, x, layer.top, run, series.interpolation);
+            if (series.fill > 0) {
+                QPolygonF outline = pathOf(plot, x, layer.base, run, series.interpolation);
+                std::reverse(outline.begin(), outline.end());
+                canvas.area(outline + top, ground);
+            }
+            canvas.line(top, strokeOf(ink, series.width, series.dash));
+        }
+        if (series.draw == "points" || series.points == "always" || (series.points == "auto" && (isSparse || run.size() == 1))) {
+            canvas.painter.setPen(Qt::NoPen);
+            canvas.painter.setBrush(ink);
+            for (const std::size_t i : run)
+                canvas.painter.drawEllipse(plot.at(x[i], layer.top[i]), radius, radius);
+        }
+    }
+}
+
+void drawCandles(const Canvas &canvas, const Plot &plot, const view::Numbers &x, const view::Candles &candles, const std::vector<Layer> &layers)
+{
+    const double half = halfBarOf(plot, x), mostVolume = candles.volume ? Extent().add(layers.at(*candles.volume).top).high : 0;
+    for (std::size_t i = 0; i < x.size(); ++i) {
+        const auto value = [&](std::size_t place) { return layers.at(place).top[i]; };
+        const double open = value(candles.open), close = value(candles.close);
+        if (!std::isfinite(open + close))
+            continue;
+        const double before = candles.sincePrevious && i > 0 ? layers[candles.close].top[i - 1] : open;
+        const QColor colour = canvas.theme.fill(close >= before ? candles.up : candles.down);
+        if (QRectF column = plot.between(x[i] - half, plot.y.low, x[i] + half, plot.y.high); mostVolume > 0)
+            canvas.painter.fillRect(cut(column, Qt::BottomEdge, column.height() * 0.2 * value(*candles.volume) / mostVolume), faded(colour, 0.4));
+        if (candles.style == "none")
+            continue;
+        canvas.line({plot.at(x[i], value(candles.low)), plot.at(x[i], value(candles.high))}, colour);
+        canvas.painter.fillRect(plot.between(x[i] - half, open, x[i] + half, close).adjusted(0, -0.5, 0, 0.5), colour);
+    }
+}
+
+void drawThreshold(const Canvas &canvas, const Plot &plot, const view::ThresholdBand &band)
+{
+    const QRectF box = plot.between(plot.x.low, band.value.value_or(-HUGE_VAL), plot.x.high, band.to.value_or(HUGE_VAL));
+    if (band.mode != "line")
+        canvas.painter.fillRect(box, faded(canvas.theme.fill(band.colour), 0.15));
+    if (band.mode != "area" && band.value)
+        canvas.line({box.bottomLeft(), box.bottomRight()}, QPen(canvas.theme.ink(band.colour), 1, band.dashed ? Qt::DashLine : Qt::SolidLine));
+}
+
+std::vector<LegendEntry> seriesLegend(const Canvas &canvas, const view::TimeSeriesBody &body)
+{
+    const auto &columns = body.legend.columns;
+    const auto column = static_cast<std::size_t>(std::ranges::find(columns, body.legend.sortBy, &view::Legend::LegendColumn::id) - columns.begin());
+    std::multimap<double, const view::Series *> sorted;
+    for (const view::Series &series : body.series) {
+        const double number = column < series.legendNumbers.size() ? series.legendNumbers[column] : NAN;
+        if (!series.hidden.legend)
+            sorted.emplace(std::isnan(number) ? HUGE_VAL : body.legend.sortDesc ? -number : number, &series);
+    }
+    std::vector<LegendEntry> entries;
+    for (const auto &[rank, series] : sorted)
+        entries.push_back({series->name, canvas.theme.ink(series->colour), series->legend});
+    return entries;
+}
+
+/// Gives where the data is.
+QRectF drawChart(const Canvas &canvas, QRectF area, const view::TimeSeriesBody &body, const view::Numbers &x, const Scale &across)
+{
+    drawLegend(canvas, area, body.legend, seriesLegend(canvas, body));
+    std::vector<Layer> layers = stacked(body.series, x.size());
+    std::map<std::string, Extent> extents;
+    for (std::size_t n = 0; n < layers.size(); ++n) {
+        const view::Series &series = body.series[n];
+        extents[series.axis].add(layers[n].top).add(series.draw == "bars" ? view::Numbers{0} : layers[n].base);
+        if (series.fillBelowTo.empty())
+            continue;
+        if (const auto lower = std::ranges::find(body.series, series.fillBelowTo, &view::Series::name); lower != body.series.end())
+            layers[n].base = layers[static_cast<std::size_t>(lower - body.series.begin())].top;
+    }
+    std::vector<Scale> scales;
+    for (const view::Axis &axis : body.axes)
+        scales.push_back(valueScale(canvas, axis, extents[axis.id], area.height() / 40));
+    const QRectF box = drawAxes(canvas, area, across, scales);
+    const Clip clip(canvas, box.adjusted(0, -1, 0, 1));
+    for (const Scale &scale : scales) {
+        const Plot plot{box, across, scale};
+        for (const view::ThresholdBand &band : body.thresholds) {
+            if (band.axis == scale.axis.id)
+                drawThreshold(canvas, plot, band);
+        }
+        for (std::size_t n = 0; n < layers.size(); ++n) {
+            const auto &candles = body.candles;
+            if (body.series[n].axis != scale.axis.id)
+                continue;
+            if (candles && n == candles->close)
+                drawCandles(canvas, plot, x, *candles, layers);
+            else if (!candles || (n != candles->open && n != candles->high && n != candles->low && n != candles->volume))
+                drawSeries(canvas, plot, x, body.series[n], layers[n]);
+        }
+    }
+    return box;
+}
+
+} // namespace
+
+void drawBody(const Canvas &canvas, QRectF area, const view::TimeSeriesBody &body)
+{
+    view::Numbers x;
+    if (const auto *even = std::get_if<view::EvenTimes>(&body.x)) {
+        for (std::int64_t time = even->start; x.size() < even->count; time += even->step)
+            x.push_back(static_cast<double>(time));
+    } else {
+        x.assign(std::get<1>(body.x).begin(), std::get<1>(body.x).end());
+    }
+    const Scale time = timeScale(canvas, body.range, area.width()), height;
+    const Plot plot{drawChart(canvas, area, body, x, time), time, height};
+    const Clip clip(canvas, plot.box);
+    const auto shade = [&](std::int64_t from, std::int64_t to, const view::Colour &colour) {
+        const QRectF box = plot.between(static_cast<double>(from), 0, static_cast<double>(to), 1);
+        canvas.painter.fillRect(box, faded(canvas.theme.fill(colour), 0.15));
+        return box;
+    };
+    for (const view::TimeRegion &region : body.timeRegions)
+        shade(region.from, region.to, region.colour);
+    for (const view::Annotation &mark : canvas.annotations) {
+        const QRectF box = shade(mark.time, mark.timeEnd.value_or(mark.time), mark.colour);
+        canvas.line({box.topLeft(), box.bottomLeft()}, QPen(canvas.theme.ink(mark.colour), 1, Qt::DashLine));
+    }
+}
+
+void drawBody(const Canvas &canvas, QRectF area, const view::TrendBody &body)
+{
+    drawChart(canvas, area, body.chart, body.x, valueScale(canvas, body.axis, Extent().add(body.x), area.width() / 90));
+}
+
+void drawSparkline(const Canvas &canvas, const QRectF &area, const view::Numbers &values, const QColor &colour)
+{
+    const Extent extent = Extent().add(values);
+    const Scale across{0, static_cast<double>(values.size()) - 1}, up{extent.low, extent.high};
+    QPolygonF path;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        if (std::isfinite(values[i]))
+            path << Plot{area, across, up}.at(static_cast<double>(i), values[i]);
+    }
+    if (path.size() < 2)
+        return;
+    canvas.area(path + QPolygonF{{path.last().x(), area.bottom()}, {path.first().x(), area.bottom()}}, faded(colour, 0.15));
+    canvas.line(path, colour);
+}
+
+} // namespace mdash::drawing
