@@ -16,6 +16,7 @@ public:
     [[nodiscard]] const Router &router() const override { return m_router; }
     [[nodiscard]] Authenticator &authenticator() override { return *m_authenticator; }
     [[nodiscard]] Authorizer &authorizer() override { return *m_authorizer; }
+    void readAhead(const std::function<void()> &reads) override { m_database->readAhead(reads); }
     [[nodiscard]] WorkerFeatureParts &parts() { return m_parts; }
 
 private:

@@ -58,6 +58,18 @@ Result<qint64> ContentStore::nextSequence(OrgId orgId)
     return sequence(orgId);
 }
 
+Result<void> ContentStore::nextSequenceIfUntouched(OrgId orgId, qint64 seen, const DashboardEntry &dashboard)
+{
+    if (seen == 0)
+        return fail(ErrorCode::Conflict, u"the organisation has no content number yet"_s);
+    return m_database.defer(u"UPDATE content_seq SET seq = seq + 1 WHERE org_id = ?"_s, {orgId}).and_then([&] {
+        return m_database.deferGuard(u"SELECT 1 FROM dashboard WHERE org_id = ? AND changed_seq > ? AND (id = ? OR title = ?)"
+                                     " UNION ALL SELECT 1 FROM folder WHERE org_id = ? AND changed_seq > ?"
+                                     " UNION ALL SELECT 1 FROM content_deleted WHERE org_id = ? AND seq > ?"_s,
+                                     {orgId, seen, dashboard.id, dashboard.title, orgId, seen, orgId, seen});
+    });
+}
+
 Result<void> ContentStore::noteDeleted(OrgId orgId, qint64 seq, const ObjectRef &object)
 {
     return m_database.execute(u"INSERT INTO content_deleted (org_id, seq, kind, uid, deleted_at) VALUES (?, ?, ?, ?, DBNOW)"_s,

@@ -28,6 +28,9 @@ public:
     /// Takes the next content number and holds the organisation's row to the end of the transaction, which puts all
     /// writers of content in order. First statement of each transaction that changes content.
     [[nodiscard]] Result<qint64> nextSequence(OrgId orgId);
+    /// The same, deferred, for a save that has decided by what it read after the number @p seen. The transaction fails with Conflict if
+    /// since then something was deleted, or a folder changed, or a dashboard with the id or title of @p dashboard.
+    Result<void> nextSequenceIfUntouched(OrgId orgId, qint64 seen, const DashboardEntry &dashboard);
     Result<void> noteDeleted(OrgId orgId, qint64 seq, const ObjectRef &object);
 
 private:

@@ -95,14 +95,16 @@ Result<DashboardId> DashboardsStore::insert(OrgId orgId, const DashboardEntry &d
         .map([](qint64 id) { return DashboardId{id}; });
 }
 
-Result<void> DashboardsStore::update(OrgId orgId, const DashboardEntry &dashboard, qint64 seq)
+Result<void> DashboardsStore::update(OrgId orgId, const DashboardEntry &dashboard)
 {
-    return m_database
-        .execute(u"UPDATE dashboard SET uid = ?, folder_uid = ?, title = ?, tags = ?, version = ?, changed_seq = ?, updated_at = DBNOW,"
-                 " updated_by = ? WHERE org_id = ? AND id = ?"_s,
-                 {dashboard.uid, dashboard.folderUid, dashboard.title, tagsJson(dashboard.tags), dashboard.version, seq,
-                  dashboard.updatedBy, orgId, dashboard.id})
-        .map([](qint64) {});
+    return m_database.defer(u"UPDATE dashboard SET uid = ?, folder_uid = ?, title = ?, tags = ?, version = ?, updated_at = DBNOW,"
+                 " updated_by = ?, changed_seq = (SELECT seq FROM content_seq WHERE org_id = ?) WHERE id = ?"_s,
+                 {dashboard.uid, dashboard.folderUid, dashboard.title, tagsJson(dashboard.tags), dashboard.version, dashboard.updatedBy, orgId, dashboard.id});
+}
+
+Result<void> DashboardsStore::markChanged(OrgId orgId, DashboardId id)
+{
+    return m_database.defer(u"UPDATE dashboard SET changed_seq = (SELECT seq FROM content_seq WHERE org_id = ?) WHERE id = ?"_s, {orgId, id});
 }
 
 Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq)
@@ -139,7 +141,7 @@ Result<void> DashboardsStore::insertVersion(const DashboardVersion &version, con
 
 Result<void> DashboardsStore::pruneVersions(DashboardId id, int last)
 {
-    return m_database.execute(u"DELETE FROM dashboard_version WHERE dashboard_id = ? AND version <= ?"_s, {id, last}).map([](qint64) {});
+    return m_database.defer(u"DELETE FROM dashboard_version WHERE dashboard_id = ? AND version <= ?"_s, {id, last});
 }
 
 Result<qint64> DashboardsStore::pruneAllVersions(int kept, qint64 most)

@@ -42,7 +42,9 @@ public:
 
     /// Fails with Conflict if the uid is taken. Times are the database's.
     [[nodiscard]] Result<DashboardId> insert(OrgId orgId, const DashboardEntry &dashboard, qint64 seq);
-    Result<void> update(OrgId orgId, const DashboardEntry &dashboard, qint64 seq);
+    /// Both are deferred, and give it the content number that the transaction has taken.
+    Result<void> update(OrgId orgId, const DashboardEntry &dashboard);
+    Result<void> markChanged(OrgId orgId, DashboardId id);
     /// What lies in the folder @p formerUid lies in @p uid from now on.
     Result<void> renameFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq);
     /// With its versions, tags, stars and provisioning.

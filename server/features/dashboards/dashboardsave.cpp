@@ -14,6 +14,7 @@ namespace mdash {
 /// What a save knows while it resolves what the client meant, in the order in which clients expect the refusals.
 struct DashboardsService::Draft
 {
+    bool locksLast = false;
     JsonValue model;
     QString title, uid;
     bool hasAlerts = false;
@@ -111,10 +112,8 @@ Result<SavedDashboard> DashboardsService::save(const Principal &caller, const Sa
         return fail(ErrorCode::InvalidInput, u"dashboard title has %1 characters: at most %2 are accepted"_s.arg(draft.title.size()).arg(longestTitle));
     if (const auto problem = problemWithUid(draft.uid))
         return fail(ErrorCode::InvalidInput, *problem);
-    auto saved = m_database.transact([&](Transaction &transaction) {
-        Draft attempt = draft;
-        return saveInTransaction(caller, command, attempt, transaction);
-    });
+    const bool mayLockLast = m_database.isPipelined() && !command.isProvisioning && !command.beforeCommit && !m_settings.hasQuota;
+    auto saved = mayLockLast ? saveLockingLast(caller, command, draft) : saveLockingFirst(caller, command, draft);
     if (!saved && saved.error().code == ErrorCode::Conflict)
         return dashboardTitleTaken(); // somebody took it between our look and our write
     if (saved) {
@@ -124,9 +123,42 @@ Result<SavedDashboard> DashboardsService::save(const Principal &caller, const Sa
     return saved;
 }
 
+Result<SavedDashboard> DashboardsService::saveLockingFirst(const Principal &caller, const SaveDashboard &command, const Draft &draft)
+{
+    return m_database.transact([&](Transaction &transaction) {
+        Draft attempt = draft;
+        return saveInTransaction(caller, command, attempt, transaction);
+    });
+}
+
+/// Decides without the organisation's lock, and holds it for one exchange. A refusal may rest on what changed meanwhile, so it is
+/// decided again under the lock.
+Result<SavedDashboard> DashboardsService::saveLockingLast(const Principal &caller, const SaveDashboard &command, const Draft &draft)
+{
+    m_database.readAhead([&] {
+        const QString folderUid = command.folderUid.value_or(QString());
+        std::ignore = m_content.sequence(caller.orgId);
+        if (draft.id)
+            std::ignore = m_dashboards.find(caller.orgId, DashboardId{*draft.id}, caller.userId);
+        if (!draft.uid.isEmpty())
+            std::ignore = m_dashboards.find(caller.orgId, draft.uid, caller.userId);
+        std::ignore = m_folders.path(caller.orgId, folderUid);
+        std::ignore = m_folders.findByTitle(caller.orgId, folderUid, draft.title);
+        if (!command.overwrite || draft.uid.isEmpty())
+            std::ignore = m_dashboards.findByTitle(caller.orgId, folderUid, draft.title);
+    });
+    auto saved = m_database.transact([&](Transaction &transaction) {
+        Draft attempt = draft;
+        attempt.locksLast = true;
+        return saveInTransaction(caller, command, attempt, transaction);
+    });
+    m_database.readAhead({});
+    return saved || saved.error().code == ErrorCode::Unavailable ? saved : saveLockingFirst(caller, command, draft);
+}
+
 Result<SavedDashboard> DashboardsService::saveInTransaction(const Principal &caller, const SaveDashboard &command, Draft &draft, Transaction &transaction)
 {
-    const auto seq = m_content.nextSequence(caller.orgId);
+    const auto seq = draft.locksLast ? m_content.sequence(caller.orgId) : m_content.nextSequence(caller.orgId);
     if (!seq)
         return tl::unexpected(seq.error());
     auto done = resolveExisting(caller, command, draft)
@@ -275,11 +307,12 @@ Result<void> DashboardsService::write(const Principal &caller, const SaveDashboa
 Result<void> DashboardsService::writeRow(const Principal &caller, const SaveDashboard &command, Draft &draft, qint64 seq)
 {
     DashboardEntry &entry = draft.entry;
+    const auto lock = [&] { return draft.locksLast ? m_content.nextSequenceIfUntouched(caller.orgId, seq, entry) : Result<void>(); };
     if (draft.existing) {
-        const QString &formerUid = draft.existing->entry.uid;
-        auto done = m_dashboards.update(caller.orgId, entry, seq);
-        if (done && entry.uid != formerUid) // lists and searches know it by its uid
-            done = m_content.noteDeleted(caller.orgId, seq, {ObjectRef::Kind::Dashboard, formerUid});
+        const ObjectRef former{ObjectRef::Kind::Dashboard, draft.existing->entry.uid};
+        auto done = lock().and_then([&] { return m_dashboards.update(caller.orgId, entry); });
+        if (done && entry.uid != former.uid) // lists and searches know it by its uid
+            done = m_content.sequence(caller.orgId).and_then([&](qint64 now) { return m_content.noteDeleted(caller.orgId, now, former); });
         return done;
     }
     if (auto fits = command.isProvisioning ? Result<void>() : m_settings.requireRoom(caller); !fits)
@@ -288,7 +321,8 @@ Result<void> DashboardsService::writeRow(const Principal &caller, const SaveDash
     if (!id)
         return tl::unexpected(id.error());
     entry.id = *id;
-    return draft.folders.empty() && !command.isProvisioning ? m_permissions.grantCreator(caller, SecuredObject::dashboard(*id)) : Result<void>();
+    auto done = draft.folders.empty() && !command.isProvisioning ? m_permissions.grantCreator(caller, SecuredObject::dashboard(*id)) : Result<void>();
+    return done && draft.locksLast ? lock().and_then([&] { return m_dashboards.markChanged(caller.orgId, *id); }) : done;
 }
 
 Result<void> DashboardsService::writeVersion(const Principal &caller, const SaveDashboard &command, const Draft &draft)

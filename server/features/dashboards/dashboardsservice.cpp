@@ -92,6 +92,18 @@ Result<DashboardView> DashboardsService::get(const Principal &caller, const QStr
     return found;
 }
 
+void DashboardsService::readAhead(const Principal &caller, const QString &uid)
+{
+    if (!caller.orgId.isSet())
+        return;
+    std::ignore = m_dashboards.find(caller.orgId, uid, caller.userId);
+    if (const auto seen = m_memory.seen.find(caller.orgId, caller.userId, uid)) {
+        std::ignore = m_permissions.rightOn(caller, secured(*seen));
+        for (std::size_t i = 0; seen->folders.size() > 1 && i < seen->folders.size(); ++i)
+            std::ignore = m_folders.find(caller.orgId, seen->folders[i].uid);
+    }
+}
+
 std::optional<DashboardView> DashboardsService::recall(const Principal &caller, const QString &uid)
 {
     auto seen = m_memory.seen.find(caller.orgId, caller.userId, uid);

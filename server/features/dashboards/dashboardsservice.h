@@ -46,6 +46,7 @@ struct DashboardSettings
     Millis minRefreshInterval{5'000};
     /// Fails if the caller may not make one more; asked in the transaction that does.
     std::function<Result<void>(const Principal &)> requireRoom = [](const Principal &) { return Result<void>(); };
+    bool hasQuota = false;
 };
 
 /// Rules of dashboards. One per worker.
@@ -60,6 +61,8 @@ public:
 
     /// While the database does not answer, callers whose session was checked just before get what they last saw here.
     [[nodiscard]] Result<DashboardView> get(const Principal &caller, const QString &uid);
+    /// The reads of get(), for Database::readAhead().
+    void readAhead(const Principal &caller, const QString &uid);
     [[nodiscard]] Result<DashboardView> getById(const Principal &caller, DashboardId id);
     [[nodiscard]] Result<SavedDashboard> save(const Principal &caller, const SaveDashboard &command);
     /// Answers the dashboard that was.
@@ -88,6 +91,8 @@ private:
     std::optional<DashboardView> recall(const Principal &caller, const QString &uid);
     Result<DashboardBodies::Body> bodyOf(DashboardId id, int version);
     Result<SavedDashboard> saveInTransaction(const Principal &caller, const SaveDashboard &command, Draft &draft, Transaction &transaction);
+    Result<SavedDashboard> saveLockingLast(const Principal &caller, const SaveDashboard &command, const Draft &draft);
+    Result<SavedDashboard> saveLockingFirst(const Principal &caller, const SaveDashboard &command, const Draft &draft);
     Result<void> resolveFolder(const Principal &caller, const SaveDashboard &command, Draft &draft);
     Result<void> resolveExisting(const Principal &caller, const SaveDashboard &command, Draft &draft);
     Result<void> resolveTitle(const Principal &caller, const SaveDashboard &command, Draft &draft);

@@ -9,6 +9,8 @@
 #include "platform/http/websocket.h"
 #include "platform/work/workers.h"
 
+#include <QScopeGuard>
+
 #include <algorithm>
 #include <exception>
 
@@ -199,8 +201,14 @@ void Dispatcher::authenticate(Worker &worker, const std::shared_ptr<Job> &job, i
 {
     auto &context = worker.graph<HandlerContext>();
     Authentication who;
-    if (asksWhoCalls(routeOf(context, *job), job->request))
+    const Route &route = routeOf(context, *job);
+    const auto forgetReads = qScopeGuard([&] { context.readAhead({}); });
+    if (route.readAhead)
+        context.readAhead([&] { route.readAhead(job->request, m_recentCallers.guess(job->request)); });
+    if (asksWhoCalls(route, job->request))
         who = context.authenticator().authenticate(job->request);
+    if (who.principal.isSignedIn())
+        m_recentCallers.note(job->request, who.principal);
     if (who.wait && waits == 0)
         who = unauthenticated({ErrorCode::TooManyRequests, u"Too many sign-ins at once, please try again"_s, u"login.busy"_s, {}});
     if (!who.wait)

@@ -2,6 +2,7 @@
 
 #include "platform/http/handlercontext.h"
 #include "platform/http/originpolicy.h"
+#include "platform/http/recentcallers.h"
 
 #include <functional>
 #include <memory>
@@ -54,6 +55,7 @@ private:
     bool m_secureCookies;
     bool m_compresses;
     HttpMetrics &m_metrics;
+    mutable RecentCallers m_recentCallers;
 };
 
 /// True for paths whose errors are JSON; everything else is a page.

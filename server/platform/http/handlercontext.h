@@ -13,6 +13,8 @@ public:
     [[nodiscard]] virtual const Router &router() const = 0;
     [[nodiscard]] virtual Authenticator &authenticator() = 0;
     [[nodiscard]] virtual Authorizer &authorizer() = 0;
+    /// As Database::readAhead().
+    virtual void readAhead(const std::function<void()> &) {}
 };
 
 } // namespace mdash

@@ -58,6 +58,8 @@ struct Route
     /// What a successful call makes one more of, e.g. "data_source"; refused where the caller's quota of it is reached. Empty: nothing
     /// that is counted.
     std::string quota{};
+    /// What the handler will likely read for such a caller; it goes to the database with the question who calls. May be empty.
+    std::function<void(const Request &, const Principal &)> readAhead{};
 };
 
 /// The routes of one worker. Every worker declares the same routes in the same order, so an index found in one router is

@@ -16,10 +16,11 @@ pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
 set_source_files_properties(schemarelease.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 mdash_add_library(mdash_storage
     SOURCES backoff.cpp connection.cpp connectionsockets.cpp database.cpp databasegate.cpp databaseprivate.cpp databaseurl.cpp dialect.cpp
-            drivers/driver.cpp drivers/mysqldriver.cpp drivers/postgresdriver.cpp drivers/postgresstatement.cpp drivers/qtstatement.cpp
+            drivers/driver.cpp drivers/mysqldriver.cpp drivers/mysqlstatement.cpp
+            drivers/postgresdriver.cpp drivers/postgresstatement.cpp drivers/qtstatement.cpp
             drivers/serverhandle.cpp drivers/sqlitedriver.cpp drivers/sqlitehandle.cpp drivers/sqlitestatement.cpp drivers/statements.cpp
             backfill.cpp eventstore.cpp hostaddress.cpp migrationfiles.cpp migrationlock.cpp migrationplan.cpp migrator.cpp pooler.cpp
-            schemarelease.cpp schemastore.cpp sqlfailure.cpp sqlitecopy.cpp transaction.cpp writerqueue.cpp writewatch.cpp
+            pipeline.cpp schemarelease.cpp schemastore.cpp sqlfailure.cpp sqlitecopy.cpp transaction.cpp writerqueue.cpp writewatch.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/migrations.qrc
     LINKS mdash_base Qt6::Core Qt6::Sql
     PRIVATE_LINKS SQLite::SQLite3 PostgreSQL::PostgreSQL PkgConfig::libmariadb)

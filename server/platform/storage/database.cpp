@@ -5,6 +5,7 @@
 #include "platform/storage/drivers/serverhandle.h"
 
 #include <QRandomGenerator>
+#include <QScopedValueRollback>
 #include <QThread>
 
 using namespace Qt::Literals::StringLiterals;
@@ -81,8 +82,36 @@ Result<void> Database::run(const QString &sql)
     return d->run(sql);
 }
 
+Result<void> Database::defer(const QString &sql, SqlValues values)
+{
+    return d->defer({sql, std::move(values)});
+}
+
+Result<void> Database::deferGuard(const QString &sql, SqlValues values)
+{
+    return d->defer({sql, std::move(values), true});
+}
+
+void Database::readAhead(const std::function<void()> &reads)
+{
+    d->readsAhead.clear();
+    const QScopedValueRollback noting(d->isNotingReads, true);
+    if (reads && d->isPipelined)
+        reads();
+}
+
+bool Database::isPipelined() const
+{
+    return d->isPipelined;
+}
+
 Result<void> Database::forEach(const QString &sql, const SqlValues &values, const std::function<void(const Row &)> &read)
 {
+    if (d->isNotingReads) {
+        if (std::ranges::none_of(values, &SqlValue::hasNul))
+            d->readsAhead.push_back({sql, values});
+        return {};
+    }
     const bool repeatable = sql.startsWith("SELECT"_L1);
     const auto running = d->execute(sql, values, repeatable);
     if (!running)

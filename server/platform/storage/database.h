@@ -44,6 +44,15 @@ public:
     Result<void> run(const QString &sql);
     /// Runs INSERT into a table with an `id {serial}` column; answers the new id.
     Result<qint64> insert(const QString &sql, const SqlValues &values = {});
+    /// A write of a transaction that may wait for the next statement and share its exchange. That one, or the commit, then fails in its place.
+    Result<void> defer(const QString &sql, SqlValues values);
+    /// Likewise a SELECT that must find nothing: a row fails the transaction with Conflict.
+    Result<void> deferGuard(const QString &sql, SqlValues values);
+    /// The SELECTs of @p reads find nothing; they share the exchange of the next SELECT or BEGIN, and each then answers once who asks the
+    /// same. That ends with any write, the transaction, or the next call, whose @p reads may be empty. Does nothing unless isPipelined().
+    void readAhead(const std::function<void()> &reads);
+    [[nodiscard]] bool isPipelined() const;
+
     /// Calls @p read for each row.
     Result<void> forEach(const QString &sql, const SqlValues &values, const std::function<void(const Row &)> &read);
 

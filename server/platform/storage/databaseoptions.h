@@ -36,6 +36,7 @@ struct DatabaseOptions
     std::shared_ptr<DatabaseGate> gate;
     bool isProbe = false; // waits for nobody
     bool probesWrites = false; // goes on writing while writes are stalled: somebody has to find out when that ends
+    bool pipelines = true; // where the server takes them, see takesPipelines()
     bool preparesStatements = true; // PostgreSQL; false behind a pooler that forgets them, see isPooledByTransaction()
     /// Told the id of the last event of a commit that published, on the committing thread. Must be quick.
     std::function<void(qint64)> onPublished;

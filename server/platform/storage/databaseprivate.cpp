@@ -37,14 +37,6 @@ bool changesRows(const QString &sql)
     return sql.startsWith("INSERT"_L1) || sql.startsWith("UPDATE"_L1) || sql.startsWith("DELETE"_L1);
 }
 
-bool hasNull(const SqlValue &value)
-{
-    if (const auto *text = std::get_if<QString>(&value.content()))
-        return text->contains(QChar(u'\0'));
-    const auto *utf8 = std::get_if<SqlValue::Utf8>(&value.content());
-    return utf8 && utf8->bytes.contains('\0');
-}
-
 } // namespace
 
 Database::Private::Private(const DatabaseOptions &databaseOptions)
@@ -108,6 +100,9 @@ void Database::Private::close()
     for (const auto &statement : std::as_const(statements))
         statement->close(); // also the one whose rows are being read
     statements.clear();
+    deferred.clear();
+    readsAhead.clear();
+    isPipelined = isAutocommitOff = false;
     makeStatement = {};
     connection = {};
     QSqlDatabase::removeDatabase(name);
@@ -143,6 +138,7 @@ void Database::Private::use(const QSqlDatabase &opened)
 {
     connection = opened;
     makeStatement = statementsOf(options, connection);
+    isPipelined = takesPipelines(options, connection);
     ++openings;
     socket = socketOf(connection);
     if (options.gate)
@@ -160,45 +156,35 @@ void Database::Private::beginStatement()
 
 Result<std::shared_ptr<Statement>> Database::Private::prepare(const QString &sql)
 {
-    const auto cached = statements.constFind(sql);
-    if (cached != statements.constEnd() && !(*cached)->isBusy)
-        return *cached;
+    for (auto [cached, end] = std::as_const(statements).equal_range(sql); cached != end; ++cached) {
+        if (!(*cached)->isBusy)
+            return *cached;
+    }
     std::shared_ptr<Statement> statement = makeStatement();
     if (!statement->prepare(dialect.expand(sql)))
         return tl::unexpected(failed(statement->error(), sql));
-    if (cached == statements.constEnd()) {
-        if (statements.size() >= maxCachedStatements)
-            statements.removeIf([](const auto &entry) { return !entry.value()->isBusy; });
-        statements.insert(sql, statement);
-    }
+    if (statements.size() >= maxCachedStatements)
+        statements.removeIf([](const auto &entry) { return !entry.value()->isBusy; });
+    statements.insert(sql, statement);
     return statement;
 }
 
-Result<std::shared_ptr<Statement>> Database::Private::executeOnce(const QString &sql, const SqlValues &values)
+bool Database::Private::hasReadsToSend() const
 {
+    return !readsAhead.empty() && !readsAhead.front().running;
+}
+
+Result<Database::Private::Running> Database::Private::executeOnce(const QString &sql, const SqlValues &values, WriterQueue::Turn &mine)
+{
+    if (!deferred.empty() || hasReadsToSend())
+        return executeWithQueued(sql, values);
     auto statement = prepare(sql);
     if (!statement)
-        return statement;
+        return tl::unexpected(statement.error());
     const auto watched = watchCommit(sql);
     if (!(*statement)->execute(values))
         return tl::unexpected(failed((*statement)->error(), sql));
-    return statement;
-}
-
-Result<std::shared_ptr<Statement>>
-Database::Private::executeOrReconnect(const QString &sql, const SqlValues &values, bool repeatable)
-{
-    for (bool again = !inTransaction;; again = false) {
-        if (const auto open = ensureOpen(); !open)
-            return tl::unexpected(open.error());
-        auto statement = executeOnce(sql, values);
-        if (statement || !again)
-            return statement;
-        if (lastFailure == SqlFailure::StalePlan)
-            statements.remove(sql);
-        else if (lastFailure != SqlFailure::ConnectionLost || !repeatable)
-            return statement;
-    }
+    return Running(*std::move(statement), std::move(mine));
 }
 
 Result<WriterQueue::Turn> Database::Private::waitForTurn(const QString &sql)
@@ -219,23 +205,33 @@ Result<WriterQueue::Turn> Database::Private::waitForTurn(const QString &sql)
 Result<Database::Private::Running> Database::Private::execute(const QString &sql, const SqlValues &values, bool repeatable)
 {
     lastFailure = SqlFailure::None;
-    for (const SqlValue &value : values) {
-        if (hasNull(value))
-            return fail(ErrorCode::InvalidInput, u"text must not contain the character U+0000"_s);
-    }
+    if (std::ranges::any_of(values, &SqlValue::hasNul))
+        return fail(ErrorCode::InvalidInput, u"text must not contain the character U+0000"_s);
+    if (auto answered = takeReadAhead(sql, values))
+        return *std::move(answered);
     auto mine = waitForTurn(sql);
     if (!mine)
         return tl::unexpected(mine.error());
     const Stopwatch stopwatch(statementNanoseconds);
     beginStatement();
-    auto statement = executeOrReconnect(sql, values, repeatable);
-    if (!statement)
-        return tl::unexpected(statement.error());
-    return Running(*std::move(statement), *std::move(mine));
+    for (bool again = !inTransaction;; again = false) {
+        if (const auto open = ensureOpen(); !open)
+            return tl::unexpected(open.error());
+        auto running = executeOnce(sql, values, *mine);
+        if (running || !again)
+            return running;
+        if (lastFailure == SqlFailure::StalePlan)
+            statements.remove(sql);
+        else if (lastFailure != SqlFailure::ConnectionLost || !repeatable)
+            return running;
+    }
 }
 
 Result<void> Database::Private::run(const QString &sql)
 {
+    readsAhead.clear();
+    if (const auto sent = sendDeferred(); !sent)
+        return sent;
     lastFailure = SqlFailure::None;
     const auto mine = waitForTurn(sql);
     if (!mine)

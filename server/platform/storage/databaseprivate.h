@@ -11,6 +11,7 @@
 #include <QSqlDatabase>
 
 #include <atomic>
+#include <list>
 
 namespace mdash {
 
@@ -18,6 +19,7 @@ namespace mdash {
 struct Database::Private
 {
     class Running;
+    struct Queued;
 
     explicit Private(const DatabaseOptions &databaseOptions);
 
@@ -29,7 +31,11 @@ struct Database::Private
     int socket = -1; // of the connection
     std::shared_ptr<void> heldSocket; // in the gate, while the connection is open
     int openings = 0;
-    QHash<QString, std::shared_ptr<Statement>> statements; // by the text as the store wrote it, tokens not expanded
+    QMultiHash<QString, std::shared_ptr<Statement>> statements; // by the text as the store wrote it, tokens not expanded
+    bool isPipelined = false;
+    bool isNotingReads = false; // within Database::readAhead()
+    bool isAutocommitOff = false; // MariaDB, to the end of the transaction
+    std::list<Queued> deferred, readsAhead; // go before and after the next statement; the reads are all sent, or none
     Backoff backoff;
     SqlFailure lastFailure = SqlFailure::None;
     QString lastDriverText;
@@ -60,15 +66,27 @@ struct Database::Private
     /// Runs a statement once, unprepared.
     Result<void> run(const QString &sql);
 
+Result<void> defer(Queued write);
+    Result<void> sendDeferred();
+    /// After COMMIT or ROLLBACK.
+    void leaveTransaction();
+    [[nodiscard]] bool hasReadsToSend() const;
+
 private:
+    [[nodiscard]] Error outdated();
+    /// Its answer, if it was read ahead. A write forgets all those.
+    std::optional<Running> takeReadAhead(const QString &sql, const SqlValues &values);
+    /// One exchange; fails as the first of its statements that does.
+    Result<Running> executeWithQueued(const QString &sql, const SqlValues &values);
+    Result<void> sendBatch(std::list<Queued> &batch);
+    Result<void> receiveBatch(const std::list<Queued> &batch);
     void logOnce(const QString &failure);
     void beginStatement();
     [[nodiscard]] bool areWritesStalled() const;
     /// Null unless @p sql commits.
     [[nodiscard]] std::shared_ptr<void> watchCommit(const QString &sql) const;
     Result<std::shared_ptr<Statement>> prepare(const QString &sql);
-    Result<std::shared_ptr<Statement>> executeOnce(const QString &sql, const SqlValues &values);
-    Result<std::shared_ptr<Statement>> executeOrReconnect(const QString &sql, const SqlValues &values, bool repeatable);
+    Result<Running> executeOnce(const QString &sql, const SqlValues &values, WriterQueue::Turn &mine);
 };
 
 /// A statement whose rows may be read; gives them and the right to write back at the end, also when the reader throws.
@@ -94,6 +112,15 @@ public:
 private:
     WriterQueue::Turn m_turn; // given back last
     std::shared_ptr<Statement> m_statement;
+};
+
+/// A statement that shares the exchange of another.
+struct Database::Private::Queued
+{
+    QString sql;
+    SqlValues values{};
+    bool isGuard = false; // a row is a failure
+    std::optional<Running> running{}; // once it is sent
 };
 
 } // namespace mdash

@@ -26,21 +26,6 @@ Result<void> checkLengths(const std::vector<ClusterEvent> &events)
     return {};
 }
 
-/// Reserves @p count ids; the first of them is the answer. Holds the counter's row lock until the transaction ends.
-Result<qint64> reserveIds(Database &database, qint64 count)
-{
-    const auto changed = database.execute(u"UPDATE cluster_event_seq SET last_id = last_id + ? WHERE one = 1"_s, {count});
-    if (!changed)
-        return tl::unexpected(changed.error());
-    const auto last = database.selectOne(u"SELECT last_id FROM cluster_event_seq WHERE one = 1"_s, {},
-                                         [](const Row &row) { return row.integer(0); });
-    if (!last)
-        return tl::unexpected(last.error());
-    if (!*last)
-        return fail(ErrorCode::Internal, u"table cluster_event_seq has lost its row"_s);
-    return **last - count + 1;
-}
-
 /// 16 hexadecimal digits: tells an event from another one that got the same id after the database lost its last commits.
 QString newNonce()
 {
@@ -53,24 +38,18 @@ Result<qint64> writeEvents(Database &database, const std::vector<ClusterEvent> &
 {
     if (const auto lengths = checkLengths(events); !lengths)
         return tl::unexpected(lengths.error());
-    const auto first = reserveIds(database, static_cast<qint64>(events.size()));
-    if (!first)
-        return first;
-    qint64 id = *first;
+    auto later = static_cast<qint64>(events.size());
+    auto done = database.defer(u"UPDATE cluster_event_seq SET last_id = last_id + ? WHERE one = 1"_s, {later});
     for (const ClusterEvent &event : events) {
-        const auto done = database.execute(
-            u"INSERT INTO cluster_event (id, nonce, topic, payload, origin, created_at) VALUES (?, ?, ?, ?, ?, DBNOW)"_s,
-            {id++, newNonce(), event.topic, event.payload, origin});
-        if (!done)
-            return done;
+        done = done.and_then([&] {
+            return database.defer(u"INSERT INTO cluster_event (id, nonce, topic, payload, origin, created_at)"
+                                  " VALUES ((SELECT last_id - ? FROM cluster_event_seq WHERE one = 1), ?, ?, ?, ?, DBNOW)"_s,
+                                  {--later, newNonce(), event.topic, event.payload, origin});
+        });
     }
-    const qint64 last = id - 1;
-    if (database.dialect().hasNotify()) {
-        const auto done = database.forEach(u"SELECT pg_notify('md', ?)"_s, {QString::number(last)}, [](const Row &) {});
-        if (!done)
-            return tl::unexpected(done.error());
-    }
-    return last;
+    const QString last = database.dialect().hasNotify() ? u"SELECT last_id, pg_notify('md', CAST(last_id AS TEXT)) FROM cluster_event_seq WHERE one = 1"_s : u"SELECT last_id FROM cluster_event_seq WHERE one = 1"_s;
+    qint64 id = 0;
+    return done.and_then([&] { return database.forEach(last, {}, [&](const Row &row) { id = row.integer(0); }); }).map([&] { return id; });
 }
 
 Result<qint64> removeOldEvents(Database &database, qint64 most)

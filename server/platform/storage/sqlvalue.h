@@ -20,6 +20,7 @@ public:
     struct Utf8
     {
         QByteArray bytes;
+        friend bool operator==(const Utf8 &, const Utf8 &) = default;
     };
     using Content = std::variant<std::monostate, qint64, double, QString, Utf8, QByteArray>; // monostate is NULL
 
@@ -49,6 +50,15 @@ public:
     }
 
     [[nodiscard]] const Content &content() const { return m_content; }
+    /// Whether it is text with U+0000.
+    [[nodiscard]] bool hasNul() const
+    {
+        if (const auto *text = std::get_if<QString>(&m_content))
+            return text->contains(QChar(u'\0'));
+        const auto *utf8 = std::get_if<Utf8>(&m_content);
+        return utf8 && utf8->bytes.contains('\0');
+    }
+    friend bool operator==(const SqlValue &, const SqlValue &) = default;
 
 private:
     Content m_content;

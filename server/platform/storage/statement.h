@@ -22,6 +22,14 @@ public:
     virtual bool prepare(const QString &sql) = 0;
     /// Runs it with @p values, which outlive finish(). The result then stands before its first row.
     virtual bool execute(const SqlValues &values) = 0;
+    /// Among the statements of one exchange.
+    struct Place
+    {
+        bool isFirst, isLast;
+    };
+    /// The two halves of execute(): all of an exchange are sent, then all are received.
+    virtual bool send(const SqlValues &values, Place) { return execute(values); }
+    virtual bool receive(Place) { return true; }
     /// False at the end of the rows, and after an error.
     virtual bool next() = 0;
     /// Gives up the rest of the rows.

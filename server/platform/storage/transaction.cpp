@@ -16,10 +16,13 @@ Result<Transaction> Transaction::begin(Database &database)
         return tl::unexpected(turn.error());
     state.turn = *std::move(turn);
     const QString sql = state.options.kind == DatabaseKind::Sqlite ? u"BEGIN IMMEDIATE"_s : u"BEGIN"_s;
-    auto begun = database.run(sql);
+    const bool hasCompany = state.hasReadsToSend() || !state.deferred.empty();
+    auto begun = hasCompany ? state.execute(sql, {}, false).map([](const auto &) {}) : database.run(sql);
     if (!begun && state.lastFailure == SqlFailure::ConnectionLost)
         begun = database.run(sql); // an idle connection that was closed meanwhile; nothing is lost yet
     if (!begun) {
+        if (hasCompany && state.lastFailure != SqlFailure::ConnectionLost)
+            state.close(); // a read may have failed after the transaction began
         state.turn = {};
         return tl::unexpected(begun.error());
     }
@@ -39,10 +42,12 @@ Transaction::~Transaction()
         return;
     Database::Private &state = *m_database->d;
     const SqlFailure reason = state.lastFailure; // stays what it is: it decides whether to try again
-    if (state.connection.isValid() && (state.options.kind != DatabaseKind::Sqlite || isInTransaction(state.connection)))
-        static_cast<void>(m_database->run(u"ROLLBACK"_s));
-    state.inTransaction = false;
-    state.turn = {};
+    state.deferred.clear();
+    if (state.connection.isValid() && (state.options.kind != DatabaseKind::Sqlite || isInTransaction(state.connection))) {
+        if (!m_database->run(u"ROLLBACK"_s) && state.isAutocommitOff)
+            state.close(); // setting it again would commit
+    }
+    state.leaveTransaction();
     state.lastFailure = reason;
 }
 
@@ -60,14 +65,15 @@ Result<void> Transaction::commit()
             return tl::unexpected(written.error());
         m_eventId = *written;
     }
+    if (const auto sent = state.sendDeferred(); !sent)
+        return sent;
     if (state.doomed)
         return fail(ErrorCode::Internal, u"a statement of this transaction failed, so it can only be rolled back"_s);
     state.committing = true;
     if (const auto done = m_database->run(u"COMMIT"_s); !done)
         return done;
     state.committing = false;
-    state.inTransaction = false;
-    state.turn = {};
+    state.leaveTransaction();
     m_database = nullptr;
     if (m_eventId > 0 && state.options.onPublished)
         state.options.onPublished(m_eventId);

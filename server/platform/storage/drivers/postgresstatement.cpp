@@ -139,6 +139,29 @@ bool PostgresStatement::execute(const SqlValues &values)
                                parameters.formats(), textFormat));
 }
 
+bool PostgresStatement::send(const SqlValues &values, Place place)
+{
+    m_error = {};
+    const Parameters parameters(values);
+    const bool isSent = (!place.isFirst || PQenterPipelineMode(m_connection) == 1)
+        && PQsendQueryPrepared(m_connection, m_name.c_str(), parameters.count(), parameters.values(), parameters.lengths(), parameters.formats(), textFormat) == 1
+        && (!place.isLast || PQpipelineSync(m_connection) == 1);
+    return isSent || take(nullptr);
+}
+
+bool PostgresStatement::receive(Place place)
+{
+    PGresult *result = PQgetResult(m_connection);
+    const bool isSkipped = PQresultStatus(result) == PGRES_PIPELINE_ABORTED, isDone = take(result);
+    if (isSkipped)
+        m_error = QSqlError({}, u"an earlier statement failed"_s, QSqlError::StatementError, u"25P02"_s);
+    PQclear(PQgetResult(m_connection)); // the end of this statement's results
+    if (!place.isLast)
+        return isDone;
+    const std::unique_ptr<PGresult, Clear> sync(PQgetResult(m_connection));
+    return PQresultStatus(sync.get()) == PGRES_PIPELINE_SYNC && PQexitPipelineMode(m_connection) == 1 ? isDone : take(nullptr);
+}
+
 bool PostgresStatement::next()
 {
     return m_result && ++m_row < PQntuples(m_result.get());

@@ -20,6 +20,8 @@ public:
     ~PostgresStatement() override;
     bool prepare(const QString &sql) override;
     bool execute(const SqlValues &values) override;
+    bool send(const SqlValues &values, Place place) override;
+    bool receive(Place place) override;
     bool next() override;
     void finish() override { m_result.reset(); }
     void close() override;

@@ -1,7 +1,5 @@
 #include "platform/storage/drivers/qtstatement.h"
 
-#include <numeric>
-
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -19,26 +17,9 @@ struct ToVariant
     QVariant operator()(const QByteArray &bytes) const { return bytes.isNull() ? QByteArray("") : bytes; }
 };
 
-struct ToSize
-{
-    qint64 operator()(const QString &text) const { return text.toUtf8().size(); }
-    qint64 operator()(const SqlValue::Utf8 &text) const { return text.bytes.size(); }
-    qint64 operator()(const QByteArray &bytes) const { return bytes.size(); }
-    template<class Small>
-    qint64 operator()(const Small &) const { return 0; }
-};
-
-bool fits(const SqlValues &values, qint64 largestPacket)
-{
-    constexpr qint64 around = 16 * 1024; // what the protocol adds, generously
-    return std::accumulate(values.begin(), values.end(), around, [](qint64 sum, const SqlValue &value) {
-        return sum + std::visit(ToSize(), value.content());
-    }) <= largestPacket;
-}
-
 } // namespace
 
-QtStatement::QtStatement(const QSqlDatabase &connection, qint64 largestPacket) : m_query(connection), m_largestPacket(largestPacket)
+QtStatement::QtStatement(const QSqlDatabase &connection) : m_query(connection)
 {
     m_query.setForwardOnly(true); // rows are read once, so no copy of them is kept
 }
@@ -54,10 +35,6 @@ bool QtStatement::prepare(const QString &sql)
 bool QtStatement::execute(const SqlValues &values)
 {
     m_error = {};
-    if (!fits(values, m_largestPacket)) {
-        m_error = QSqlError({}, u"larger than max_allowed_packet"_s, QSqlError::StatementError, u"1153"_s);
-        return false;
-    }
     for (std::size_t i = 0; i < values.size(); ++i)
         m_query.bindValue(static_cast<int>(i), std::visit(ToVariant(), values[i].content()));
     const bool isDone = m_query.exec();

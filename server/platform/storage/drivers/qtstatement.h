@@ -11,8 +11,7 @@ namespace mdash {
 class QtStatement final : public Statement
 {
 public:
-    /// @p largestPacket: bytes that the server takes at once.
-    QtStatement(const QSqlDatabase &connection, qint64 largestPacket);
+    explicit QtStatement(const QSqlDatabase &connection);
     bool prepare(const QString &sql) override;
     bool execute(const SqlValues &values) override;
     bool next() override;
@@ -29,7 +28,6 @@ public:
 
 private:
     QSqlQuery m_query;
-    const qint64 m_largestPacket;
 };
 
 } // namespace mdash

@@ -29,11 +29,16 @@ PGconn *postgresHandleOf(const QSqlDatabase &connection)
     return handleOf<PGconn>(connection, "PGconn*", "pg_conn*");
 }
 
+MYSQL *mysqlHandleOf(const QSqlDatabase &connection)
+{
+    return handleOf<MYSQL>(connection, "MYSQL*", "st_mysql*");
+}
+
 int socketOf(const QSqlDatabase &connection)
 {
     if (const PGconn *postgres = postgresHandleOf(connection))
         return PQsocket(postgres);
-    if (MYSQL *mysql = handleOf<MYSQL>(connection, "MYSQL*", "st_mysql*"))
+    if (MYSQL *mysql = mysqlHandleOf(connection))
         return static_cast<int>(mysql_get_socket(mysql));
     return -1;
 }

@@ -6,6 +6,7 @@
 
 class QSqlDatabase;
 typedef struct pg_conn PGconn;
+typedef struct st_mysql MYSQL;
 
 namespace mdash {
 
@@ -13,6 +14,7 @@ namespace mdash {
 
 /// Null if the connection's driver is another one.
 [[nodiscard]] PGconn *postgresHandleOf(const QSqlDatabase &connection);
+[[nodiscard]] MYSQL *mysqlHandleOf(const QSqlDatabase &connection);
 
 /// Descriptor of the connection's socket; -1 if it has none, as SQLite.
 [[nodiscard]] int socketOf(const QSqlDatabase &connection);

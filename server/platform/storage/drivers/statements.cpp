@@ -1,6 +1,7 @@
 #include "platform/storage/drivers/statements.h"
 
 #include "platform/storage/drivers/driver.h"
+#include "platform/storage/drivers/mysqlstatement.h"
 #include "platform/storage/drivers/postgresstatement.h"
 #include "platform/storage/drivers/qtstatement.h"
 #include "platform/storage/drivers/serverhandle.h"
@@ -32,9 +33,16 @@ std::function<std::shared_ptr<Statement>()> statementsOf(const DatabaseOptions &
     } else if (options.kind == DatabaseKind::Postgres) {
         if (PGconn *postgres = postgresHandleOf(connection))
             return [postgres, isPrepared = options.preparesStatements] { return std::make_shared<PostgresStatement>(postgres, isPrepared); };
+    } else if (MYSQL *mysql = mysqlHandleOf(connection)) {
+        return [mysql, largestPacket = largestPacketOf(connection)] { return std::make_shared<MysqlStatement>(mysql, largestPacket); };
     }
-    const qint64 largestPacket = options.kind == DatabaseKind::Mysql ? largestPacketOf(connection) : std::numeric_limits<qint64>::max();
-    return [connection, largestPacket] { return std::make_shared<QtStatement>(connection, largestPacket); };
+    return [connection] { return std::make_shared<QtStatement>(connection); };
+}
+
+bool takesPipelines(const DatabaseOptions &options, const QSqlDatabase &connection)
+{
+    MYSQL *mysql = mysqlHandleOf(connection);
+    return options.pipelines && (mysql ? mariadb_connection(mysql) != 0 : postgresHandleOf(connection) && options.preparesStatements);
 }
 
 } // namespace mdash

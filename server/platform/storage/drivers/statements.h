@@ -14,4 +14,7 @@ namespace mdash {
 /// and both speak to the same library, else Qt's.
 [[nodiscard]] std::function<std::shared_ptr<Statement>()> statementsOf(const DatabaseOptions &options, QSqlDatabase &connection);
 
+/// Whether several statements may be sent before the first is answered. Not to MySQL, which does not promise it.
+[[nodiscard]] bool takesPipelines(const DatabaseOptions &options, const QSqlDatabase &connection);
+
 } // namespace mdash

@@ -1,0 +1,119 @@
+#include "platform/storage/databaseprivate.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+bool keepsReadsAhead(const QString &sql)
+{
+    return sql.startsWith("SELECT"_L1) || sql == "BEGIN"_L1;
+}
+
+} // namespace
+
+Error Database::Private::outdated()
+{
+    doomed = inTransaction;
+    return failed(SqlFailure::Conflict);
+}
+
+Result<void> Database::Private::defer(Queued write)
+{
+    constexpr std::size_t mostDeferred = 12;
+    readsAhead.clear();
+    if (isPipelined && inTransaction && deferred.size() < mostDeferred && std::ranges::none_of(write.values, &SqlValue::hasNul)) {
+        deferred.push_back(std::move(write));
+        return {};
+    }
+    return execute(write.sql, write.values, false).and_then([&](const Running &running) {
+        return write.isGuard && running.statement().next() ? tl::unexpected(outdated()) : Result<void>();
+    });
+}
+
+Result<void> Database::Private::sendDeferred()
+{
+    return deferred.empty() ? Result<void>() : execute(u"SELECT 1"_s, {}, true).map([](const Running &) {});
+}
+
+void Database::Private::leaveTransaction()
+{
+    inTransaction = false;
+    turn = {};
+    if (std::exchange(isAutocommitOff, false))
+        deferred.push_back({u"SET autocommit=1"_s});
+}
+
+std::optional<Database::Private::Running> Database::Private::takeReadAhead(const QString &sql, const SqlValues &values)
+{
+    if (!keepsReadsAhead(sql))
+        readsAhead.clear();
+    const auto found = std::ranges::find_if(readsAhead, [&](const Queued &each) { return each.sql == sql && each.values == values; });
+    if (found == readsAhead.end())
+        return std::nullopt;
+    auto running = std::move(found->running);
+    readsAhead.erase(found);
+    return running;
+}
+
+Result<Database::Private::Running> Database::Private::executeWithQueued(const QString &sql, const SqlValues &values)
+{
+    std::list<Queued> batch = std::exchange(deferred, {});
+    // After a deadlock MariaDB has left the transaction, and would commit what follows in the batch.
+    if (options.kind == DatabaseKind::Mysql && inTransaction && !batch.empty() && !std::exchange(isAutocommitOff, true))
+        batch.push_front({u"SET autocommit=0"_s});
+    const bool restoresAutocommit = !inTransaction && !batch.empty();
+    const auto own = batch.insert(batch.end(), {sql, values});
+    if (hasReadsToSend())
+        batch.splice(batch.end(), readsAhead);
+    statementCount.fetch_add(std::ssize(batch) - 1, std::memory_order_relaxed);
+    const auto watched = watchCommit(sql);
+    if (const auto done = sendBatch(batch).and_then([&] { return receiveBatch(batch); }); !done) {
+        const auto &first = batch.front().running;
+        if (restoresAutocommit && (!batch.back().running || first->statement().error().isValid()))
+            close();
+        return tl::unexpected(done.error());
+    }
+    readsAhead.splice(readsAhead.end(), batch, std::next(own), batch.end());
+    return *std::move(own->running);
+}
+
+Result<void> Database::Private::sendBatch(std::list<Queued> &batch)
+{
+    for (Queued &each : batch) {
+        auto statement = prepare(each.sql);
+        if (!statement)
+            return tl::unexpected(statement.error());
+        each.running.emplace(*std::move(statement), WriterQueue::Turn{});
+    }
+    for (const Queued &each : batch) {
+        if (Statement &statement = each.running->statement(); !statement.send(each.values, {&each == &batch.front(), &each == &batch.back()})) {
+            const Error error = failed(statement.error(), each.sql);
+            close(); // answers are under way
+            return tl::unexpected(error);
+        }
+    }
+    return {};
+}
+
+Result<void> Database::Private::receiveBatch(const std::list<Queued> &batch)
+{
+    const Queued *culprit = nullptr;
+    for (const Queued &each : batch) {
+        Statement &statement = each.running->statement();
+        const bool isDone = statement.receive({&each == &batch.front(), &each == &batch.back()});
+        if (!isDone && classify(options.kind, statement.error()) == SqlFailure::ConnectionLost)
+            return tl::unexpected(failed(statement.error(), each.sql));
+        if (!culprit && (!isDone || (each.isGuard && statement.next())))
+            culprit = &each;
+    }
+    if (!culprit)
+        return {};
+    const QSqlError &error = culprit->running->statement().error();
+    const Error failure = error.isValid() ? failed(error, culprit->sql) : outdated();
+    if (lastFailure == SqlFailure::StalePlan)
+        statements.remove(culprit->sql);
+    return tl::unexpected(failure);
+}
+
+} // namespace mdash
