@@ -117,6 +117,7 @@ Result<DatabaseOptions> readDatabase(const Settings &settings, const QString &da
         if (path->isEmpty())
             *path = configured;
     }
+    database.pipelines = settings.boolean(u"database"_s, u"pipelining"_s);
     database.statementTimeout = settings.duration(u"database"_s, u"statement_timeout"_s);
     if (database.kind == DatabaseKind::Sqlite && database.path != ":memory:"_L1)
         database.path = QDir::cleanPath(QDir(dataPath).absoluteFilePath(database.path));

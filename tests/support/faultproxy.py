@@ -27,6 +27,7 @@ class FaultProxy:
         self.latency = 0.0        # s
         self.slow_close = 0.0     # s until one side learns that the other has closed
         self.byte_limit = None    # bytes of the target's answers after which a connection is cut
+        self.exchanges = []       # for each connection, how often the target began to answer
         self._loop = asyncio.new_event_loop()
         self._thread = threading.Thread(target=self._loop.run_forever, daemon=True)
         self._listener = None
@@ -91,7 +92,8 @@ class FaultProxy:
             await self._flows.wait()
             target_reader, target = await asyncio.open_connection("127.0.0.1", self.target_port)
             self._writers.add(target)
-            await asyncio.gather(self._pass_on(reader, target), self._pass_on(target_reader, writer, self._is_spent))
+            heard = self._count_exchanges(reader)
+            await asyncio.gather(self._pass_on(reader, target, heard), self._pass_on(target_reader, writer, heard, self._is_spent))
         except (OSError, asyncio.CancelledError):
             reset(writer)
         finally:
@@ -101,9 +103,20 @@ class FaultProxy:
                     one.close()
             self._tasks.discard(task)
 
-    async def _pass_on(self, reader, writer, is_spent=lambda passed: 0):
+    def _count_exchanges(self, client):
+        place, last = len(self.exchanges), None
+        self.exchanges.append(0)
+
+        def heard(side):
+            nonlocal last
+            self.exchanges[place] += last is client and side is not client
+            last = side
+        return heard
+
+    async def _pass_on(self, reader, writer, heard, is_spent=lambda passed: 0):
         passed = 0
         while piece := await reader.read(CHUNK):
+            heard(reader)
             await self._hold_back()
             passed += len(piece)
             surplus = is_spent(passed)

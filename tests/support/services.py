@@ -1,5 +1,6 @@
 """The services that alerts are sent to, as one server on a free port. It refuses what their documentation does not allow."""
 import dataclasses
+import email
 import html
 import http.server
 import json
@@ -69,6 +70,9 @@ def discord(call):
 
 
 def telegram(call):
+    if call.path == f"/bot1:{KEY}/sendPhoto":
+        assert call.body["chat_id"] and call.body["photo"] and fits(call.body["caption"], 1024)
+        return 200, {"ok": True}
     text, mode = call.body["text"], call.body.get("parse_mode")
     assert call.path == f"/bot1:{KEY}/sendMessage" and call.body["chat_id"] and mode in (None, "HTML", "Markdown", "MarkdownV2")
     bare = re.sub(r"<(b|i|code)>(.*?)</\1>", r"\2", text) if mode == "HTML" else re.sub(r"\\.", "x", text) if mode else text
@@ -125,13 +129,22 @@ SERVICES = {
 }
 
 
+def body_of(kind, raw):
+    if "multipart" not in kind:
+        return json.loads(raw) if "json" in kind else dict(urllib.parse.parse_qsl(raw.decode()))
+    fields = {}
+    for part in email.message_from_bytes(f"Content-Type: {kind}\r\n\r\n".encode() + raw).get_payload():
+        value = part.get_payload(decode=True)
+        fields[part.get_param("name", header="Content-Disposition")] = value if part.get_filename() else value.decode()
+    return fields | json.loads(fields.get("payload_json", "{}"))
+
+
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_POST(self):  # noqa: N802, the library's name
         kind, name, path = re.fullmatch("/([^/]+)/([^/]+)(.*)", self.path).groups()
         call = Call(path, self.headers, self.rfile.read(int(self.headers["Content-Length"])), time.time())
         try:
-            is_json = "json" in self.headers["Content-Type"]
-            call.body = json.loads(call.raw) if is_json else dict(urllib.parse.parse_qsl(call.raw.decode()))
+            call.body = body_of(self.headers["Content-Type"], call.raw)
             answer = SERVICES[kind][0](call)
         except (AssertionError, LookupError, ValueError) as error:
             call.problem = f"against the contract of {kind}: {error!r}"

@@ -24,6 +24,9 @@ private Q_SLOTS:
     void commit_acceptsAnExpectedConflict();
     void commit_numbersEventsWithoutHolesUnderSeveralWriters();
     void commit_notifiesListeners();
+    void defer_isUndoneWithAllAroundItByAFailure();
+    void defer_leavesNothingOfAnAttemptThatDeadlocked();
+    void readAhead_answersNothingThatAWriteHasOutdated();
     void transact_repeatsAfterADeadlock();
     void transact_doesNotRepeatTheWorksOwnFailures();
 };
@@ -46,6 +49,61 @@ static std::vector<StoredEvent> events(Database &database, qint64 after = 0)
                                return StoredEvent{row.integer(0), row.text(1), row.text(2), row.text(3), row.text(4)};
                            })
         .value();
+}
+
+static const QString newCounter = u"INSERT INTO content_seq (org_id, seq) VALUES (?, 1)"_s;
+static const QString raiseCounter = u"UPDATE content_seq SET seq = seq + 1 WHERE org_id = ?"_s;
+
+static qint64 sumOfCounters(Database &database)
+{
+    return database.selectOne(u"SELECT SUM(seq) FROM content_seq"_s, {}, [](const Row &row) { return row.integer(0); })->value_or(0);
+}
+
+void TestTransaction::defer_isUndoneWithAllAroundItByAFailure()
+{
+    TEST_DATABASE(database);
+    for (const bool isGuard : {false, true}) {
+        const auto done = database->transact([&](Transaction &) {
+            return database->defer(newCounter, {1})
+                .and_then([&] { return isGuard ? database->deferGuard(u"SELECT 1 FROM content_seq"_s, {}) : database->defer(newCounter, {1}); })
+                .and_then([&] { return database->defer(newCounter, {2}); });
+        });
+        QVERIFY(!done);
+        QCOMPARE(done.error().code, ErrorCode::Conflict);
+    }
+    QVERIFY(database->execute(newCounter, {3})); // commits by itself again
+    QCOMPARE(sumOfCounters(**Database::open(database.options())), 1);
+}
+
+void TestTransaction::defer_leavesNothingOfAnAttemptThatDeadlocked()
+{
+    TEST_DATABASE(database);
+    for (const int counter : {1, 2, 3})
+        QVERIFY(database->execute(newCounter, {counter}));
+    std::barrier bothHaveOne(2);
+    const auto raiseAll = [&](int first, int second) {
+        const auto own = Database::open(database.options()).value();
+        bool waits = own->isPipelined();
+        std::ignore = own->transact([&](Transaction &) {
+            const auto raised = own->execute(raiseCounter, {first});
+            if (std::exchange(waits, false))
+                bothHaveOne.arrive_and_wait();
+            return raised.and_then([&](qint64) { return own->defer(raiseCounter, {second}); }).and_then([&] { return own->defer(raiseCounter, {3}); });
+        });
+    };
+    std::thread other(raiseAll, 1, 2);
+    raiseAll(2, 1);
+    other.join();
+    QCOMPARE(sumOfCounters(database), 9);
+}
+
+void TestTransaction::readAhead_answersNothingThatAWriteHasOutdated()
+{
+    TEST_DATABASE(database);
+    database->readAhead([&] { sumOfCounters(database); });
+    QVERIFY(database->ping());
+    QVERIFY(database->execute(newCounter, {1}));
+    QCOMPARE(sumOfCounters(database), 1);
 }
 
 void TestTransaction::commit_writesEventsWithTheChange()

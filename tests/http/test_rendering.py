@@ -1,0 +1,162 @@
+"""Pictures and reports by the renderer, and in the messages of alerts."""
+import base64
+import concurrent.futures
+import io
+import os
+import signal
+import subprocess
+
+import pytest
+import requests
+from mailbox import Mailbox, html_of
+from PIL import Image
+from processes import descendants
+from services import Services
+
+pytestmark = pytest.mark.only_on("sqlite")  # pictures have no statement of their own
+KINDS = ["timeseries", "stat", "gauge", "bargauge", "piechart", "barchart", "histogram", "state-timeline", "candlestick", "xychart"]
+INK, PNG, SOLO = (255, 0, 255), b"\x89PNG", "/render/d-solo/all/slug?panelId=1"
+MARKUP = "<b>a & b</b>"
+
+
+def panel(number, kind, **more):
+    target = {"refId": "A", "scenarioId": "csv_metric_values", "stringInput": "1,5,5,3"}
+    if kind == "xychart":
+        target |= {"scenarioId": "csv_content", "csvContent": "x,y\n1,2\n3,5"}
+    defaults = {"color": {"mode": "fixed", "fixedColor": "#ff00ff"}, "custom": {"lineWidth": 3, "fillOpacity": 100}, "min": 0}
+    return {"id": number, "type": kind, "title": f"{kind} of $host", "gridPos": {"x": 0, "y": number * 8, "w": 24, "h": 8},
+            "datasource": {"uid": "test"}, "targets": [target], "fieldConfig": {"defaults": defaults}, **more}
+
+
+@pytest.fixture(scope="module")
+def mailbox():
+    with Mailbox() as one:
+        yield one
+
+
+@pytest.fixture(scope="module")
+def node(module_node, mailbox):
+    return module_node(**mailbox.settings(), **{"unified_alerting.screenshots.capture": "true",
+                                                "rendering.concurrent_render_request_limit": "8"})
+
+
+@pytest.fixture(scope="module")
+def api(node):
+    api = node.api()
+    api("POST", "/api/datasources", json={"uid": "test", "name": "test", "type": "testdata", "access": "proxy"})
+    panels = [panel(number, kind) for number, kind in enumerate(KINDS, 1)] + [
+        panel(20, "table"), panel(21, "text", options={"content": "# Notes"}),
+        panel(22, "row", collapsed=True, panels=[panel(23, "stat", repeat="host")])]
+    variables = {"list": [{"name": "host", "type": "custom", "query": "one,two"}]}
+    for uid in ("all", "closed"):
+        api("POST", "/api/folders", json={"uid": f"of-{uid}", "title": uid})
+        dashboard = {"uid": uid, "title": MARKUP, "schemaVersion": 39, "panels": panels, "templating": variables}
+        assert api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "folderUid": f"of-{uid}"}).ok
+    api("POST", "/api/folders/of-closed/permissions", json={"items": []})
+    return api
+
+
+def picture(answer):
+    assert answer.headers["Content-Type"] == "image/png", answer.text
+    return Image.open(io.BytesIO(answer.content)).convert("RGB")
+
+
+def signal_renderers(node, number):
+    renderers = descendants(node.process.pid)
+    assert renderers
+    for pid in renderers:
+        os.kill(pid, number)
+
+
+@pytest.mark.parametrize("number", [*range(1, len(KINDS) + 1), "panel-23"], ids=[*KINDS, "repeated in a closed row"])
+def test_a_panel_is_drawn_in_its_colour(api, number):
+    drawn = picture(api("GET", f"/render/d-solo/all?panelId={number}&width=300&height=200&scale=2"))
+    assert drawn.size == (600, 400) and INK in [colour for _, colour in drawn.crop((0, 0, 600, 340)).getcolors(1 << 20)]
+
+
+def test_a_dashboard_is_drawn_whole_or_cut_in_either_theme(api):
+    whole, cut = (picture(api("GET", f"/render/d/all/slug?width=500&{more}")) for more in ("height=-1", "height=300&theme=light&kiosk"))
+    assert whole.height > 12 * 8 * 38 and cut.size == (500, 300)
+    assert sum(whole.getpixel((1, 1))) < 100 and sum(cut.getpixel((1, 1))) > 700
+
+
+def test_a_report_has_pages_and_its_words_stay_text(api):
+    report = api("GET", "/render/d/all?encoding=pdf&var-host=two&from=1700000000000&to=1700003600000&tz=Asia/Tokyo").content
+    text = subprocess.run(["pdftotext", "-", "-"], input=report, capture_output=True, check=True).stdout.decode()
+    for words in (MARKUP, "2023-11-15 07:13", "host: two", "table of two", "Notes", "Page 2 of"):
+        assert words in text
+
+
+@pytest.mark.parametrize("query, status, words", [
+    ("", 400, "panelId"), ("panelId=99", 404, "panelId is 99"), ("panelId=1&width=nan", 400, 'width is "nan"'),
+    ("panelId=1&theme=pink", 400, "dark or light"), ("panelId=1&tz=Moon", 400, "Moon"), ("panelId=1&from=then", 400, "then"),
+    ("panelId=1&width=16000&height=16000", 400, "64 million")])
+def test_what_is_wrong_is_named(api, query, status, words):
+    answer = api("GET", f"/render/d-solo/all?{query}")
+    assert answer.status_code == status and words in answer.json()["message"]
+
+
+def test_only_who_may_see_a_dashboard_gets_its_picture(node, api):
+    api("POST", "/api/admin/users", json={"login": "viewer", "password": "of the viewer"})
+    viewer = node.api("viewer", "of the viewer")
+    assert [viewer("GET", f"/render/d-solo/{uid}?panelId=1").status_code for uid in ("all", "closed", "none")] == [200, 403, 404]
+    assert requests.get(node.url + SOLO, allow_redirects=False, timeout=10).status_code == 302
+
+
+def test_a_renderer_that_dies_or_hangs_is_replaced(node, api):
+    picture(api("GET", SOLO))
+    signal_renderers(node, signal.SIGKILL)
+    picture(api("GET", SOLO))
+    signal_renderers(node, signal.SIGSTOP)
+    assert api("GET", SOLO + "&timeout=1").status_code == 504
+    picture(api("GET", SOLO))
+
+
+def test_pictures_beyond_the_limit_are_refused(api):
+    slow = panel(1, "stat", targets=[{"refId": "A", "scenarioId": "slow_query", "stringInput": "5s"}])
+    api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "slow", "title": "slow", "panels": [slow]}})
+    with concurrent.futures.ThreadPoolExecutor(9) as pool:
+        statuses = pool.map(lambda _: api("GET", "/render/d/slow?timeout=3").status_code, range(9))
+    assert sorted(statuses) == [429] + [504] * 8
+
+
+@pytest.fixture(scope="module")
+def told(api):
+    """Of a rule with a panel, and of one that names a dashboard of a closed folder: the calls, by integration."""
+    with Services() as services:
+        points = {"all": [services.integration(kind, kind) for kind in ("webhook", "slack", "discord", "telegram", "pushover")]
+                  + [services.integration("discord", "picky"), {"type": "email", "settings": {"addresses": "ops@example.org"}}],
+                  "closed": [services.integration(kind, f"closed-{kind}") for kind in ("webhook", "discord")]}
+        services.answers["picky", 0] = 413, ""
+        step = {"refId": "A", "datasourceUid": "__expr__", "model": {"type": "math", "expression": "1"}}
+        for name, integrations in points.items():
+            for each in integrations:
+                assert api("POST", "/api/v1/provisioning/contact-points", json={"name": name, **each}).ok
+        rules = [{"title": name, "condition": "A", "for": "0s", "noDataState": "OK", "execErrState": "Error", "data": [step],
+                  "annotations": {"__dashboardUid__": name, "__panelId__": "1"},
+                  "notification_settings": {"receiver": name, "group_wait": "1s"}} for name in points]
+        assert api("PUT", "/api/v1/provisioning/folder/of-all/rule-groups/g", json={"interval": 10, "rules": rules}).ok
+        services.wait_for("picky", 2)
+        return {each["uid"]: services.wait_for(each["uid"], 1) for each in sum(points.values(), []) if "uid" in each}
+
+
+def test_messages_carry_the_picture_or_its_address(told, mailbox):
+    assert not any(call.problem for calls in told.values() for call in calls)
+    for url in (told["webhook"][0].body["alerts"][0]["imageURL"], told["slack"][0].body["attachments"][0]["image_url"]):
+        assert picture(requests.get(url, timeout=20)).size == (1000, 500)
+        assert requests.get(url.replace("/alerts/M", "/alerts/N"), timeout=20).status_code == 404
+    [mail] = mailbox.wait_for(1)
+    [embedded] = [part.get_content() for part in mail.walk() if part["Content-ID"] == "<panel.png>"]
+    assert "cid:panel.png" in html_of(mail)
+    for file in (embedded, told["discord"][0].body["files[0]"], told["telegram"][0].body["photo"],
+                 base64.b64decode(told["pushover"][0].body["attachment_base64"])):
+        assert file.startswith(PNG)
+
+
+def test_a_message_that_is_refused_with_its_picture_goes_without(told):
+    assert ["files[0]" in call.body for call in told["picky"]] == [True, False]
+
+
+def test_a_rule_shows_nothing_of_a_folder_that_is_closed_to_its_authors(told):
+    assert "files[0]" not in told["closed-discord"][0].body
+    assert requests.get(told["closed-webhook"][0].body["alerts"][0]["imageURL"], timeout=20).status_code == 403
