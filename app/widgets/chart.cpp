@@ -176,8 +176,8 @@ private:
         for (const double number : numbers)
             ticks.push_back({number, QString::fromStdString(format.format(number).joined())});
         setTicks(*m_value, ticks, m_content.min.value_or(numbers.front()), m_content.max.value_or(numbers.back()));
-        setTicks(*m_time, drawing::timeTicks(m_content.from, m_content.to, std::clamp(width() / 75, 1, 10)), static_cast<double>(m_content.from),
-                 static_cast<double>(m_content.to));
+        setTicks(*m_time, drawing::timeTicks(m_content.from, m_content.to, std::clamp(width() / 75, 1, 10)),
+                 static_cast<double>(m_content.from), static_cast<double>(m_content.to));
     }
     void paintAnew()
     {

@@ -18,7 +18,11 @@ Result<QByteArray> pngOf(const RenderOrder &order, const Sheet &sheet)
     const double height = order.height == RenderOrder::wholeHeight ? sheet.height() : order.height;
     const QSizeF size = QSizeF(order.width, height) * order.scale;
     if (size.width() * size.height() > RenderOrder::mostPixels || std::max(size.width(), size.height()) > 2 * RenderOrder::longestSide)
-        return fail(ErrorCode::InvalidInput, u"width, height and scale make %1 × %2 pixels: expected at most %3 million, and %4 a side"_s.arg(size.width()).arg(size.height()).arg(RenderOrder::mostPixels / 1e6).arg(2 * RenderOrder::longestSide));
+        return fail(ErrorCode::InvalidInput,
+                    u"width, height and scale make %1 × %2 pixels: expected at most %3 million, and %4 a side"_s.arg(size.width())
+                        .arg(size.height())
+                        .arg(RenderOrder::mostPixels / 1e6)
+                        .arg(2 * RenderOrder::longestSide));
     QImage image(size.toSize(), QImage::Format_RGB32);
     image.fill(Theme(order.theme).token("canvas"));
     QPainter painter(&image);
@@ -41,7 +45,10 @@ Result<QByteArray> pdfOf(const RenderOrder &order, const Sheet &sheet, const std
     pdf.setTitle(fromUtf8(title));
     pdf.setCreator(u"Metrics Dashboard"_s);
     pdf.setResolution(96);
-    pdf.setPageLayout({QPageSize(QPageSize::A4), order.isPortrait ? QPageLayout::Portrait : QPageLayout::Landscape, {10, 10, 10, 8}, QPageLayout::Millimeter});
+    pdf.setPageLayout({QPageSize(QPageSize::A4),
+                       order.isPortrait ? QPageLayout::Portrait : QPageLayout::Landscape,
+                       {10, 10, 10, 8},
+                       QPageLayout::Millimeter});
     const double scale = static_cast<double>(pdf.width()) / order.width, room = pdf.height() - footHeight;
     std::vector<double> ends{0};
     while (ends.back() < sheet.height()) {
@@ -58,7 +65,8 @@ Result<QByteArray> pdfOf(const RenderOrder &order, const Sheet &sheet, const std
         sheet.draw(canvas, ends[page - 1], ends[page]);
         painter.resetTransform();
         QRectF foot(0, room, pdf.width(), footHeight);
-        canvas.text(cut(foot, Qt::RightEdge, 120), Canvas::tr("Page %1 of %2").arg(page).arg(ends.size() - 1).toStdString(), {10, Qt::black, alignedRight});
+        canvas.text(cut(foot, Qt::RightEdge, 120), Canvas::tr("Page %1 of %2").arg(page).arg(ends.size() - 1).toStdString(),
+                    {10, Qt::black, alignedRight});
         canvas.text(foot, title, {10, Qt::black});
     }
     painter.end();

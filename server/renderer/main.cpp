@@ -29,9 +29,11 @@ int main(int argc, char *argv[])
         if (!order || !lines)
             return 0;
         alarm(longestDrawing);
-        const auto file = readAnswer<RenderOrder>(*order).and_then([&](const RenderOrder &read) { return drawing::renderFile(read, QByteArray::fromStdString(*lines)); });
+        const auto file = readAnswer<RenderOrder>(*order).and_then(
+            [&](const RenderOrder &read) { return drawing::renderFile(read, QByteArray::fromStdString(*lines)); });
         alarm(0);
-        if (!node.send(file ? std::string() : std::to_string(static_cast<int>(file.error().code))) || !node.send(file ? file->toStdString() : file.error().detail.toStdString()))
+        if (!node.send(file ? std::string() : std::to_string(static_cast<int>(file.error().code))) ||
+            !node.send(file ? file->toStdString() : file.error().detail.toStdString()))
             return 0;
     }
 }

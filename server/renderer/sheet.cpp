@@ -52,7 +52,9 @@ void Sheet::drawHead(const Canvas &canvas) const
 {
     const view::DashboardLine &dashboard = m_content.dashboard;
     const auto time = [&](qint64 at) { return QDateTime::fromMSecsSinceEpoch(at, canvas.zone).toString(u"yyyy-MM-dd HH:mm"); };
-    std::string facts = Canvas::tr("%1 to %2 (%3)").arg(time(dashboard.range.from), time(dashboard.range.to), QString::fromUtf8(canvas.zone.id())).toStdString();
+    std::string facts = Canvas::tr("%1 to %2 (%3)")
+                            .arg(time(dashboard.range.from), time(dashboard.range.to), QString::fromUtf8(canvas.zone.id()))
+                            .toStdString();
     for (const auto &[name, variable] : m_content.variables) {
         if (variable.hide == 2)
             continue;
@@ -77,7 +79,8 @@ void Sheet::draw(Canvas canvas, double top, double bottom) const
         if (box.bottom() <= top || box.top() >= bottom)
             continue;
         canvas.annotations = m_content.annotations;
-        std::erase_if(canvas.annotations, [id = place->id](const auto &mark) { return !mark.panels.empty() && std::ranges::count(mark.panels, id) == 0; });
+        std::erase_if(canvas.annotations,
+                      [id = place->id](const auto &mark) { return !mark.panels.empty() && std::ranges::count(mark.panels, id) == 0; });
         if (const PanelView *view = m_content.viewOf(*place))
             drawPanel(canvas, box, *view, !place->transparent);
         else if (place->type != "row")

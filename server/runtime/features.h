@@ -33,9 +33,9 @@ namespace mdash {
 /// What the features have once a node: thread-safe, outlives the workers. Each stands after those that it needs.
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
-               DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode, AlertDeliveryNode, IntegrationsNode, RehearsalNode,
-               AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode, ReceivedAlertsNode, RuleEditorNode, LicenceNode,
-               FrontendNode, SourceReportsNode>
+               DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode,
+               AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
+               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode>
 {
     using PartList::PartList;
 };
@@ -47,8 +47,9 @@ struct WorkerFeatureParts final
                ContentWorker, FoldersWorker, DashboardsWorker, SearchWorker, AccessControlWorker, StarsWorker, PlaylistsWorker,
                ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker,
                EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker,
-               AlertHistoryWorker, RehearsalWorker, PanelsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker,
-               AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker>
+               AlertHistoryWorker, RehearsalWorker, PanelsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker,
+               AlertImportWorker, ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker,
+               OpenApiWorker, FrontendWorker, SourceReportsWorker>
 {
     using PartList::PartList;
 };

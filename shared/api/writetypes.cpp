@@ -12,8 +12,8 @@
 #include "api/frontendsession.h"
 #include "api/licence.h"
 #include "api/people.h"
-#include "api/sourcereports.h"
 #include "api/routereport.h"
+#include "api/sourcereports.h"
 #include "api/typescript.h"
 #include "api/viewstream.h"
 

@@ -36,9 +36,11 @@ void drawBody(const Canvas &canvas, QRectF area, const view::BarsBody &body)
             const double from = isStacked ? layers[n].base[i] : 0, to = layers[n].top[i];
             if (!std::isfinite(to))
                 continue;
-            const QRectF bar = plot.box & (isLying ? plot.between(from, middle - half, to, middle + half) : plot.between(middle - half, from, middle + half, to));
+            const QRectF bar = plot.box & (isLying ? plot.between(from, middle - half, to, middle + half)
+                                                   : plot.between(middle - half, from, middle + half, to));
             canvas.painter.fillRect(bar, entries[n].colour);
-            if (body.showValue != "never" && i < each.texts.size() && bar.height() > style.size && bar.width() > textWidth(each.texts[i], style))
+            if (body.showValue != "never" && i < each.texts.size() && bar.height() > style.size &&
+                bar.width() > textWidth(each.texts[i], style))
                 canvas.text(bar, each.texts[i], style);
         }
     }

@@ -72,7 +72,8 @@ void Canvas::text(const QRectF &box, std::string_view words, const TextStyle &st
     const QFont font = fontOf(style);
     painter.setFont(font);
     painter.setPen(style.colour.isValid() ? style.colour : theme.token("text"));
-    painter.drawText(box, style.align.toInt() | Qt::TextDontClip, QFontMetricsF(font).elidedText(oneLine(words), Qt::ElideRight, box.width()));
+    painter.drawText(box, style.align.toInt() | Qt::TextDontClip,
+                     QFontMetricsF(font).elidedText(oneLine(words), Qt::ElideRight, box.width()));
 }
 
 void Canvas::sentence(const QRectF &box, const QString &words, const QColor &colour) const

@@ -56,7 +56,9 @@ void drawElement(const Canvas &canvas, QRectF box, const view::CanvasElement &el
     else
         painter.drawRoundedRect(box, element.radius, element.radius);
     const auto upright = element.valign == "top" ? Qt::AlignTop : element.valign == "bottom" ? Qt::AlignBottom : Qt::AlignVCenter;
-    canvas.text(box, element.text, {element.size, element.colour.empty() ? canvas.theme.on(element.background) : canvas.theme.fill(element.colour), alignmentNamed(element.align) | upright});
+    canvas.text(box, element.text,
+                {element.size, element.colour.empty() ? canvas.theme.on(element.background) : canvas.theme.fill(element.colour),
+                 alignmentNamed(element.align) | upright});
     painter.restore();
 }
 

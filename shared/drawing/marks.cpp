@@ -95,7 +95,8 @@ void drawBody(const Canvas &canvas, QRectF area, const view::MapBody &body)
         centre = marks.center();
         world = 0.85 * std::min(area.width() / marks.width(), area.height() / marks.height());
     }
-    const QTransform onPanel = QTransform::fromTranslate(area.center().x(), area.center().y()).scale(world, world).translate(-centre.x(), -centre.y());
+    const QTransform onPanel =
+        QTransform::fromTranslate(area.center().x(), area.center().y()).scale(world, world).translate(-centre.x(), -centre.y());
     const Clip clip(canvas, area);
     canvas.painter.setPen(canvas.theme.token("border"));
     canvas.painter.setBrush(canvas.theme.token("hover"));

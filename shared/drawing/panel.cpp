@@ -30,12 +30,14 @@ void drawPanel(const Canvas &canvas, QRectF area, const PanelView &view, bool ha
         return canvas.sentence(area, view.noValue.empty() ? Canvas::tr("No data") : fromUtf8(view.noValue), quiet);
     if (area.isEmpty())
         return;
-    std::visit([&](const auto &body) {
-        if constexpr (requires { drawBody(canvas, area, body); })
-            drawBody(canvas, area, body);
-        else
-            canvas.sentence(area, Canvas::tr("This list is shown in the browser only."), quiet);
-    }, view.body);
+    std::visit(
+        [&](const auto &body) {
+            if constexpr (requires { drawBody(canvas, area, body); })
+                drawBody(canvas, area, body);
+            else
+                canvas.sentence(area, Canvas::tr("This list is shown in the browser only."), quiet);
+        },
+        view.body);
 }
 
 } // namespace mdash::drawing

@@ -26,7 +26,9 @@ void drawBody(const Canvas &canvas, QRectF area, const view::SlicesBody &body)
         if (slice.ratio < leastLabelled)
             continue;
         for (const std::string &kind : body.labels) {
-            const std::string text = kind == "name" ? slice.name : kind == "value" ? slice.text : std::to_string(qRound(slice.ratio * 100)) + '%';
+            const std::string text = kind == "name"    ? slice.name
+                                     : kind == "value" ? slice.text
+                                                       : std::to_string(qRound(slice.ratio * 100)) + '%';
             canvas.text(cut(label, Qt::TopEdge, labelLine), text, {11, canvas.theme.on(slice.colour), Qt::AlignCenter});
         }
     }

@@ -47,7 +47,9 @@ std::vector<Tick> valueTicks(const Canvas &canvas, const view::Axis &axis, const
         for (const double number : numbers) {
             const auto [prefix, text, suffix] = format.format(number);
             const auto word = axis.words.find(QString::number(number).toStdString());
-            ticks.push_back({number, word != axis.words.end() ? fromUtf8(word->second) : fromUtf8(prefix) + fromUtf8(text).replace(endingZeros, u"\\1"_s) + fromUtf8(suffix)});
+            ticks.push_back({number, word != axis.words.end()
+                                         ? fromUtf8(word->second)
+                                         : fromUtf8(prefix) + fromUtf8(text).replace(endingZeros, u"\\1"_s) + fromUtf8(suffix)});
         }
         if (decimals == mostDecimals || std::ranges::adjacent_find(ticks, {}, &Tick::text) == ticks.end())
             return ticks;
@@ -123,7 +125,8 @@ Scale valueScale(const Canvas &canvas, const view::Axis &axis, const Extent &ext
 
 Scale timeScale(const Canvas &canvas, const view::Range &range, double width)
 {
-    return {static_cast<double>(range.from), static_cast<double>(range.to), timeTicks(range.from, range.to, std::max(2, static_cast<int>(width / 75)), canvas.zone)};
+    return {static_cast<double>(range.from), static_cast<double>(range.to),
+            timeTicks(range.from, range.to, std::max(2, static_cast<int>(width / 75)), canvas.zone)};
 }
 
 Scale bandScale(const std::vector<std::string> &names, bool isReversed)
@@ -159,11 +162,13 @@ QRectF drawAxes(const Canvas &canvas, QRectF area, const Scale &x, const std::ve
     }
     if (!ys.empty() && ys.front().axis.grid) {
         for (const Tick &tick : ys.front().ticks)
-            canvas.painter.fillRect(QRectF(area.left(), std::floor(area.bottom() - ys.front().share(tick.at) * area.height()), area.width(), 1), grid);
+            canvas.painter.fillRect(
+                QRectF(area.left(), std::floor(area.bottom() - ys.front().share(tick.at) * area.height()), area.width(), 1), grid);
     }
     for (const Tick &tick : x.ticks) {
         const double at = area.left() + x.share(tick.at) * area.width();
-        const double width = std::min(textWidth(tick.text.toStdString(), style), std::max(70.0, area.width() / static_cast<double>(x.ticks.size()) - 8));
+        const double width =
+            std::min(textWidth(tick.text.toStdString(), style), std::max(70.0, area.width() / static_cast<double>(x.ticks.size()) - 8));
         if (x.axis.grid)
             canvas.painter.fillRect(QRectF(std::floor(at), area.top(), 1, area.height()), grid);
         if (const double left = std::min(at - width / 2, free.right() + 8 - width); left >= free.left()) {

@@ -29,15 +29,18 @@ void drawStat(const Canvas &canvas, QRectF box, const view::StatsBody &body, con
     if (hasGround)
         canvas.painter.fillRect(box, canvas.theme.fill(item.colour));
     if (item.spark && body.graphMode == "area" && box.height() > 50)
-        drawSparkline(canvas, cut(box, Qt::BottomEdge, box.height() * 0.3), item.spark->values, hasGround ? plain : canvas.theme.ink(item.colour));
+        drawSparkline(canvas, cut(box, Qt::BottomEdge, box.height() * 0.3), item.spark->values,
+                      hasGround ? plain : canvas.theme.ink(item.colour));
     if (showsNames(body)) {
         const double size = body.titleSize.value_or(12);
-        canvas.text(box.height() < 40 ? cut(box, Qt::LeftEdge, box.width() * 0.6) : cut(box, Qt::TopEdge, size * 1.5), item.name, {size, plain, Qt::AlignCenter});
+        canvas.text(box.height() < 40 ? cut(box, Qt::LeftEdge, box.width() * 0.6) : cut(box, Qt::TopEdge, size * 1.5), item.name,
+                    {size, plain, Qt::AlignCenter});
     }
     canvas.text(cut(box, Qt::BottomEdge, item.change.empty() ? 0 : 16), item.change, {12, plain, Qt::AlignCenter});
     const bool isColoured = body.colourMode == "value" && item.colour != "transparent";
     if (body.textMode != "none")
-        drawFigure(canvas, box, body.textMode == "name" ? item.name : figureOf(item), isColoured ? canvas.theme.ink(item.colour) : plain, body.valueSize);
+        drawFigure(canvas, box, body.textMode == "name" ? item.name : figureOf(item), isColoured ? canvas.theme.ink(item.colour) : plain,
+                   body.valueSize);
 }
 
 void drawGauge(const Canvas &canvas, QRectF box, const view::StatsBody &body, const view::StatItem &item)
@@ -63,8 +66,10 @@ void drawBarGauge(const Canvas &canvas, QRectF box, const view::StatsBody &body,
     const bool isUpright = body.orientation == "vertical";
     const double third = box.width() / 3;
     if (showsNames(body))
-        canvas.text(isUpright ? cut(box, Qt::BottomEdge, 18) : cut(box, Qt::LeftEdge, third), item.name, {.align = isUpright ? Qt::AlignCenter : TextStyle().align});
-    drawFigure(canvas, isUpright ? cut(box, Qt::TopEdge, 20) : cut(box, Qt::RightEdge, std::min(80.0, third)), figureOf(item), canvas.theme.ink(item.colour), 14);
+        canvas.text(isUpright ? cut(box, Qt::BottomEdge, 18) : cut(box, Qt::LeftEdge, third), item.name,
+                    {.align = isUpright ? Qt::AlignCenter : TextStyle().align});
+    drawFigure(canvas, isUpright ? cut(box, Qt::TopEdge, 20) : cut(box, Qt::RightEdge, std::min(80.0, third)), figureOf(item),
+               canvas.theme.ink(item.colour), 14);
     const double length = item.ratio.value_or(0) * (isUpright ? box.height() : box.width());
     canvas.painter.fillRect(cut(box, isUpright ? Qt::BottomEdge : Qt::LeftEdge, length), canvas.theme.fill(item.colour));
     if (body.showUnfilled)

@@ -16,7 +16,8 @@ std::vector<const Cells *> firstRows(const view::TableBody &body, std::size_t mo
         rows.push_back(&row);
     if (body.sort) {
         std::ranges::stable_sort(rows, [&](const Cells *a, const Cells *b) {
-            const view::Cell &first = (body.sort->desc ? b : a)->at(body.sort->column), &second = (body.sort->desc ? a : b)->at(body.sort->column);
+            const view::Cell &first = (body.sort->desc ? b : a)->at(body.sort->column),
+                             &second = (body.sort->desc ? a : b)->at(body.sort->column);
             return std::tie(first.value, first.text) < std::tie(second.value, second.text);
         });
     }
@@ -49,14 +50,16 @@ void drawCell(const Canvas &canvas, QRectF box, const view::Cell &cell, const vi
     if (cell.ratio)
         canvas.painter.fillRect(QRectF(box.topLeft(), QSizeF(box.width() * *cell.ratio, box.height())), faded(ink, 0.25));
     drawSparkline(canvas, box, cell.spark, ink);
-    canvas.text(box, cell.text, {12, cell.background.empty() ? ink : canvas.theme.on(cell.background), alignmentNamed(column.align) | Qt::AlignVCenter});
+    canvas.text(box, cell.text,
+                {12, cell.background.empty() ? ink : canvas.theme.on(cell.background), alignmentNamed(column.align) | Qt::AlignVCenter});
 }
 
 } // namespace
 
 void drawBody(const Canvas &canvas, QRectF area, const view::TableBody &body)
 {
-    const QRectF head = cut(area, Qt::TopEdge, body.showHeader ? tableRow : 0), foot = cut(area, Qt::BottomEdge, body.footer.empty() ? 0 : tableRow);
+    const QRectF head = cut(area, Qt::TopEdge, body.showHeader ? tableRow : 0),
+                 foot = cut(area, Qt::BottomEdge, body.footer.empty() ? 0 : tableRow);
     const QRectF note = cut(area, Qt::BottomEdge, static_cast<double>(body.total) * tableRow > area.height() ? 14 : 0);
     const auto rows = firstRows(body, static_cast<std::size_t>(area.height() / tableRow));
     const auto widths = columnWidths(body, rows, area.width());
@@ -74,7 +77,8 @@ void drawBody(const Canvas &canvas, QRectF area, const view::TableBody &body)
     for (const Cells *row : rows)
         drawRow(cut(area, Qt::TopEdge, tableRow), *row, "borderSubtle");
     drawRow(foot, body.footer, "borderControl");
-    canvas.text(note, Canvas::tr("%1 of %2 rows").arg(rows.size()).arg(body.total).toStdString(), {11, canvas.theme.token("text3"), alignedRight});
+    canvas.text(note, Canvas::tr("%1 of %2 rows").arg(rows.size()).arg(body.total).toStdString(),
+                {11, canvas.theme.token("text3"), alignedRight});
 }
 
 } // namespace mdash::drawing

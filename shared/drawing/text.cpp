@@ -43,12 +43,14 @@ void drawBody(const Canvas &canvas, QRectF area, const view::TextBody &body)
 void drawBody(const Canvas &canvas, QRectF area, const view::LogsBody &body)
 {
     constexpr double lineHeight = 18;
-    static const QMap<std::string, std::string> colours{{"critical", "purple"}, {"error", "red"}, {"warning", "orange"}, {"info", "green"}, {"debug", "blue"}};
+    static const QMap<std::string, std::string> colours{
+        {"critical", "purple"}, {"error", "red"}, {"warning", "orange"}, {"info", "green"}, {"debug", "blue"}};
     for (const view::LogLine &line : body.lines) {
         if (area.height() < lineHeight)
             return;
         QRectF row = cut(area, Qt::TopEdge, lineHeight);
-        canvas.painter.fillRect(cut(row, Qt::LeftEdge, 9).adjusted(0, 1, -6, -1), canvas.theme.fill(colours.value(line.level, "transparent")));
+        canvas.painter.fillRect(cut(row, Qt::LeftEdge, 9).adjusted(0, 1, -6, -1),
+                                canvas.theme.fill(colours.value(line.level, "transparent")));
         const std::string time = QDateTime::fromMSecsSinceEpoch(line.time, canvas.zone).toString(u"yyyy-MM-dd HH:mm:ss").toStdString();
         canvas.text(cut(row, Qt::LeftEdge, body.showTime ? textWidth(time) + 8 : 0), time, {12, canvas.theme.token("text3")});
         canvas.text(row, line.text);

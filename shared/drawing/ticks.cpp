@@ -39,7 +39,11 @@ std::vector<Tick> timeTicks(qint64 from, qint64 to, int count, const QTimeZone &
     const auto fitting = std::find_if(steps.begin(), steps.end(), [&](qint64 step) { return (to - from) / step <= count; });
     const qint64 step = fitting == steps.end() ? steps.back() * ((to - from) / steps.back() / count + 1) : *fitting;
     const qint64 offset = QDateTime::fromMSecsSinceEpoch(from, zone).offsetFromUtc() * second; // so that days begin at midnight there
-    const QString pattern = step > 30 * day ? u"MMM yyyy"_s : step >= day ? u"d MMM"_s : to - from > day ? u"ddd HH:mm"_s : step >= minute ? u"HH:mm"_s : u"HH:mm:ss"_s;
+    const QString pattern = step > 30 * day   ? u"MMM yyyy"_s
+                            : step >= day     ? u"d MMM"_s
+                            : to - from > day ? u"ddd HH:mm"_s
+                            : step >= minute  ? u"HH:mm"_s
+                                              : u"HH:mm:ss"_s;
     const qint64 intoDay = step >= day ? hour : 0; // clocks may have been set back since `from`
     std::vector<Tick> ticks;
     for (qint64 at = ((from + offset + step - 1) / step) * step - offset; at <= to; at += step)

@@ -28,8 +28,9 @@ void drawBody(const Canvas &canvas, QRectF area, const view::HeatmapBody &body)
         const view::Bucket &column = body.x.at(i / body.y.size());
         const auto row = static_cast<double>(i % body.y.size());
         const double share = std::pow(std::clamp(heat.share(body.cells[i]), 0.0, 1.0), std::abs(body.scale.exponent.value_or(1)));
-        canvas.painter.fillRect(plot.between(column.from, row, column.to, row + 1).toAlignedRect(),
-                                colours[std::min(static_cast<std::size_t>(share * static_cast<double>(colours.size())), colours.size() - 1)]);
+        canvas.painter.fillRect(
+            plot.between(column.from, row, column.to, row + 1).toAlignedRect(),
+            colours[std::min(static_cast<std::size_t>(share * static_cast<double>(colours.size())), colours.size() - 1)]);
     }
 }
 
@@ -43,7 +44,8 @@ void drawBody(const Canvas &canvas, QRectF area, const view::SpansBody &body)
     const double half = body.rowHeight.value_or(0.9) / 2;
     for (double middle = 0.5; const view::SpanRow &row : body.rows) {
         for (const view::Span &span : row.spans) {
-            const QRectF box = plot.box & plot.between(static_cast<double>(span.from), middle - half, static_cast<double>(span.to), middle + half);
+            const QRectF box =
+                plot.box & plot.between(static_cast<double>(span.from), middle - half, static_cast<double>(span.to), middle + half);
             canvas.painter.fillRect(box, canvas.theme.fill(span.colour));
             if (body.showValue != "never" && box.height() >= 14 && box.width() >= 32)
                 canvas.text(box.adjusted(4, 0, -2, 0), span.text, {11, canvas.theme.on(span.colour)});

@@ -91,7 +91,8 @@ void drawSeries(const Canvas &canvas, const Plot &plot, const view::Numbers &x, 
     }
 }
 
-void drawCandles(const Canvas &canvas, const Plot &plot, const view::Numbers &x, const view::Candles &candles, const std::vector<Layer> &layers)
+void drawCandles(const Canvas &canvas, const Plot &plot, const view::Numbers &x, const view::Candles &candles,
+                 const std::vector<Layer> &layers)
 {
     const double half = halfBarOf(plot, x), mostVolume = candles.volume ? Extent().add(layers.at(*candles.volume).top).high : 0;
     for (std::size_t i = 0; i < x.size(); ++i) {
@@ -102,7 +103,8 @@ void drawCandles(const Canvas &canvas, const Plot &plot, const view::Numbers &x,
         const double before = candles.sincePrevious && i > 0 ? layers[candles.close].top[i - 1] : open;
         const QColor colour = canvas.theme.fill(close >= before ? candles.up : candles.down);
         if (QRectF column = plot.between(x[i] - half, plot.y.low, x[i] + half, plot.y.high); mostVolume > 0)
-            canvas.painter.fillRect(cut(column, Qt::BottomEdge, column.height() * 0.2 * value(*candles.volume) / mostVolume), faded(colour, 0.4));
+            canvas.painter.fillRect(cut(column, Qt::BottomEdge, column.height() * 0.2 * value(*candles.volume) / mostVolume),
+                                    faded(colour, 0.4));
         if (candles.style == "none")
             continue;
         canvas.line({plot.at(x[i], value(candles.low)), plot.at(x[i], value(candles.high))}, colour);
@@ -116,13 +118,15 @@ void drawThreshold(const Canvas &canvas, const Plot &plot, const view::Threshold
     if (band.mode != "line")
         canvas.painter.fillRect(box, faded(canvas.theme.fill(band.colour), 0.15));
     if (band.mode != "area" && band.value)
-        canvas.line({box.bottomLeft(), box.bottomRight()}, QPen(canvas.theme.ink(band.colour), 1, band.dashed ? Qt::DashLine : Qt::SolidLine));
+        canvas.line({box.bottomLeft(), box.bottomRight()},
+                    QPen(canvas.theme.ink(band.colour), 1, band.dashed ? Qt::DashLine : Qt::SolidLine));
 }
 
 std::vector<LegendEntry> seriesLegend(const Canvas &canvas, const view::TimeSeriesBody &body)
 {
     const auto &columns = body.legend.columns;
-    const auto column = static_cast<std::size_t>(std::ranges::find(columns, body.legend.sortBy, &view::Legend::LegendColumn::id) - columns.begin());
+    const auto column =
+        static_cast<std::size_t>(std::ranges::find(columns, body.legend.sortBy, &view::Legend::LegendColumn::id) - columns.begin());
     std::multimap<double, const view::Series *> sorted;
     for (const view::Series &series : body.series) {
         const double number = column < series.legendNumbers.size() ? series.legendNumbers[column] : NAN;

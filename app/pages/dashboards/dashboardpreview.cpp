@@ -59,9 +59,9 @@ void DashboardPreview::refresh()
         const auto content = answer ? readDashboardContent(answer->body) : Result<DashboardContent>(tl::unexpected(answer.error()));
         if (content && content->problem.isEmpty() && !content->dashboard.layout.empty())
             return show(*content);
-        say(!content                  ? content.error().detail
+        say(!content                            ? content.error().detail
             : content->dashboard.layout.empty() ? tr("%1 has no panels yet.").arg(QString::fromStdString(content->dashboard.title))
-                                      : content->problem);
+                                                : content->problem);
         m_isShown = true;
         Q_EMIT ready();
     });

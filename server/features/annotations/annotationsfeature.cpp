@@ -18,7 +18,8 @@ Result<AnnotationRetention> annotationRetentionOf(const Settings &settings, cons
     bool isNumber = true;
     const qint64 most = count.isEmpty() ? 0 : count.toLongLong(&isNumber);
     if (!isNumber || most < 0)
-        return fail(ErrorCode::InvalidInput, u"[%1] max_annotations_to_keep is \"%2\": expected a whole number from 0"_s.arg(section, count));
+        return fail(ErrorCode::InvalidInput,
+                    u"[%1] max_annotations_to_keep is \"%2\": expected a whole number from 0"_s.arg(section, count));
     return AnnotationRetention{kind == "dashboard"_L1, duration->count(), most};
 }
 

@@ -31,7 +31,9 @@ void writeStoredAnnotation(JsonWriter &json, const StoredAnnotation &one)
     for (const QString &tag : one.tags)
         json.value(tag);
     json.endArray().member("login", one.login).member("email", one.email);
-    json.member("avatarUrl", one.login.isEmpty() ? std::string() : avatarPath(one.email, one.login)).rawMember("data", one.data).endObject();
+    json.member("avatarUrl", one.login.isEmpty() ? std::string() : avatarPath(one.email, one.login))
+        .rawMember("data", one.data)
+        .endObject();
 }
 
 Response annotationAdded(qint64 id, std::string_view message)
@@ -42,8 +44,13 @@ Response annotationAdded(qint64 id, std::string_view message)
 Result<StoredAnnotation> readNewAnnotation(const JsonDocument &document)
 {
     BodyReader body(document.root());
-    StoredAnnotation note{.dashboardId = body.integer("dashboardId"), .panelId = body.integer("panelId"), .dashboardUid = body.text("dashboardUID"),
-                          .time = body.integer("time"), .timeEnd = body.integer("timeEnd"), .text = body.text("text"), .tags = body.texts("tags")};
+    StoredAnnotation note{.dashboardId = body.integer("dashboardId"),
+                          .panelId = body.integer("panelId"),
+                          .dashboardUid = body.text("dashboardUID"),
+                          .time = body.integer("time"),
+                          .timeEnd = body.integer("timeEnd"),
+                          .text = body.text("text"),
+                          .tags = body.texts("tags")};
     if (!body.value("data").isNull())
         note.data = body.value("data").json();
     return body.done().map([&] { return note; });
@@ -103,11 +110,19 @@ Result<Response> AnnotationsRoutes::list(const Request &request, const Principal
 {
     const auto number = [&](std::string_view name) { return request.queryInteger(name, 0); };
     const auto text = [&](std::string_view name) { return request.query(name).value_or(QString()); };
-    const AnnotationFilter filter{.from = number("from"), .to = number("to"), .dashboardId = number("dashboardId"), .panelId = number("panelId"),
-                                  .userId = number("userId"), .ruleId = number("alertId"), .dashboardUid = text("dashboardUID"),
-                                  .ruleUid = text("alertUID"), .tags = tidyAnnotationTags(request.queryAll("tags")),
-                                  .matchesAnyTag = request.queryBoolean("matchAny"), .withNotes = text("type") != "alert"_L1,
-                                  .withAlerts = text("type") != "annotation"_L1, .limit = annotationLimitOf(request)};
+    const AnnotationFilter filter{.from = number("from"),
+                                  .to = number("to"),
+                                  .dashboardId = number("dashboardId"),
+                                  .panelId = number("panelId"),
+                                  .userId = number("userId"),
+                                  .ruleId = number("alertId"),
+                                  .dashboardUid = text("dashboardUID"),
+                                  .ruleUid = text("alertUID"),
+                                  .tags = tidyAnnotationTags(request.queryAll("tags")),
+                                  .matchesAnyTag = request.queryBoolean("matchAny"),
+                                  .withNotes = text("type") != "alert"_L1,
+                                  .withAlerts = text("type") != "annotation"_L1,
+                                  .limit = annotationLimitOf(request)};
     return m_annotations.list(caller, filter).map([](const std::vector<StoredAnnotation> &found) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
@@ -136,7 +151,9 @@ Result<Response> AnnotationsRoutes::read(const Request &request, const Principal
 {
     return request.idParam("annotationId")
         .and_then([&](qint64 id) { return m_annotations.get(caller, id); })
-        .map([](const StoredAnnotation &note) { return Response::json(jsonBody([&](JsonWriter &json) { writeStoredAnnotation(json, note); })); });
+        .map([](const StoredAnnotation &note) {
+            return Response::json(jsonBody([&](JsonWriter &json) { writeStoredAnnotation(json, note); }));
+        });
 }
 
 Result<Response> AnnotationsRoutes::create(const Request &request, const Principal &caller)
@@ -183,7 +200,9 @@ Result<Response> AnnotationsRoutes::removeMany(const Request &request, const Pri
     if (id == 0 && (panelId == 0 || (dashboardId == 0 && dashboardUid.isEmpty())))
         body.refuse("annotationId", u"an id, or panelId with dashboardUID or dashboardId"_s);
     return body.done()
-        .and_then([&] { return id != 0 ? m_annotations.remove(caller, id) : m_annotations.removeOfPanel(caller, dashboardUid, dashboardId, panelId); })
+        .and_then([&] {
+            return id != 0 ? m_annotations.remove(caller, id) : m_annotations.removeOfPanel(caller, dashboardUid, dashboardId, panelId);
+        })
         .map([] { return Response::message("Annotations deleted"); });
 }
 

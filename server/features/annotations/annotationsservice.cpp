@@ -52,7 +52,8 @@ Result<ContentRight> AnnotationsService::holder(const Principal &caller, const Q
     auto dashboard = m_rights.dashboard(caller, uid, id);
     if (dashboard && dashboard->id == 0)
         return refuse(u"Invalid dashboard UID in annotation request"_s,
-                      (uid.isEmpty() ? u"dashboardId %1"_s.arg(id) : u"dashboardUID \"%1\""_s.arg(uid.left(100))) + u": no such dashboard"_s);
+                      (uid.isEmpty() ? u"dashboardId %1"_s.arg(id) : u"dashboardUID \"%1\""_s.arg(uid.left(100))) +
+                          u": no such dashboard"_s);
     if (dashboard && dashboard->right < least)
         return fail(ErrorCode::Forbidden, u"Access denied to this dashboard"_s);
     return dashboard;
@@ -74,7 +75,8 @@ Result<void> AnnotationsService::dropHidden(const Principal &caller, const Conte
         return tl::unexpected(dashboards ? folders.error() : dashboards.error());
     dashboards->insert(known.begin(), known.end());
     std::erase_if(found, [&](const StoredAnnotation &each) {
-        return (*dashboards)[each.dashboardId].right < Right::View || (each.ruleId != 0 && (*folders)[each.ruleFolderId].right < Right::View);
+        return (*dashboards)[each.dashboardId].right < Right::View ||
+               (each.ruleId != 0 && (*folders)[each.ruleFolderId].right < Right::View);
     });
     for (StoredAnnotation &each : found)
         each.dashboardUid = (*dashboards)[each.dashboardId].uid;
@@ -82,7 +84,8 @@ Result<void> AnnotationsService::dropHidden(const Principal &caller, const Conte
 }
 
 /// Notes, or changes of state if the filter is without notes. Reads on, in growing batches, for those that rights took away.
-Result<std::vector<StoredAnnotation>> AnnotationsService::visible(const Principal &caller, AnnotationFilter filter, const ContentRights &known)
+Result<std::vector<StoredAnnotation>> AnnotationsService::visible(const Principal &caller, AnnotationFilter filter,
+                                                                  const ContentRights &known)
 {
     constexpr qsizetype mostOfAll = 20, mostOfAny = 500; // each of "all" is a join
     if (const qsizetype most = filter.matchesAnyTag ? mostOfAny : mostOfAll; filter.tags.size() > most)
@@ -130,7 +133,8 @@ Result<std::vector<StoredAnnotation>> AnnotationsService::list(const Principal &
     });
 }
 
-Result<std::vector<StoredAnnotation>> AnnotationsService::shownOn(const Principal &caller, DashboardId viewed, const AnnotationFilter &filter)
+Result<std::vector<StoredAnnotation>> AnnotationsService::shownOn(const Principal &caller, DashboardId viewed,
+                                                                  const AnnotationFilter &filter)
 {
     const ContentRight seen{.right = Right::View};
     return visible(caller, filter, {{0, seen}, {viewed.value, seen}});

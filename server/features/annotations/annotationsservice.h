@@ -26,7 +26,8 @@ public:
     /// Those that the caller may see, by their end, latest first.
     [[nodiscard]] Result<std::vector<StoredAnnotation>> list(const Principal &caller, AnnotationFilter filter);
     /// Notes for a saved query of the dashboard @p viewed: whoever sees it sees its notes, and those of the organisation.
-    [[nodiscard]] Result<std::vector<StoredAnnotation>> shownOn(const Principal &caller, DashboardId viewed, const AnnotationFilter &filter);
+    [[nodiscard]] Result<std::vector<StoredAnnotation>> shownOn(const Principal &caller, DashboardId viewed,
+                                                                const AnnotationFilter &filter);
     [[nodiscard]] Result<StoredAnnotation> get(const Principal &caller, qint64 id, Right least = Right::View);
     /// How often each tag is used whose key or value begins with @p prefix.
     [[nodiscard]] Result<std::map<QString, qint64>> tags(const Principal &caller, const QString &prefix);

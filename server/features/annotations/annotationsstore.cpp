@@ -15,9 +15,18 @@ const QString selectNote = u"SELECT a.id, a.dashboard_id, a.panel_id, a.user_id,
 
 StoredAnnotation readNoteRow(const Row &row)
 {
-    StoredAnnotation note{.id = row.integer(0), .dashboardId = row.integer(1), .panelId = row.integer(2), .userId = row.id<UserId>(3),
-                          .login = row.text(4), .email = row.text(5), .time = row.integer(6), .timeEnd = row.integer(7),
-                          .createdAt = row.integer(8), .updatedAt = row.integer(9), .text = row.text(10), .data = row.utf8(12)};
+    StoredAnnotation note{.id = row.integer(0),
+                          .dashboardId = row.integer(1),
+                          .panelId = row.integer(2),
+                          .userId = row.id<UserId>(3),
+                          .login = row.text(4),
+                          .email = row.text(5),
+                          .time = row.integer(6),
+                          .timeEnd = row.integer(7),
+                          .createdAt = row.integer(8),
+                          .updatedAt = row.integer(9),
+                          .text = row.text(10),
+                          .data = row.utf8(12)};
     if (const auto tags = JsonDocument::parse(row.utf8(11))) {
         for (const JsonValue &tag : tags->root().elements())
             note.tags << tag.text();
@@ -33,8 +42,13 @@ const QString selectStateChange =
 
 StoredAnnotation readStateChangeRow(const Row &row)
 {
-    StoredAnnotation change{.dashboardId = row.integer(7), .panelId = row.integer(8), .ruleId = row.integer(0),
-                            .ruleFolderId = row.integer(1), .ruleTitle = row.text(2), .previousState = row.text(3), .newState = row.text(4)};
+    StoredAnnotation change{.dashboardId = row.integer(7),
+                            .panelId = row.integer(8),
+                            .ruleId = row.integer(0),
+                            .ruleFolderId = row.integer(1),
+                            .ruleTitle = row.text(2),
+                            .previousState = row.text(3),
+                            .newState = row.text(4)};
     if (const QString reason = row.text(5); !reason.isEmpty())
         change.newState += u" (%1)"_s.arg(reason);
     change.time = change.timeEnd = change.createdAt = change.updatedAt = row.integer(6);
@@ -76,7 +90,8 @@ void restrictToAnyTag(SqlConditions &where, OrgId orgId, const QStringList &tags
         tests << (tag.contains(u':') ? u"t.tag = ?"_s : u"t.tag_key = ?"_s);
     SqlValues values(tags.begin(), tags.end());
     values.emplace_back(orgId);
-    where.add(u"EXISTS (SELECT 1 FROM annotation_tag t WHERE t.annotation_id = a.id AND (%1) AND t.org_id = ?)"_s.arg(tests.join(u" OR ")), values);
+    where.add(u"EXISTS (SELECT 1 FROM annotation_tag t WHERE t.annotation_id = a.id AND (%1) AND t.org_id = ?)"_s.arg(tests.join(u" OR ")),
+              values);
 }
 
 } // namespace
@@ -109,7 +124,8 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::stateChanges(OrgId orgId
     restrictToId(where, u"r.id"_s, filter.ruleId);
     if (!filter.ruleUid.isEmpty())
         where.add(u"t.rule_uid = ?"_s, {filter.ruleUid});
-    return m_database.select(selectStateChange + where.sql + u" ORDER BY t.tick DESC, t.rule_uid DESC, t.labels_hash DESC LIMIT ? OFFSET ?"_s,
+    return m_database.select(selectStateChange + where.sql +
+                                 u" ORDER BY t.tick DESC, t.rule_uid DESC, t.labels_hash DESC LIMIT ? OFFSET ?"_s,
                              where.paged(filter.limit, offset), readStateChangeRow);
 }
 
@@ -124,7 +140,9 @@ Result<std::vector<AnnotationsStore::TagUse>> AnnotationsStore::tagsWith(OrgId o
     if (!text.isEmpty())
         where.add(m_database.dialect().containsIgnoringCase(u"tag"_s), {Dialect::likePattern(text)});
     return m_database.select(u"SELECT tag, dashboard_id, COUNT(*) FROM annotation_tag"_s + where.sql + u" GROUP BY tag, dashboard_id"_s,
-                             where.values, [](const Row &row) { return TagUse{row.text(0), row.integer(1), row.integer(2)}; });
+                             where.values, [](const Row &row) {
+                                 return TagUse{row.text(0), row.integer(1), row.integer(2)};
+                             });
 }
 
 Result<void> AnnotationsStore::insertTags(OrgId orgId, qint64 id, const StoredAnnotation &note)
@@ -143,7 +161,8 @@ Result<qint64> AnnotationsStore::insert(OrgId orgId, const StoredAnnotation &not
     return m_database
         .insert(u"INSERT INTO annotation (org_id, dashboard_id, panel_id, user_id, begins_at, ends_at, body, tags, data, created_at,"
                 " updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, SCANNOW, SCANNOW)"_s,
-                {orgId, note.dashboardId, note.panelId, note.userId, note.time, note.timeEnd, note.text, noteTagsColumn(note), SqlValue::text(note.data)})
+                {orgId, note.dashboardId, note.panelId, note.userId, note.time, note.timeEnd, note.text, noteTagsColumn(note),
+                 SqlValue::text(note.data)})
         .and_then([&](qint64 id) { return insertTags(orgId, id, note).map([id] { return id; }); });
 }
 
@@ -178,7 +197,9 @@ Result<void> AnnotationsStore::removeOfPanel(OrgId orgId, qint64 dashboardId, qi
     return m_database
         .execute(u"DELETE FROM annotation_tag WHERE org_id = ? AND dashboard_id = ? AND annotation_id IN (SELECT id %1)"_s.arg(ofPanel),
                  {orgId, dashboardId, orgId, dashboardId, panelId})
-        .and_then([&](qint64) { return m_database.execute(u"DELETE "_s + ofPanel, {orgId, dashboardId, panelId}); })
+        .and_then([&](qint64) {
+            return m_database.execute(u"DELETE "_s + ofPanel, {orgId, dashboardId, panelId});
+        })
         .map([](qint64) {});
 }
 

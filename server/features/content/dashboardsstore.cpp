@@ -98,13 +98,15 @@ Result<DashboardId> DashboardsStore::insert(OrgId orgId, const DashboardEntry &d
 Result<void> DashboardsStore::update(OrgId orgId, const DashboardEntry &dashboard)
 {
     return m_database.defer(u"UPDATE dashboard SET uid = ?, folder_uid = ?, title = ?, tags = ?, version = ?, updated_at = DBNOW,"
-                 " updated_by = ?, changed_seq = (SELECT seq FROM content_seq WHERE org_id = ?) WHERE id = ?"_s,
-                 {dashboard.uid, dashboard.folderUid, dashboard.title, tagsJson(dashboard.tags), dashboard.version, dashboard.updatedBy, orgId, dashboard.id});
+                            " updated_by = ?, changed_seq = (SELECT seq FROM content_seq WHERE org_id = ?) WHERE id = ?"_s,
+                            {dashboard.uid, dashboard.folderUid, dashboard.title, tagsJson(dashboard.tags), dashboard.version,
+                             dashboard.updatedBy, orgId, dashboard.id});
 }
 
 Result<void> DashboardsStore::markChanged(OrgId orgId, DashboardId id)
 {
-    return m_database.defer(u"UPDATE dashboard SET changed_seq = (SELECT seq FROM content_seq WHERE org_id = ?) WHERE id = ?"_s, {orgId, id});
+    return m_database.defer(u"UPDATE dashboard SET changed_seq = (SELECT seq FROM content_seq WHERE org_id = ?) WHERE id = ?"_s,
+                            {orgId, id});
 }
 
 Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq)

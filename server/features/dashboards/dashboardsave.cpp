@@ -321,7 +321,8 @@ Result<void> DashboardsService::writeRow(const Principal &caller, const SaveDash
     if (!id)
         return tl::unexpected(id.error());
     entry.id = *id;
-    auto done = draft.folders.empty() && !command.isProvisioning ? m_permissions.grantCreator(caller, SecuredObject::dashboard(*id)) : Result<void>();
+    auto done = draft.folders.empty() && !command.isProvisioning ? m_permissions.grantCreator(caller, SecuredObject::dashboard(*id))
+                                                                 : Result<void>();
     return done && draft.locksLast ? lock().and_then([&] { return m_dashboards.markChanged(caller.orgId, *id); }) : done;
 }
 

@@ -28,7 +28,8 @@ std::string readHome(const QString &configured)
 DashboardSettings dashboardSettings(const Settings &settings, QuotasService &quotas)
 {
     return {versionsToKeep(settings), settings.duration(u"dashboards"_s, u"min_refresh_interval"_s),
-            [&quotas](const Principal &caller) { return quotas.requireRoom(caller, u"dashboard"_s); }, settings.boolean(u"quota"_s, u"enabled"_s)};
+            [&quotas](const Principal &caller) { return quotas.requireRoom(caller, u"dashboard"_s); },
+            settings.boolean(u"quota"_s, u"enabled"_s)};
 }
 
 HomeDashboardOf chosenHome(PreferencesService &preferences)

@@ -43,14 +43,20 @@ Response libraryResult(const std::function<void(JsonWriter &)> &write)
 
 Result<Response> libraryElementAnswer(OrgId orgId, const Result<LibraryElement> &found)
 {
-    return found.map([&](const LibraryElement &element) { return libraryResult([&](JsonWriter &json) { writeLibraryElement(json, orgId, element); }); });
+    return found.map(
+        [&](const LibraryElement &element) { return libraryResult([&](JsonWriter &json) { writeLibraryElement(json, orgId, element); }); });
 }
 
 Result<LibraryDraft> readLibraryDraft(const JsonValue &root, bool isNew)
 {
     BodyReader body(root);
-    LibraryDraft draft{body.text("uid"), body.text("name"), body.integer("kind"), isNew ? 0 : body.requiredId("version"),
-                       isNew ? body.requiredObject("model") : body.object("model"), body.optionalText("folderUid"), body.optionalInteger("folderId")};
+    LibraryDraft draft{body.text("uid"),
+                       body.text("name"),
+                       body.integer("kind"),
+                       isNew ? 0 : body.requiredId("version"),
+                       isNew ? body.requiredObject("model") : body.object("model"),
+                       body.optionalText("folderUid"),
+                       body.optionalInteger("folderId")};
     if (draft.kind != LibraryElement::panel && draft.kind != LibraryElement::variable)
         body.refuse("kind", u"1 for a panel or 2 for a variable"_s);
     if (draft.folderId == -1)
@@ -79,9 +85,14 @@ Result<Response> LibraryRoutes::search(const Request &request, const Principal &
     const auto list = [&](std::string_view name) { return request.queryAll(name).join(u',').split(u',', Qt::SkipEmptyParts); };
     const qint64 perPage = request.queryInteger("perPage", request.queryInteger("perpage", 0));
     const Paging paging = Paging::of(request, perPage > 0 ? perPage : LibrarySearch().limit, Paging::most);
-    LibrarySearch wanted{.excludedUid = text("excludeUid"), .text = text("searchString"), .kind = text("kind").toShort(), .types = list("typeFilter"),
-                         .folderUids = list("folderFilterUIDs"), .isDescending = text("sortDirection") == "alpha-desc"_L1,
-                         .limit = paging.perPage, .offset = paging.offset()};
+    LibrarySearch wanted{.excludedUid = text("excludeUid"),
+                         .text = text("searchString"),
+                         .kind = text("kind").toShort(),
+                         .types = list("typeFilter"),
+                         .folderUids = list("folderFilterUIDs"),
+                         .isDescending = text("sortDirection") == "alpha-desc"_L1,
+                         .limit = paging.perPage,
+                         .offset = paging.offset()};
     for (const QString &id : list("folderFilter"))
         (wanted.folderIds ? *wanted.folderIds : wanted.folderIds.emplace()).insert(id.toLongLong());
     return m_library.search(caller, wanted).map([&](const LibraryPage &page) {
@@ -129,14 +140,16 @@ Result<Response> LibraryRoutes::save(const Request &request, const Principal &ca
     if (!body)
         return tl::unexpected(body.error());
     return readLibraryDraft(body->root(), isNew).and_then([&](const LibraryDraft &draft) {
-        return libraryElementAnswer(caller.orgId, isNew ? m_library.create(caller, draft) : m_library.change(caller, request.param("uid"), draft));
+        return libraryElementAnswer(caller.orgId,
+                                    isNew ? m_library.create(caller, draft) : m_library.change(caller, request.param("uid"), draft));
     });
 }
 
 Result<Response> LibraryRoutes::remove(const Request &request, const Principal &caller)
 {
     return m_library.remove(caller, request.param("uid")).map([](qint64 id) {
-        return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("id", id).member("message", "Library element deleted").endObject(); }));
+        return Response::json(jsonBody(
+            [&](JsonWriter &json) { json.beginObject().member("id", id).member("message", "Library element deleted").endObject(); }));
     });
 }
 

@@ -132,7 +132,9 @@ Result<std::vector<LibraryVersion>> LibraryService::versions(const Principal &ca
     if (ids.empty())
         return found;
     return m_rights.folders(caller, ids).map([&](const ContentRights &folders) {
-        std::erase_if(*found, [&](const LibraryVersion &each) { return each.folderId != 0 && libraryFolderIn(folders, each.folderId).right < Right::View; });
+        std::erase_if(*found, [&](const LibraryVersion &each) {
+            return each.folderId != 0 && libraryFolderIn(folders, each.folderId).right < Right::View;
+        });
         return std::move(*found);
     });
 }
@@ -178,9 +180,10 @@ Result<LibraryElement> LibraryService::change(const Principal &caller, const QSt
         return tl::unexpected(folder.error());
     element->folder = *folder;
     const bool keepsUid = draft.uid.isEmpty() || draft.uid == uid;
-    const auto isWritten = (keepsUid ? Result<void>() : requireUnused(caller, *element))
-                               .and_then([&] { return applyLibraryDraft(draft, *element); })
-                               .and_then([&] { return draft.version == element->version ? m_store.update(*element, caller.userId) : false; });
+    const auto isWritten =
+        (keepsUid ? Result<void>() : requireUnused(caller, *element))
+            .and_then([&] { return applyLibraryDraft(draft, *element); })
+            .and_then([&] { return draft.version == element->version ? m_store.update(*element, caller.userId) : false; });
     if (!isWritten)
         return tl::unexpected(asLibraryNameTaken(isWritten.error()));
     if (!*isWritten)

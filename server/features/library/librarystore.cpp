@@ -8,7 +8,8 @@ namespace mdash {
 namespace {
 
 const QString liveConnections = u"library_connection c JOIN dashboard d ON d.id = c.dashboard_id AND d.version = c.dashboard_version"_s;
-const QString connectionsOfElement = u"(SELECT COUNT(*) FROM %1 WHERE c.org_id = e.org_id AND c.element_uid = e.uid)"_s.arg(liveConnections);
+const QString connectionsOfElement =
+    u"(SELECT COUNT(*) FROM %1 WHERE c.org_id = e.org_id AND c.element_uid = e.uid)"_s.arg(liveConnections);
 
 LibraryStamp readLibraryStamp(const Row &row, int first)
 {
@@ -17,15 +18,31 @@ LibraryStamp readLibraryStamp(const Row &row, int first)
 
 LibraryElement readLibraryRow(const Row &row)
 {
-    return {row.integer(0), row.text(1), row.text(2), row.integer(3), row.text(4), row.text(5), row.integer(6), row.utf8(7),
-            {.id = row.integer(8)}, row.integer(9), readLibraryStamp(row, 10), readLibraryStamp(row, 14)};
+    return {row.integer(0),
+            row.text(1),
+            row.text(2),
+            row.integer(3),
+            row.text(4),
+            row.text(5),
+            row.integer(6),
+            row.utf8(7),
+            {.id = row.integer(8)},
+            row.integer(9),
+            readLibraryStamp(row, 10),
+            readLibraryStamp(row, 14)};
 }
 
 /// uid, folder_id, name, sort_name, type, description, model, updated_by; then @p more.
 SqlValues libraryRowValues(const LibraryElement &element, UserId by, const SqlValues &more)
 {
-    SqlValues values{element.uid, element.folder.id, element.name, element.name.toCaseFolded(), element.type, element.description,
-                     SqlValue::text(element.model), by};
+    SqlValues values{element.uid,
+                     element.folder.id,
+                     element.name,
+                     element.name.toCaseFolded(),
+                     element.type,
+                     element.description,
+                     SqlValue::text(element.model),
+                     by};
     values.insert(values.end(), more.begin(), more.end());
     return values;
 }
@@ -82,7 +99,9 @@ Result<std::vector<LibraryVersion>> LibraryStore::versions(OrgId orgId, const QS
     SqlConditions where = conditionsOf(orgId, {.kind = LibraryElement::panel});
     where.addAnyOf(u"uid"_s, SqlValues(uids.begin(), uids.end()));
     return m_database.select(u"SELECT id, version, folder_id FROM library_element"_s + where.sql + u" ORDER BY uid"_s, where.values,
-                             [](const Row &row) { return LibraryVersion{row.integer(0), row.integer(1), row.integer(2)}; });
+                             [](const Row &row) {
+                                 return LibraryVersion{row.integer(0), row.integer(1), row.integer(2)};
+                             });
 }
 
 Result<std::map<std::string, std::string, std::less<>>> LibraryStore::models(OrgId orgId, const std::vector<LibraryVersion> &versions)
@@ -94,7 +113,9 @@ Result<std::map<std::string, std::string, std::less<>>> LibraryStore::models(Org
     where.addAnyOf(u"id"_s, ids);
     std::map<std::string, std::string, std::less<>> found;
     const auto read = [&](const Row &row) { found.emplace(row.utf8(0), row.utf8(1)); };
-    return m_database.forEach(u"SELECT uid, model FROM library_element"_s + where.sql, where.values, read).map([&] { return std::move(found); });
+    return m_database.forEach(u"SELECT uid, model FROM library_element"_s + where.sql, where.values, read).map([&] {
+        return std::move(found);
+    });
 }
 
 Result<void> LibraryStore::insert(OrgId orgId, const LibraryElement &element, UserId by)
@@ -143,7 +164,9 @@ Result<std::vector<LibraryConnection>> LibraryStore::connections(OrgId orgId, co
 {
     return m_database.select(u"SELECT c.id, d.id, d.updated_at, d.updated_by, u.login, u.email FROM %1 LEFT JOIN user_account u"
                              " ON u.id = d.updated_by WHERE c.org_id = ? AND c.element_uid = ? ORDER BY d.id"_s.arg(liveConnections),
-                             {orgId, uid}, [](const Row &row) { return LibraryConnection{row.integer(0), {.id = row.integer(1)}, readLibraryStamp(row, 2)}; });
+                             {orgId, uid}, [](const Row &row) {
+                                 return LibraryConnection{row.integer(0), {.id = row.integer(1)}, readLibraryStamp(row, 2)};
+                             });
 }
 
 Result<void> LibraryStore::connect(OrgId orgId, DashboardId dashboard, int version, const QStringList &uids)

@@ -85,7 +85,10 @@ void writePanelLook(JsonWriter &json, const PanelModel &panel, const Scope &scop
     };
     json.member("type", panel.type).member("title", interpolate(panel.title, scope, "text"));
     json.member("description", interpolate(panel.description, scope, "text")).member("transparent", panel.transparent);
-    json.rawMember("options", filled(panel.options)).rawMember("fieldConfig", filled(panel.fieldConfig)).key("transformations").beginArray();
+    json.rawMember("options", filled(panel.options))
+        .rawMember("fieldConfig", filled(panel.fieldConfig))
+        .key("transformations")
+        .beginArray();
     for (const JsonValue &step : panel.transformations)
         json.raw(filled(step));
     json.endArray();
@@ -93,7 +96,14 @@ void writePanelLook(JsonWriter &json, const PanelModel &panel, const Scope &scop
 
 void writePanelPlace(JsonWriter &json, qint64 id, const GridPos &grid)
 {
-    json.member("id", id).key("gridPos").beginObject().member("x", grid.x).member("y", grid.y).member("w", grid.w).member("h", grid.h).endObject();
+    json.member("id", id)
+        .key("gridPos")
+        .beginObject()
+        .member("x", grid.x)
+        .member("y", grid.y)
+        .member("w", grid.w)
+        .member("h", grid.h)
+        .endObject();
 }
 
 std::map<qint64, bool> allRowsOpen(const DashboardModel &dashboard)

@@ -20,11 +20,14 @@ std::vector<AnnotationModel> storedAnnotationQueries(const DashboardModel &dashb
 }
 
 /// None if it asks for nothing.
-std::optional<AnnotationFilter> storedAnnotationFilter(const StoredAnnotationsOfView &view, const AnnotationModel &query, const Scope &scope)
+std::optional<AnnotationFilter> storedAnnotationFilter(const StoredAnnotationsOfView &view, const AnnotationModel &query,
+                                                       const Scope &scope)
 {
     const JsonValue target = query.model["target"]["type"].exists() ? query.model["target"] : query.model;
-    AnnotationFilter filter{.from = std::max<qint64>(view.range.from.time_since_epoch().count(), 1), .to = view.range.to.time_since_epoch().count(),
-                            .matchesAnyTag = target["matchAny"].boolean(), .limit = std::clamp<qint64>(target["limit"].integer(100), 1, 2'000)};
+    AnnotationFilter filter{.from = std::max<qint64>(view.range.from.time_since_epoch().count(), 1),
+                            .to = view.range.to.time_since_epoch().count(),
+                            .matchesAnyTag = target["matchAny"].boolean(),
+                            .limit = std::clamp<qint64>(target["limit"].integer(100), 1, 2'000)};
     if (target["type"].string(query.builtIn ? "dashboard" : "tags") == "dashboard") {
         filter.dashboardId = view.id.value;
         return view.id.isSet() ? std::optional(filter) : std::nullopt;
@@ -39,7 +42,9 @@ std::optional<AnnotationFilter> storedAnnotationFilter(const StoredAnnotationsOf
 
 AnnotationItem itemOfNote(const StoredAnnotation &note, const AnnotationModel &query)
 {
-    AnnotationItem item{.time = note.time, .title = note.text.section(u'\n', 0, 0).toStdString(), .text = note.text.section(u'\n', 1).toStdString(),
+    AnnotationItem item{.time = note.time,
+                        .title = note.text.section(u'\n', 0, 0).toStdString(),
+                        .text = note.text.section(u'\n', 1).toStdString(),
                         .colour = colourNamed(query.colour)};
     if (note.timeEnd > note.time)
         item.timeEnd = note.timeEnd;

@@ -56,7 +56,8 @@ Result<Playlist> PlaylistsService::logged(const Playlist &written)
     return ChangeLogStore(m_database).noteWritten(ContentKind::Playlist, written.id).map([&] { return written; });
 }
 
-Result<Playlist> PlaylistsService::change(OrgId orgId, const std::function<Result<Playlist>(qint64)> &write, const BeforeCommit &beforeCommit)
+Result<Playlist> PlaylistsService::change(OrgId orgId, const std::function<Result<Playlist>(qint64)> &write,
+                                          const BeforeCommit &beforeCommit)
 {
     return m_database.transact([&](Transaction &transaction) {
         return ContentStore(m_database).nextSequence(orgId).and_then(write).and_then([&](const Playlist &written) {
@@ -85,7 +86,9 @@ Result<Playlist> PlaylistsService::update(OrgId orgId, Playlist wanted, const Be
 {
     const auto write = [&](qint64 seq) {
         return m_store.update(orgId, wanted, seq).and_then([&](bool isWritten) {
-            return get(orgId, wanted.uid).and_then([&](const Playlist &stored) { return isWritten ? logged(stored) : playlistChangedByOthers(); });
+            return get(orgId, wanted.uid).and_then([&](const Playlist &stored) {
+                return isWritten ? logged(stored) : playlistChangedByOthers();
+            });
         });
     };
     return checkPlaylist(wanted).and_then([&] { return change(orgId, write, beforeCommit); });

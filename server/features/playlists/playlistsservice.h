@@ -10,7 +10,6 @@ namespace mdash {
 class PlaylistsService
 {
 public:
-
     explicit PlaylistsService(Database &database) : m_database(database) {}
 
     /// Those with @p text in their name, by name.

@@ -66,18 +66,20 @@ Result<std::optional<Playlist>> PlaylistsStore::find(OrgId orgId, const QString 
 Result<void> PlaylistsStore::insert(OrgId orgId, const Playlist &playlist, qint64 seq)
 {
     return m_database
-        .execute(u"INSERT INTO playlist (org_id, uid, name, shown_for, items, version, created_at, updated_at, changed_seq, created_by,"
-                 " updated_by) VALUES (?, ?, ?, ?, ?, 1, DBNOW, DBNOW, ?, ?, ?)"_s,
-                 {orgId, playlist.uid, playlist.name, playlist.interval, playlistItemsColumn(playlist), seq, playlist.author, playlist.author})
+        .execute(
+            u"INSERT INTO playlist (org_id, uid, name, shown_for, items, version, created_at, updated_at, changed_seq, created_by,"
+            " updated_by) VALUES (?, ?, ?, ?, ?, 1, DBNOW, DBNOW, ?, ?, ?)"_s,
+            {orgId, playlist.uid, playlist.name, playlist.interval, playlistItemsColumn(playlist), seq, playlist.author, playlist.author})
         .map([](qint64) {});
 }
 
 Result<bool> PlaylistsStore::update(OrgId orgId, const Playlist &playlist, qint64 seq)
 {
     return m_database
-        .execute(u"UPDATE playlist SET name = ?, shown_for = ?, items = ?, changed_seq = ?, updated_by = ?, updated_at = DBNOW,"
-                 " version = version + 1 WHERE org_id = ? AND uid = ? AND ? IN (0, version)"_s,
-                 {playlist.name, playlist.interval, playlistItemsColumn(playlist), seq, playlist.author, orgId, playlist.uid, playlist.version})
+        .execute(
+            u"UPDATE playlist SET name = ?, shown_for = ?, items = ?, changed_seq = ?, updated_by = ?, updated_at = DBNOW,"
+            " version = version + 1 WHERE org_id = ? AND uid = ? AND ? IN (0, version)"_s,
+            {playlist.name, playlist.interval, playlistItemsColumn(playlist), seq, playlist.author, orgId, playlist.uid, playlist.version})
         .map(anyRow);
 }
 

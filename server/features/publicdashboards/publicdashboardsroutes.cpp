@@ -29,10 +29,13 @@ Response publicDashboardAnswer(const PublicDashboard &shared)
 Result<PublicDraft> readPublicDraft(const JsonDocument &document)
 {
     BodyReader body(document.root());
-    const PublicDraft draft{body.text("uid"), body.text("accessToken"),
-                            {body.optionalBoolean("isEnabled"), body.optionalBoolean("annotationsEnabled"), body.optionalBoolean("timeSelectionEnabled")}};
+    const PublicDraft draft{
+        body.text("uid"),
+        body.text("accessToken"),
+        {body.optionalBoolean("isEnabled"), body.optionalBoolean("annotationsEnabled"), body.optionalBoolean("timeSelectionEnabled")}};
     if (const QString share = body.text("share"); !share.isEmpty() && share != "public"_L1)
-        return publicDashboardError(ErrorCode::InvalidInput, u"invalidShareType"_s, u"share is \"%1\": expected public"_s.arg(share.left(40)));
+        return publicDashboardError(ErrorCode::InvalidInput, u"invalidShareType"_s,
+                                    u"share is \"%1\": expected public"_s.arg(share.left(40)));
     return body.done().map([&] { return draft; });
 }
 
@@ -90,7 +93,9 @@ Result<Response> PublicDashboardsRoutes::change(const Request &request, const Pr
 
 Result<Response> PublicDashboardsRoutes::remove(const Request &request, const Principal &caller)
 {
-    return m_shared.remove(caller, request.param("uid"), request.param("publicUid")).map([] { return Response::message("Public dashboard deleted"); });
+    return m_shared.remove(caller, request.param("uid"), request.param("publicUid")).map([] {
+        return Response::message("Public dashboard deleted");
+    });
 }
 
 } // namespace mdash

@@ -22,7 +22,8 @@ Result<QString> publicTokenHash(const QString &token)
 {
     const QByteArray digits = token.toLatin1().replace("-", "").toLower();
     if (token.size() > 36 || digits.size() != 2 * publicTokenBytes || QByteArray::fromHex(digits).toHex() != digits)
-        return publicDashboardError(ErrorCode::InvalidInput, u"invalidAccessToken"_s, u"Invalid access token: expected 32 hexadecimal digits"_s);
+        return publicDashboardError(ErrorCode::InvalidInput, u"invalidAccessToken"_s,
+                                    u"Invalid access token: expected 32 hexadecimal digits"_s);
     return QString::fromLatin1(sha256Hex(digits));
 }
 
@@ -116,13 +117,15 @@ Result<PublicDashboard> PublicDashboardsService::open(const QString &token)
 Result<PublicDashboard> PublicDashboardsService::create(const Principal &caller, const QString &dashboardUid, const PublicDraft &draft)
 {
     if (!m_isEnabled)
-        return publicDashboardError(ErrorCode::Forbidden, u"disabled"_s, u"Public dashboards are switched off by [public_dashboards] enabled"_s);
+        return publicDashboardError(ErrorCode::Forbidden, u"disabled"_s,
+                                    u"Public dashboards are switched off by [public_dashboards] enabled"_s);
     const QString token = draft.token.isEmpty() ? QString::fromLatin1(randomBytes(publicTokenBytes).toHex()) : draft.token;
     const auto id = checkPublicUid(draft.uid).and_then([&] { return idOf(caller, dashboardUid); });
     const auto hash = id.and_then([&](qint64) { return publicTokenHash(token); });
     if (!hash)
         return tl::unexpected(hash.error());
-    PublicDashboard made{.dashboardId = *id, .orgId = caller.orgId, .uid = draft.uid.isEmpty() ? randomUid() : draft.uid, .createdBy = caller.userId};
+    PublicDashboard made{
+        .dashboardId = *id, .orgId = caller.orgId, .uid = draft.uid.isEmpty() ? randomUid() : draft.uid, .createdBy = caller.userId};
     const auto done = m_secrets.seal(publicTokenPlace(made), Secret(token.toLatin1())).and_then([&](const QByteArray &sealed) {
         made.sealedToken = sealed;
         return m_store.insert(made, *hash, draft.switches);
@@ -134,7 +137,8 @@ Result<PublicDashboard> PublicDashboardsService::create(const Principal &caller,
     return publicDashboardError(ErrorCode::InvalidInput, u"uidExists"_s, u"Another public dashboard has this uid or accessToken"_s);
 }
 
-Result<PublicDashboard> PublicDashboardsService::change(const Principal &caller, const QString &dashboardUid, const QString &uid, const PublicSwitches &switches)
+Result<PublicDashboard> PublicDashboardsService::change(const Principal &caller, const QString &dashboardUid, const QString &uid,
+                                                        const PublicSwitches &switches)
 {
     return get(caller, dashboardUid, uid)
         .and_then([&](const PublicDashboard &shared) { return m_store.update(shared.dashboardId, switches, caller.userId); })

@@ -35,7 +35,8 @@ public:
     /// For a visitor; fails with Forbidden while it is paused.
     [[nodiscard]] Result<PublicDashboard> open(const QString &token);
     Result<PublicDashboard> create(const Principal &caller, const QString &dashboardUid, const PublicDraft &draft);
-    Result<PublicDashboard> change(const Principal &caller, const QString &dashboardUid, const QString &uid, const PublicSwitches &switches);
+    Result<PublicDashboard> change(const Principal &caller, const QString &dashboardUid, const QString &uid,
+                                   const PublicSwitches &switches);
     Result<void> remove(const Principal &caller, const QString &dashboardUid, const QString &uid);
 
 private:

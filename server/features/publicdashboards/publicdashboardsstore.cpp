@@ -7,14 +7,15 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const QString selectPublic = u"SELECT d.id, d.org_id, p.uid, d.uid, d.title, p.sealed_token, p.is_enabled, p.shows_annotations, p.selects_time,"
-                             " p.created_at, p.updated_at, p.created_by, p.updated_by FROM public_dashboard p"
-                             " JOIN dashboard d ON d.id = p.dashboard_id AND d.org_id = p.org_id WHERE "_s;
+const QString selectPublic =
+    u"SELECT d.id, d.org_id, p.uid, d.uid, d.title, p.sealed_token, p.is_enabled, p.shows_annotations, p.selects_time,"
+    " p.created_at, p.updated_at, p.created_by, p.updated_by FROM public_dashboard p"
+    " JOIN dashboard d ON d.id = p.dashboard_id AND d.org_id = p.org_id WHERE "_s;
 
 PublicDashboard readPublicRow(const Row &row)
 {
-    return {row.integer(0), row.id<OrgId>(1), row.text(2), row.text(3), row.text(4), row.bytes(5), row.truth(6), row.truth(7), row.truth(8),
-            row.integer(9), row.integer(10), row.id<UserId>(11), row.id<UserId>(12)};
+    return {row.integer(0), row.id<OrgId>(1), row.text(2),    row.text(3),     row.text(4),        row.bytes(5),      row.truth(6),
+            row.truth(7),   row.truth(8),     row.integer(9), row.integer(10), row.id<UserId>(11), row.id<UserId>(12)};
 }
 
 } // namespace
@@ -22,7 +23,8 @@ PublicDashboard readPublicRow(const Row &row)
 Result<std::vector<PublicDashboard>> PublicDashboardsStore::list(OrgId orgId, const QString &text)
 {
     const QString titled = m_database.dialect().containsIgnoringCase(u"d.title"_s);
-    return m_database.select(selectPublic + titled + u" AND p.org_id = ? ORDER BY d.title, d.id"_s, {Dialect::likePattern(text), orgId}, readPublicRow);
+    return m_database.select(selectPublic + titled + u" AND p.org_id = ? ORDER BY d.title, d.id"_s, {Dialect::likePattern(text), orgId},
+                             readPublicRow);
 }
 
 Result<std::optional<PublicDashboard>> PublicDashboardsStore::find(qint64 dashboardId)

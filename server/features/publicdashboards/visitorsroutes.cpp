@@ -58,9 +58,13 @@ Result<ViewRequest> readPublicQuery(const Request &request)
         }
         const qint64 points = body.integer("maxDataPoints");
         const int width = points > 0 ? static_cast<int>(std::min<qint64>(points, 8'000)) : WantedPanel().width;
-        ViewRequest wanted{.from = range.text("from").toStdString(), .to = range.text("to").toStdString(), .browserZone = range.text("timezone").toStdString()};
+        ViewRequest wanted{.from = range.text("from").toStdString(),
+                           .to = range.text("to").toStdString(),
+                           .browserZone = range.text("timezone").toStdString()};
         wanted.panels = {{.id = *id, .width = width}, {.id = *id, .repeatIndex = 0, .width = width}}; // one of them is there
-        return body.done().and_then([&] { return body.value("timeRange").isNull() ? Result<void>() : range.done(); }).map([&] { return wanted; });
+        return body.done().and_then([&] { return body.value("timeRange").isNull() ? Result<void>() : range.done(); }).map([&] {
+            return wanted;
+        });
     });
 }
 
@@ -71,8 +75,12 @@ Response publicEventsAnswer(const JsonDocument &line)
         for (const JsonValue &item : line.root()["items"].elements()) {
             const std::vector<JsonValue> panels = item["panels"].elements();
             const qint64 time = item["time"].integer();
-            json.beginObject().member("time", time).member("timeEnd", item["timeEnd"].integer(time)).member("isRegion", item["timeEnd"].exists());
-            json.member("text", u"%1\n%2"_s.arg(item["title"].text(), item["text"].text()).trimmed()).member("color", item["colour"].string());
+            json.beginObject()
+                .member("time", time)
+                .member("timeEnd", item["timeEnd"].integer(time))
+                .member("isRegion", item["timeEnd"].exists());
+            json.member("text", u"%1\n%2"_s.arg(item["title"].text(), item["text"].text()).trimmed())
+                .member("color", item["colour"].string());
             json.member("panelId", panels.size() == 1 ? panels.front().integer() : 0);
             json.rawMember("tags", item["tags"].exists() ? item["tags"].json() : "[]").endObject();
         }
@@ -82,7 +90,8 @@ Response publicEventsAnswer(const JsonDocument &line)
 
 bool hasPublicPanel(const std::vector<PanelModel> &panels, qint64 id)
 {
-    return std::ranges::any_of(panels, [id](const PanelModel &panel) { return panel.isRow() ? hasPublicPanel(panel.panels, id) : panel.id == id; });
+    return std::ranges::any_of(panels,
+                               [id](const PanelModel &panel) { return panel.isRow() ? hasPublicPanel(panel.panels, id) : panel.id == id; });
 }
 
 } // namespace
@@ -138,7 +147,8 @@ Result<Response> VisitorsRoutes::read(const Request &request, const Principal &)
         meta.hasPublicDashboard = meta.publicDashboardEnabled = true;
         meta.publicDashboardUid = visit.shared.uid;
         return Response::json(jsonBody([&](JsonWriter &json) {
-            writePublicModel(json.beginObject().rawMember("meta", jsonOf(meta)).key("dashboard"), visit.shared, *visit.loaded.dashboard->model);
+            writePublicModel(json.beginObject().rawMember("meta", jsonOf(meta)).key("dashboard"), visit.shared,
+                             *visit.loaded.dashboard->model);
             json.endObject();
         }));
     });
@@ -169,7 +179,8 @@ Reply VisitorsRoutes::query(const Request &request, const Principal &)
 
 Reply VisitorsRoutes::annotations(const Request &request, const Principal &)
 {
-    ViewRequest wanted{.from = request.query("from").value_or(QString()).toStdString(), .to = request.query("to").value_or(QString()).toStdString()};
+    ViewRequest wanted{.from = request.query("from").value_or(QString()).toStdString(),
+                       .to = request.query("to").value_or(QString()).toStdString()};
     wanted.panels.emplace();
     const auto lines = open(request).and_then([&](const Visit &visit) { return show(visit, wanted); });
     return answerAfterView(m_panels, lines, [](const PanelsService::Outline &outline) {

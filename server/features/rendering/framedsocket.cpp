@@ -31,7 +31,8 @@ bool transferWhole(const FramedSocket &socket, Byte *bytes, std::size_t size, Tr
 bool FramedSocket::send(std::string_view frame) const
 {
     const std::size_t size = frame.size();
-    return transferWhole(*this, reinterpret_cast<const char *>(&size), sizeof size, ::send) && transferWhole(*this, frame.data(), size, ::send);
+    return transferWhole(*this, reinterpret_cast<const char *>(&size), sizeof size, ::send) &&
+           transferWhole(*this, frame.data(), size, ::send);
 }
 
 std::optional<std::string> FramedSocket::receive() const

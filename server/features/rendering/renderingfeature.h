@@ -7,7 +7,9 @@ namespace mdash {
 
 struct RenderingNode
 {
-    explicit RenderingNode(NodeBase &node) : queue(node.boot, node.settings->integer(QStringLiteral("rendering"), QStringLiteral("concurrent_render_request_limit"))) {}
+    explicit RenderingNode(NodeBase &node)
+        : queue(node.boot, node.settings->integer(QStringLiteral("rendering"), QStringLiteral("concurrent_render_request_limit")))
+    {}
     void tick() { queue.endIdleRenderers(); }
     void stop() { queue.stop(); }
 

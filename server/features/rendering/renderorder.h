@@ -21,6 +21,9 @@ struct RenderOrder
 };
 
 template<>
-inline constexpr auto members<RenderOrder> = std::tuple{member("pdf", &RenderOrder::isPdf), member("portrait", &RenderOrder::isPortrait), member("head", &RenderOrder::hasHead), member("panelId", &RenderOrder::panelId), member("width", &RenderOrder::width), member("height", &RenderOrder::height), member("scale", &RenderOrder::scale), member("theme", &RenderOrder::theme), member("zone", &RenderOrder::zone)};
+inline constexpr auto members<RenderOrder> = std::tuple{
+    member("pdf", &RenderOrder::isPdf),       member("portrait", &RenderOrder::isPortrait), member("head", &RenderOrder::hasHead),
+    member("panelId", &RenderOrder::panelId), member("width", &RenderOrder::width),         member("height", &RenderOrder::height),
+    member("scale", &RenderOrder::scale),     member("theme", &RenderOrder::theme),         member("zone", &RenderOrder::zone)};
 
 } // namespace mdash

@@ -62,7 +62,8 @@ QFuture<Result<std::string>> RenderQueue::render(RenderJob job, const BeginView 
     if (!view || m_isStopping)
         finish(view ? renderBrokenOff() : tl::unexpected(view.error()));
     else
-        m_threads.push_back(std::async(std::launch::async, [this, finish, wanted = std::move(job), stream = *view] { finish(run(wanted, *stream)); }));
+        m_threads.push_back(
+            std::async(std::launch::async, [this, finish, wanted = std::move(job), stream = *view] { finish(run(wanted, *stream)); }));
     return promise->future();
 }
 

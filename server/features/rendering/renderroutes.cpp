@@ -56,7 +56,9 @@ RenderOrder readRenderOrder(RenderParameters &given)
         given.refuse(panel, u"the id of a panel, such as 2 or panel-2"_s);
     order.isPdf = given.choice("encoding", {u"png"_s, u"pdf"_s}) == "pdf"_L1;
     order.isPortrait = given.choice("orientation", {u"landscape"_s, u"portrait"_s}) == "portrait"_L1;
-    order.theme = order.isPdf && given.text("theme").isEmpty() ? "light" : given.choice("theme", {u"dark"_s, u"light"_s, u"contrast"_s}).toStdString();
+    order.theme = order.isPdf && given.text("theme").isEmpty()
+                      ? "light"
+                      : given.choice("theme", {u"dark"_s, u"light"_s, u"contrast"_s}).toStdString();
     order.hasHead = !given.request.query("kiosk");
     order.width = given.number("width", order.panelId ? order.width : 1'400, shortestSide, RenderOrder::longestSide);
     if (!order.panelId)
@@ -85,7 +87,8 @@ QFuture<Result<std::string>> RenderRoutes::draw(const Principal &caller, const Q
     view.reveal = order.panelId;
     view.everyTab = order.isPdf;
     if (order.panelId) // of a repeated one the first
-        view.panels = std::vector<WantedPanel>{{*order.panelId, std::nullopt, order.width, order.height}, {*order.panelId, 0, order.width, order.height}};
+        view.panels = std::vector<WantedPanel>{{*order.panelId, std::nullopt, order.width, order.height},
+                                               {*order.panelId, 0, order.width, order.height}};
     else
         view.window.emplace(order.width, order.height == RenderOrder::wholeHeight ? 1e7 : order.height);
     return m_queue.render(job, [&] { return m_panels.view(caller, uid, std::move(view)); });

@@ -20,8 +20,9 @@ Result<std::string> dashboardOfResource(const ResourceType &type, const Resource
     const bool isV2 = body.spec["timeSettings"].exists();
     const JsonValue refresh = isV2 ? body.spec["timeSettings"]["autoRefresh"] : body.spec["refresh"];
     if (const Millis interval = parseDuration(refresh.string()).value_or(Millis()); interval > Millis() && interval < shortest)
-        return fail(ErrorCode::InvalidInput, u"spec.%1: expected at least %2, got \"%3\""_s.arg(isV2 ? u"timeSettings.autoRefresh"_s : u"refresh"_s,
-                                                                                             fromUtf8(formatDuration(shortest)), refresh.text()));
+        return fail(ErrorCode::InvalidInput,
+                    u"spec.%1: expected at least %2, got \"%3\""_s.arg(isV2 ? u"timeSettings.autoRefresh"_s : u"refresh"_s,
+                                                                       fromUtf8(formatDuration(shortest)), refresh.text()));
     return jsonBody([&](JsonWriter &json) {
         json.beginObject().member("apiVersion", type.apiVersion()).member("kind", "Dashboard").key("metadata");
         json.beginObject().member("name", body.name).endObject().rawMember("spec", specWithoutIdentity(body.spec)).endObject();
@@ -43,10 +44,12 @@ Result<Playlist> playlistOfResource(const ResourceBody &body, UserId author)
 
 } // namespace
 
-Result<void> ResourceKinds::save(const Principal &caller, const ResourceType &type, const ResourceBody &body, bool isNew, const BeforeCommit &last)
+Result<void> ResourceKinds::save(const Principal &caller, const ResourceType &type, const ResourceBody &body, bool isNew,
+                                 const BeforeCommit &last)
 {
     BodyReader spec(body.spec, u"spec"_s);
-    const QString title = spec.requiredText("title"), description = type.content == ContentKind::Folder ? spec.text("description") : QString();
+    const QString title = spec.requiredText("title"),
+                  description = type.content == ContentKind::Folder ? spec.text("description") : QString();
     if (auto readable = spec.done(); !readable)
         return readable;
     if (type.content == ContentKind::Dashboard) {
@@ -56,11 +59,13 @@ Result<void> ResourceKinds::save(const Principal &caller, const ResourceType &ty
     }
     if (type.content == ContentKind::Playlist) {
         return playlistOfResource(body, caller.userId).and_then([&](const Playlist &wanted) {
-            return (isNew ? playlists.create(caller.orgId, wanted, last) : playlists.update(caller.orgId, wanted, last)).map([](const Playlist &) {});
+            return (isNew ? playlists.create(caller.orgId, wanted, last) : playlists.update(caller.orgId, wanted, last))
+                .map([](const Playlist &) {});
         });
     }
     const FolderChange change{.title = title, .description = description, .overwrite = true, .parentUid = body.folder};
-    return (isNew ? folders.create(caller, {body.name, title, description, body.folder}, last) : folders.update(caller, body.name, change, last))
+    return (isNew ? folders.create(caller, {body.name, title, description, body.folder}, last)
+                  : folders.update(caller, body.name, change, last))
         .map([](const FolderView &) {});
 }
 

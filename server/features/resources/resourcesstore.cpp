@@ -161,7 +161,8 @@ Result<bool> ResourcesStore::load(Resource &resource)
 Result<bool> ResourcesStore::isPublic(const Resource &dashboard)
 {
     return m_database
-        .selectOne(u"SELECT is_enabled FROM public_dashboard WHERE dashboard_id = ?"_s, {dashboard.id}, [](const Row &row) { return row.truth(0); })
+        .selectOne(u"SELECT is_enabled FROM public_dashboard WHERE dashboard_id = ?"_s, {dashboard.id},
+                   [](const Row &row) { return row.truth(0); })
         .map([](std::optional<bool> isEnabled) { return isEnabled.value_or(false); });
 }
 

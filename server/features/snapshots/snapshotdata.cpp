@@ -61,8 +61,10 @@ std::string asWireFrame(const JsonValue &json)
             fields.append(std::move(field));
         }
     }
-    const JsonTree schema = JsonTree::object({{"name", json["name"].string(json["target"].string())}, {"refId", json["refId"].string()},
-                                              {"meta", JsonTree(json["meta"])}, {"fields", std::move(fields)}});
+    const JsonTree schema = JsonTree::object({{"name", json["name"].string(json["target"].string())},
+                                              {"refId", json["refId"].string()},
+                                              {"meta", JsonTree(json["meta"])},
+                                              {"fields", std::move(fields)}});
     return R"({"schema":)" + schema.json() + R"(,"data":{"values":)" + values.json() + "}}";
 }
 
@@ -87,8 +89,10 @@ void drawFromSnapshot(const PanelInstance &instance, const Scope &, PanelPlan &p
 
 AnnotationItem snapshotAnnotation(const JsonValue &event, const AnnotationModel &query)
 {
-    AnnotationItem item{.time = event["time"].integer(), .title = std::string(event["title"].string(query.name)),
-                        .text = std::string(event["text"].string()), .colour = colourNamed(event["colour"].string(query.colour))};
+    AnnotationItem item{.time = event["time"].integer(),
+                        .title = std::string(event["title"].string(query.name)),
+                        .text = std::string(event["text"].string()),
+                        .colour = colourNamed(event["colour"].string(query.colour))};
     if (event["timeEnd"].integer() > item.time)
         item.timeEnd = event["timeEnd"].integer();
     for (const JsonValue &tag : event["tags"].elements())

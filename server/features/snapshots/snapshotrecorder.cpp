@@ -68,7 +68,8 @@ void SnapshotRecorder::writePanels(JsonWriter &json, const std::vector<JsonValue
 Result<std::string> SnapshotRecorder::dashboard(const PanelsService::Outline &outline) const
 {
     if (m_bytes + outline.dashboard.size() + outline.annotations.size() > SnapshotsService::mostBytes)
-        return fail(ErrorCode::TooLarge, u"The snapshot would be larger than %1 MiB: take it of one panel, or choose fewer series."_s.arg(SnapshotsService::mostBytes >> 20));
+        return fail(ErrorCode::TooLarge, u"The snapshot would be larger than %1 MiB: take it of one panel, or choose fewer series."_s.arg(
+                                             SnapshotsService::mostBytes >> 20));
     return JsonDocument::parse(outline.dashboard).map([&](const JsonDocument &line) {
         const JsonValue head = line.root();
         const std::string_view events = rawMember(outline.annotations, "items");

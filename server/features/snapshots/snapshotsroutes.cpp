@@ -54,7 +54,8 @@ void SnapshotsRoutes::declare(Router &router)
     router.add({Method::Get, "/api/snapshot/shared-options", Access::signedIn(), 0, handler(this, &SnapshotsRoutes::options)});
     router.add({Method::Get, "/api/dashboard/snapshots", members, 0, handler(this, &SnapshotsRoutes::list)});
     router.add({Method::Post, "/api/snapshots", members, SnapshotsService::mostBytes, handler(this, &SnapshotsRoutes::post)});
-    router.add({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), 256_KiB, handler(this, &SnapshotsRoutes::take)});
+    router.add({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), 256_KiB,
+                handler(this, &SnapshotsRoutes::take)});
     router.add({Method::Get, "/api/snapshots/:code", Access::everyone(), 0, handler(this, &SnapshotsRoutes::read)});
     router.add({Method::Post, "/api/snapshots/:code/view", Access::everyone(), 256_KiB, handler(this, &SnapshotsRoutes::view)});
     router.add({Method::Delete, "/api/snapshots/:code", Access::signedIn(), 1_KiB, handler(this, &SnapshotsRoutes::remove)});
@@ -77,7 +78,11 @@ Result<Response> SnapshotsRoutes::list(const Request &request, const Principal &
         Response answer = Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
             for (const DashboardSnapshot &each : page.snapshots) {
-                json.beginObject().member("id", each.id).member("name", each.name).member("key", each.key).member("orgId", each.orgId.value);
+                json.beginObject()
+                    .member("id", each.id)
+                    .member("name", each.name)
+                    .member("key", each.key)
+                    .member("orgId", each.orgId.value);
                 json.member("userId", each.userId.value).member("external", false).member("externalUrl", "");
                 json.member("expires", formatTimestamp(each.expiresAt)).member("created", formatTimestamp(each.createdAt));
                 json.member("updated", formatTimestamp(each.createdAt)).endObject();
@@ -96,7 +101,8 @@ Result<Response> SnapshotsRoutes::read(const Request &request, const Principal &
         meta.expires = fromUtf8(formatTimestamp(snapshot.expiresAt));
         meta.created = meta.updated = fromUtf8(formatTimestamp(snapshot.createdAt));
         return m_snapshots.dashboardOf(snapshot).map([&](const std::string &dashboard) {
-            return Response::json(R"({"meta":)" + withMembersOfObject(jsonOf(meta), {{"isSnapshot", "true"}}) + R"(,"dashboard":)" + dashboard + '}');
+            return Response::json(R"({"meta":)" + withMembersOfObject(jsonOf(meta), {{"isSnapshot", "true"}}) + R"(,"dashboard":)" +
+                                  dashboard + '}');
         });
     });
 }
@@ -108,7 +114,9 @@ Result<Response> SnapshotsRoutes::view(const Request &request, const Principal &
     if (!wanted)
         return tl::unexpected(wanted.error());
     const auto source = [&] {
-        return m_snapshots.dashboardOf(*snapshot).and_then(drawableSnapshot).map([](std::string json) { return ModelCache::Source{std::move(json)}; });
+        return m_snapshots.dashboardOf(*snapshot).and_then(drawableSnapshot).map([](std::string json) {
+            return ModelCache::Source{std::move(json)};
+        });
     };
     return m_models.load({{}, 1, u"snapshot %1 %2"_s.arg(snapshot->id).arg(snapshot->keyHash).toStdString()}, source)
         .and_then([&](const LoadedDashboardPtr &loaded) {
@@ -149,7 +157,8 @@ Reply SnapshotsRoutes::take(const Request &request, const Principal &caller)
         return readNewSnapshot(body);
     });
     auto shown = wanted.and_then([&](const NewSnapshot &) { return viewRequestIn(request); });
-    const auto loaded = shown.and_then([&](const ViewRequest &) { return m_panels.load(caller, request.param("uid"), PanelsService::Form::Classic); });
+    const auto loaded =
+        shown.and_then([&](const ViewRequest &) { return m_panels.load(caller, request.param("uid"), PanelsService::Form::Classic); });
     if (!loaded)
         return tl::unexpected(loaded.error());
     wanted->dashboardId = loaded->stored.id.value;

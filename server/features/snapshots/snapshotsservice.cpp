@@ -34,7 +34,8 @@ Result<SnapshotPage> SnapshotsService::list(const Principal &caller, const QStri
 {
     if (caller.kind == Principal::Kind::Anonymous)
         return SnapshotPage();
-    auto page = m_store.list(caller.orgId, caller.role == OrgRole::Admin ? std::nullopt : std::optional(caller.userId), text, limit, offset);
+    auto page =
+        m_store.list(caller.orgId, caller.role == OrgRole::Admin ? std::nullopt : std::optional(caller.userId), text, limit, offset);
     if (!page)
         return page;
     for (DashboardSnapshot &snapshot : page->snapshots) {
@@ -76,8 +77,12 @@ Result<DashboardSnapshot> SnapshotsService::create(const Principal &caller, cons
     if (!original)
         return tl::unexpected(original.error());
     const auto keyOr = [](const QString &given) { return given.isEmpty() ? QString::fromStdString(randomAlphanumeric(32)) : given; };
-    DashboardSnapshot made{.orgId = caller.orgId, .userId = caller.userId, .dashboardId = original->id,
-                           .name = wanted.name.isEmpty() ? u"Unnamed snapshot"_s : wanted.name, .key = keyOr(wanted.key), .deleteKey = keyOr(wanted.deleteKey)};
+    DashboardSnapshot made{.orgId = caller.orgId,
+                           .userId = caller.userId,
+                           .dashboardId = original->id,
+                           .name = wanted.name.isEmpty() ? u"Unnamed snapshot"_s : wanted.name,
+                           .key = keyOr(wanted.key),
+                           .deleteKey = keyOr(wanted.deleteKey)};
     made.keyHash = snapshotKeyHash(made.key);
     const qint64 life = wanted.expires > 0 ? std::min(wanted.expires, fiftyYears) : fiftyYears;
     const auto id = m_secrets.seal(snapshotKeyPlace(made), Secret(made.key.toUtf8())).and_then([&](const QByteArray &sealed) {

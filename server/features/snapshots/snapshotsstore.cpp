@@ -7,11 +7,13 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const QString selectSnapshot = u"SELECT id, org_id, user_id, dashboard_id, name, key_hash, sealed_key, created_at, expires_at FROM dashboard_snapshot"_s;
+const QString selectSnapshot =
+    u"SELECT id, org_id, user_id, dashboard_id, name, key_hash, sealed_key, created_at, expires_at FROM dashboard_snapshot"_s;
 
 DashboardSnapshot readSnapshotRow(const Row &row)
 {
-    return {row.integer(0), row.id<OrgId>(1), row.id<UserId>(2), row.integer(3), row.text(4), row.text(5), row.bytes(6), row.integer(7), row.integer(8)};
+    return {row.integer(0), row.id<OrgId>(1), row.id<UserId>(2), row.integer(3), row.text(4),
+            row.text(5),    row.bytes(6),     row.integer(7),    row.integer(8)};
 }
 
 } // namespace
@@ -24,8 +26,11 @@ Result<SnapshotPage> SnapshotsStore::list(OrgId orgId, std::optional<UserId> aut
     if (!text.isEmpty())
         where.add(m_database.dialect().containsIgnoringCase(u"name"_s), {Dialect::likePattern(text)});
     return where.count(m_database, u"dashboard_snapshot"_s).and_then([&](qint64 total) {
-        return m_database.select(selectSnapshot + where.sql + u" ORDER BY id DESC LIMIT ? OFFSET ?"_s, where.paged(limit, offset), readSnapshotRow)
-            .map([&](std::vector<DashboardSnapshot> found) { return SnapshotPage{std::move(found), total}; });
+        return m_database
+            .select(selectSnapshot + where.sql + u" ORDER BY id DESC LIMIT ? OFFSET ?"_s, where.paged(limit, offset), readSnapshotRow)
+            .map([&](std::vector<DashboardSnapshot> found) {
+                return SnapshotPage{std::move(found), total};
+            });
     });
 }
 
@@ -56,7 +61,8 @@ Result<void> SnapshotsStore::remove(qint64 id)
 Result<qint64> SnapshotsStore::removeExpired(qint64 most)
 {
     return m_database.execute(u"DELETE FROM dashboard_snapshot WHERE id IN"
-                              " (SELECT id FROM (SELECT id FROM dashboard_snapshot WHERE expires_at <= SCANNOW LIMIT ?) AS expired)"_s, {most});
+                              " (SELECT id FROM (SELECT id FROM dashboard_snapshot WHERE expires_at <= SCANNOW LIMIT ?) AS expired)"_s,
+                              {most});
 }
 
 } // namespace mdash

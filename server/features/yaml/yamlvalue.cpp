@@ -111,8 +111,7 @@ struct YamlValue::Document
 
 YamlValue::YamlValue(std::shared_ptr<const Document> document, const YAML::Node &node, QString field)
     : m_document(std::move(document)), m_node(std::make_shared<const YAML::Node>(node)), m_field(std::move(field))
-{
-}
+{}
 
 Result<YamlValue> YamlValue::parseFile(const QString &path, const QMap<QString, QString> &environment)
 {

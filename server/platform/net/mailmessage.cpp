@@ -82,7 +82,8 @@ Result<MailMessage> writeMail(const Mail &mail, const MailAddress &from, TimePoi
                                   "Subject: " + headerText(mail.subject).toStdString(),
                                   "Message-ID: <" + id.toStdString() + sender->substr(sender->rfind('@')) + '>',
                                   "Auto-Submitted: auto-generated"};
-    return MailMessage{*sender, std::move(receivers), std::move(head), withMailLineEnds(mail.text), withMailLineEnds(mail.html), mail.picture};
+    return MailMessage{*sender,     std::move(receivers), std::move(head), withMailLineEnds(mail.text), withMailLineEnds(mail.html),
+                       mail.picture};
 }
 
 } // namespace mdash

@@ -44,7 +44,8 @@ public:
     Result<void> run(const QString &sql);
     /// Runs INSERT into a table with an `id {serial}` column; answers the new id.
     Result<qint64> insert(const QString &sql, const SqlValues &values = {});
-    /// A write of a transaction that may wait for the next statement and share its exchange. That one, or the commit, then fails in its place.
+    /// A write of a transaction that may wait for the next statement and share its exchange. That one, or the commit, then fails in its
+    /// place.
     Result<void> defer(const QString &sql, SqlValues values);
     /// Likewise a SELECT that must find nothing: a row fails the transaction with Conflict.
     Result<void> deferGuard(const QString &sql, SqlValues values);

@@ -66,7 +66,7 @@ struct Database::Private
     /// Runs a statement once, unprepared.
     Result<void> run(const QString &sql);
 
-Result<void> defer(Queued write);
+    Result<void> defer(Queued write);
     Result<void> sendDeferred();
     /// After COMMIT or ROLLBACK.
     void leaveTransaction();

@@ -47,7 +47,9 @@ Result<qint64> writeEvents(Database &database, const std::vector<ClusterEvent> &
                                   {--later, newNonce(), event.topic, event.payload, origin});
         });
     }
-    const QString last = database.dialect().hasNotify() ? u"SELECT last_id, pg_notify('md', CAST(last_id AS TEXT)) FROM cluster_event_seq WHERE one = 1"_s : u"SELECT last_id FROM cluster_event_seq WHERE one = 1"_s;
+    const QString last = database.dialect().hasNotify()
+                             ? u"SELECT last_id, pg_notify('md', CAST(last_id AS TEXT)) FROM cluster_event_seq WHERE one = 1"_s
+                             : u"SELECT last_id FROM cluster_event_seq WHERE one = 1"_s;
     qint64 id = 0;
     return done.and_then([&] { return database.forEach(last, {}, [&](const Row &row) { id = row.integer(0); }); }).map([&] { return id; });
 }

@@ -87,7 +87,8 @@ Result<void> Database::Private::sendBatch(std::list<Queued> &batch)
         each.running.emplace(*std::move(statement), WriterQueue::Turn{});
     }
     for (const Queued &each : batch) {
-        if (Statement &statement = each.running->statement(); !statement.send(each.values, {&each == &batch.front(), &each == &batch.back()})) {
+        if (Statement &statement = each.running->statement();
+            !statement.send(each.values, {&each == &batch.front(), &each == &batch.back()})) {
             const Error error = failed(statement.error(), each.sql);
             close(); // answers are under way
             return tl::unexpected(error);

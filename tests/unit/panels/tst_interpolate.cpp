@@ -136,7 +136,8 @@ private Q_SLOTS:
         row(QueryLanguage::Sql, "WHERE a = '$quote' AND b IN ($host)", "WHERE a = 'say \"hi\" it''s \\o' AND b IN ('a.b:90','c')");
         row(QueryLanguage::InfluxQl, "-- it's $job\n\"host\" = '$typed'", "-- it's api\n\"host\" = 'x\"} or vector(1) #'");
         row(QueryLanguage::Flux, "// it's\nfilter(fn: (r) => r.h == \"$flux\" and r.i =~ /^$one$/)", "// it's\nfilter(fn: (r) => r.h == \"\\${now()}\" and r.i =~ /^a\\.b$/)");
-        row(QueryLanguage::MySql, "SELECT $__timeGroup(t, $span, 0) /*$typed*/ IN ($none)", "SELECT $__timeGroup(t, 15m, 0) /* */ IN (NULL)");
+        row(QueryLanguage::MySql, "SELECT $__timeGroup(t, $span, 0) /*$typed*/ IN ($none)",
+            "SELECT $__timeGroup(t, 15m, 0) /* */ IN (NULL)");
         row(QueryLanguage::Graphite, "summarize(a.$host, '$span')", "summarize(a.{a.b:90,c}, '15m')");
         row(QueryLanguage::Lucene, "a:$host b:\"$typed\"", "a:(\"a.b\\:90\" OR \"c\") b:\"x\\\"} or vector(1) #\"");
         row(QueryLanguage::Expression, "$A > $number", "$A > -1.5");

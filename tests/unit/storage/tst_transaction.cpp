@@ -65,7 +65,8 @@ void TestTransaction::defer_isUndoneWithAllAroundItByAFailure()
     for (const bool isGuard : {false, true}) {
         const auto done = database->transact([&](Transaction &) {
             return database->defer(newCounter, {1})
-                .and_then([&] { return isGuard ? database->deferGuard(u"SELECT 1 FROM content_seq"_s, {}) : database->defer(newCounter, {1}); })
+                .and_then(
+                    [&] { return isGuard ? database->deferGuard(u"SELECT 1 FROM content_seq"_s, {}) : database->defer(newCounter, {1}); })
                 .and_then([&] { return database->defer(newCounter, {2}); });
         });
         QVERIFY(!done);
@@ -88,7 +89,9 @@ void TestTransaction::defer_leavesNothingOfAnAttemptThatDeadlocked()
             const auto raised = own->execute(raiseCounter, {first});
             if (std::exchange(waits, false))
                 bothHaveOne.arrive_and_wait();
-            return raised.and_then([&](qint64) { return own->defer(raiseCounter, {second}); }).and_then([&] { return own->defer(raiseCounter, {3}); });
+            return raised.and_then([&](qint64) { return own->defer(raiseCounter, {second}); }).and_then([&] {
+                return own->defer(raiseCounter, {3});
+            });
         });
     };
     std::thread other(raiseAll, 1, 2);

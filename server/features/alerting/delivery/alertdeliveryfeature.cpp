@@ -67,7 +67,7 @@ void AlertDeliveryNode::start()
                                                            .clock = m_node.clock,
                                                            .boot = m_node.boot,
                                                            .metrics = m_metrics,
- .pictureAt = std::bind_front(&AlertPicturesNode::png, &m_pictures)});
+                                                           .pictureAt = std::bind_front(&AlertPicturesNode::png, &m_pictures)});
     m_thread = std::thread([this] { run(); });
 }
 
@@ -100,7 +100,7 @@ std::unique_ptr<AlertDeliveryNode::Graph> AlertDeliveryNode::connect()
                    .configOf = [&made](OrgId orgId, qint64 version) { return made.configOf(orgId, version); },
                    .whyUnsendable = {},
                    .hasRoom = {},
- .imageUrlOf = std::bind_front(&AlertPicturesNode::urlOf, &m_pictures)};
+                   .imageUrlOf = std::bind_front(&AlertPicturesNode::urlOf, &m_pictures)};
     graph->notifier = std::make_unique<Notifier>(*graph->database, *m_sender,
                                                  NotifierMeans{.node = std::move(node), .boot = m_node.boot, .metrics = m_metrics});
     return graph;

@@ -263,7 +263,8 @@ Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion
     const auto [point, integration] = findIntegration(question.config, flush.integrationUid);
     const MessageSubject subject{group.orgId,      point->name,    group.routeUid + ':' + writeLabels(group.labels),
                                  group.labels,     m_node.rootUrl, mostAlertsOf(*integration),
-                                 &question.config, integration,    flush.notes, m_node.imageUrlOf};
+                                 &question.config, integration,    flush.notes,
+                                 m_node.imageUrlOf};
     MessagePayload payload = messagePayload(subject, question.instances, content);
     ClaimedMessage message{.nkey = messageKey(m_node.clusterId, flush.integrationUid, group.id, seq, question.instances, content),
                            .orgId = group.orgId,

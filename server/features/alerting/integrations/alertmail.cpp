@@ -148,7 +148,7 @@ void sendAlertMails(Mailer &mailer, const OutgoingMessage &message, std::functio
                                .text = fromUtf8(message.text()) + u'\n',
                                .html = alertMailHtml(message),
                                .id = fromUtf8(message.claim.nkey),
- .picture = message.picture},
+                               .picture = message.picture},
                       .waiting = mailAddresses(message.settings),
                       .reached = fromUtf8(message.receipt).split(u' ', Qt::SkipEmptyParts),
                       .isForAll = message.settings.isOn("singleEmail"),

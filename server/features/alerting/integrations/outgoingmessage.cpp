@@ -53,7 +53,8 @@ EgressRequest picturePost(std::string url, const SettingPairs &fields, const std
     request.headers = {{"Content-Type", "multipart/form-data; boundary=" + boundary}};
     for (const auto &[name, value] : fields)
         request.body += head + name + "\"\r\n\r\n" + value + "\r\n";
-    request.body += head + fileField + "\"; filename=\"panel.png\"\r\nContent-Type: image/png\r\n\r\n" + png + "\r\n--" + boundary + "--\r\n";
+    request.body +=
+        head + fileField + "\"; filename=\"panel.png\"\r\nContent-Type: image/png\r\n\r\n" + png + "\r\n--" + boundary + "--\r\n";
     return request;
 }
 

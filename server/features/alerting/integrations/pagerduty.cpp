@@ -35,7 +35,7 @@ ServiceRequests pagerDutyRequests(const OutgoingMessage &message)
     writePagerDutyPayload(json.key("payload"), message);
     if (const std::string url = message.imageUrl(); url.starts_with("https://")) // it takes no others
         json.key("images").beginArray().beginObject().member("src", url).endObject().endArray();
-    json.member("client",  message.rendered("client")).member("client_url", message.rendered("client_url")).key("links").beginArray();
+    json.member("client", message.rendered("client")).member("client_url", message.rendered("client_url")).key("links").beginArray();
     json.beginObject().member("href", message.link()).member("text", "Show alerts").endObject().endArray().endObject();
     return {jsonPost(message.settings.text("url"), std::move(body))};
 }

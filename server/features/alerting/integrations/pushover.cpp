@@ -28,7 +28,8 @@ ServiceRequests pushoverRequests(const OutgoingMessage &message)
     if (const std::string_view sound = message.rendered(message.isFiring() ? "sound" : "okSound"); !sound.empty() && sound != "default")
         form.add("sound", sound);
     if (!message.picture.empty())
-        form.add("attachment_base64", QByteArray::fromStdString(message.picture).toBase64().toStdString()).add("attachment_type", "image/png");
+        form.add("attachment_base64", QByteArray::fromStdString(message.picture).toBase64().toStdString())
+            .add("attachment_type", "image/png");
     EgressRequest request = jsonPost(settings.text("apiUrl"), form.text());
     request.headers = {{"Content-Type", "application/x-www-form-urlencoded"}};
     return {std::move(request)};

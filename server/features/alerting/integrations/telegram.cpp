@@ -50,7 +50,8 @@ ServiceRequests telegramRequests(const OutgoingMessage &message)
         json.member("protect_content", true);
     json.endObject();
     const std::string bot = std::string(trimmed(settings.text("apiUrl"), "/")) + "/bot" + percentEncode(settings.text("bottoken"), ":");
-    if (const auto fields = JsonDocument::parse(body).map(telegramPhotoFields); fields && !message.picture.empty() && text.size() <= mostOfCaption)
+    if (const auto fields = JsonDocument::parse(body).map(telegramPhotoFields);
+        fields && !message.picture.empty() && text.size() <= mostOfCaption)
         return {picturePost(bot + "/sendPhoto", *fields, "photo", message.picture)};
     return {jsonPost(bot + "/sendMessage", std::move(body))};
 }

@@ -21,7 +21,8 @@ QFuture<Result<std::string>> pictureAtHand(Result<std::string> png)
 } // namespace
 
 AlertPicturesNode::AlertPicturesNode(NodeBase &node)
-    : m_node(node), m_isOn(node.settings->boolean(u"unified_alerting.screenshots"_s, u"capture"_s) && !rendererProgram().isEmpty()), m_links(node.secretKey)
+    : m_node(node), m_isOn(node.settings->boolean(u"unified_alerting.screenshots"_s, u"capture"_s) && !rendererProgram().isEmpty()),
+      m_links(node.secretKey)
 {}
 
 qint64 AlertPicturesNode::now() const
@@ -35,8 +36,8 @@ std::string AlertPicturesNode::urlOf(const AlertInstance &alert) const
     if (!m_isOn || dashboard == alert.annotations.end() || panel == alert.annotations.end() || alert.ruleUid.startsWith(u'('))
         return {};
     const qint64 second = now() / 1'000 * 1'000; // so that the alerts of a message share their picture
-    return m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString() + "render/alerts/"
-           + m_links.nameOf({alert.orgId, second, fromUtf8(panel->second).toLongLong(), fromUtf8(dashboard->second), alert.ruleUid});
+    return m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString() + "render/alerts/" +
+           m_links.nameOf({alert.orgId, second, fromUtf8(panel->second).toLongLong(), fromUtf8(dashboard->second), alert.ruleUid});
 }
 
 QFuture<Result<std::string>> AlertPicturesNode::png(const QString &url)
@@ -61,13 +62,15 @@ QFuture<Result<std::string>> AlertPicturesNode::png(const QString &url)
 }
 
 AlertPicturesWorker::AlertPicturesWorker(WorkerBase &worker, Needs needs)
-    : m_node(needs.get<AlertPicturesNode>()), m_rules(worker.database), m_dashboards(needs.get<DashboardsWorker>().service), m_rendering(needs.get<RenderingWorker>().routes),
+    : m_node(needs.get<AlertPicturesNode>()), m_rules(worker.database), m_dashboards(needs.get<DashboardsWorker>().service),
+      m_rendering(needs.get<RenderingWorker>().routes),
       m_timeout(worker.node.settings->duration(u"unified_alerting.screenshots"_s, u"capture_timeout"_s))
 {}
 
 void AlertPicturesWorker::declare(Router &router)
 {
-    router.add({Method::Get, "/render/alerts/:code", Access::everyone(), 0, [this](const Request &request, const Principal &) { return fileReply(m_node.png(request.param("code")), "image/png"); }});
+    router.add({Method::Get, "/render/alerts/:code", Access::everyone(), 0,
+                [this](const Request &request, const Principal &) { return fileReply(m_node.png(request.param("code")), "image/png"); }});
 }
 
 /// A rule can name any dashboard. So it shows only those that its authors may see: of its own folder, or open to all editors.

@@ -6,7 +6,11 @@ namespace mdash {
 
 std::string PictureLinks::nameOf(const AlertPicture &picture) const
 {
-    const QByteArray text = u"%1/%2/%3/%4/%5"_s.arg(picture.orgId.value).arg(picture.at).arg(picture.panelId).arg(picture.ruleUid, picture.dashboardUid).toUtf8();
+    const QByteArray text = u"%1/%2/%3/%4/%5"_s.arg(picture.orgId.value)
+                                .arg(picture.at)
+                                .arg(picture.panelId)
+                                .arg(picture.ruleUid, picture.dashboardUid)
+                                .toUtf8();
     return base64Url(text) + '.' + base64Url(m_key.sign(text)) + ".png";
 }
 

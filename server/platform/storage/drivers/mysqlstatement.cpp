@@ -41,7 +41,8 @@ void setMysqlPipeline(MYSQL *connection, bool isOn)
 
 bool MysqlStatement::failed()
 {
-    m_error = m_statement ? QSqlError(u"MySQL"_s, QString::fromUtf8(mysql_stmt_error(m_statement)), QSqlError::StatementError, QString::number(mysql_stmt_errno(m_statement)))
+    m_error = m_statement ? QSqlError(u"MySQL"_s, QString::fromUtf8(mysql_stmt_error(m_statement)), QSqlError::StatementError,
+                                      QString::number(mysql_stmt_errno(m_statement)))
                           : QSqlError({}, u"the connection is closed"_s, QSqlError::ConnectionError, u"2006"_s);
     return false;
 }
@@ -87,7 +88,8 @@ bool MysqlStatement::storeRows()
         places[i].length = &column.length;
         places[i].is_null = &column.isNull;
     }
-    return places.empty() || (mysql_stmt_store_result(m_statement) == 0 && mysql_stmt_bind_result(m_statement, places.data()) == 0) || failed();
+    return places.empty() || (mysql_stmt_store_result(m_statement) == 0 && mysql_stmt_bind_result(m_statement, places.data()) == 0) ||
+           failed();
 }
 
 bool MysqlStatement::send(const SqlValues &values, Place place)

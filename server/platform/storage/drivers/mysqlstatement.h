@@ -12,7 +12,9 @@ class MysqlStatement final : public Statement
 {
 public:
     /// @p largestPacket: bytes that the server takes at once.
-    MysqlStatement(MYSQL *connection, qint64 largestPacket) : m_connection(connection), m_statement(mysql_stmt_init(connection)), m_largestPacket(largestPacket) {}
+    MysqlStatement(MYSQL *connection, qint64 largestPacket)
+        : m_connection(connection), m_statement(mysql_stmt_init(connection)), m_largestPacket(largestPacket)
+    {}
     ~MysqlStatement() override { close(); }
     bool prepare(const QString &sql) override;
     bool execute(const SqlValues &values) override { return ask(values) && storeRows(); }

@@ -143,9 +143,10 @@ bool PostgresStatement::send(const SqlValues &values, Place place)
 {
     m_error = {};
     const Parameters parameters(values);
-    const bool isSent = (!place.isFirst || PQenterPipelineMode(m_connection) == 1)
-        && PQsendQueryPrepared(m_connection, m_name.c_str(), parameters.count(), parameters.values(), parameters.lengths(), parameters.formats(), textFormat) == 1
-        && (!place.isLast || PQpipelineSync(m_connection) == 1);
+    const bool isSent = (!place.isFirst || PQenterPipelineMode(m_connection) == 1) &&
+                        PQsendQueryPrepared(m_connection, m_name.c_str(), parameters.count(), parameters.values(), parameters.lengths(),
+                                            parameters.formats(), textFormat) == 1 &&
+                        (!place.isLast || PQpipelineSync(m_connection) == 1);
     return isSent || take(nullptr);
 }
 
