@@ -24,6 +24,7 @@
 #include "features/playlists/playlistsfeature.h"
 #include "features/provisioning/provisioningfeature.h"
 #include "features/queryhistory/queryhistoryfeature.h"
+#include "features/resources/resourcesfeature.h"
 #include "features/shorturls/shorturlsfeature.h"
 #include "features/sourcereports/sourcereportsfeature.h"
 #include "features/stars/starsfeature.h"
@@ -35,7 +36,7 @@ struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
                DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode,
                AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
-               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode>
+               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode>
 {
     using PartList::PartList;
 };
@@ -49,7 +50,7 @@ struct WorkerFeatureParts final
                EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker,
                AlertHistoryWorker, RehearsalWorker, PanelsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker,
                AlertImportWorker, ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker,
-               OpenApiWorker, FrontendWorker, SourceReportsWorker>
+               ResourcesWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker>
 {
     using PartList::PartList;
 };
