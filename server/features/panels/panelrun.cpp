@@ -141,17 +141,12 @@ Collected collect(const PanelPlan &plan, QueryResults answers, const ViewContext
     return collected;
 }
 
-/// The text of a query, to go on with it elsewhere.
-std::string_view expressionIn(const JsonValue &model, QueryLanguage language, std::string_view executed)
+/// A query with the values of its variables, to go on with it elsewhere: its text, or all its JSON where a text alone does not say it.
+std::string expressionIn(const JsonValue &model, QueryLanguage language, const std::string &executed)
 {
-    if (isSql(language))
-        return model["rawSql"].string();
-    switch (language) {
-    case QueryLanguage::InfluxQl: return executed;
-    case QueryLanguage::Graphite: return model["target"].string();
-    case QueryLanguage::Lucene: return model["query"].string();
-    default: return model["expr"].string();
-    }
+    if (isSql(language) || language == QueryLanguage::Graphite || language == QueryLanguage::Lucene)
+        return model.json();
+    return language == QueryLanguage::InfluxQl ? executed : std::string(model["expr"].string());
 }
 
 view::PanelError panelError(const Failure &failure)

@@ -10,7 +10,7 @@ import { sourceOf } from '../pages/alerting/forms/choices'
 import { t } from '../ui/i18n'
 import { toast } from '../ui/toast'
 import type { PanelCell } from './cell'
-import { askFullView } from './fullview'
+import { askedQuery, askFullView } from './fullview'
 import type { DashboardModel } from './model'
 
 type Json = Record<string, unknown>
@@ -29,15 +29,15 @@ function withValues(target: Json, variables: VariableLine[]): Json {
   )
 }
 
-function stepOf({ refId, sourceUid = '', expression }: QueryInfo, target: Json, variables: VariableLine[]): Step {
+function stepOf(query: QueryInfo, target: Json, variables: VariableLine[]): Step {
+  const { refId, sourceUid = '' } = query
   const { type } = sourceOf(sourceUid)
   const step = newQuery(refId, sourceUid, type)
   return {
     ...step,
-    model:
-      languageOf(type) === 'expr'
-        ? { ...step.model, expr: expression ?? '' }
-        : { ...withValues(target, variables), datasource: undefined, hide: undefined },
+    model: ['influx', 'test'].includes(languageOf(type))
+      ? { ...withValues(target, variables), datasource: undefined, hide: undefined }
+      : { ...step.model, ...askedQuery(query) },
   }
 }
 

@@ -1,5 +1,6 @@
 import { send } from '../api/client'
-import type { Line, PanelView } from '../api/panelview'
+import { isRecord } from '../api/decode'
+import type { Line, PanelView, QueryInfo } from '../api/panelview'
 import { navigate } from '../app/router'
 import { reader } from '../app/session'
 import { readView, viewPath } from '../live/viewstream'
@@ -32,11 +33,21 @@ export async function askFullView(model: DashboardModel, cell: PanelCell, signal
   return view
 }
 
+/** The node reports a query of SQL, Graphite or Elasticsearch as JSON, and others by their text. */
+export function askedQuery({ expression: expr = '' }: QueryInfo): Record<string, unknown> {
+  try {
+    const whole: unknown = JSON.parse(expr)
+    return isRecord(whole) ? whole : { expr }
+  } catch {
+    return { expr }
+  }
+}
+
 /** Opens Explore on the panel's queries, with their variables replaced. */
 export async function explorePanel(model: DashboardModel, cell: PanelCell): Promise<void> {
   const { href } = location
   const asked = (await askFullView(model, cell, new AbortController().signal))?.queries?.filter((query) => query.expression)
-  const queries = (asked ?? []).map(({ refId, sourceUid, expression }) => ({ refId, datasource: sourceUid, expr: expression }))
+  const queries = (asked ?? []).map((query) => ({ refId: query.refId, datasource: query.sourceUid, ...askedQuery(query) }))
   if (location.href !== href) return
   if (queries.length > 0) navigate(addressOf([{ queries, range: model.range.peek() }]))
   else toast(t('menu.nothingToExplore'), { state: 'info' })

@@ -32,7 +32,7 @@ async function graphOfQuery(step: Step, signal: AbortSignal): Promise<Result<Tim
     hide: false,
     datasource: { uid: step.datasourceUid },
     maxDataPoints: POINTS,
-    intervalMs: Math.ceil((to - from) / POINTS / 1000) * 1000,
+    intervalMs: Math.max(Number(step.model['intervalMs']) || 0, Math.ceil((to - from) / POINTS / 1000) * 1000),
   }
   const answer = await runQuery({ from: String(from), to: String(to), queries: [query] }, signal)
   return answer.ok ? ok(graphOf(answer.value, { from, to }) ?? null) : answer
