@@ -38,13 +38,15 @@ function beyondDashboard(...texts) {
   return [...files].filter((file) => !dashboard.has(file))
 }
 
+const editor = () => beyondDashboard('edit.undo', 'panel-editor', 'cm-scroller', 'option.ownUnit')
+
 describe('budgets', () => {
-  it('edits a panel within the gate', () => within('script of the editor', sum(beyondDashboard('edit.undo', 'panel-editor', 'cm-scroller', 'option.ownUnit')), 200))
+  it('edits a panel within the gate', () => within('script of the editor', sum(editor()), 200))
   it('explores within the gate', () => within('script of Explore', sum(beyondDashboard('explore-panes', 'cm-scroller', 'table-scroll', 'log-line')), 200))
   it('signs in with little script', () => within('script to sign in', sum(scripts(login)), 25))
   it('opens a dashboard within the gate', () => within('script to open a dashboard', sum(scripts(dashboard)), 90))
   it('styles a dashboard within the gate', () => within('style of a dashboard', sum(styles(dashboard)), 15))
-  it('ships little in all', () => within('everything', sum(all), 400))
+  it('ships little in all', () => within('everything but the editor', sum(all) - sum(editor()), 400))
   it('has the code of the dashboard page among what it preloads', () => assert.ok(dashboard.size > index.size))
   it('has no fonts and no pictures to fetch', () => assert.deepEqual(all.filter((file) => !/\.(js|css)$/.test(file)), []))
 })

@@ -19,7 +19,10 @@ function isLoadedBy(root, id, graph) {
 /** The first that fits takes a module, with what it imports. */
 export const chunkGroups = [
   { name: 'core', test: CORE }, // all that signing in needs
-  { name: (id, graph) => (isLoadedBy(FRAME, id, graph) || (SHARED.test(id) && isLoadedBy(DASHBOARD, id, graph)) ? 'frame' : null) },
-  { name: (id, graph) => (isLoadedBy(DASHBOARD, id, graph) ? 'dashboard' : null) },
+  {
+    debugName: 'frame',
+    name: (id, graph) => (isLoadedBy(FRAME, id, graph) || (SHARED.test(id) && isLoadedBy(DASHBOARD, id, graph)) ? 'frame' : null),
+  },
+  { debugName: 'dashboard', name: (id, graph) => (DASHBOARD.test(id) || isLoadedBy(DASHBOARD, id, graph) ? 'dashboard' : null) },
   { name: 'lists', test: LISTS },
 ].map((group, index, all) => Object.assign(group, { priority: all.length - index }))

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { minifySync } from 'vite'
 import { readCatalogue, shipped, usedIds } from './catalogue.mjs'
 import { iconMarkup, iconModule } from './icons.mjs'
 import { languagesOf, localeModule, pseudo } from './linguist.mjs'
@@ -111,7 +112,7 @@ function early() {
       order: 'post',
       handler(html, { bundle, filename }) {
         if (!bundle) return html.replace('<!--early-->', '<script src="/src/app/early.js"></script>').replaceAll('__BASE__', '/').replaceAll('"./', '"/')
-        const source = readFileSync(EARLY, 'utf8').replace(/^\s*(\/\/.*|\/\*\*.*\*\/)?\n/gm, '')
+        const source = minifySync(EARLY, readFileSync(EARLY, 'utf8')).code
         const fileName = `public/build/early-${createHash('sha256').update(source).digest('base64url').slice(0, 8)}.js`
         this.emitFile({ type: 'asset', fileName, source })
         const chunks = filename.endsWith('index.html') ? `<meta name="dashboard-chunks" content="${dashboardFiles(bundle).join(' ')}">` : ''
@@ -162,7 +163,7 @@ function filesOf(bundle, fileName, seen = new Set()) {
 /** Files of the dashboard page that the entry does not load by itself. */
 function dashboardFiles(bundle) {
   const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
-  const page = chunks.find((chunk) => chunk.isDynamicEntry && chunk.facadeModuleId?.endsWith('/dashboards/page.tsx'))
+  const page = chunks.find((chunk) => chunk.facadeModuleId?.endsWith('/src/dashboards/page.tsx')) ?? chunks.find((chunk) => chunk.name === 'dashboard')
   const entry = chunks.find((chunk) => chunk.isEntry && chunk.name === 'index')
   if (!page || !entry) return []
   const known = filesOf(bundle, entry.fileName)

@@ -48,15 +48,15 @@ export function asTable(view: PanelView, zone: string): TableBody | null {
   return (view.xy ?? view.map ?? view.graph ?? view.canvas)?.data ?? null
 }
 
-const quoted = (value: string) => (/[",\r\n]/.test(value) ? `"${value.replace(/"/g, '""')}"` : value)
-/** A text that a spreadsheet would take for a formula is told to be text. */
-const harmless = (value: string) => (/^(?:\s*[=+@-]|[\t\r])/.test(value) && !/^-\d+(?:\.\d+)?$/.test(value) ? `'${value}` : value)
+const quoted = (value: string) => (/[",;\t\r\n]/.test(value) ? `"${value.replace(/"/g, '""')}"` : value)
+/** A text that a spreadsheet would take for a formula is told to be text. In many languages it also begins a cell behind a semicolon. */
+const harmless = (value: string) => (/^-\d+(?:\.\d+)?$/.test(value) ? value : value.replace(/^(?=\s*[=+@-]|[\t\r])|;(?="*[=+@-])/g, "$&'"))
 
 /** RFC 4180, UTF-8: plain numbers where there are numbers, ISO times. */
 export function csvOf(table: TableBody): string {
   const cell = (one: Cell | undefined, type: Column['type']): string => {
     if (!one) return ''
-    if (type === 'time' && typeof one.v === 'number') return new Date(one.v).toISOString()
+    if (type === 'time' && typeof one.v === 'number') return new Date(one.v).toJSON() ?? String(one.v)
     return typeof one.v === 'number' ? String(one.v) : harmless(String(one.t ?? one.v ?? ''))
   }
   const lines = [table.columns.map((one) => quoted(harmless(one.name))), ...table.rows.map((row) => table.columns.map((one, i) => quoted(cell(row[i], one.type))))]

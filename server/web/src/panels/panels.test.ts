@@ -68,7 +68,8 @@ describe('CSV', () => {
   const column = (name: string, type: 'time' | 'number' | 'string') => ({ name, type, align: 'left' as const, cell: 'auto' as const, sortable: true, filterable: false })
   test('plain numbers, ISO times, quotes; formulas are told to be text', () => {
     const table: TableBody = { columns: [column('t', 'time'), column('n', 'number'), column('=x', 'string')], rows: [[{ v: 0, t: '…' }, { v: 1.5, t: '1.50 s' }, { t: 'a "b",\nc' }], [{}, { v: -2, t: '−2' }, { t: '=HYPERLINK()' }], [{}, {}, { t: '-1+cmd' }]], total: 3, showHeader: true }
-    expect(csvOf(table)).toBe(`t,n,'=x\r\n1970-01-01T00:00:00.000Z,1.5,"a ""b"",\nc"\r\n,-2,'=HYPERLINK()\r\n,,-1+cmd\r\n`)
+    expect(csvOf(table)).toBe(`t,n,'=x\r\n1970-01-01T00:00:00.000Z,1.5,"a ""b"",\nc"\r\n,-2,'=HYPERLINK()\r\n,,'-1+cmd\r\n`)
+    expect(csvOf({ ...table, rows: [[{ v: 1e18 }, {}, { t: 'a;=1+1' }]] })).toContain(`1000000000000000000,,"a;'=1+1"`)
   })
 })
 

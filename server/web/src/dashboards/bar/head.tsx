@@ -27,6 +27,7 @@ function moreItems(model: ReturnType<typeof useDashboard>): MenuItem[] {
   return [
     ...(isEditable(model) ? [{ label: t('edit.settings'), run: () => toEditor(model, { editview: 'settings' }) }] : []),
     ...(model.uid === HOME_UID ? [] : [{ label: t('dash.export'), run: () => void import('../export').then(({ exportJson }) => exportJson(model.uid)) }]),
+    ...(model.uid === HOME_UID ? [] : [{ label: t('exportAs.open'), run: () => openDialog(model, 'export') }]),
     ...(dashboard?.canEdit && dashboard.missingSources ? [{ label: t('sources.choose'), run: () => openDialog(model, 'sources') }] : []),
     { label: t('dash.kiosk'), keys: 'd k', run: () => model.change({ kiosk: '' }) },
     { label: t('dash.kioskFull'), run: () => model.change({ kiosk: 'full' }) },
