@@ -23,9 +23,11 @@
 #include "features/passwordresets/passwordresetsfeature.h"
 #include "features/playlists/playlistsfeature.h"
 #include "features/provisioning/provisioningfeature.h"
+#include "features/publicdashboards/publicdashboardsfeature.h"
 #include "features/queryhistory/queryhistoryfeature.h"
 #include "features/resources/resourcesfeature.h"
 #include "features/shorturls/shorturlsfeature.h"
+#include "features/snapshots/snapshotsfeature.h"
 #include "features/sourcereports/sourcereportsfeature.h"
 #include "features/stars/starsfeature.h"
 
@@ -45,12 +47,13 @@ struct NodeFeatureParts final
 struct WorkerFeatureParts final
     : PartList<WorkerBase, NodeFeatureParts, SecretsWorker, QuotasWorker, PeopleWorker, OrganisationsWorker, UsersWorker, TeamsWorker,
                SessionsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker, PermissionsWorker, ServiceAccountsWorker,
-               ContentWorker, FoldersWorker, DashboardsWorker, SearchWorker, AccessControlWorker, StarsWorker, PlaylistsWorker,
-               ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker,
-               EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker,
-               AlertHistoryWorker, RehearsalWorker, PanelsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker,
-               AlertImportWorker, ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker,
-               ResourcesWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker>
+               ContentWorker, FoldersWorker, DashboardsWorker, ContentRightsWorker, AnnotationsWorker, LibraryWorker, SearchWorker,
+               AccessControlWorker, StarsWorker, PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker,
+               QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker,
+               AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker, RehearsalWorker, PanelsWorker, SnapshotsWorker,
+               PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
+               ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ResourcesWorker,
+               OpenApiWorker, FrontendWorker, SourceReportsWorker>
 {
     using PartList::PartList;
 };

@@ -20,8 +20,7 @@ std::string statisticsJson(const Statistics &all)
         json.beginObject();
         json.member("orgs", all.organisations).member("dashboards", all.dashboards).member("tags", all.tags);
         json.member("datasources", all.dataSources).member("stars", all.stars);
-        for (const char *none : {"snapshots", "playlists", "alerts"}) // features that are not here
-            json.member(none, 0);
+        json.member("snapshots", all.snapshots).member("playlists", all.playlists).member("alerts", all.alertRules);
         write(json, "users", all.users);
         write(json, "admins", all.admins);
         write(json, "editors", all.editors);

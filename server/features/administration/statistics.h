@@ -20,7 +20,7 @@ struct Statistics
 
     qint64 organisations = 0, teams = 0;
     qint64 dashboards = 0, dashboardVersions = 0, folders = 0, tags = 0, stars = 0;
-    qint64 dataSources = 0;
+    qint64 dataSources = 0, snapshots = 0, playlists = 0, alertRules = 0;
     qint64 serviceAccounts = 0, tokens = 0, dataKeys = 0;
     People users, admins, editors, viewers; // by the highest role that a user has in any organisation
     qint64 sessionsOfMonth = 0, sessionsOfDay = 0;

@@ -38,13 +38,15 @@ Result<void> StatisticsStore::countTables(Statistics &all)
     const QString counts = u"SELECT (SELECT COUNT(*) FROM org), (SELECT COUNT(*) FROM team), (SELECT COUNT(*) FROM dashboard),"
                            " (SELECT COUNT(*) FROM dashboard_version), (SELECT COUNT(*) FROM folder), (SELECT COUNT(*) FROM star),"
                            " (SELECT COUNT(*) FROM user_account WHERE is_service_account = 1), (SELECT COUNT(*) FROM api_token),"
-                           " (SELECT COUNT(*) FROM data_key),"
+                           " (SELECT COUNT(*) FROM data_key), (SELECT COUNT(*) FROM dashboard_snapshot),"
+                           " (SELECT COUNT(*) FROM playlist), (SELECT COUNT(*) FROM alert_rule),"
                            " (SELECT COUNT(*) FROM user_session WHERE revoked_at IS NULL AND seen_at > DBNOW - ?),"
                            " (SELECT COUNT(*) FROM user_session WHERE revoked_at IS NULL AND seen_at > DBNOW - ?)"_s;
     return m_database.forEach(counts, {Month, Day}, [&](const Row &row) {
         int column = 0;
-        for (qint64 *number : {&all.organisations, &all.teams, &all.dashboards, &all.dashboardVersions, &all.folders, &all.stars,
-                               &all.serviceAccounts, &all.tokens, &all.dataKeys, &all.sessionsOfMonth, &all.sessionsOfDay})
+        for (qint64 *number :
+             {&all.organisations, &all.teams, &all.dashboards, &all.dashboardVersions, &all.folders, &all.stars, &all.serviceAccounts,
+              &all.tokens, &all.dataKeys, &all.snapshots, &all.playlists, &all.alertRules, &all.sessionsOfMonth, &all.sessionsOfDay})
             *number = row.integer(column++);
     });
 }

@@ -30,6 +30,8 @@ DashboardRecord readRecord(const Row &row)
     record.allowsChanges = !record.isProvisioned || row.truth(12);
     record.hasOwnGrants = row.truth(13);
     record.hasAlerts = row.truth(18);
+    record.publicUid = row.text(19);
+    record.isPublic = !row.isNull(20) && row.truth(20);
     if (!row.isNull(14)) {
         record.folder = FolderEntry{.id = row.id<FolderId>(14), .uid = row.text(15), .parentUid = row.text(16), .title = row.text(17)};
     }
@@ -49,7 +51,8 @@ const QString recordSelect =
     u"SELECT "_s + entryColumns +
     u", s.user_id, p.external_id, p.allows_changes,"
     " (SELECT COUNT(*) FROM object_grant g WHERE g.org_id = d.org_id AND g.kind = 'dashboard' AND g.object_id = d.id),"
-    " f.id, f.uid, f.parent_uid, f.title, (SELECT COUNT(*) FROM dashboard_alert a WHERE a.dashboard_id = d.id) FROM dashboard d"
+    " f.id, f.uid, f.parent_uid, f.title, (SELECT COUNT(*) FROM dashboard_alert a WHERE a.dashboard_id = d.id), l.uid, l.is_enabled"
+    " FROM dashboard d LEFT JOIN public_dashboard l ON l.dashboard_id = d.id"
     " LEFT JOIN folder f ON f.org_id = d.org_id AND f.uid = d.folder_uid"
     " LEFT JOIN star s ON s.user_id = ? AND s.org_id = d.org_id AND s.dashboard_id = d.id"
     " LEFT JOIN dashboard_provisioning p ON p.dashboard_id = d.id WHERE d.org_id = ?"_s;
@@ -123,7 +126,11 @@ Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
             return tl::unexpected(done.error());
     }
     for (const QString &sql :
-         {u"DELETE FROM star WHERE org_id = ? AND dashboard_id = ?"_s, u"DELETE FROM source_choice WHERE org_id = ? AND dashboard_id = ?"_s,
+         {u"DELETE FROM annotation WHERE org_id = ? AND dashboard_id = ?"_s,
+          u"DELETE FROM annotation_tag WHERE org_id = ? AND dashboard_id = ?"_s,
+          u"DELETE FROM library_connection WHERE org_id = ? AND dashboard_id = ?"_s,
+          u"DELETE FROM public_dashboard WHERE org_id = ? AND dashboard_id = ?"_s,
+          u"DELETE FROM star WHERE org_id = ? AND dashboard_id = ?"_s, u"DELETE FROM source_choice WHERE org_id = ? AND dashboard_id = ?"_s,
           u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s}) {
         if (auto done = m_database.execute(sql, {orgId, id}); !done)
             return tl::unexpected(done.error());
@@ -133,12 +140,11 @@ Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
 
 Result<void> DashboardsStore::insertVersion(const DashboardVersion &version, const std::string &data)
 {
-    return m_database
-        .execute(u"INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by,"
-                 " message, data, changed_seq) VALUES (?, ?, ?, ?, DBNOW, ?, ?, ?, (SELECT changed_seq FROM dashboard WHERE id = ?))"_s,
-                 {version.dashboardId, version.version, version.parentVersion, version.restoredFrom, version.createdById, version.message,
-                  SqlValue::text(data), version.dashboardId})
-        .map([](qint64) {});
+    return m_database.defer(
+        u"INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by,"
+        " message, data, changed_seq) VALUES (?, ?, ?, ?, DBNOW, ?, ?, ?, (SELECT changed_seq FROM dashboard WHERE id = ?))"_s,
+        {version.dashboardId, version.version, version.parentVersion, version.restoredFrom, version.createdById, version.message,
+         SqlValue::text(data), version.dashboardId});
 }
 
 Result<void> DashboardsStore::pruneVersions(DashboardId id, int last)

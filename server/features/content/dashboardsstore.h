@@ -16,6 +16,8 @@ struct DashboardRecord
     bool allowsChanges = true; // false: provisioned by a provider that forbids them
     QString externalId; // file it was provisioned from
     bool hasAlerts = false; // rules were made of `alert` blocks of its panels
+    QString publicUid{};
+    bool isPublic = false; // and not paused
 };
 
 struct DashboardVersion
@@ -47,7 +49,7 @@ public:
     Result<void> markChanged(OrgId orgId, DashboardId id);
     /// What lies in the folder @p formerUid lies in @p uid from now on.
     Result<void> renameFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq);
-    /// With its versions, tags, stars and provisioning.
+    /// With its versions, tags, stars, provisioning, annotations, connections to the library and public link.
     Result<void> remove(OrgId orgId, DashboardId id);
 
     Result<void> insertVersion(const DashboardVersion &version, const std::string &data);

@@ -45,17 +45,20 @@ Result<CorrelationDraft> readDraft(const JsonValue &root, bool isNew)
     if (const auto readable = body.done(); !readable || !object.exists())
         return readable.map([&] { return draft; });
     BodyReader config(object, u"config"_s);
-    const QString type = isNew ? config.requiredText("type") : config.text("type");
-    if (!type.isEmpty() && type != "query"_L1 && type != "external"_L1)
-        config.refuse("type", u"query or external"_s);
+    BodyReader &typed = root["type"].string().empty() ? config : body; // newer clients name it beside the config
+    const QString type = isNew ? typed.requiredText("type") : typed.text("type");
+    if (type == "query"_L1 || type == "external"_L1)
+        draft.config.emplace_back("type", typed.value("type").json());
+    else if (!type.isEmpty())
+        typed.refuse("type", u"query or external"_s);
     static_cast<void>(isNew ? config.requiredText("field") : config.text("field"));
     static_cast<void>(isNew ? config.requiredObject("target") : config.object("target"));
     static_cast<void>(config.elements("transformations"));
-    for (const char *name : {"type", "field", "target", "transformations"}) {
+    for (const char *name : {"field", "target", "transformations"}) {
         if (const JsonValue member = object.member(name); !member.isNull())
             draft.config.emplace_back(name, member.json());
     }
-    return config.done().map([&] { return draft; });
+    return body.done().and_then([&] { return config.done(); }).map([&] { return draft; });
 }
 
 } // namespace

@@ -55,14 +55,9 @@ const ImportInput *inputFor(const std::vector<ImportInput> &inputs, const JsonVa
 }
 
 /// An export carries the library panels that it shows: each becomes part of its panel, which works without a library.
-Result<std::string> withLibraryPanels(std::string text)
+std::string withLibraryPanels(const JsonValue &model)
 {
-    const auto document = JsonDocument::parse(text);
-    if (!document)
-        return tl::unexpected(document.error());
-    if (!document->root()["__elements"].exists())
-        return text;
-    JsonTree dashboard(document->root());
+    JsonTree dashboard(model);
     resolveElements(dashboard);
     return dashboard.json();
 }
@@ -104,7 +99,7 @@ Result<std::string> withInputs(const JsonValue &model, const std::vector<ImportI
     std::string text;
     JsonWriter json(text);
     write(json, model, values, true);
-    return withLibraryPanels(std::move(text));
+    return text;
 }
 
 Result<SavedDashboard> DashboardImport::import(const Principal &caller, const ImportDashboard &command)
@@ -116,10 +111,14 @@ Result<SavedDashboard> DashboardImport::import(const Principal &caller, const Im
     auto model = withInputs(flat->root(), command.inputs).and_then([](const std::string &text) {
         return withTopLevelMembers(text, {{"id", "null"}});
     });
-    if (!model)
-        return fail(ErrorCode::InvalidInput, u"Failed to save dashboard: "_s + model.error().detail);
+    const auto filled = model.and_then([](const std::string &text) { return JsonDocument::parse(text); });
+    if (!filled)
+        return fail(ErrorCode::InvalidInput, u"Failed to save dashboard: "_s + filled.error().detail);
+    const JsonValue elements = filled->root()["__elements"];
     SaveDashboard save;
-    save.model = std::move(*model);
+    save.model = elements.exists() ? withLibraryPanels(filled->root()) : std::move(*model);
+    if (elements.exists() && keepElements)
+        save.beforeCommit = [&](Transaction &, const DashboardEntry &saved) { return keepElements(caller, saved, elements); };
     save.folderUid = command.folderUid;
     save.folderId = command.folderId;
     save.overwrite = command.overwrite;

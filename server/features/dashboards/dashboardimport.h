@@ -27,11 +27,14 @@ public:
     explicit DashboardImport(DashboardsService &dashboards) : m_dashboards(dashboards) {}
     [[nodiscard]] Result<SavedDashboard> import(const Principal &caller, const ImportDashboard &command);
 
+    /// Gets the `__elements` of an export in the transaction that saves its dashboard.
+    std::function<Result<void>(const Principal &, const DashboardEntry &, const JsonValue &)> keepElements;
+
 private:
     DashboardsService &m_dashboards;
 };
 
-/// @p model without __inputs, __requires and __elements, each `${NAME}` of an input replaced in every string.
+/// @p model without __inputs and __requires, each `${NAME}` of an input replaced in every string.
 /// Fails with InvalidInput that names the input without a value.
 [[nodiscard]] Result<std::string> withInputs(const JsonValue &model, const std::vector<ImportInput> &inputs);
 

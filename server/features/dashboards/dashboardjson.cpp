@@ -49,6 +49,9 @@ DashboardMeta metaOf(const DashboardView &view, const Principal &caller, const Q
         meta.folderTitle = folder.title;
         meta.folderUrl = folderUrl(subUrl, folder.uid, folder.title);
     }
+    meta.publicDashboardUid = view.record.publicUid;
+    meta.hasPublicDashboard = !view.record.publicUid.isEmpty();
+    meta.publicDashboardEnabled = view.record.isPublic;
     meta.provisioned = view.record.isProvisioned;
     meta.provisionedExternalId = view.record.externalId;
     const bool isEditor = caller.role >= OrgRole::Editor;

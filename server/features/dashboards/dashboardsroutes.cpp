@@ -53,6 +53,33 @@ bool isDashboardAlone(const JsonValue &body)
     return form.isV2 || form.resource.exists();
 }
 
+Response dashboardVerdict(const QString &text)
+{
+    const auto verdict = [](int status, const QString &message) {
+        const auto write = [&](JsonWriter &json) {
+            json.beginObject().member("isValid", status == 200).member("message", message).endObject();
+        };
+        return Response::json(jsonBody(write), status);
+    };
+    const std::string json = text.toStdString();
+    const auto document = JsonDocument::parse(json);
+    if (!document)
+        return verdict(400, u"dashboard: "_s + document.error().detail);
+    if (const auto flat = flatDashboard(document->root(), json); !flat)
+        return verdict(422, flat.error().detail);
+    const bool hasTitle = !dashboardFormOf(document->root()).spec["title"].text().trimmed().isEmpty();
+    return hasTitle ? verdict(200, {}) : verdict(422, u"title: expected text, got none"_s);
+}
+
+Reply validateDashboardText(const Request &request, const Principal &)
+{
+    return request.json().and_then([](const JsonDocument &document) {
+        BodyReader body(document.root());
+        const QString text = body.requiredText("dashboard");
+        return body.done().map([&] { return dashboardVerdict(text); });
+    });
+}
+
 } // namespace
 
 DashboardsRoutes::DashboardsRoutes(DashboardsService &dashboards, DashboardImport &importer, HomeDashboardOf homeOf, QString subUrl, std::string home)
@@ -67,6 +94,7 @@ void DashboardsRoutes::declare(Router &router)
     router.add({Method::Post, "/api/dashboards/db", writes, 16_MiB, handler(this, &DashboardsRoutes::save)});
     router.add({Method::Post, "/api/dashboards/import", writes, 32_MiB, handler(this, &DashboardsRoutes::import)});
     router.add({Method::Post, "/api/dashboards/convert", reads, 32_MiB, handler(this, &DashboardsRoutes::convert)});
+    router.add({Method::Post, "/api/dashboards/validate", writes, 16_MiB, validateDashboardText});
     router.add({Method::Post, "/api/dashboards/trim", Access::signedIn(), 16_MiB, handler(this, &DashboardsRoutes::trim)});
     router.add({Method::Post, "/api/dashboards/calculate-diff", writes, 16_MiB, handler(this, &DashboardsRoutes::difference)});
     router.add({Method::Get, "/api/dashboards/home", Access::signedIn(), 0, handler(this, &DashboardsRoutes::home)});

@@ -61,6 +61,8 @@ void WebPagesRoutes::declare(Router &router)
                         return Result<Response>(Response::shared(m_signIn, std::string(Html)));
                     }});
     }
+    for (const char *pattern : {"/dashboard/snapshot/:code", "/public-dashboards/:code"})
+        router.add({Method::Get, pattern, Access::everyone(), 1_KiB, handler(this, &WebPagesRoutes::page), WithoutDatabase::Serves});
     for (const char *pattern : {"/", "/*path"})
         router.add({Method::Get, pattern, Access::signedIn(), 1_KiB, handler(this, &WebPagesRoutes::page), WithoutDatabase::Serves});
     // Every `avatarUrl` leads to the same picture: people have none of their own.

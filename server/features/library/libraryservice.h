@@ -35,6 +35,8 @@ public:
     [[nodiscard]] Result<std::vector<LibraryConnection>> connections(const Principal &caller, const LibraryElement &element);
     /// Of the panels among @p uids that the caller may see.
     [[nodiscard]] Result<std::vector<LibraryVersion>> versions(const Principal &caller, const QStringList &uids);
+    /// Of what versions() gave, by uid.
+    [[nodiscard]] auto models(OrgId orgId, const std::vector<LibraryVersion> &versions) { return m_store.models(orgId, versions); }
 
     Result<LibraryElement> create(const Principal &caller, const LibraryDraft &draft);
     Result<LibraryElement> change(const Principal &caller, const QString &uid, const LibraryDraft &draft);

@@ -176,7 +176,7 @@ Result<void> LibraryStore::connect(OrgId orgId, DashboardId dashboard, int versi
         values.insert(values.end(), {dashboard, uid, orgId, version});
     const QString sql = m_database.dialect().upsert(u"library_connection"_s, {u"dashboard_id"_s, u"element_uid"_s},
                                                     {u"org_id"_s, u"dashboard_version"_s}, uids.size());
-    return m_database.execute(sql, values).map([](qint64) {});
+    return m_database.defer(sql, values);
 }
 
 } // namespace mdash

@@ -4,6 +4,7 @@
 #include "api/missingsourcetypes.h"
 #include "features/content/slug.h"
 #include "features/datasources/builtinsources.h"
+#include "features/panels/storedannotations.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -81,6 +82,21 @@ Result<std::vector<SourceChoice>> FeatureSources::sourceChoices(DashboardId id)
 Result<void> FeatureSources::keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices)
 {
     return m_choices.put(orgId, id, QString::fromStdString(jsonOf(SourceChoiceList{choices})));
+}
+
+Result<LibraryState> FeatureSources::library(const Principal &caller, const QStringList &uids)
+{
+    return m_library.versions(caller, uids).map([&](const std::vector<LibraryVersion> &versions) {
+        LibraryState state{{}, [this, orgId = caller.orgId, versions] { return m_library.models(orgId, versions); }};
+        for (const LibraryVersion &each : versions)
+            state.mark += u"%1.%2 "_s.arg(each.id).arg(each.version).toStdString();
+        return state;
+    });
+}
+
+std::vector<AnnotationItem> FeatureSources::storedAnnotations(const ViewSubject &subject, const Scope &scope)
+{
+    return subject.caller.staleFor ? std::vector<AnnotationItem>() : storedAnnotationsOf(m_annotations, subject, scope);
 }
 
 QString FeatureSources::organisationName(OrgId orgId)

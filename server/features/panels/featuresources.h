@@ -1,7 +1,9 @@
 #pragma once
 
+#include "features/annotations/annotationsservice.h"
 #include "features/dashboards/dashboardsservice.h"
 #include "features/datasources/datasourcesservice.h"
+#include "features/library/libraryservice.h"
 #include "features/organisations/organisationsservice.h"
 #include "features/panels/panelsources.h"
 #include "features/panels/seensources.h"
@@ -19,9 +21,9 @@ public:
     /// @p subUrl: the path under which the node is served, without a slash at its end. @p home: JSON of the dashboard `~home`.
     FeatureSources(Database &database, DashboardsService &dashboards, SearchService &search, DataSourcesService &dataSources,
                    OrganisationsService &organisations, SeenSources &seen, const QueryBackends &backends, QString subUrl,
-                   const std::string &home)
+                   const std::string &home, AnnotationsService &annotations, LibraryService &library)
         : m_choices(database), m_dashboards(dashboards), m_search(search), m_dataSources(dataSources), m_organisations(organisations),
-          m_seen(seen), m_backends(backends), m_subUrl(std::move(subUrl)), m_home(home)
+          m_seen(seen), m_backends(backends), m_subUrl(std::move(subUrl)), m_home(home), m_annotations(annotations), m_library(library)
     {
     }
 
@@ -30,6 +32,8 @@ public:
     Result<DataSourceList> dataSources(OrgId orgId) override;
     Result<std::vector<SourceChoice>> sourceChoices(DashboardId id) override;
     Result<void> keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices) override;
+    Result<LibraryState> library(const Principal &caller, const QStringList &uids) override;
+    std::vector<AnnotationItem> storedAnnotations(const ViewSubject &subject, const Scope &scope) override;
     QString organisationName(OrgId orgId) override;
     Result<std::shared_ptr<const DataSourceSettings>> settings(OrgId orgId, const std::string &uid) override;
     DataSourceBackend *backend(std::string_view type) override { return m_backends.find(type); }
@@ -44,6 +48,8 @@ private:
     const QueryBackends &m_backends;
     QString m_subUrl;
     const std::string &m_home;
+    AnnotationsService &m_annotations;
+    LibraryService &m_library;
 };
 
 } // namespace mdash

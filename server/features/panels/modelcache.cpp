@@ -1,7 +1,7 @@
 #include "features/panels/modelcache.h"
 
+#include "features/library/libraryreferences.h"
 #include "panels/queries/querytext.h"
-#include "panels/upgrade/upgrade.h"
 #include "panels/variables/interpolate.h"
 
 #include <algorithm>
@@ -42,7 +42,8 @@ std::vector<std::string> namesOf(const PanelModel &panel)
 } // namespace
 
 LoadedDashboard::LoadedDashboard(DashboardModelPtr upgraded, std::string_view json)
-    : model(std::move(upgraded)), namesOrganisation(json.find("__org.name") != std::string_view::npos), sources(namedSources(*model))
+    : model(std::move(upgraded)), namesOrganisation(json.find("__org.name") != std::string_view::npos), sources(namedSources(*model)),
+      libraryUids(libraryUidsIn(model->document.root()))
 {
     const auto add = [this](const PanelModel &panel) {
         std::vector<std::string> &needed = names.emplace(&panel, namesOf(panel)).first->second;
@@ -59,21 +60,43 @@ LoadedDashboard::LoadedDashboard(DashboardModelPtr upgraded, std::string_view js
 
 Result<LoadedDashboardPtr> ModelCache::load(DashboardId id, int version, std::string_view json)
 {
-    const Key key{id.value, version};
-    if (id.isSet()) {
+    return load(Key{id.value, id.isSet() ? version : 0, std::string()}, [json] { return Source{std::string(json)}; });
+}
+
+Result<LoadedDashboardPtr> ModelCache::load(const Key &key, const std::function<Result<Source>()> &source)
+{
+    const bool isKept = std::get<int>(key) != 0;
+    if (isKept) {
         const std::lock_guard lock(m_mutex);
         if (const auto found = m_held.find(key); found != m_held.end()) {
             m_recent.splice(m_recent.begin(), m_recent, found->second.place);
             return found->second.dashboard;
         }
     }
-    auto model = upgradeDashboard(json);
+    auto read = source();
+    auto model = read.and_then([](const Source &parts) { return upgradeDashboard(parts.json, parts.library); });
     if (!model)
         return tl::unexpected(model.error());
+    const std::string json = read->library.empty() ? std::move(read->json) : (*model)->document.root().json();
     auto loaded = std::make_shared<const LoadedDashboard>(std::move(*model), json);
-    if (id.isSet())
+    if (isKept)
         put(key, loaded, json.size() * 4); // parsed JSON takes about that
     return loaded;
+}
+
+void ModelCache::noteShown(const Key &key, UserId reader)
+{
+    const std::lock_guard lock(m_mutex);
+    const auto bare = m_held.find({std::get<qint64>(key), std::get<int>(key), std::string()}), shown = m_held.find(key);
+    if (bare != m_held.end() && shown != m_held.end())
+        bare->second.shown[reader.value] = shown->second.dashboard;
+}
+
+LoadedDashboardPtr ModelCache::lastShown(DashboardId id, int version, UserId reader)
+{
+    const std::lock_guard lock(m_mutex);
+    const auto bare = m_held.find({id.value, version, std::string()});
+    return bare == m_held.end() ? nullptr : bare->second.shown[reader.value].lock();
 }
 
 void ModelCache::clear()

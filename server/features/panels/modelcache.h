@@ -3,11 +3,17 @@
 #include "base/id.h"
 #include "panels/dashboardmodel.h"
 #include "panels/queries/missingsources.h"
+#include "panels/upgrade/upgrade.h"
+
+#include <QStringList>
+
+#include <functional>
 
 #include <list>
 #include <map>
 #include <mutex>
 #include <string>
+#include <tuple>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -22,6 +28,7 @@ struct LoadedDashboard
     DashboardModelPtr model;
     bool namesOrganisation; // `${__org.name}` stands in it
     std::vector<NamedSource> sources;
+    QStringList libraryUids;
     std::unordered_map<const PanelModel *, std::vector<std::string>> names; // that each panel's texts and queries refer to
 };
 using LoadedDashboardPtr = std::shared_ptr<const LoadedDashboard>;
@@ -35,16 +42,31 @@ public:
     /// The dashboard @p id in @p version, whose stored JSON is @p json. Not kept if the id is not set. By id, for a uid may be
     /// given again to another dashboard. Fails as upgradeDashboard() does.
     [[nodiscard]] Result<LoadedDashboardPtr> load(DashboardId id, int version, std::string_view json);
+
+    /// Id, version, and what else the model is made of. With version 0 it is not kept.
+    using Key = std::tuple<qint64, int, std::string>;
+    struct Source
+    {
+        std::string json;
+        LibraryModels library{};
+    };
+    /// Calls @p source only if the model is not here.
+    [[nodiscard]] Result<LoadedDashboardPtr> load(const Key &key, const std::function<Result<Source>()> &source);
+
+    /// For when the database is away and cannot say which library panels somebody may see.
+    void noteShown(const Key &key, UserId reader);
+    /// Null if it is not here any more.
+    [[nodiscard]] LoadedDashboardPtr lastShown(DashboardId id, int version, UserId reader);
     /// As DashboardBodies::clear().
     void clear();
 
 private:
-    using Key = std::pair<qint64, int>; // id and version
     struct Held
     {
         LoadedDashboardPtr dashboard;
         std::size_t bytes = 0;
         std::list<Key>::iterator place; // in m_recent
+        std::map<qint64, std::weak_ptr<const LoadedDashboard>> shown{}; // the same with library panels, by reader
     };
     void put(const Key &key, const LoadedDashboardPtr &dashboard, std::size_t bytes);
 

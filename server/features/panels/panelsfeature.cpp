@@ -28,7 +28,8 @@ void PanelsNode::follow(EventBus &bus)
 PanelsWorker::PanelsWorker(WorkerBase &worker, Needs needs)
     : sources(worker.database, needs.get<DashboardsWorker>().service, needs.get<SearchWorker>().service,
               needs.get<DataSourcesWorker>().service, needs.get<OrganisationsWorker>().service, needs.get<PanelsNode>().seenSources,
-              needs.get<QueriesWorker>().backends, worker.node.subUrl(), needs.get<DashboardsNode>().home),
+              needs.get<QueriesWorker>().backends, worker.node.subUrl(), needs.get<DashboardsNode>().home,
+              needs.get<AnnotationsWorker>().service, needs.get<LibraryWorker>().service),
       service(viewParts(worker, needs.get<PanelsNode>(), sources), needs.get<PanelsNode>().models), routes(service)
 {}
 

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "features/annotations/annotationsfeature.h"
 #include "features/dashboards/dashboardsfeature.h"
+#include "features/library/libraryfeature.h"
 #include "features/organisations/organisationsfeature.h"
 #include "features/panels/featuresources.h"
 #include "features/panels/panelsroutes.h"
@@ -28,7 +30,8 @@ struct PanelsNode
 
 struct PanelsWorker
 {
-    using Needs = Uses<PanelsNode, DashboardsNode, OrganisationsWorker, DashboardsWorker, SearchWorker, DataSourcesWorker, QueriesWorker>;
+    using Needs = Uses<PanelsNode, DashboardsNode, OrganisationsWorker, DashboardsWorker, SearchWorker, DataSourcesWorker, QueriesWorker,
+                       AnnotationsWorker, LibraryWorker>;
     PanelsWorker(WorkerBase &worker, Needs needs);
     void declare(Router &router) { routes.declare(router); }
 

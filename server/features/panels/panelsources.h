@@ -1,8 +1,10 @@
 #pragma once
 
+#include "features/panels/annotations.h"
 #include "features/queries/datasourcequery.h"
 #include "model/principal.h"
 #include "panels/queries/missingsources.h"
+#include "panels/upgrade/upgrade.h"
 
 #include <memory>
 #include <string>
@@ -31,6 +33,15 @@ struct NamedDashboard
     std::string url; // without the sub path
 };
 
+/// Some library panels as they are now.
+struct LibraryState
+{
+    std::string mark; // equal for the same panels in the same versions; empty for none
+    std::function<Result<LibraryModels>()> models;
+};
+
+struct ViewSubject;
+
 /// What views need of dashboards and data sources. One per worker, on its thread.
 class PanelSources
 {
@@ -43,6 +54,10 @@ public:
     [[nodiscard]] virtual Result<DataSourceList> dataSources(OrgId orgId) = 0;
     [[nodiscard]] virtual Result<std::vector<SourceChoice>> sourceChoices(DashboardId id) = 0;
     virtual Result<void> keepSourceChoices(OrgId orgId, DashboardId id, const std::vector<SourceChoice> &choices) = 0;
+    /// Of those among @p uids that @p caller may see.
+    [[nodiscard]] virtual Result<LibraryState> library(const Principal &caller, const QStringList &uids) = 0;
+    /// What the dashboard's annotation queries of the built-in source find; nothing while the database does not answer.
+    [[nodiscard]] virtual std::vector<AnnotationItem> storedAnnotations(const ViewSubject &subject, const Scope &scope) = 0;
     /// Empty while the database does not answer.
     [[nodiscard]] virtual QString organisationName(OrgId orgId) = 0;
     /// Fails with NotFound.

@@ -2,31 +2,29 @@
 
 #include "api/describedjson.h"
 #include "api/missingsourcetypes.h"
+#include "features/panels/viewanswers.h"
 
 #include <QUrlQuery>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
-namespace {
 
-Response lines(std::shared_ptr<BodyStream> stream)
+ViewRequest viewInAddress(const Request &request)
 {
-    // No cache keeps the answer to a POST. With no-store, Chromium reports some streams that were read to their end as aborted.
-    return Response::stream(std::move(stream), "application/x-ndjson").header("Cache-Control", "private, no-cache");
-}
-
-/// `var-<name>` parameters of a query string, as the URLs of dashboards have them.
-std::map<std::string, std::vector<std::string>> variablesIn(const std::string &rawQuery)
-{
-    std::map<std::string, std::vector<std::string>> variables;
-    const QUrlQuery query(QString::fromStdString(rawQuery).replace(u'+', u"%20"_s)); // browsers write a blank so
+    const auto text = [&](const char *name) { return request.query(name).value_or(QString()).toStdString(); };
+    ViewRequest view{.from = text("from"), .to = text("to"), .timezone = text("timezone")};
+    const QUrlQuery query(QString::fromStdString(request.rawQuery).replace(u'+', u"%20"_s)); // browsers write a blank so
     for (const auto &[name, value] : query.queryItems(QUrl::FullyDecoded)) {
         if (name.startsWith("var-"_L1))
-            variables[name.mid(4).toStdString()].push_back(value.toStdString());
+            view.variables[name.mid(4).toStdString()].push_back(value.toStdString());
+        else if (name.endsWith("dtab"_L1))
+            view.tabs[name.toStdString()] = value.toStdString();
     }
-    return variables;
+    return view;
 }
+
+namespace {
 
 std::string writeOptions(const OptionsPage &page)
 {
@@ -69,10 +67,9 @@ Result<Response> PanelsRoutes::chooseSources(const Request &request, const Princ
 
 Result<Response> PanelsRoutes::view(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then([](const JsonDocument &body) { return readViewRequest(body.root()); })
+    return viewRequestIn(request)
         .and_then([&](ViewRequest wanted) { return m_panels.view(caller, request.param("uid"), std::move(wanted)); })
-        .map(lines);
+        .map(viewLinesAnswer);
 }
 
 Result<Response> PanelsRoutes::preview(const Request &request, const Principal &caller)
@@ -85,7 +82,7 @@ Result<Response> PanelsRoutes::preview(const Request &request, const Principal &
         return fail(ErrorCode::InvalidInput, u"dashboard is missing: expected the JSON of a dashboard"_s);
     return readViewRequest(body->root())
         .and_then([&](ViewRequest wanted) { return m_panels.preview(caller, dashboard.json(), std::move(wanted)); })
-        .map(lines);
+        .map(viewLinesAnswer);
 }
 
 QFuture<Result<Response>> PanelsRoutes::options(const Request &request, const Principal &caller)
@@ -96,9 +93,7 @@ QFuture<Result<Response>> PanelsRoutes::options(const Request &request, const Pr
     wanted.label = request.query("label").value_or(QString()).toStdString();
     wanted.search = request.query("search").value_or(QString()).toStdString();
     wanted.page = static_cast<std::size_t>(std::clamp<qint64>(request.queryInteger("page", 1), 1, 1'000'000));
-    wanted.view.from = request.query("from").value_or(QString()).toStdString();
-    wanted.view.to = request.query("to").value_or(QString()).toStdString();
-    wanted.view.variables = variablesIn(request.rawQuery);
+    wanted.view = viewInAddress(request);
     return m_panels.options(caller, wanted).then(QtFuture::Launch::Sync, [](const Result<OptionsPage> &page) {
         return page.map([](const OptionsPage &found) { return Response::json(writeOptions(found)); });
     });

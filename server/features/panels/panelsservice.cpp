@@ -88,18 +88,34 @@ void answerFilter(const std::shared_ptr<VariableRun> &run, std::size_t index, co
 
 } // namespace
 
-struct PanelsService::Loaded
+/// With the library panels that the caller may see.
+Result<LoadedDashboardPtr> PanelsService::modelFor(const Principal &caller, DashboardId id, int version, std::string_view json)
 {
-    StoredDashboard stored;
-    LoadedDashboardPtr dashboard;
-};
+    auto bare = m_models.load(id, version, json);
+    if (!bare || (*bare)->libraryUids.isEmpty())
+        return bare;
+    const auto library = m_parts.sources.library(caller, (*bare)->libraryUids);
+    if (!library && library.error().code != ErrorCode::Unavailable)
+        return tl::unexpected(library.error());
+    if (!library) {
+        const LoadedDashboardPtr seen = m_models.lastShown(id, version, caller.userId);
+        return seen ? seen : *bare;
+    }
+    const ModelCache::Key key{id.value, version, library->mark};
+    auto whole = m_models.load(key, [&] {
+        return library->models().map([&](LibraryModels models) { return ModelCache::Source{std::string(json), std::move(models)}; });
+    });
+    if (caller.userId.isSet())
+        m_models.noteShown(key, caller.userId);
+    return whole;
+}
 
 Result<PanelsService::Loaded> PanelsService::load(const Principal &caller, const QString &uid)
 {
     auto stored = m_parts.sources.dashboard(caller, uid);
     if (!stored)
         return tl::unexpected(stored.error());
-    auto dashboard = m_models.load(stored->id, stored->version, *stored->json);
+    auto dashboard = modelFor(caller, stored->id, stored->version, *stored->json);
     if (!dashboard)
         return tl::unexpected(dashboard.error());
     return Loaded{std::move(*stored), std::move(*dashboard)};
@@ -150,12 +166,17 @@ Result<void> PanelsService::chooseSources(const Principal &caller, const QString
 
 Result<std::shared_ptr<BodyStream>> PanelsService::view(const Principal &caller, const QString &uid, ViewRequest request)
 {
-    return load(caller, uid).and_then([&](Loaded loaded) { return begin(caller, std::move(loaded), std::move(request), mayQuery(caller)); });
+    return load(caller, uid).and_then([&](Loaded loaded) { return view(caller, std::move(loaded), std::move(request), {}); });
+}
+
+Result<std::shared_ptr<BodyStream>> PanelsService::view(const Principal &caller, Loaded loaded, ViewRequest request, ViewTerms terms)
+{
+    return begin(caller, std::move(loaded), std::move(request), mayQuery(caller), std::move(terms));
 }
 
 Result<std::shared_ptr<BodyStream>> PanelsService::preview(const Principal &caller, std::string dashboard, ViewRequest request)
 {
-    auto upgraded = m_models.load({}, 0, dashboard);
+    auto upgraded = modelFor(caller, {}, 0, dashboard);
     if (!upgraded)
         return tl::unexpected(upgraded.error());
     Loaded loaded{{}, std::move(*upgraded)};
@@ -163,12 +184,13 @@ Result<std::shared_ptr<BodyStream>> PanelsService::preview(const Principal &call
     return begin(caller, std::move(loaded), std::move(request), true);
 }
 
-Result<std::shared_ptr<BodyStream>> PanelsService::begin(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted)
+Result<std::shared_ptr<BodyStream>> PanelsService::begin(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted,
+                                                         ViewTerms terms)
 {
-    auto time = timeOf(*loaded.dashboard->model, request, m_parts.clock.now());
+    auto time = timeOf(*loaded.dashboard->model, request, request.now.value_or(m_parts.clock.now()));
     if (!time)
         return tl::unexpected(time.error());
-    auto sources = m_parts.sources.dataSources(caller.orgId);
+    auto sources = terms.asksSources ? m_parts.sources.dataSources(caller.orgId) : DataSourceList();
     if (!sources)
         return tl::unexpected(sources.error());
     const QString orgName = loaded.dashboard->namesOrganisation ? m_parts.sources.organisationName(caller.orgId) : QString();
@@ -184,7 +206,8 @@ Result<std::shared_ptr<BodyStream>> PanelsService::begin(const Principal &caller
                         time->rawTo,
                         trusted,
                         orgName,
-                        std::move(missing)};
+                        std::move(missing),
+                        std::move(terms)};
     std::make_shared<ViewRun>(m_parts, std::move(subject), std::move(*sources), stream)->begin();
     return stream;
 }

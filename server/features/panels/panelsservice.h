@@ -1,8 +1,9 @@
 #pragma once
 
 #include "features/panels/modelcache.h"
+#include "features/panels/viewoutline.h"
 #include "features/panels/viewparts.h"
-#include "features/panels/viewrequest.h"
+#include "features/panels/viewsubject.h"
 #include "platform/work/bodystream.h"
 
 #include <QFuture>
@@ -49,11 +50,25 @@ public:
     /// Fails with Forbidden unless the caller may edit the dashboard, with InvalidInput for a choice that is not offered.
     Result<void> chooseSources(const Principal &caller, const QString &uid, const std::vector<SourceChoice> &choices);
 
+    struct Loaded
+    {
+        StoredDashboard stored;
+        LoadedDashboardPtr dashboard;
+    };
+    /// The two halves of view(), for those who show a dashboard on other terms. The second asks for no right.
+    [[nodiscard]] Result<Loaded> load(const Principal &caller, const QString &uid);
+    [[nodiscard]] Result<std::shared_ptr<BodyStream>> view(const Principal &caller, Loaded loaded, ViewRequest request, ViewTerms terms);
+    /// Calls @p done on this thread when the view that writes @p lines is over.
+    void await(const std::shared_ptr<BodyStream> &lines, OnViewOutline done) const
+    {
+        readViewOutline(lines, m_parts.post, std::move(done));
+    }
+
 private:
-    struct Loaded;
     std::vector<MissingSource> addStandInsOf(const Loaded &loaded, DataSourceList &sources);
-    Result<Loaded> load(const Principal &caller, const QString &uid);
-    Result<std::shared_ptr<BodyStream>> begin(const Principal &caller, Loaded loaded, ViewRequest request, bool mayQuery);
+    Result<LoadedDashboardPtr> modelFor(const Principal &caller, DashboardId id, int version, std::string_view json);
+    Result<std::shared_ptr<BodyStream>> begin(const Principal &caller, Loaded loaded, ViewRequest request, bool trusted,
+                                              ViewTerms terms = {});
 
     const ViewParts m_parts;
     ModelCache &m_models;

@@ -49,7 +49,8 @@ QueryResult sharedPanelData(const PanelPlan &plan, QueryResults answers, const S
         for (Frame &frame : answer.second.frames) {
             frame.meta.executedQueryString.clear();
             frame.meta.customJson.clear();
-            frame.meta.notices.clear();
+            const bool isWarnedOf = std::ranges::count(frame.meta.notices, std::string("warning"), &Notice::severity) > 0;
+            frame.meta.notices.assign(isWarnedOf ? 1 : 0, {"warning", "The data of this panel may be incomplete."});
             hide(frame.name);
             for (Field &field : frame.fields) {
                 hide(field.name);

@@ -20,8 +20,7 @@ std::vector<AnnotationModel> storedAnnotationQueries(const DashboardModel &dashb
 }
 
 /// None if it asks for nothing.
-std::optional<AnnotationFilter> storedAnnotationFilter(const StoredAnnotationsOfView &view, const AnnotationModel &query,
-                                                       const Scope &scope)
+std::optional<AnnotationFilter> storedAnnotationFilter(const ViewSubject &view, const AnnotationModel &query, const Scope &scope)
 {
     const JsonValue target = query.model["target"]["type"].exists() ? query.model["target"] : query.model;
     AnnotationFilter filter{.from = std::max<qint64>(view.range.from.time_since_epoch().count(), 1),
@@ -29,8 +28,8 @@ std::optional<AnnotationFilter> storedAnnotationFilter(const StoredAnnotationsOf
                             .matchesAnyTag = target["matchAny"].boolean(),
                             .limit = std::clamp<qint64>(target["limit"].integer(100), 1, 2'000)};
     if (target["type"].string(query.builtIn ? "dashboard" : "tags") == "dashboard") {
-        filter.dashboardId = view.id.value;
-        return view.id.isSet() ? std::optional(filter) : std::nullopt;
+        filter.dashboardId = view.stored.id.value;
+        return view.stored.id.isSet() ? std::optional(filter) : std::nullopt;
     }
     for (const JsonValue &tag : target["tags"].elements()) {
         const QString text = fromUtf8(interpolate(tag.string(), scope, "pipe"));
@@ -55,16 +54,18 @@ AnnotationItem itemOfNote(const StoredAnnotation &note, const AnnotationModel &q
 
 } // namespace
 
-std::vector<AnnotationItem> StoredAnnotationsOfView::operator()(const Scope &scope) const
+std::vector<AnnotationItem> storedAnnotationsOf(AnnotationsService &annotations, const ViewSubject &view, const Scope &scope)
 {
+    const DashboardModelPtr &dashboard = view.dashboard->model;
     std::vector<AnnotationItem> items;
     std::set<std::pair<qint64, std::vector<qint64>>> shown; // several queries may find one note
     for (const AnnotationModel &query : storedAnnotationQueries(*dashboard)) {
-        const auto filter = storedAnnotationFilter(*this, query, scope);
+        const auto filter = storedAnnotationFilter(view, query, scope);
         if (!filter)
             continue;
         const std::vector<qint64> panels = panelsOf(query, *dashboard);
-        for (const StoredAnnotation &note : annotations.shownOn(caller, id, *filter).value_or(std::vector<StoredAnnotation>())) {
+        for (const StoredAnnotation &note :
+             annotations.shownOn(view.caller, view.stored.id, *filter).value_or(std::vector<StoredAnnotation>())) {
             const bool isOfPanel = filter->dashboardId != 0 && note.panelId != 0;
             if (isOfPanel && !panels.empty() && std::ranges::count(panels, note.panelId) == 0)
                 continue;

@@ -14,6 +14,7 @@ Result<ViewRequest> visitorsViewRequestIn(const Request &request)
     return viewRequestIn(request).map([](ViewRequest wanted) {
         wanted.variables.clear();
         wanted.reuse = wanted.stages = false;
+        wanted.now.reset();
         return wanted;
     });
 }
@@ -25,13 +26,13 @@ Response viewLinesAnswer(std::shared_ptr<BodyStream> stream)
 }
 
 Reply answerAfterView(PanelsService &panels, const Result<std::shared_ptr<BodyStream>> &view,
-                      const std::function<Result<Response>(const PanelsService::Outline &)> &answer)
+                      const std::function<Result<Response>(const ViewOutline &)> &answer)
 {
     if (!view)
         return tl::unexpected(view.error());
     const auto promise = std::make_shared<QPromise<Result<Response>>>();
     promise->start();
-    panels.await(*view, [promise, answer](const Result<PanelsService::Outline> &outline) {
+    panels.await(*view, [promise, answer](const Result<ViewOutline> &outline) {
         promise->addResult(outline.and_then(answer));
         promise->finish();
     });

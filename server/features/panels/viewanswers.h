@@ -13,6 +13,6 @@ namespace mdash {
 [[nodiscard]] Response viewLinesAnswer(std::shared_ptr<BodyStream> stream);
 /// What @p answer makes, on this thread, when @p view is over.
 [[nodiscard]] Reply answerAfterView(PanelsService &panels, const Result<std::shared_ptr<BodyStream>> &view,
-                                    const std::function<Result<Response>(const PanelsService::Outline &)> &answer);
+                                    const std::function<Result<Response>(const ViewOutline &)> &answer);
 
 } // namespace mdash

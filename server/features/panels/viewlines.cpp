@@ -77,8 +77,10 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
     line.hideTimePicker = model.time.hidden;
     line.links = head.links;
     line.missingSources = head.missingSources;
-    for (const VariableModel &variable : model.variables)
-        line.variables.push_back(variable.key);
+    for (const VariableModel &variable : model.variables) {
+        if (head.namesVariables)
+            line.variables.push_back(variable.key);
+    }
     line.sections = model.hasSections;
     for (std::size_t i = 0; i < layout.instances.size(); ++i)
         line.layout.push_back(placed(layout.instances[i], titles[i]));

@@ -29,6 +29,7 @@ struct DashboardHead
     TimeRange range;
     std::vector<view::Link> links;
     std::vector<MissingSource> missingSources;
+    bool namesVariables = true;
 };
 
 // One line of the stream each, with its newline. shared/api/viewstream.h describes them.

@@ -56,6 +56,8 @@ void ViewRun::begin()
     };
     m_stream->onCancelled(later(&ViewRun::cancel));
     m_stream->onDrained(later(&ViewRun::startJobs));
+    if (m_subject.request.now)
+        m_variables->reuseAnswers();
     m_variables->begin([self = shared_from_this()] { self->onVariables(); });
 }
 
@@ -96,7 +98,7 @@ void ViewRun::placePanels()
 
 void ViewRun::writeVariables()
 {
-    if (m_subject.request.panelsOnly)
+    if (m_subject.request.panelsOnly || m_subject.terms.isForVisitor)
         return;
     const auto &resolved = variables().variables();
     for (std::size_t i = 0; i < resolved.size(); ++i) {
@@ -138,6 +140,9 @@ DashboardHead ViewRun::head()
     head.timezone = m_subject.request.timezone.empty() ? model().time.timezone : m_subject.request.timezone;
     head.weekStart = weekStartOf(model(), m_subject.request);
     head.range = m_subject.range;
+    head.namesVariables = !m_subject.terms.isForVisitor;
+    if (m_subject.terms.isForVisitor)
+        return head;
     head.links = links();
     head.missingSources = m_subject.missingSources;
     return head;
@@ -274,7 +279,7 @@ void ViewRun::start(std::size_t index)
     if (index >= mostPanels) {
         job.plan.errors.emplace_back(std::string(), Error{ErrorCode::TooLarge, u"Only %1 panels are drawn at once: open fewer rows or choose fewer values."_s.arg(mostPanels),
                                                           u"panels.tooManyPanels"_s, {}});
-    } else if (!showsNoData(instance->panel->type) && !instance->panel->isRow()) {
+    } else if (m_subject.terms.asksSources && !showsNoData(instance->panel->type) && !instance->panel->isRow()) {
         plan(job);
     }
     if (!instance->notice.empty())
@@ -296,9 +301,9 @@ void ViewRun::plan(Job &job)
                           .sources = m_dataSources,
                           .range = m_subject.range,
                           .isRelative = isRelative,
-                          .isMoving = isRelative || m_subject.rawTo.starts_with("now"),
+                          .isMoving = !m_subject.request.now && (isRelative || m_subject.rawTo.starts_with("now")),
                           .calendar = {m_subject.zone, weekStartOf(model(), m_subject.request), model().time.fiscalStart},
-                          .now = m_begun,
+                          .now = m_subject.request.now.value_or(m_begun),
                           .width = job.wanted.width,
                           .reuses = m_subject.request.reuse});
 }
@@ -358,6 +363,10 @@ void ViewRun::askForAnnotations()
     if (m_missingAnnotations || !variables().isDone())
         return;
     m_missingAnnotations = 0;
+    const ViewTerms &terms = m_subject.terms;
+    if (!terms.showsAnnotations)
+        return;
+    m_annotations = terms.asksSources ? m_parts.sources.storedAnnotations(m_subject, variables().scope()) : terms.annotations;
     for (const PlannedAnnotation &asked : planAnnotations(model(), variables().scope(), m_dataSources, m_subject.range)) {
         const auto source = m_sources->find(asked.planned.source.uid);
         if (!source)
@@ -367,6 +376,8 @@ void ViewRun::askForAnnotations()
             run.onAnnotation(*annotation, answer);
         }));
     }
+    if (*m_missingAnnotations == 0 && !m_annotations.empty())
+        m_stream->write(annotationsLine(m_annotations));
 }
 
 void ViewRun::onAnnotation(const AnnotationModel &annotation, const QueryResult &answer)
@@ -398,6 +409,8 @@ void ViewRun::draw(std::size_t index)
 {
     Job &job = m_jobs[index];
     m_bytes -= job.bytes;
+    if (m_subject.terms.onAnswers)
+        m_subject.terms.onAnswers(job.instance, *job.scope, job.plan, job.answers);
     const bool inspects = m_subject.request.inspect;
     const PanelRequest request{job.instance, job.wanted.width, job.wanted.height, inspects,
                                (inspects || m_subject.request.stages) && m_subject.mayQuery};

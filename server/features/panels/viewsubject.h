@@ -15,8 +15,7 @@ struct ViewTerms
     bool isForVisitor = false; // who is told nothing of variables
     bool asksSources = true;
     bool showsAnnotations = true;
-    /// Annotations for which no data source is asked; the scope has all variables.
-    std::function<std::vector<AnnotationItem>(const Scope &)> storedAnnotations{};
+    std::vector<AnnotationItem> annotations{}; // of a view that asks no sources
     /// Sees, and may change, what each panel is about to be drawn from.
     std::function<void(const PanelInstance &, const Scope &, PanelPlan &, QueryResults &)> onAnswers{};
 };

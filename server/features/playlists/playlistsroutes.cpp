@@ -96,26 +96,10 @@ void PlaylistsRoutes::declare(Router &router)
 
 Result<Response> PlaylistsRoutes::list(const Request &request, const Principal &caller)
 {
-    if (const auto dashboard = request.query("dashboardUid"))
-        return naming(*dashboard, caller);
     const Paging paging = Paging::of(request, request.queryInteger("limit", 0), Paging::most);
     const QString text = request.query("query").value_or(QString());
     return m_playlists.list(caller.orgId, text, paging.perPage, paging.offset()).and_then([&](const std::vector<Playlist> &found) {
         return m_playlists.count(caller.orgId, text).map([&](qint64 total) { return playlistListAnswer(found, total); });
-    });
-}
-
-/// All that play the dashboard.
-Result<Response> PlaylistsRoutes::naming(const QString &dashboardUid, const Principal &caller)
-{
-    SearchQuery one;
-    one.folders = false;
-    one.dashboardUids << dashboardUid;
-    return m_search.search(caller, one).and_then([&](const std::vector<SearchHit> &hits) {
-        return m_playlists.list(caller.orgId, {}, Paging::unlimited, 0).map([&](std::vector<Playlist> all) {
-            std::erase_if(all, [&](const Playlist &each) { return playedDashboards(each, hits).empty(); });
-            return playlistListAnswer(all, std::ssize(all));
-        });
     });
 }
 
@@ -156,7 +140,10 @@ Result<Response> PlaylistsRoutes::create(const Request &request, const Principal
 {
     return request.json()
         .and_then(readPlaylistBody)
-        .and_then([&](Playlist wanted) { return m_playlists.create(caller.orgId, std::move(wanted)); })
+        .and_then([&](Playlist wanted) {
+            wanted.author = caller.userId;
+            return m_playlists.create(caller.orgId, std::move(wanted));
+        })
         .map(playlistAnswer);
 }
 
@@ -166,6 +153,7 @@ Result<Response> PlaylistsRoutes::update(const Request &request, const Principal
         .and_then(readPlaylistBody)
         .and_then([&](Playlist wanted) {
             wanted.uid = request.param("uid");
+            wanted.author = caller.userId;
             return m_playlists.update(caller.orgId, std::move(wanted));
         })
         .map(playlistAnswer);
@@ -173,7 +161,7 @@ Result<Response> PlaylistsRoutes::update(const Request &request, const Principal
 
 Result<Response> PlaylistsRoutes::remove(const Request &request, const Principal &caller)
 {
-    return m_playlists.remove(caller.orgId, request.param("uid")).map([](const Playlist &) {
+    return m_playlists.remove(caller.orgId, request.param("uid"), caller.userId).map([](const Playlist &) {
         return Response::message("Playlist deleted");
     });
 }

@@ -17,7 +17,6 @@ public:
 
 private:
     Result<Response> list(const Request &request, const Principal &caller);
-    Result<Response> naming(const QString &dashboardUid, const Principal &caller);
     Result<Response> read(const Request &request, const Principal &caller);
     Result<Response> items(const Request &request, const Principal &caller);
     Result<Response> dashboards(const Request &request, const Principal &caller);

@@ -6,10 +6,13 @@ namespace mdash {
 
 void ProvisioningRoutes::declare(Router &router)
 {
-    router.add({Method::Post, "/api/admin/provisioning/datasources/reload", Access::serverAdmin(), 1_KiB, handler(this, &ProvisioningRoutes::reloadDataSources)});
-    router.add({Method::Post, "/api/admin/provisioning/dashboards/reload", Access::serverAdmin(), 1_KiB, handler(this, &ProvisioningRoutes::reloadDashboards)});
-    router.add({Method::Post, "/api/admin/provisioning/alerting/reload", Access::serverAdmin(), 1_KiB,
-                handler(this, &ProvisioningRoutes::reloadAlerting)});
+    for (const QString &kind : {u"Alerting"_s, u"Dashboards"_s, u"Datasources"_s, u"Notifications"_s, u"Plugins"_s}) {
+        const auto answer = [this, kind](const Request &, const Principal &) -> Reply {
+            return reload().map([&] { return Response::message(kind.toStdString() + " config reloaded"); });
+        };
+        router.add(
+            {Method::Post, u"/api/admin/provisioning/%1/reload"_s.arg(kind.toLower()).toStdString(), Access::serverAdmin(), 1_KiB, answer});
+    }
 }
 
 /// All kinds at once: their files are one set.
@@ -25,21 +28,6 @@ Result<void> ProvisioningRoutes::reload()
         return fail(ErrorCode::Conflict, u"Most nodes have other provisioning files than this one"_s, u"provisioning.outvoted"_s);
     }
     return {};
-}
-
-Result<Response> ProvisioningRoutes::reloadDataSources(const Request &, const Principal &)
-{
-    return reload().map([] { return Response::message("Datasources config reloaded"); });
-}
-
-Result<Response> ProvisioningRoutes::reloadDashboards(const Request &, const Principal &)
-{
-    return reload().map([] { return Response::message("Dashboards config reloaded"); });
-}
-
-Result<Response> ProvisioningRoutes::reloadAlerting(const Request &, const Principal &)
-{
-    return reload().map([] { return Response::message("Alerting config reloaded"); });
 }
 
 } // namespace mdash

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// POST /api/admin/provisioning/{datasources,dashboards,alerting}/reload.
+/// POST /api/admin/provisioning/KIND/reload.
 class ProvisioningRoutes
 {
 public:
@@ -13,9 +13,6 @@ public:
     void declare(Router &router);
 
 private:
-    Result<Response> reloadDataSources(const Request &request, const Principal &caller);
-    Result<Response> reloadDashboards(const Request &request, const Principal &caller);
-    Result<Response> reloadAlerting(const Request &request, const Principal &caller);
     Result<void> reload();
 
     ProvisioningTurn &m_provisioning;

@@ -106,12 +106,12 @@ void VisitorsRoutes::declare(Router &router)
 }
 
 /// The dashboard is read with the rights of the administrator who published it; all else happens without any.
-Result<VisitorsRoutes::Visit> VisitorsRoutes::open(const Request &request, PanelsService::Form form)
+Result<VisitorsRoutes::Visit> VisitorsRoutes::open(const Request &request)
 {
     return m_shared.open(request.param("code")).and_then([&](const PublicDashboard &shared) {
         // An id that no caller has: what is read is remembered by it for when the database is away.
         const Principal publisher{.kind = Principal::Kind::ApiKey, .userId = {-1}, .orgId = shared.orgId, .role = OrgRole::Admin};
-        return m_panels.load(publisher, shared.dashboardUid, form).map([&](const PanelsService::Loaded &loaded) {
+        return m_panels.load(publisher, shared.dashboardUid).map([&](const PanelsService::Loaded &loaded) {
             return Visit{shared, {{loaded.stored.id, loaded.stored.uid, loaded.stored.version}, loaded.dashboard}};
         });
     });
@@ -137,7 +137,7 @@ Result<std::shared_ptr<BodyStream>> VisitorsRoutes::show(const Visit &visit, Vie
 
 Result<Response> VisitorsRoutes::read(const Request &request, const Principal &)
 {
-    return open(request, PanelsService::Form::Classic).map([](const Visit &visit) {
+    return open(request).map([](const Visit &visit) {
         DashboardMeta meta;
         meta.slug = slugOf(visit.shared.title);
         meta.version = visit.loaded.stored.version;
@@ -163,7 +163,7 @@ Result<Response> VisitorsRoutes::view(const Request &request, const Principal &)
 
 Reply VisitorsRoutes::query(const Request &request, const Principal &)
 {
-    const auto visit = open(request, PanelsService::Form::Classic);
+    const auto visit = open(request);
     auto wanted = visit.and_then([&](const Visit &) { return readPublicQuery(request); });
     if (!wanted)
         return tl::unexpected(wanted.error());
@@ -172,9 +172,8 @@ Reply VisitorsRoutes::query(const Request &request, const Principal &)
         return publicDashboardError(ErrorCode::NotFound, u"panelNotFound"_s, u"Public dashboard panel not found"_s);
     wanted->openRows = allRowsOpen(model);
     const auto seen = std::make_shared<QueryResults>();
-    return answerAfterView(m_panels, show(*visit, *wanted, seen), [seen](const PanelsService::Outline &) {
-        return Response::json(writeQueryResults(*seen), hasError(*seen) ? 400 : 200);
-    });
+    return answerAfterView(m_panels, show(*visit, *wanted, seen),
+                           [seen](const ViewOutline &) { return Response::json(writeQueryResults(*seen), hasError(*seen) ? 400 : 200); });
 }
 
 Reply VisitorsRoutes::annotations(const Request &request, const Principal &)
@@ -183,9 +182,8 @@ Reply VisitorsRoutes::annotations(const Request &request, const Principal &)
                        .to = request.query("to").value_or(QString()).toStdString()};
     wanted.panels.emplace();
     const auto lines = open(request).and_then([&](const Visit &visit) { return show(visit, wanted); });
-    return answerAfterView(m_panels, lines, [](const PanelsService::Outline &outline) {
-        return JsonDocument::parse(outline.annotations).map(publicEventsAnswer);
-    });
+    return answerAfterView(m_panels, lines,
+                           [](const ViewOutline &outline) { return JsonDocument::parse(outline.annotations).map(publicEventsAnswer); });
 }
 
 } // namespace mdash

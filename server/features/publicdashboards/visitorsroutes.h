@@ -19,7 +19,7 @@ private:
         PublicDashboard shared;
         PanelsService::Loaded loaded;
     };
-    Result<Visit> open(const Request &request, PanelsService::Form form = PanelsService::Form::AsStored);
+    Result<Visit> open(const Request &request);
     /// @p seen, if there is one, gets the data of the panels.
     Result<std::shared_ptr<BodyStream>> show(const Visit &visit, ViewRequest wanted, const std::shared_ptr<QueryResults> &seen = {});
 

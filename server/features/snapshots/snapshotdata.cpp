@@ -126,15 +126,12 @@ Result<Frame> readSnapshotFrame(const JsonValue &json)
 
 ViewTerms snapshotTerms(const DashboardModelPtr &snapshot)
 {
-    const auto annotations = [snapshot](const Scope &) {
-        std::vector<AnnotationItem> items;
-        for (const AnnotationModel &query : snapshot->annotations) {
-            for (const JsonValue &event : query.model["snapshotData"].elements())
-                items.push_back(snapshotAnnotation(event, query));
-        }
-        return items;
-    };
-    return {.isForVisitor = true, .asksSources = false, .storedAnnotations = annotations, .onAnswers = drawFromSnapshot};
+    ViewTerms terms{.isForVisitor = true, .asksSources = false, .onAnswers = drawFromSnapshot};
+    for (const AnnotationModel &query : snapshot->annotations) {
+        for (const JsonValue &event : query.model["snapshotData"].elements())
+            terms.annotations.push_back(snapshotAnnotation(event, query));
+    }
+    return terms;
 }
 
 } // namespace mdash

@@ -65,7 +65,7 @@ void SnapshotRecorder::writePanels(JsonWriter &json, const std::vector<JsonValue
     }
 }
 
-Result<std::string> SnapshotRecorder::dashboard(const PanelsService::Outline &outline) const
+Result<std::string> SnapshotRecorder::dashboard(const ViewOutline &outline) const
 {
     if (m_bytes + outline.dashboard.size() + outline.annotations.size() > SnapshotsService::mostBytes)
         return fail(ErrorCode::TooLarge, u"The snapshot would be larger than %1 MiB: take it of one panel, or choose fewer series."_s.arg(

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/panels/panelsservice.h"
+#include "features/panels/viewoutline.h"
 #include "features/panels/viewsubject.h"
 
 namespace mdash {
@@ -15,7 +15,7 @@ public:
     /// For ViewTerms::onAnswers; takes the answers.
     void record(const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &answers);
     /// Fails with TooLarge.
-    [[nodiscard]] Result<std::string> dashboard(const PanelsService::Outline &outline) const;
+    [[nodiscard]] Result<std::string> dashboard(const ViewOutline &outline) const;
 
 private:
     void writePanels(JsonWriter &json, const std::vector<JsonValue> &layout) const;

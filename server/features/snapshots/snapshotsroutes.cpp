@@ -157,17 +157,17 @@ Reply SnapshotsRoutes::take(const Request &request, const Principal &caller)
         return readNewSnapshot(body);
     });
     auto shown = wanted.and_then([&](const NewSnapshot &) { return viewRequestIn(request); });
-    const auto loaded =
-        shown.and_then([&](const ViewRequest &) { return m_panels.load(caller, request.param("uid"), PanelsService::Form::Classic); });
+    const auto loaded = shown.and_then([&](const ViewRequest &) { return m_panels.load(caller, request.param("uid")); });
     if (!loaded)
         return tl::unexpected(loaded.error());
     wanted->dashboardId = loaded->stored.id.value;
     shown->openRows = allRowsOpen(*loaded->dashboard->model);
+    shown->everyTab = true;
     shown->window.reset();
     shown->panelsOnly = false;
     const auto recorder = std::make_shared<SnapshotRecorder>(shown->panels.has_value());
     const auto lines = m_panels.view(caller, *loaded, *shown, {.onAnswers = std::bind_front(&SnapshotRecorder::record, recorder)});
-    return answerAfterView(m_panels, lines, [this, caller, recorder, named = *wanted](const PanelsService::Outline &outline) {
+    return answerAfterView(m_panels, lines, [this, caller, recorder, named = *wanted](const ViewOutline &outline) {
         return recorder->dashboard(outline).and_then([&](const std::string &dashboard) { return create(caller, named, dashboard); });
     });
 }

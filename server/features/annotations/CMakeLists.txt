@@ -1,0 +1,1 @@
+mdash_add_feature(STORE annotationsstore.cpp SERVICE annotationsservice.cpp ROUTES annotationsfeature.cpp annotationsroutes.cpp)

@@ -1,0 +1,55 @@
+#include "features/panels/viewoutline.h"
+
+#include "base/json.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+struct ViewOutlineReader
+{
+    OnViewOutline done;
+    ViewOutline outline;
+    bool isWhole = false;
+
+    void note(std::string_view lines)
+    {
+        while (!lines.empty()) {
+            const std::string_view line = lines.substr(0, lines.find('\n')), kind = rawMember(line, "kind");
+            if (kind == R"("dashboard")")
+                outline.dashboard = line;
+            else if (kind == R"("annotations")")
+                outline.annotations = line;
+            isWhole = kind == R"("end")";
+            lines.remove_prefix(std::min(line.size() + 1, lines.size()));
+        }
+    }
+
+    void readOn(BodyStream &view)
+    {
+        auto state = BodyStream::State::Open;
+        for (std::string lines = view.take(state); !lines.empty(); lines = view.take(state))
+            note(lines);
+        if (state == BodyStream::State::Open)
+            view.drained();
+        else if (isWhole)
+            done(outline);
+        else
+            done(fail(ErrorCode::Unavailable, u"This node is shutting down: send the request again."_s));
+    }
+};
+
+} // namespace
+
+void readViewOutline(const std::shared_ptr<BodyStream> &view, std::function<void(std::function<void()>)> post, OnViewOutline done)
+{
+    const auto reader = std::make_shared<ViewOutlineReader>();
+    reader->done = std::move(done);
+    view->attach([reader, weak = std::weak_ptr(view), post = std::move(post)] {
+        post([reader, stream = weak.lock()] { reader->readOn(*stream); }); // whoever wakes the reader holds the stream
+    });
+    reader->readOn(*view);
+}
+
+} // namespace mdash

@@ -1,0 +1,1 @@
+mdash_add_feature(STORE publicdashboardsstore.cpp SERVICE publicdashboardsservice.cpp ROUTES publicdashboardsroutes.cpp visitorsroutes.cpp)
