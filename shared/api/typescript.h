@@ -113,7 +113,7 @@ std::string TypeScript::typeOf(std::string_view choices)
     } else if constexpr (Described<Value>) {
         return declared<Value>([this] { return bodyOf<Value>(); });
     } else if constexpr (isVariant<Value>) {
-        return [this]<class... Each>(std::type_identity<std::variant<Each...>>) {
+        return [&]<class... Each>(std::type_identity<std::variant<Each...>>) {
             std::string all;
             ((all += (all.empty() ? "" : " | ") + typeOf<Each>()), ...);
             return all;

@@ -25,7 +25,8 @@ def panel(number, kind, **more):
         target |= {"scenarioId": "csv_content", "csvContent": "x,y\n1,2\n3,5"}
     defaults = {"color": {"mode": "fixed", "fixedColor": "#ff00ff"}, "custom": {"lineWidth": 3, "fillOpacity": 100}, "min": 0}
     return {"id": number, "type": kind, "title": f"{kind} of $host", "gridPos": {"x": 0, "y": number * 8, "w": 24, "h": 8},
-            "datasource": {"uid": "test"}, "targets": [target], "fieldConfig": {"defaults": defaults}, **more}
+            "datasource": {"uid": "test"}, "targets": [target], "fieldConfig": {"defaults": defaults},
+            "options": {"colors": {"up": "#ff00ff"}}, **more}
 
 
 @pytest.fixture(scope="module")
@@ -89,7 +90,7 @@ def test_a_report_has_pages_and_its_words_stay_text(api):
 
 @pytest.mark.parametrize("query, status, words", [
     ("", 400, "panelId"), ("panelId=99", 404, "panelId is 99"), ("panelId=1&width=nan", 400, 'width is "nan"'),
-    ("panelId=1&theme=pink", 400, "dark or light"), ("panelId=1&tz=Moon", 400, "Moon"), ("panelId=1&from=then", 400, "then"),
+    ("panelId=1&theme=pink", 400, "dark or light"), ("panelId=1&tz=Moon/Base", 400, "Moon"), ("panelId=1&from=then", 400, "then"),
     ("panelId=1&width=16000&height=16000", 400, "64 million")])
 def test_what_is_wrong_is_named(api, query, status, words):
     answer = api("GET", f"/render/d-solo/all?{query}")

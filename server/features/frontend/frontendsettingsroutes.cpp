@@ -4,6 +4,7 @@
 #include "features/datasources/datasourcereader.h"
 #include "features/datasources/datasourcetypes.h"
 #include "features/frontend/panelkinds.h"
+#include "features/rendering/rendererprogram.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -61,7 +62,7 @@ void writeSwitches(JsonWriter &json, const FrontendFacts &facts)
     json.member("disableUserSignUp", true).member("disableLoginForm", false).member("viewersCanEdit", facts.viewersCanEdit);
     json.member("editorsCanAdmin", facts.editorsCanAdmin).member("rbacEnabled", true).member("exploreEnabled", true);
     json.member("unifiedAlertingEnabled", true).member("alertingEnabled", false).member("liveEnabled", facts.hasLive);
-    json.member("expressionsEnabled", true).member("rendererAvailable", false).member("rendererVersion", "");
+    json.member("expressionsEnabled", true).member("rendererAvailable", !rendererProgram().isEmpty()).member("rendererVersion", "");
     json.member("minRefreshInterval", formatDuration(facts.minRefreshInterval)).rawMember("oauth", "{}").rawMember("pluginsToPreload", "[]");
     json.key("featureToggles").beginObject();
     for (const QString &toggle : facts.featureToggles)

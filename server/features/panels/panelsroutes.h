@@ -5,6 +5,9 @@
 
 namespace mdash {
 
+/// Time, variables and tabs, as the addresses of dashboards have them.
+[[nodiscard]] ViewRequest viewInAddress(const Request &request);
+
 /// The streamed view of dashboards, and what a page asks besides.
 class PanelsRoutes
 {

@@ -80,8 +80,13 @@ void ViewRun::placePanels()
 {
     const ViewRequest &request = m_subject.request;
     if (!model().hasSections) {
+        auto openRows = request.openRows;
+        for (const PanelModel &row : model().panels) {
+            if (request.reveal != 0 && std::ranges::count(row.panels, request.reveal, &PanelModel::id) > 0)
+                openRows[row.id] = true;
+        }
         m_layout = layOut(
-            model(), [this](const std::string &name) { return variables().repeatValues(name); }, request.openRows);
+            model(), [this](const std::string &name) { return variables().repeatValues(name); }, openRows);
         return;
     }
     m_layout =

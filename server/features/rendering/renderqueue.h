@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/clock.h"
 #include "features/rendering/rendererprocess.h"
 #include "platform/cluster/bootclock.h"
 #include "platform/work/bodystream.h"

@@ -84,7 +84,7 @@ QFuture<Result<std::string>> RenderRoutes::draw(const Principal &caller, const Q
 {
     const RenderOrder &order = job.order;
     view.browserZone = order.zone;
-    view.reveal = order.panelId;
+    view.reveal = order.panelId.value_or(0);
     view.everyTab = order.isPdf;
     if (order.panelId) // of a repeated one the first
         view.panels = std::vector<WantedPanel>{{*order.panelId, std::nullopt, order.width, order.height},

@@ -72,7 +72,7 @@ qint64 residentKb()
 
 } // namespace
 
-#ifdef __SANITIZE_ADDRESS__
+#if defined(__SANITIZE_ADDRESS__) || __has_feature(address_sanitizer)
 constexpr qint64 sanitizerKb = 64 * 1024; // it keeps freed memory for a while
 #else
 constexpr qint64 sanitizerKb = 0;

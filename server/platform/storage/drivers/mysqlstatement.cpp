@@ -18,12 +18,12 @@ struct ToMysqlParameter
         bind.buffer_length = static_cast<unsigned long>(size);
         return bind;
     }
-    MYSQL_BIND operator()(std::monostate) const { return of(MYSQL_TYPE_NULL, nullptr); }
-    MYSQL_BIND operator()(const qint64 &number) const { return of(MYSQL_TYPE_LONGLONG, &number); }
-    MYSQL_BIND operator()(const double &number) const { return of(MYSQL_TYPE_DOUBLE, &number); }
+    MYSQL_BIND operator()(std::monostate) { return of(MYSQL_TYPE_NULL, nullptr); }
+    MYSQL_BIND operator()(const qint64 &number) { return of(MYSQL_TYPE_LONGLONG, &number); }
+    MYSQL_BIND operator()(const double &number) { return of(MYSQL_TYPE_DOUBLE, &number); }
     MYSQL_BIND operator()(const QString &text) { return (*this)(held.emplace_back(SqlValue::Utf8{text.toUtf8()})); }
-    MYSQL_BIND operator()(const SqlValue::Utf8 &text) const { return of(MYSQL_TYPE_STRING, text.bytes.constData(), text.bytes.size()); }
-    MYSQL_BIND operator()(const QByteArray &bytes) const { return of(MYSQL_TYPE_BLOB, bytes.constData(), bytes.size()); }
+    MYSQL_BIND operator()(const SqlValue::Utf8 &text) { return of(MYSQL_TYPE_STRING, text.bytes.constData(), text.bytes.size()); }
+    MYSQL_BIND operator()(const QByteArray &bytes) { return of(MYSQL_TYPE_BLOB, bytes.constData(), bytes.size()); }
 
     std::vector<SqlValue::Utf8> held;
 };
