@@ -8,6 +8,7 @@ from metrics import metric
 from node import PASSWORD
 from person import Person
 from ports import wait_until
+from resourceclient import Resources
 
 
 @pytest.fixture(scope="module")
@@ -33,6 +34,18 @@ def test_a_save_on_one_node_is_read_on_another_at_once(cluster):
         if number % 10 == 0:
             stale += [hit["title"] for hit in reader("GET", f"/api/search?query=Saved {number}").json()] != [f"Saved {number}"]
     assert stale == 0
+
+
+def test_a_watch_tells_the_saves_of_other_nodes_and_goes_on_at_any(cluster):
+    first, second, third = (Resources(node.api()) for node in cluster.nodes)
+    save = {"dashboard": {"uid": "watched", "title": "Watched"}, "overwrite": True}
+    with first.watch(resourceVersion=first("GET", first.create())["metadata"]["resourceVersion"]) as events:
+        with ThreadPoolExecutor(2) as pool:
+            assert all(pool.map(lambda one: one.api("POST", "/api/dashboards/db", json=save).ok, [second, third] * 4))
+        told = [next(events)[1]["metadata"] for _ in range(8)]
+    assert [one["generation"] for one in told] == list(range(1, 9))
+    with third.watch(resourceVersion=told[4]["resourceVersion"]) as events:
+        assert [next(events)[1]["metadata"] for _ in range(3)] == told[5:]
 
 
 def test_data_sources_and_rights_hold_on_another_node_at_once(cluster):

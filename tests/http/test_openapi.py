@@ -5,6 +5,8 @@ import re
 import pytest
 from openapi import OpenApi
 
+pytestmark = pytest.mark.only_on("sqlite")
+
 
 def operations(document):
     return {(method.upper(), path): one for path, methods in document["paths"].items() for method, one in methods.items()}

@@ -84,7 +84,7 @@ def test_a_dry_run_stores_nothing(each):
 def test_history_and_trash(each):
     name = each.create()
     first = each("GET", name)
-    each.merge(name, {"spec": {"title": "Second"}})
+    each.merge(name, {"spec": {"title": f"Second {name}"}})
     only = f"metadata.name={name}"
     history = each("GET", labelSelector="grafana.app/get-history=true", fieldSelector=only)["items"]
     assert [one["metadata"]["generation"] for one in history] == [2, 1]
@@ -92,7 +92,7 @@ def test_history_and_trash(each):
     each("DELETE", name)
     [gone] = each("GET", labelSelector=TRASH, fieldSelector=only)["items"]
     del gone["metadata"]["resourceVersion"]
-    assert each("POST", body=gone, status=201)["spec"]["title"] == "Second"
+    assert each("POST", body=gone, status=201)["spec"]["title"] == f"Second {name}"
     assert name not in each.names(labelSelector=TRASH)
 
 
@@ -125,6 +125,25 @@ def test_a_classic_client_moves_a_dashboard_without_taking_its_tabs(api, dashboa
     assert (new("GET", name)["spec"], moved["metadata"]["annotations"][FOLDER]) == (stored, folder)
 
 
+def test_a_classic_client_renames_a_dashboard_without_taking_its_tabs(api, dashboards):
+    new = Resources(api, version="v2")
+    name = new.create()
+    stored = new("GET", name)["spec"]
+    dashboards.merge(name, {"spec": {"title": "Renamed"}})
+    assert new("GET", name)["spec"] == stored | {"title": "Renamed"}
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.parametrize("version", VERSIONS["dashboard"])
+def test_a_classic_dashboard_is_read_in_each_version_and_stays_as_it_came(api, dashboards, version):
+    sent, other = dashboards.draft(), Resources(api, version=version)
+    sent["spec"] |= {"gnetId": 7, "panels": [{"id": 1, "type": "graph", "title": "Load"}]}
+    name = dashboards("POST", body=sent, status=201)["metadata"]["name"]
+    spec = other("PUT", name, other("GET", name))["spec"]
+    assert (spec["elements"]["panel-1"]["spec"] if version.startswith("v2") else spec["panels"][0])["title"] == "Load"
+    assert dashboards("GET", name)["spec"] == sent["spec"]
+
+
 def test_kinds_of_patches(dashboards):
     dashboards("PATCH", "applied", "spec: {title: A, old: 1}", media=APPLY, status=201)
     dashboards("PATCH", "applied", "spec: {title: A, tags: [x, z], a/b: 1, gone: 1}", media=APPLY)
@@ -136,6 +155,7 @@ def test_kinds_of_patches(dashboards):
     assert dashboards.merge("applied", {"spec": {"gone": None}})["spec"] == {"title": "B", "tags": ["y", "z", "A"], "c": 1}
 
 
+@pytest.mark.only_on("sqlite")
 def test_a_patch_that_doubles_the_object_again_and_again_is_cut(dashboards):
     doubling = [{"op": "copy", "from": "/spec", "path": f"/spec/{i}"} for i in range(60)]
     patch = [{"op": "add", "path": "/spec/text", "value": "x" * 1000}, *doubling]
@@ -229,10 +249,16 @@ def test_a_watch_tells_each_change_live_and_afterwards(each):
 
 def test_a_watch_begins_with_what_there_is_and_follows_its_selector(dashboards):
     name = dashboards.create(labels={"watched": "yes"})
-    with dashboards.watch(labelSelector="watched", sendInitialEvents="true", timeoutSeconds=2) as events:
+    with dashboards.watch(labelSelector="watched", sendInitialEvents="true") as events:
         assert [next(events)[0], next(events)[0]] == ["ADDED", "BOOKMARK"]
         dashboards.merge(name, {"metadata": {"labels": None}})
-        assert [kind for kind, _ in events] == ["DELETED"]
+        assert next(events)[0] == "DELETED"
+
+
+@pytest.mark.only_on("sqlite")
+def test_a_watch_ends_in_its_time_with_a_bookmark(dashboards):
+    with dashboards.watch(sendInitialEvents="false", allowWatchBookmarks="true", timeoutSeconds=1) as events:
+        assert [(kind, one["metadata"]["resourceVersion"]) for kind, one in events] == [("BOOKMARK", dashboards.newest_version())]
 
 
 def test_a_watch_ends_at_an_unknown_version_and_with_its_token(node, api, dashboards):

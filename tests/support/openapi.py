@@ -1,5 +1,6 @@
 """Holds answers against a node's OpenAPI document. Knows the keywords of JSON Schema that the document uses."""
 import functools
+import itertools
 import json
 import re
 import urllib.parse
@@ -40,10 +41,16 @@ class OpenApi:
             problem = f"not in the document as {media}"
         elif media.endswith("json"):
             texts = body.splitlines()[:LOOKED_AT] if media.endswith("ndjson") or "watch=" in parts.query else [body]
-            problem = first(self.problem(content[media]["schema"], json.loads(text), "$") for text in texts if text)
+            problem = first(self.problem_of_text(content[media]["schema"], text) for text in texts if text)
         else:
             problem = None
         return problem and f"{method} {parts.path} {status}: {problem}"
+
+    def problem_of_text(self, schema, text):
+        try:
+            return self.problem(schema, json.loads(text), "$")
+        except ValueError as error:
+            return f"no JSON: {error}"
 
     def problem(self, schema, value, place):
         if "$ref" in schema:
@@ -51,8 +58,8 @@ class OpenApi:
         if "allOf" in schema:
             return first(self.problem(each, value, place) for each in schema["allOf"])
         if "anyOf" in schema:
-            problems = [self.problem(each, value, place) for each in schema["anyOf"]]
-            return ", or ".join(problems) if all(problems) else None
+            problems = list(itertools.takewhile(bool, (self.problem(each, value, place) for each in schema["anyOf"])))
+            return ", or ".join(problems) if len(problems) == len(schema["anyOf"]) else None
         if "type" not in schema:
             return None
         if type(value) not in KINDS[schema["type"]] or ("enum" in schema and value not in schema["enum"]):

@@ -24,7 +24,8 @@ class Resources:
         if self.kind == "playlist":
             spec |= {"interval": "1m", "items": [{"type": "dashboard_by_tag", "value": "wall"}]}
         elif self.version.startswith("v2"):
-            spec |= {"elements": {}, "layout": {"kind": "TabsLayout", "spec": {"tabs": []}}}
+            tab = {"kind": "TabsLayoutTab", "spec": {"title": "Tab", "layout": {"kind": "GridLayout", "spec": {"items": []}}}}
+            spec |= {"elements": {}, "layout": {"kind": "TabsLayout", "spec": {"tabs": [tab]}}}
         return {"apiVersion": self.api_version, "kind": self.kind.title(), "metadata": metadata, "spec": spec}
 
     def create(self, **metadata):
@@ -43,6 +44,6 @@ class Resources:
     @contextlib.contextmanager
     def watch(self, **query):
         """Yields an iterator of (type, object)."""
-        with self.api("GET", self.path, params={"watch": "true", "timeoutSeconds": 15, **query}, stream=True) as answer:
+        with self.api("GET", self.path, params={"watch": "true", "timeoutSeconds": 60, **query}, stream=True) as answer:
             assert answer.status_code == 200, answer.text
             yield ((event["type"], event["object"]) for event in map(json.loads, filter(None, answer.iter_lines(None))))

@@ -27,7 +27,8 @@ QString operationIdOf(const Route &route)
     QString id = fromUtf8(methodName(route.method)).toLower();
     for (const QString &word : fromUtf8(route.pattern).replace(routeParameterForm(), u"by/\\2"_s).split(gap, Qt::SkipEmptyParts))
         id += word.left(1).toUpper() + word.mid(1);
-    return route.pattern.ends_with("/_activate") ? QString(id + u'_') : id; // has a twin without the underscore
+    const bool hasTwin = route.pattern.ends_with("/_activate") || route.pattern.starts_with("/public-"); // but for punctuation
+    return hasTwin ? QString(id + u'_') : id;
 }
 
 void writeApiContents(JsonWriter &json, const std::vector<ApiOperation::Content> &contents)

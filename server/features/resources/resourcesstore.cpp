@@ -158,14 +158,6 @@ Result<bool> ResourcesStore::load(Resource &resource)
     return resource.data.has_value();
 }
 
-Result<bool> ResourcesStore::isPublic(const Resource &dashboard)
-{
-    return m_database
-        .selectOne(u"SELECT is_enabled FROM public_dashboard WHERE dashboard_id = ?"_s, {dashboard.id},
-                   [](const Row &row) { return row.truth(0); })
-        .map([](std::optional<bool> isEnabled) { return isEnabled.value_or(false); });
-}
-
 Result<void> ResourcesStore::putMetadata(const Resource &resource)
 {
     const QString sql = m_database.dialect().upsert(u"resource_metadata"_s, {u"kind"_s, u"object_id"_s},

@@ -26,7 +26,6 @@ public:
     [[nodiscard]] Resources changes(qint64 since, qint64 until);
     /// Gives @p resource its data; false if that version is gone meanwhile.
     Result<bool> load(Resource &resource);
-    [[nodiscard]] Result<bool> isPublic(const Resource &dashboard);
 
     /// Stores labels, annotations and revision.
     Result<void> putMetadata(const Resource &resource);

@@ -68,14 +68,12 @@ Result<Response> SubresourcesRoutes::dashboardWithAccess(const ResourceCall &cal
 {
     const auto resource = m_reader.get(call.caller, ContentKind::Dashboard, call.name);
     const auto view = resource.and_then([&](const Resource &) { return m_dashboards.get(call.caller, call.name); });
-    const auto isPublic =
-        view.and_then([&](const DashboardView &) { return m_reader.store(call.caller, ContentKind::Dashboard).isPublic(*resource); });
-    if (!isPublic)
-        return tl::unexpected(isPublic.error());
-    const std::string classic = dashboardAnswer(*view, call.caller, m_subUrl);
-    const std::string_view meta = rawMember(classic, "meta");
+    const auto answer = view.and_then([&](const DashboardView &one) { return dashboardAnswer(one, call.caller, m_subUrl, u"stored"_s); });
+    if (!answer)
+        return tl::unexpected(answer.error());
+    const std::string_view meta = rawMember(*answer, "meta");
     const std::string rights = jsonBody([&](JsonWriter &json) {
-        json.beginObject().member("isPublic", *isPublic);
+        json.beginObject().member("isPublic", view->record.isPublic);
         for (const char *name : {"slug", "url", "canSave", "canEdit", "canAdmin", "canStar", "canDelete", "annotationsPermissions"})
             json.rawMember(name, rawMember(meta, name));
         json.endObject();
