@@ -84,6 +84,8 @@ qtTrId("explore.title");
 qtTrId("explore.wrapLines");
 //% "Absolute"
 qtTrId("option.absolute");
+//% "Add connection"
+qtTrId("option.addConnection");
 //% "Add element"
 qtTrId("option.addElement");
 //% "Add field from calculation"
@@ -122,14 +124,20 @@ qtTrId("option.allZero");
 qtTrId("option.always");
 //% "Any condition"
 qtTrId("option.anyCondition");
+//% "Arcs"
+qtTrId("option.arcs");
 //% "Areas"
 qtTrId("option.areas");
+//% "Arrow"
+qtTrId("option.arrow");
 //% "As JSON"
 qtTrId("option.asJson");
 //% "As labels"
 qtTrId("option.asLabels");
 //% "As table"
 qtTrId("option.asTable");
+//% "Australia"
+qtTrId("option.australia");
 //% "Auto"
 qtTrId("option.auto");
 //% "Axis"
@@ -158,6 +166,10 @@ qtTrId("option.blueYellowRed");
 qtTrId("option.blues");
 //% "Boolean"
 qtTrId("option.boolean");
+//% "Border colour"
+qtTrId("option.borderColour");
+//% "Border width"
+qtTrId("option.borderWidth");
 //% "Bottom"
 qtTrId("option.bottom");
 //% "Expected a number from %1 to %2."
@@ -190,6 +202,8 @@ qtTrId("option.changes");
 qtTrId("option.circle");
 //% "Close field"
 qtTrId("option.closeField");
+//% "Cloud"
+qtTrId("option.cloud");
 //% "Code"
 qtTrId("option.code");
 //% "Colour"
@@ -200,6 +214,8 @@ qtTrId("option.colourByChange");
 qtTrId("option.colourField");
 //% "Colour mode"
 qtTrId("option.colourMode");
+//% "Colour of the least value"
+qtTrId("option.colourOfLeast");
 //% "Colour scheme"
 qtTrId("option.colourScheme");
 //% "Colour the whole row"
@@ -220,6 +236,8 @@ qtTrId("option.combineSeries");
 qtTrId("option.concatenateFields");
 //% "Connect null values"
 qtTrId("option.connectNullValues");
+//% "Connections"
+qtTrId("option.connections");
 //% "Constant"
 qtTrId("option.constant");
 //% "contains"
@@ -232,6 +250,8 @@ qtTrId("option.convertFieldType");
 qtTrId("option.coordinates");
 //% "Countries"
 qtTrId("option.countries");
+//% "Cross"
+qtTrId("option.cross");
 //% "Cumulative"
 qtTrId("option.cumulative");
 //% "Dashed"
@@ -322,6 +342,8 @@ qtTrId("option.fitToData");
 qtTrId("option.formatText");
 //% "Format time"
 qtTrId("option.formatTime");
+//% "Forward"
+qtTrId("option.forward");
 //% "Frame"
 qtTrId("option.frame");
 //% "A frame per series"
@@ -340,6 +362,8 @@ qtTrId("option.gradient");
 qtTrId("option.graph");
 //% "Graph styles"
 qtTrId("option.graphStyles");
+//% "Greatest size"
+qtTrId("option.greatestSize");
 //% "Green, yellow, red"
 qtTrId("option.greenYellowRed");
 //% "Greens"
@@ -440,12 +464,16 @@ qtTrId("option.layers");
 qtTrId("option.layout");
 //% "Least column width"
 qtTrId("option.leastColumnWidth");
+//% "Least size"
+qtTrId("option.leastSize");
 //% "Left"
 qtTrId("option.left");
 //% "Left operand"
 qtTrId("option.leftOperand");
 //% "Legend mode"
 qtTrId("option.legendMode");
+//% "Order legend by"
+qtTrId("option.legendOrder");
 //% "Legend placement"
 qtTrId("option.legendPlacement");
 //% "Legend values"
@@ -550,6 +578,8 @@ qtTrId("option.oneSeries");
 qtTrId("option.onlyChangedOptions");
 //% "Only for queries"
 qtTrId("option.onlyForQueries");
+//% "Only in the time range"
+qtTrId("option.onlyInTimeRange");
 //% "Opacity"
 qtTrId("option.opacity");
 //% "Open field"
@@ -588,6 +618,8 @@ qtTrId("option.panel");
 qtTrId("option.panelLinks");
 //% "Panel options"
 qtTrId("option.panelOptions");
+//% "Parallelogram"
+qtTrId("option.parallelogram");
 //% "Partition by values"
 qtTrId("option.partitionByValues");
 //% "Path"
@@ -614,6 +646,8 @@ qtTrId("option.prepareTimeSeries");
 qtTrId("option.preview");
 //% "Query options"
 qtTrId("option.queryOptions");
+//% "Radius"
+qtTrId("option.radius");
 //% "Recently viewed"
 qtTrId("option.recentlyViewed");
 //% "Rectangle"
@@ -656,6 +690,8 @@ qtTrId("option.right");
 qtTrId("option.rightOperand");
 //% "Rising"
 qtTrId("option.rising");
+//% "Rotation"
+qtTrId("option.rotation");
 //% "Route"
 qtTrId("option.route");
 //% "Row height"
@@ -672,6 +708,10 @@ qtTrId("option.rule");
 qtTrId("option.runQueries");
 //% "Scale"
 qtTrId("option.scale");
+//% "Second unit of edges"
+qtTrId("option.secondUnitOfEdges");
+//% "Second unit of nodes"
+qtTrId("option.secondUnitOfNodes");
 //% "Segments"
 qtTrId("option.segments");
 //% "Sequential"
@@ -680,6 +720,8 @@ qtTrId("option.sequential");
 qtTrId("option.seriesMapping");
 //% "Series to rows"
 qtTrId("option.seriesToRows");
+//% "Server"
+qtTrId("option.server");
 //% "Shades of a colour"
 qtTrId("option.shadesOfColour");
 //% "Share of all rows"
@@ -740,6 +782,8 @@ qtTrId("option.sortBy");
 qtTrId("option.southAmerica");
 //% "South Asia"
 qtTrId("option.southAsia");
+//% "Southeast Asia"
+qtTrId("option.southEastAsia");
 //% "Sparkline"
 qtTrId("option.sparkline");
 //% "Spatial operations"
@@ -756,6 +800,8 @@ qtTrId("option.stackingGroup");
 qtTrId("option.standardDeviation");
 //% "Standard options"
 qtTrId("option.standardOptions");
+//% "Star"
+qtTrId("option.star");
 //% "States"
 qtTrId("option.states");
 //% "States of the USA"
@@ -770,8 +816,12 @@ qtTrId("option.switchOff");
 qtTrId("option.symmetricLogarithm");
 //% "Tags"
 qtTrId("option.tags");
+//% "Text colour"
+qtTrId("option.textColour");
 //% "Text field"
 qtTrId("option.textField");
+//% "Text size"
+qtTrId("option.textSize");
 //% "That meet"
 qtTrId("option.thatMeet");
 //% "Threshold labels"
@@ -818,6 +868,8 @@ qtTrId("option.transformationsAbout");
 qtTrId("option.transparentBackground");
 //% "Transpose"
 qtTrId("option.transpose");
+//% "Triangle"
+qtTrId("option.triangle");
 //% "Two operands"
 qtTrId("option.twoOperands");
 //% "UID of the folder"
@@ -856,6 +908,10 @@ qtTrId("option.viridis");
 qtTrId("option.volume");
 //% "Volume field"
 qtTrId("option.volumeField");
+//% "Weight field"
+qtTrId("option.weightField");
+//% "West Asia"
+qtTrId("option.westAsia");
 //% "Wide"
 qtTrId("option.wide");
 //% "Width"
@@ -888,6 +944,8 @@ qtTrId("query.addGrouping");
 qtTrId("query.addMetric");
 //% "Add query"
 qtTrId("query.addQuery");
+//% "Add variable"
+qtTrId("query.addVariable");
 //% "Aggregation"
 qtTrId("query.aggregation");
 //% "Alias"
@@ -1018,6 +1076,8 @@ qtTrId("query.order");
 qtTrId("query.orderBy");
 //% "Percentiles"
 qtTrId("query.percentiles");
+//% "Precision"
+qtTrId("query.precision");
 //% "Range"
 qtTrId("query.range");
 //% "Replace the text"
@@ -1026,6 +1086,8 @@ qtTrId("query.replaceText");
 qtTrId("query.retentionPolicy");
 //% "Scenario"
 qtTrId("query.scenario");
+//% "Script"
+qtTrId("query.script");
 //% "Sent to %1"
 qtTrId("query.sentTo");
 //% "Series"
@@ -1070,5 +1132,9 @@ qtTrId("query.valueOn");
 qtTrId("query.values");
 //% "Values of %1"
 qtTrId("query.valuesOf");
+//% "Variables"
+qtTrId("query.variables");
+//% "Window"
+qtTrId("query.window");
 //% "With its transformations"
 qtTrId("query.withItsTransformations");

@@ -2,4 +2,4 @@
 export { withValue } from '../../server/web/src/editor/json'
 export { KINDS, settingsOf } from '../../server/web/src/editor/panel/options/kinds'
 export { TRANSFORMATIONS } from '../../server/web/src/editor/panel/options/transformations'
-export { withShown } from '../../server/web/src/queries/form/setting'
+export { under, withShown } from '../../server/web/src/queries/form/setting'

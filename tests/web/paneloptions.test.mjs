@@ -5,8 +5,9 @@ import { after, before, describe, it } from 'node:test'
 import { runnerImport } from '../../server/web/node_modules/vite/dist/node/index.js'
 import { startNode } from './node.mjs'
 
-const { KINDS, TRANSFORMATIONS, settingsOf, withShown, withValue } = (await runnerImport(join(import.meta.dirname, 'panelforms.mjs')))
-  .module
+const { KINDS, TRANSFORMATIONS, settingsOf, under, withShown, withValue } = (
+  await runnerImport(join(import.meta.dirname, 'panelforms.mjs'))
+).module
 
 const minute = (n) => `2024-01-01T00:${10 + n}:00Z`
 const timed = (head, ...rows) => [`time,${head}`, ...rows.map((row, n) => `${minute(n)},${row}`)].join('\n')
@@ -18,12 +19,13 @@ const DATA = {
   xychart: [PLAIN],
   table: [SERIES, PLAIN],
   candlestick: [timed('open,high,low,close,volume,b', '10,90,1,50,100,3', '5,60,2,20,200,4', '40,70,3,30,,5')],
-  geomap: ['lat,lon,b\n50,8,1\n40,-70,90\n10,10,'],
-  nodeGraph: ['id,mainstat\np,1\nq,2\nr,3', 'id,source,target,mainstat\ne,p,q,5\nf,p,r,6'],
+  geomap: ['lat,lon,b,country\n50,8,1,DE\n40,-70,90,US\n10,10,,NG'],
+  nodeGraph: ['id,mainstat,secondarystat,b\np,1,4,0.5\nq,2,5,1\nr,3,6,0', 'id,source,target,mainstat,secondarystat\ne,p,q,5,1\nf,p,r,6,2'],
   logs: [timed('message', 'one', 'two')],
 }
 const element = (field) => ({
   type: 'metric-value',
+  name: field,
   config: { text: { field } },
   background: { color: { field } },
   placement: { width: 50, height: 50 },
@@ -33,11 +35,13 @@ const OPTIONS = {
   text: { content: '*a* <b>b</b>' },
   canvas: { root: { elements: ['a', 'b', 'none'].map(element) } },
   geomap: { layers: [layer] },
+  nodeGraph: { nodes: { arcs: [{ field: 'b', color: 'red' }] } },
 }
 
 /** Values to try, by the end of the path or else by the kind of field. One of them must show. */
 const TRIED = {
   text: ['b', '3', '2m'],
+  choice: ['b', 'A', 'B'],
   code: ['b'],
   numeric: [3, 0.3, 1, 50],
   colour: ['purple'],
@@ -46,9 +50,9 @@ const TRIED = {
   steps: [[{ color: 'blue', value: null }]],
   mappings: [[{ type: 'range', options: { from: 0, to: 1000, result: { text: 'mapped', color: 'purple' } } }]],
   links: [[{ title: 'link', url: '/d/other' }]],
-  series: [[{ x: { matcher: { id: 'byName', options: 'b' } } }]],
-  layers: [[{ type: 'heatmap' }]],
-  elements: [[element('c')]],
+  dateFormat: ['X'],
+  timezone: ['Asia/Tokyo'],
+  regExp: ['/(?<digit>\\d)/'],
   alertInstanceLabelFilter: ['{a="b"}'],
 }
 
@@ -61,7 +65,9 @@ const SURROUNDINGS = [
     'options.sortBy.0.displayName': 'b',
     'options.calculation.xBuckets.value': '3',
     'options.calculation.yBuckets.value': '3',
-    'options.series': TRIED.series[0],
+    'options.series': [{ size: { field: 'c' } }, { x: { field: 'b' } }],
+    'options.layers.0.config': {},
+    'options.root.elements.0': { connections: [{ targetName: 'none' }] },
   },
   {
     'fieldConfig.defaults.color.mode': 'thresholds',
@@ -69,12 +75,47 @@ const SURROUNDINGS = [
     'fieldConfig.defaults.max': 13,
     'fieldConfig.defaults.custom.thresholdsStyle.mode': 'line',
     'options.includeAllFields': true,
+    'options.series.0.color.field': 'b',
+    'options.layers.0.config.style.size.field': 'b',
+    'options.layers.0.location': { latitude: 'lat', longitude: 'lon', lookup: 'country' },
   },
   { 'fieldConfig.defaults.color.mode': 'continuous-GrYlRd', 'fieldConfig.defaults.custom.cellOptions.type': 'color-text' },
   { 'targets.0.csvContent': timed('1', '5', '7'), 'options.groupBy': ['b'] },
   { targets: [{ refId: 'A', scenarioId: 'no_data_points' }], 'options.layers': undefined, 'options.root': undefined },
   { 'fieldConfig.overrides': [{ matcher: { id: 'byName', options: 'a' }, properties: [{ id: 'custom.cellOptions', value: {} }] }] },
 ]
+
+const rows = (csvContent) => ({ targets: [{ refId: 'A', scenarioId: 'csv_content', csvContent }] })
+const walk = (refId, stringInput, labels) => ({ refId, scenarioId: 'csv_metric_values', stringInput, labels })
+const INPUTS = [
+  rows(timed('a,b,name,code', '5,90,x=1 b,DE', '1,20,y=2 q,US', '40.25,20,x=1 b,NG', '0,55,"{""b"":1,""c"":2}",DE', '12,95,z,DE')),
+  {},
+  { targets: [walk('A', '1,5,2', 'b=1,c=2,d=3'), walk('B', '3,4', 'b=2,c=2,d=4')] },
+]
+const above = (fieldName, value) => ({ fieldName, config: { id: 'greater', options: { value } } })
+/** What a transformation needs before its other options mean anything. */
+const NEEDED = {
+  calculateField: {
+    binary: { left: 'a', right: 'a' },
+    unary: { fieldName: 'a' },
+    cumulative: { field: 'a' },
+    window: { field: 'a', windowSize: 0.6 },
+  },
+  filterByValue: { filters: [above('a', 20), above('b', 92)] },
+  joinByLabels: { value: 'd' },
+  sortBy: { sort: [{ field: 'a' }] },
+  convertFieldType: { conversions: [{ targetField: 'a', destinationType: 'string' }] },
+  extractFields: { source: 'name', jsonPaths: [{ path: 'c' }] },
+  formatTime: { timeField: 'time' },
+  formatString: { stringField: 'name' },
+  groupingToMatrix: { columnField: 'name', rowField: 'code', valueField: 'a' },
+  rowsToFields: { mappings: [{ fieldName: 'b', handlerKey: 'max' }] },
+  partitionByValues: { fields: ['code'] },
+  configFromData: { configRefId: 'B', mappings: [{ fieldName: 'b', handlerKey: 'max' }] },
+  heatmap: { xBuckets: { value: '3' }, yBuckets: { value: '3' } },
+  fieldLookup: { lookupField: 'code' },
+  spatial: { source: { mode: 'coords', latitude: 'a', longitude: 'a', lookup: 'code' } },
+}
 
 let node
 async function api(path, body) {
@@ -107,19 +148,40 @@ async function shows(type, trials, surroundings) {
     dashboard: { schemaVersion: 41, panels },
     from: Date.parse(minute(0)),
     to: Date.parse(minute(5)),
+    stages: 'transformations' in surroundings,
   })
   const lines = answer
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line))
-  const views = new Map(lines.filter((line) => line.view).map(({ id, view }) => [distinct[id - 1], JSON.stringify(view)]))
-  assert.equal(views.size, distinct.length)
+  assert.equal(lines.filter((line) => line.view).length, distinct.length)
+  for (const { view } of lines) view?.list?.states?.sort()
+  const results = lines.filter((line) => ('transformations' in surroundings ? line.stages : line.view))
+  const views = new Map(results.map(({ id, view, stages }) => [distinct[id - 1], JSON.stringify(view ?? stages[1])]))
   return variants.map((group) => new Set(group.map((panel) => views.get(panel))).size > 1)
 }
 
 function valuesOf({ kind, path, usual, alternatives }) {
   if (kind === 'flag') return [!usual]
-  return alternatives?.map(([value]) => (kind === 'several' ? [value] : value)) ?? TRIED[path.split('.').at(-1)] ?? TRIED[kind]
+  if (alternatives?.length) return alternatives.map(([value]) => (kind === 'several' ? [value] : value))
+  return TRIED[path.split('.').at(-1)] ?? TRIED[kind]
+}
+
+/** A list is tried by the fields of its first element. */
+const fieldsOf = (setting) =>
+  setting.items && !setting.path.startsWith('fieldConfig')
+    ? under(`${setting.path}.0`, setting.items).flatMap((item) => fieldsOf({ when: setting.when, ...item }))
+    : [setting]
+
+/** The paths of the settings that show in none of the surroundings. */
+async function withoutEffect(type, settings, allSurroundings) {
+  let idle = settings.flatMap(fieldsOf).map((setting) => ({ setting, values: valuesOf(setting) }))
+  for (const surroundings of allSurroundings) {
+    if (idle.length === 0) break
+    const shown = await shows(type, idle, surroundings)
+    idle = idle.filter((_, at) => !shown[at])
+  }
+  return pathsOf(idle)
 }
 
 const pathsOf = (trials) => trials.map(({ setting }) => setting.path).join(' ')
@@ -137,15 +199,16 @@ describe('the panel editor', () => {
     assert.deepEqual([...lacking(KINDS, panels), ...lacking(TRANSFORMATIONS, transformations)], [])
   })
 
+  for (const [id, { form, fresh }] of [...TRANSFORMATIONS].filter(([, { form }]) => Array.isArray(form) && form.length > 0)) {
+    it(`offers only options of the transformation ${id} that change its result`, async () => {
+      const surroundings = INPUTS.map((input) => ({ ...input, transformations: [{ id, options: { ...fresh, ...NEEDED[id] } }] }))
+      assert.equal(await withoutEffect('table', under('transformations.0.options', form), surroundings), '')
+    })
+  }
+
   for (const type of KINDS.keys()) {
     it(`offers only options of ${type} that change what is drawn`, async () => {
-      let idle = settingsOf(type).map((setting) => ({ setting, values: valuesOf(setting) }))
-      for (const surroundings of SURROUNDINGS) {
-        if (idle.length === 0) break
-        const shown = await shows(type, idle, surroundings)
-        idle = idle.filter((_, at) => !shown[at])
-      }
-      assert.ok(idle.length === 0, `without effect: ${pathsOf(idle)}`)
+      assert.equal(await withoutEffect(type, settingsOf(type), SURROUNDINGS), '')
     })
 
     it(`shows for an absent option of ${type} what the engine takes`, async () => {

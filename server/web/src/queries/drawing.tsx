@@ -65,6 +65,9 @@ export function Drawing({
 }): JSX.Element {
   if (view.state === 'error') return <PanelError view={view} onRetry={onRetry} />
   const notices = [...(view.notices ?? []), ...(view.error ? [{ severity: 'warning', text: view.error.message }] : [])]
+  // Tables and legends take their order when they are first shown; after that it is the reader's.
+  const legend = (view.timeseries ?? view.trend?.chart)?.legend
+  const order = JSON.stringify([view.table?.sort, legend?.sortBy, legend?.sortDesc])
   return (
     <>
       {notices.map((notice) => (
@@ -75,7 +78,7 @@ export function Drawing({
       {view.state === 'nodata' && !view.stats ? (
         <Blank state="unknown" title={view.noValue || t('explore.nothing')} />
       ) : (
-        <PanelBody view={view} title={title} panelKey="preview" tabular={tabular} />
+        <PanelBody key={order} view={view} title={title} panelKey="preview" tabular={tabular} />
       )}
     </>
   )

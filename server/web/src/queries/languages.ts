@@ -12,17 +12,18 @@ import { SQL } from './languages/sql'
 import { TEST_DATA } from './languages/testdata'
 import { NO_SCOPE } from './scope'
 import { OTHER_PANEL, refOf, sourceBehind, type Source, type SourceRef } from './sources'
+import { languageName, type LanguageName } from './sourcetypes'
 
-const BY_TYPE: [RegExp, QueryLanguage][] = [
-  [/prometheus|victoriametrics-metrics|^metrics-dashboard-self$/, PROMQL],
-  [/^loki$/, LOGQL],
-  [/^influxdb$/, INFLUXQL],
-  [/postgres|^mysql$|^mariadb$/, SQL],
-  [/^graphite$/, GRAPHITE],
-  [/elasticsearch|opensearch/, LUCENE],
-  [/testdata/, TEST_DATA],
-  [/^__expr__$/, EXPRESSIONS],
-]
+const BY_NAME: Record<LanguageName, QueryLanguage> = {
+  promql: PROMQL,
+  logql: LOGQL,
+  influx: INFLUXQL,
+  sql: SQL,
+  graphite: GRAPHITE,
+  lucene: LUCENE,
+  test: TEST_DATA,
+  expression: EXPRESSIONS,
+}
 
 const OF_OTHER_PANEL: QueryLanguage = { fresh: () => ({}), settings: [flag('withTransforms', msg('query.withItsTransformations'))] }
 const BUILT_IN: QueryLanguage = {
@@ -34,12 +35,13 @@ const BUILT_IN: QueryLanguage = {
 export function languageOf(source: Source): QueryLanguage | undefined {
   if (source.uid === OTHER_PANEL.uid) return OF_OTHER_PANEL
   if (source.uid === 'grafana') return BUILT_IN
-  return source.jsonData['version'] === 'Flux' ? FLUX : BY_TYPE.find(([types]) => types.test(source.type))?.[1]
+  const name = languageName(source.type)
+  return source.jsonData['version'] === 'Flux' ? FLUX : name && BY_NAME[name]
 }
 
 export function newQuery(datasource: SourceRef, refId: string, scope = NO_SCOPE): JsonObject {
   const source = sourceBehind(datasource, scope)
-  return { refId, datasource, ...languageOf(source)?.fresh(source) }
+  return { refId, datasource, ...languageOf(source)?.fresh() }
 }
 
 export const languageOfQuery = (query: JsonObject): QueryLanguage | undefined =>
@@ -52,4 +54,5 @@ export function writtenText(query: JsonObject): string | undefined {
 }
 
 /** Nothing is written yet that a source could answer. */
-export const isBlank = (query: JsonObject): boolean => writtenText(query)?.trim() === '' && !query['measurement'] && !query['metrics']
+export const isBlank = (query: JsonObject): boolean =>
+  writtenText(query)?.trim() === '' && !query['measurement'] && languageOfQuery(query) !== LUCENE

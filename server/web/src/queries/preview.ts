@@ -1,4 +1,4 @@
-// A panel that is not saved, drawn by the node. Within one run the range, the width and the queries stand still, so the node answers
+// A panel that is not saved, drawn by the node. Within one run the clock, the width and the queries stand still, so the node answers
 // from its memory and no data source is asked.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { send } from '../api/client'
@@ -6,7 +6,7 @@ import { array } from '../api/decode'
 import type { Line, PanelView, QueryInfo } from '../api/panelview'
 import { frameDecoder, type Frame } from '../api/queries'
 import { reader } from '../app/session'
-import { absoluteText, type Instants, type RangeText } from '../dashboards/time/range'
+import type { Instants, RangeText } from '../dashboards/time/range'
 import { objectsAt, textAt, type JsonObject } from '../editor/json'
 import { readView, type StreamEnd } from '../live/viewstream'
 import { t } from '../ui/i18n'
@@ -34,7 +34,7 @@ export type Preview = {
   busy: boolean
 }
 
-type Run = { id: string; width: number; height: number; range?: Instants | undefined; staged?: string }
+type Run = { id: string; width: number; height: number; now?: number | undefined; staged?: string }
 
 /** The members of a panel that decide what its sources are asked. */
 export const askingPart = ({ datasource, targets, interval, maxDataPoints, timeFrom, timeShift }: JsonObject): JsonObject => ({
@@ -62,8 +62,8 @@ function requestOf({ panel, dashboard, range, variables }: PreviewQuestion, run:
       annotations: undefined,
       panels: [{ ...panel, id }, ...objectsAt(dashboard, 'panels')].map(marked),
     },
-    // A panel's own relative time holds only while the range is relative.
-    ...(run.range && !panel['timeFrom'] ? absoluteText(run.range) : range),
+    ...range,
+    now: run.now,
     ...reader.peek(),
     variables,
     panels: [{ id, width: run.width, height: run.height, ...(textAt(panel, 'repeat') && { repeatIndex: 0 }) }],
@@ -78,16 +78,16 @@ async function readPreview(body: object, onLine: (line: Line) => void, signal: A
   return end.kind === 'moved' ? ask() : end
 }
 
-/** By the node's clock and the dashboard's calendar. The node keeps no answers about a range that moves. */
-async function presentRange({ dashboard, range }: PreviewQuestion, signal: AbortSignal): Promise<Instants | undefined> {
-  const body = { dashboard: { ...dashboard, panels: [], templating: undefined, annotations: undefined }, ...range, ...reader.peek() }
+/** The browser's clock may be wrong. */
+async function timeOfNode(signal: AbortSignal): Promise<number | undefined> {
+  const body = { dashboard: { panels: [] }, from: 'now-1h', to: 'now' }
   const lines: Line[] = []
   await readPreview(body, (line) => lines.push(line), signal)
-  return lines.find((line) => line.kind === 'dashboard')?.range
+  return lines.find((line) => line.kind === 'dashboard')?.range.to
 }
 
 async function askPreview(question: PreviewQuestion, run: Run, signal: AbortSignal): Promise<Partial<Preview>> {
-  run.range ??= await presentRange(question, signal)
+  run.now ??= await timeOfNode(signal)
   const data = JSON.stringify([question.panel['transformations'], question.panel['type'], question.panel['repeat']])
   const stages = run.staged !== data
   const values: Preview['values'] = {}

@@ -6,6 +6,7 @@ import { Button } from '../ui/button'
 import { Dialog } from '../ui/dialog'
 import { t } from '../ui/i18n'
 import { CodeVocabulary, runsQuery, type Vocabulary } from './codefield'
+import type { Setting } from './form/setting'
 import { ObjectField, SettingFields, type Editing } from './form/settingfields'
 import { Suggestions, type Suggest } from './form/suggestions'
 import { LabelBrowser } from './labelbrowser'
@@ -18,6 +19,17 @@ import searchIcon from 'icon:search'
 type LanguageProps = Editing & { language: QueryLanguage; source: Source }
 
 const BUILT_IN_VARIABLES = '$__interval $__interval_ms $__from $__to'
+
+/** Lists stand side by side below the other fields, which leaves room for the answer. */
+function QueryForm({ settings, ...editing }: Editing & { settings: Setting[] }): JSX.Element {
+  const lists = settings.filter((setting) => setting.kind === 'list')
+  return (
+    <>
+      <SettingFields settings={settings.filter((setting) => !lists.includes(setting))} {...editing} />
+      <SettingFields settings={lists.map((setting) => ({ ...setting, wide: false }))} {...editing} />
+    </>
+  )
+}
 
 function BuilderOrText({
   language,
@@ -56,7 +68,7 @@ function BuilderOrText({
         <Button small label={t('query.text')} aria-pressed={!isOn} onClick={() => isOn && turn()} />
       </span>
       {isOn ? (
-        <SettingFields settings={[...builder.settings, ...language.settings]} value={parts} onValue={change} />
+        <QueryForm settings={[...builder.settings, ...language.settings]} value={parts} onValue={change} />
       ) : (
         <TextForm language={language} source={source} value={query} onValue={onValue} />
       )}
@@ -88,7 +100,7 @@ function TextForm({ language, source, value, onValue }: LanguageProps): JSX.Elem
   }
   return (
     <>
-      <SettingFields settings={language.text ? [language.text, ...language.settings] : language.settings} value={value} onValue={onValue} />
+      <QueryForm settings={language.text ? [language.text, ...language.settings] : language.settings} value={value} onValue={onValue} />
       {title && <Button small icon={searchIcon} label={title} onClick={() => setBrowsing(true)} />}
       {title && isBrowsing && <LabelBrowser title={title} source={source} onUse={use} onClose={() => setBrowsing(false)} />}
     </>

@@ -35,8 +35,7 @@ export type PanelEditorProps = {
   view: RangeText & { variables: Record<string, string[]> }
   /** Changes that follow each other with one `mergeKey` are one piece of typing. */
   onChange: (panel: JsonObject, mergeKey?: string) => void
-  onRange?: (range: RangeText) => void
-  onClose?: () => void
+  onRange: (range: RangeText) => void
 }
 
 const PAUSE_MS = 300
@@ -58,6 +57,8 @@ function usedPanels(panel: JsonObject, others: JsonObject[]): JsonObject[] {
     for (const other of others) if (objectsAt(user, 'targets').some((target) => target['panelId'] === other['id'])) used.add(other)
   return [...used].slice(1)
 }
+
+const nameOf = (one: JsonObject): string => textAt(one, 'name')
 
 type PartProps = { preview: Preview; onRun: () => void }
 
@@ -101,7 +102,7 @@ function DataPane({
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return
     setOpen(1 - open)
-    document.getElementById(id + (1 - open))?.focus()
+    document.getElementById(`${id}t${1 - open}`)?.focus()
   }
   const changed = QUERY_OPTIONS.filter((setting) => isChanged(setting, editing.value)).length
   return (
@@ -110,7 +111,7 @@ function DataPane({
         {TABS.map(({ member, label }, at) => (
           <button
             key={member}
-            id={id + at}
+            id={`${id}t${at}`}
             type="button"
             role="tab"
             aria-selected={at === open}
@@ -124,7 +125,7 @@ function DataPane({
       <div
         class="step-list"
         role="tabpanel"
-        aria-labelledby={id + open}
+        aria-labelledby={`${id}t${open}`}
         onFocusIn={(event) => onWriting((event.target as Element).closest('.code-field') !== null)}
         onFocusOut={() => onWriting(!document.hasFocus())}
       >
@@ -153,7 +154,7 @@ export function PanelEditor({
   others = [],
   view: { from, to, variables },
   onChange,
-  onRange = () => {},
+  onRange,
 }: PanelEditorProps): JSX.Element {
   const box = useRef<HTMLDivElement | null>(null)
   const [isWriting, setWriting] = useState(false)
@@ -175,8 +176,8 @@ export function PanelEditor({
     panels: others,
     range: preview.range,
   }
-  const names = scope.variables.map((variable) => textAt(variable, 'name'))
-  const suggest = useMemo(() => suggesting({ ...namesIn(preview.stages.at(-1)), variables: names }), [preview.stages, names.join()])
+  const names = { variables: scope.variables.map(nameOf), elements: objectsAt(panel, 'options.root.elements').map(nameOf) }
+  const suggest = useMemo(() => suggesting({ ...namesIn(preview.stages.at(-1)), ...names }), [preview.stages, JSON.stringify(names)])
   const optionsPane = useMemo(() => <OptionsPane value={panel} onValue={onChange} />, [panel, onChange])
   return (
     <div class="panel-editor">

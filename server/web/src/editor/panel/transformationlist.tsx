@@ -5,16 +5,17 @@ import { dateTimeText } from '../../dashboards/time/zone'
 import { PanelBody } from '../../panels/body'
 import { usePanels } from '../../panels/environment'
 import { MoveButtons, RemoveButton, useRows, type Rows } from '../../queries/form/rows'
-import { text, under } from '../../queries/form/setting'
+import { under } from '../../queries/form/setting'
 import { ObjectField, SettingFields, type Editing } from '../../queries/form/settingfields'
 import { Suggestions } from '../../queries/form/suggestions'
 import { fieldName, tableOf } from '../../queries/frameviews'
 import { Button } from '../../ui/button'
 import { Choice } from '../../ui/choice'
 import { SelectField } from '../../ui/field'
-import { msg, t } from '../../ui/i18n'
-import { objectsAt, textAt, valueAt, withValue, type JsonObject } from '../json'
+import { t } from '../../ui/i18n'
+import { objectsAt, textAt, withValue, type JsonObject } from '../json'
 import { namesIn, suggesting } from './datanames'
+import { queryFilter } from './options/standard'
 import { TRANSFORMATIONS, type Transformation } from './options/transformations'
 import codeIcon from 'icon:code'
 import eyeIcon from 'icon:eye'
@@ -58,10 +59,7 @@ const BeforeAndAfter = ({ before, after }: Pick<CardProps, 'before' | 'after'>):
   </>
 )
 
-const INPUT = text('filter', msg('option.onlyForQueries'), {
-  topic: 'queries',
-  shape: { read: (filter) => valueAt(filter, 'options'), write: (queries) => queries && { id: 'byRefId', options: queries } },
-})
+const INPUT = queryFilter('filter')
 
 const knownOf = (step: JsonObject): Transformation | undefined =>
   TRANSFORMATIONS.get(step['id'] === 'seriesToColumns' ? 'joinByField' : textAt(step, 'id'))

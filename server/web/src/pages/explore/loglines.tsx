@@ -29,7 +29,7 @@ function volumeOf(lines: LogLine[], range: Instants): TimeSeriesBody | undefined
   }
   const times = Array.from({ length: BARS }, (_, at) => range.from + (at + 0.5) * step)
   const graph = graphOfLines(
-    [...counts].map(([name, values]) => ({ name, times, values })),
+    [...counts].map(([name, values]) => ({ name, times, values: values.map((count) => count || null) })),
     range,
   )
   return (

@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { addToHistory } from '../../api/queryhistory'
 import { may, user } from '../../app/session'
-import { useShortcuts } from '../../app/shortcuts'
+import { keyName, useShortcuts } from '../../app/shortcuts'
 import { rangeProblem, resolveRange } from '../../dashboards/time/range'
 import { refreshMs } from '../../dashboards/urlstate'
 import { isSame, objectsAt, textAt, type JsonObject } from '../../editor/json'
@@ -94,8 +94,14 @@ export function ExplorePane({ pane, name, onPane, children }: PaneProps): JSX.El
     if (!change.view) again()
   }
   useShortcuts(t('nav.explore'), [{ keys: 'Ctrl+enter', label: t('explore.run'), run }])
+  // Of two panes, the one with the focus.
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.defaultPrevented || keyName(event) !== 'Ctrl+enter') return
+    event.preventDefault()
+    run()
+  }
   return (
-    <section class="step-list" aria-label={name}>
+    <section class="step-list" aria-label={name} onKeyDown={onKeyDown}>
       <div class="explore-row">
         <RangeFields range={pane.range} onRange={(range) => run({ range })} />
         <RefreshField isBusy={preview.busy} onRefresh={again} />

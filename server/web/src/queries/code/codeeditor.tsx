@@ -1,6 +1,6 @@
 // CodeMirror in a shadow root: there it brings its styles as a constructed sheet, which the content security policy allows.
 import { acceptCompletion, closeBrackets, closeBracketsKeymap, closeCompletion } from '@codemirror/autocomplete'
-import { history, historyKeymap, insertNewlineKeepIndent } from '@codemirror/commands'
+import { history, historyKeymap, insertNewlineKeepIndent, cursorDocEnd, cursorDocStart, selectAll } from '@codemirror/commands'
 import { Transaction } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import type { JSX } from 'preact'
@@ -13,6 +13,10 @@ const KEYS = keymap.of([
   ...closeBracketsKeymap,
   ...historyKeymap,
   { key: 'Enter', run: insertNewlineKeepIndent },
+  // The browser knows only the lines of a long text that are drawn.
+  { key: 'Mod-a', run: selectAll },
+  { key: 'Mod-Home', run: cursorDocStart },
+  { key: 'Mod-End', run: cursorDocEnd },
   // Without a list of completions, Tab leaves the field.
   { key: 'Tab', run: acceptCompletion },
   ...['Mod-Enter', 'Shift-Enter'].map((key) => ({ key, run: closeCompletion, preventDefault: true })),

@@ -1,5 +1,5 @@
 // Forms as data: which member of a JSON object a field edits, and how. Panel options, transformations and queries are lists of these.
-import { isSame, valueAt, withValue, type Json } from '../../editor/json'
+import { isSame, listAt, objectAt, valueAt, withValue, type Json } from '../../editor/json'
 import type { PlainId } from '../../ui/i18n'
 import type { CodeLanguage } from '../codefield'
 
@@ -31,6 +31,8 @@ export type Setting = {
   items?: Setting[]
   /** Of a list: makes an element. Without it the elements are given, and headed by their `name`. */
   add?: [word: PlainId, fresh: (list: Json[]) => Json]
+  /** Of a list: the member by which elements refer to each other, shown before each. */
+  badge?: string
   /** Of a list: `manual`, or the number by which it sorts itself. */
   order?: 'manual' | { by: string }
 }
@@ -66,6 +68,12 @@ export const list = (path: string, label: PlainId, items: Setting[], more: More 
   wide: true,
   ...more,
 })
+
+/** For `several`, where `{ a: true, b: false }` is stored. */
+export const AS_TRUTHS: NonNullable<Setting['shape']> = {
+  read: (stored) => stored && Object.keys(objectAt(stored)).filter((name) => valueAt(stored, [name])),
+  write: (names) => names && Object.fromEntries(listAt(names).map((name) => [name, true])),
+}
 
 /** The same settings for an object further down. */
 export const under = (path: string, settings: Setting[]): Setting[] =>

@@ -43,6 +43,7 @@ function ListControl({ setting, label, value, onValue }: ControlProps): JSX.Elem
         const name = add ? `${label} ${at + 1}` : textAt(element, 'name')
         return (
           <div key={at} class="listed" role="group" aria-label={name}>
+            {setting.badge && <span class="listed-acts mono">{textAt(element, setting.badge)}</span>}
             {!add && (
               <b class="clip" title={name}>
                 {name}
@@ -130,5 +131,10 @@ export function SettingFields<Owner extends Json>({
 
 /** For members that no form has. */
 export const ObjectField = ({ value, onValue }: Editing): JSX.Element => (
-  <JsonField<Record<string, unknown>> label={t('option.asJson')} decoder={record(unknown)} value={value} onValue={(next) => onValue(next as JsonObject, 'json')} />
+  <JsonField<Record<string, unknown>>
+    label={t('option.asJson')}
+    decoder={record(unknown)}
+    value={value}
+    onValue={(next) => onValue(next as JsonObject, 'json')}
+  />
 )

@@ -1,9 +1,10 @@
 // Elasticsearch and OpenSearch: a Lucene query as text, and aggregations from a builder.
 import { listAt, moved, objectAt, objectsAt, textAt, withValue, type JsonObject } from '../../editor/json'
 import { msg } from '../../ui/i18n'
-import { choice, code, flag, list, onlyWhen, several, text, verbatim, type Setting } from '../form/setting'
+import { AS_TRUTHS, choice, code, flag, list, onlyWhen, several, text, verbatim, type Setting } from '../form/setting'
 import { resource } from '../lookup'
 import type { Source } from '../sources'
+import { COUNT_OVER_TIME } from '../sourcetypes'
 import type { QueryLanguage } from './language'
 
 const namesIn = (properties: JsonObject, parent = ''): string[] =>
@@ -34,21 +35,58 @@ const aggregations = (member: string): NonNullable<Setting['shape']> => ({
   },
 })
 
-const OF_FIELD = ['avg', 'sum', 'min', 'max', 'cardinality', 'percentiles', 'extended_stats']
-const OF_METRIC = ['derivative', 'cumulative_sum', 'serial_diff']
+const OF_FIELD = ['avg', 'sum', 'min', 'max', 'cardinality', 'percentiles', 'extended_stats', 'rate']
+const OF_METRIC = ['derivative', 'cumulative_sum', 'serial_diff', 'moving_fn']
+
+const FIRST_MEMBERS: Record<string, JsonObject> = {
+  extended_stats: { meta: { std_deviation: true } },
+  moving_fn: { settings: { window: '5', script: 'MovingFunctions.unweightedAvg(values)' } },
+  terms: { settings: { size: '10', orderBy: '_count', order: 'desc' } },
+  filters: { settings: { filters: [{ query: '*' }] } },
+}
+
+/** The server refuses settings that are left from another type. */
+const OF_TYPE: NonNullable<Setting['shape']> = {
+  read: (stored) => textAt(stored, 'type'),
+  write(shown, stored) {
+    const [type, { id, hide, field }] = [textAt(shown), objectAt(stored)]
+    const isAlike = [OF_FIELD, OF_METRIC].some((types) => types.includes(type) && types.includes(textAt(stored, 'type')))
+    return { id, type, hide, ...(isAlike && { field }), ...FIRST_MEMBERS[type] }
+  },
+}
+
+const inputAt = (path: string): Setting => choice(path, msg('query.idOfInput'), [], { topic: 'metrics' })
 
 const METRIC_FORM = [
-  choice('type', msg('query.aggregation'), verbatim(['count', ...OF_FIELD, ...OF_METRIC, 'logs', 'raw_data'].join(' '))),
+  choice(
+    '',
+    msg('query.aggregation'),
+    verbatim(['count', ...OF_FIELD, 'top_metrics', ...OF_METRIC, 'bucket_script logs raw_data'].join(' ')),
+    { shape: OF_TYPE },
+  ),
   text('field', msg('query.field'), { topic: 'fields', when: ['type', ...OF_FIELD] }),
-  text('field', msg('query.idOfInput'), { topic: 'metrics', when: ['type', ...OF_METRIC] }),
+  ...onlyWhen(['type', ...OF_METRIC], [inputAt('field')]),
+  several('meta', msg('query.values'), {
+    alternatives: verbatim('avg min max sum count std_deviation std_deviation_bounds_upper std_deviation_bounds_lower'),
+    shape: AS_TRUTHS,
+    when: ['type', 'extended_stats'],
+  }),
+  several('settings.metrics', msg('query.fields'), { topic: 'fields', when: ['type', 'top_metrics'] }),
+  text('settings.window', msg('query.window'), { when: ['type', 'moving_fn'] }),
+  text('settings.script', msg('query.script'), { example: 'params.var1 * 100', when: ['type', 'moving_fn', 'bucket_script'] }),
+  list('pipelineVariables', msg('query.variables'), [text('name', msg('query.name')), inputAt('pipelineAgg')], {
+    add: [msg('query.addVariable'), ({ length }) => ({ name: `var${length + 1}` })],
+    when: ['type', 'bucket_script'],
+  }),
   several('settings.percents', msg('query.percentiles'), { example: '50, 95, 99', when: ['type', 'percentiles'] }),
   text('settings.limit', msg('query.lineLimit'), { usual: '500', when: ['type', 'logs'] }),
   text('settings.size', msg('query.limit'), { usual: '500', when: ['type', 'raw_data'] }),
   flag('hide', msg('query.hide')),
 ]
 const GROUPING = [
-  choice('type', msg('query.type'), verbatim('date_histogram terms histogram filters')),
-  text('field', msg('query.field'), { topic: 'fields', when: ['type', 'date_histogram', 'terms', 'histogram'] }),
+  choice('', msg('query.type'), verbatim('date_histogram terms histogram filters geohash_grid nested'), { shape: OF_TYPE }),
+  text('field', msg('query.field'), { topic: 'fields', when: ['type', 'date_histogram', 'terms', 'histogram', 'geohash_grid', 'nested'] }),
+  text('settings.precision', msg('query.precision'), { usual: '3', when: ['type', 'geohash_grid'] }),
   text('settings.interval', msg('query.interval'), { when: ['type', 'date_histogram', 'histogram'] }),
   ...onlyWhen(
     ['type', 'terms'],
@@ -65,16 +103,16 @@ const GROUPING = [
 ]
 
 export const LUCENE: QueryLanguage = {
-  fresh: ({ jsonData }) => ({
-    query: '',
-    metrics: [{ id: '1', type: 'count' }],
-    bucketAggs: [{ id: '2', type: 'date_histogram', field: textAt(jsonData, 'timeField') || '@timestamp', settings: { interval: 'auto' } }],
-  }),
+  fresh: () => COUNT_OVER_TIME,
   text: code('query', msg('query.luceneQuery'), { example: 'status:500 AND service:api' }),
   settings: [
-    list('', msg('query.metrics'), METRIC_FORM, { add: [msg('query.addMetric'), () => ({ type: 'avg' })], shape: aggregations('metrics') }),
+    list('', msg('query.metrics'), METRIC_FORM, {
+      add: [msg('query.addMetric'), () => ({ type: 'avg' })],
+      shape: aggregations('metrics'),
+      badge: 'id',
+    }),
     list('', msg('query.groupBy'), GROUPING, {
-      add: [msg('query.addGrouping'), () => ({ type: 'terms', settings: { size: '10', orderBy: '_count', order: 'desc' } })],
+      add: [msg('query.addGrouping'), () => ({ type: 'terms', ...FIRST_MEMBERS['terms'] })],
       order: 'manual',
       shape: aggregations('bucketAggs'),
     }),

@@ -5,7 +5,7 @@ import type { Source } from '../sources'
 
 /** How the queries of one kind of data source are edited. */
 export type QueryLanguage = {
-  fresh: (source: Source) => JsonObject
+  fresh: () => JsonObject
   /** The query as text. */
   text?: Setting
   /** What text and builder have in common. */

@@ -14,6 +14,7 @@ import {
   ORIENTATION,
   section,
   SORT_ORDERS,
+  SORTED_LEGEND,
   standard,
   type Section,
 } from './standard'
@@ -105,7 +106,7 @@ const withThresholdStyle = (part: Section): Section =>
   part.title === msg('option.thresholds') ? section(part.title, part.settings, THRESHOLD_STYLE) : part
 
 const OVER_TIME = [
-  LEGEND,
+  SORTED_LEGEND,
   ...standard('palette-classic', 'fieldMinMax').map(withThresholdStyle),
   GRAPH_STYLES,
   AXIS,
@@ -170,8 +171,8 @@ const states = (...more: Setting[]): Section[] => [
     options(SHOW_VALUE, numeric('rowHeight', msg('option.rowHeight'), { bounds: [0, 1] })),
     more,
     custom(HIDDEN),
+    options(flag('legend.showLegend', msg('option.showLegend'), ON)),
   ),
-  legendOf(),
   ...standard('thresholds', 'links'),
 ]
 
@@ -201,12 +202,11 @@ export const CHARTS: Record<string, Section[]> = {
     ),
     LEGEND,
     ...standard('palette-classic', 'links'),
-    AXIS,
   ],
   histogram: [
     section(msg('option.buckets'), options(...HISTOGRAM)),
     legendOf(),
-    ...standard('palette-classic', 'min max fieldMinMax thresholds mappings links'),
+    ...standard('palette-classic', 'min max fieldMinMax thresholds mappings links color.gradientColorTo'),
   ],
   heatmap: HEATMAP,
   'state-timeline': states(...options(flag('mergeValues', msg('option.mergeEqualValues'), ON)), ...custom(CONNECT)),
@@ -239,14 +239,17 @@ export const CHARTS: Record<string, Section[]> = {
           lines: msg('query.lines'),
           'points+lines': msg('query.both'),
         }),
-        numeric('pointSize.fixed', msg('option.pointSize'), { bounds: [0, 100] }),
+        numeric('pointSize.fixed', msg('option.pointSize'), { usual: 5, bounds: [0, 100] }),
+        numeric('pointSize.min', msg('option.leastSize'), { usual: 5, bounds: [0, 200] }),
+        numeric('pointSize.max', msg('option.greatestSize'), { usual: 50, bounds: [0, 200] }),
         choice('pointShape', msg('option.pointShape'), { circle: msg('option.circle'), square: msg('option.square') }),
-        FILL,
+        { ...FILL, usual: 50 },
         ...onlyWhen(['show', 'lines', 'points+lines'], LINE),
+        HIDDEN,
       ),
-      options(TOOLTIP_MODE),
+      options(choice('tooltip.mode', msg('option.tooltipMode'), { single: msg('option.oneSeries'), none: msg('query.hidden') })),
     ),
-    legendOf(),
+    LEGEND,
     ...standard('palette-classic'),
     AXIS,
   ],

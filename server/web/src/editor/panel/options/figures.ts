@@ -28,18 +28,11 @@ const VALUES = section(
 
 const figure = (...own: Setting[]): Section[] => [
   VALUES,
-  section(
-    msg('option.display'),
-    options(
-      ORIENTATION,
-      ...own,
-      numeric('text.titleSize', msg('option.sizeOfNames'), { bounds: [1, 200] }),
-      numeric('text.valueSize', msg('option.sizeOfValues'), { bounds: [1, 200] }),
-    ),
-  ),
+  section(msg('option.display'), options(ORIENTATION, ...own)),
   ...standard('thresholds'),
 ]
 
+const VALUE_SIZE = numeric('text.valueSize', msg('option.sizeOfValues'), { bounds: [1, 200] })
 const BAR_MODES = { gradient: msg('option.gradient'), basic: msg('option.solid'), lcd: msg('option.segments') }
 
 const TABLE = [
@@ -80,13 +73,7 @@ const TABLE = [
         image: msg('option.image'),
       }),
       choice('cellOptions.mode', msg('option.gaugeStyle'), BAR_MODES, { when: ['cellOptions.type', 'gauge'] }),
-      ...onlyWhen(
-        ['cellOptions.type', 'color-background'],
-        [
-          choice('cellOptions.mode', msg('option.background'), { gradient: msg('option.gradient'), basic: msg('option.solid') }),
-          flag('cellOptions.applyToRow', msg('option.colourWholeRow')),
-        ],
-      ),
+      flag('cellOptions.applyToRow', msg('option.colourWholeRow'), { when: ['cellOptions.type', 'color-background'] }),
       choice('align', msg('option.alignment'), {
         auto: msg('option.auto'),
         left: msg('option.left'),
@@ -120,10 +107,13 @@ export const FIGURES: Record<string, Section[]> = {
     choice('graphMode', msg('option.graph'), { area: msg('option.sparkline'), none: msg('query.none') }),
     choice('justifyMode', msg('option.alignment'), { auto: msg('option.auto'), center: msg('option.centre') }),
     flag('showPercentChange', msg('option.showChangeIn')),
+    numeric('text.titleSize', msg('option.sizeOfNames'), { bounds: [1, 200] }),
+    VALUE_SIZE,
   ),
   gauge: figure(
     flag('showThresholdLabels', msg('option.thresholdLabels')),
     flag('showThresholdMarkers', msg('option.thresholdMarkers'), ON),
+    VALUE_SIZE,
   ),
   bargauge: figure(
     choice('displayMode', msg('explore.style'), BAR_MODES),

@@ -1,7 +1,19 @@
 // Every kind of panel with its options.
-import { choice, code, flag, isOffered, numeric, onlyWhen, several, text, worded, type Setting } from '../../../queries/form/setting'
+import {
+  AS_TRUTHS,
+  choice,
+  code,
+  flag,
+  isOffered,
+  numeric,
+  onlyWhen,
+  several,
+  text,
+  worded,
+  type Setting,
+} from '../../../queries/form/setting'
 import { msg } from '../../../ui/i18n'
-import { listAt, objectAt, textAt, valueAt, withValue, type JsonObject } from '../../json'
+import { textAt, valueAt, withValue, type JsonObject } from '../../json'
 import { CHARTS } from './charts'
 import { FIGURES } from './figures'
 import { SCENES } from './scenes'
@@ -19,10 +31,7 @@ const STATES = several('stateFilter', msg('option.states'), {
     normal: msg('option.normal'),
   }),
   usual: ['firing', 'pending', 'error'],
-  shape: {
-    read: (stored) => stored && Object.keys(objectAt(stored)).filter((state) => valueAt(stored, [state])),
-    write: (states) => states && Object.fromEntries(listAt(states).map((state) => [state, true])),
-  },
+  shape: AS_TRUTHS,
 })
 
 const WITHOUT_QUERIES: Record<string, Section[]> = {
@@ -61,7 +70,12 @@ const WITHOUT_QUERIES: Record<string, Section[]> = {
     several('groupBy', msg('option.groupingLabels'), { when: ['groupMode', 'custom'] }),
     flag('dashboardAlerts', msg('option.ofThisDashboard')),
   ),
-  annolist: display(several('tags', msg('option.tags')), mostAt('limit')),
+  annolist: display(
+    several('tags', msg('option.tags')),
+    mostAt('limit'),
+    flag('onlyFromThisDashboard', msg('option.ofThisDashboard')),
+    flag('onlyInTimeRange', msg('option.onlyInTimeRange')),
+  ),
 }
 
 const LOGS = display(

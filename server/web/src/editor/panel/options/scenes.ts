@@ -1,8 +1,8 @@
 // Kinds that place things on a plane: maps, graphs of nodes, canvases.
-import { choice, colour, flag, list, numeric, onlyWhen, text, under, unit } from '../../../queries/form/setting'
+import { choice, colour, flag, list, numeric, onlyWhen, text, under, unit, type Setting } from '../../../queries/form/setting'
 import { msg } from '../../../ui/i18n'
 import { objectAt, valueAt, type Json } from '../../json'
-import { OF_FIELDS, ON, options, section, standard, type Section } from './standard'
+import { OF_FIELDS, ON, options, queryFilter, section, standard, type Section } from './standard'
 
 export const GAZETTEER = choice('gazetteer', msg('option.places'), {
   'public/gazetteer/countries.json': msg('option.countries'),
@@ -24,20 +24,65 @@ export const LOCATION = [
   ...onlyWhen(['mode', 'lookup'], [text('lookup', msg('query.field'), OF_FIELDS), GAZETTEER]),
 ]
 
+const textField = (path: string): Setting =>
+  text(path, msg('option.textField'), {
+    ...OF_FIELDS,
+    shape: {
+      read: (stored) => valueAt(stored, 'field'),
+      write: (field, stored) => ({ ...objectAt(stored), field, mode: field ? 'field' : 'fixed' }),
+    },
+  })
+
 const LAYER = [
-  choice('type', msg('query.type'), { markers: msg('option.markers'), heatmap: msg('panelType.heatmap'), route: msg('option.route') }),
+  choice(
+    '',
+    msg('query.type'),
+    { markers: msg('option.markers'), heatmap: msg('panelType.heatmap'), route: msg('option.route') },
+    {
+      // Each type has a `config` of its own form.
+      shape: { read: (layer) => valueAt(layer, 'type'), write: (type, layer) => ({ ...objectAt(layer), type, config: undefined }) },
+    },
+  ),
   text('name', msg('query.name')),
   ...under('location', LOCATION),
-  ...under('config.style', [
-    numeric('size.fixed', msg('option.size')),
-    text('size.field', msg('option.sizeField'), OF_FIELDS),
-    numeric('size.min', msg('query.min')),
-    numeric('size.max', msg('query.max')),
-    colour('color.fixed', msg('option.colour')),
-    text('color.field', msg('option.colourField'), OF_FIELDS),
-    numeric('opacity', msg('option.opacity'), { bounds: [0, 1] }),
-    text('text.field', msg('option.textField'), OF_FIELDS),
-  ]),
+  queryFilter('filterData'),
+  colour('config.style.color.fixed', msg('option.colour'), { when: ['type', 'markers', 'route', undefined] }),
+  ...onlyWhen(
+    ['type', 'markers', undefined],
+    under('config.style', [
+      text('color.field', msg('option.colourField'), OF_FIELDS),
+      choice('symbol.fixed', msg('option.pointShape'), {
+        'img/icons/marker/circle.svg': msg('option.circle'),
+        'img/icons/marker/square.svg': msg('option.square'),
+        'img/icons/marker/triangle.svg': msg('option.triangle'),
+        'img/icons/marker/star.svg': msg('option.star'),
+        'img/icons/marker/cross.svg': msg('option.cross'),
+      }),
+      numeric('size.fixed', msg('option.size'), { usual: 5 }),
+      text('size.field', msg('option.sizeField'), OF_FIELDS),
+      numeric('size.min', msg('option.leastSize'), { usual: 2 }),
+      numeric('size.max', msg('option.greatestSize'), { usual: 15 }),
+      numeric('opacity', msg('option.opacity'), { usual: 0.4, bounds: [0, 1] }),
+      textField('text'),
+    ]),
+  ),
+  ...onlyWhen(
+    ['type', 'heatmap'],
+    [text('config.weight.field', msg('option.weightField'), OF_FIELDS), numeric('config.radius', msg('option.radius'), { usual: 5 })],
+  ),
+  numeric('config.style.lineWidth', msg('option.lineWidth'), { usual: 2, bounds: [1, 20], when: ['type', 'route'] }),
+  flag('config.showLegend', msg('option.showLegend'), ON),
+]
+
+const CONNECTION = [
+  choice('targetName', msg('option.to'), [], { topic: 'elements' }),
+  choice('direction', msg('option.arrow'), {
+    forward: msg('option.forward'),
+    reverse: msg('option.reverse'),
+    both: msg('query.both'),
+    none: msg('query.none'),
+  }),
+  colour('color.fixed', msg('option.colour')),
 ]
 
 const ELEMENT = [
@@ -46,15 +91,18 @@ const ELEMENT = [
     text: msg('query.text'),
     rectangle: msg('option.rectangle'),
     ellipse: msg('option.ellipse'),
+    triangle: msg('option.triangle'),
+    parallelogram: msg('option.parallelogram'),
+    cloud: msg('option.cloud'),
+    server: msg('option.server'),
   }),
+  text('name', msg('query.name')),
   text('config.text.fixed', msg('query.text')),
-  text('config.text', msg('option.textField'), {
-    ...OF_FIELDS,
-    shape: {
-      read: (stored) => valueAt(stored, 'field'),
-      write: (field, stored) => ({ ...objectAt(stored), field, mode: field ? 'field' : 'fixed' }),
-    },
-  }),
+  textField('config.text'),
+  colour('config.color.fixed', msg('option.textColour')),
+  numeric('config.size', msg('option.textSize'), { bounds: [1, 500] }),
+  colour('border.color.fixed', msg('option.borderColour')),
+  numeric('border.width', msg('option.borderWidth'), { usual: 0, bounds: [0, 100] }),
   colour('background.color.fixed', msg('option.background')),
   text('background.color.field', msg('option.colourField'), OF_FIELDS),
   ...under('placement', [
@@ -62,13 +110,17 @@ const ELEMENT = [
     numeric('top', msg('option.top')),
     numeric('width', msg('option.width')),
     numeric('height', msg('option.height')),
+    numeric('rotation', msg('option.rotation'), { usual: 0, bounds: [-360, 360] }),
   ]),
+  list('connections', msg('option.connections'), CONNECTION, {
+    add: [msg('option.addConnection'), () => ({ source: { x: 0, y: -1 }, target: { x: 0, y: 1 }, path: 'straight' })],
+  }),
 ]
 const elementAfter = ({ length }: Json[]): Json => ({
   type: 'metric-value',
   name: `element-${length + 1}`,
   background: { color: { fixed: 'blue' } },
-  placement: { left: 20, top: 20 + length * 60, width: 160, height: 50 },
+  placement: { left: 20, top: 20 + length * 80, width: 160, height: 50 },
 })
 
 export const SCENES: Record<string, Section[]> = {
@@ -86,6 +138,9 @@ export const SCENES: Record<string, Section[]> = {
           'south-america': msg('option.southAmerica'),
           'e-asia': msg('option.eastAsia'),
           's-asia': msg('option.southAsia'),
+          'west-asia': msg('option.westAsia'),
+          'se-asia': msg('option.southEastAsia'),
+          australia: msg('option.australia'),
           oceania: msg('option.oceania'),
         }),
         ...onlyWhen(
@@ -100,7 +155,7 @@ export const SCENES: Record<string, Section[]> = {
         list('layers', msg('option.layers'), LAYER, { add: [msg('option.addLayer'), () => ({ type: 'markers' })], order: 'manual' }),
       ),
     ),
-    ...standard('thresholds'),
+    ...standard('thresholds', 'fieldMinMax'),
   ],
   nodeGraph: [
     section(
@@ -108,7 +163,12 @@ export const SCENES: Record<string, Section[]> = {
       options(
         choice('layoutAlgorithm', msg('option.layout'), { layered: msg('option.layers'), grid: msg('option.grid') }),
         unit('nodes.mainStatUnit', msg('option.unitOfNodes')),
+        unit('nodes.secondaryStatUnit', msg('option.secondUnitOfNodes')),
         unit('edges.mainStatUnit', msg('option.unitOfEdges')),
+        unit('edges.secondaryStatUnit', msg('option.secondUnitOfEdges')),
+        list('nodes.arcs', msg('option.arcs'), [text('field', msg('query.field'), OF_FIELDS), colour('color', msg('option.colour'))], {
+          add: [msg('query.addField'), () => ({ color: 'green' })],
+        }),
       ),
     ),
   ],

@@ -27,6 +27,11 @@ export const custom = (...settings: Setting[]): Setting[] => under(`${DEFAULTS}.
 
 export const ON = { usual: true }
 export const OF_FIELDS = { topic: 'fields' }
+export const queryFilter = (path: string): Setting =>
+  text(path, msg('option.onlyForQueries'), {
+    topic: 'queries',
+    shape: { read: (filter) => valueAt(filter, 'options'), write: (queries) => queries && { id: 'byRefId', options: queries } },
+  })
 export const AUTO_ALWAYS_NEVER = { auto: msg('option.auto'), always: msg('option.always'), never: msg('option.never') }
 export const SORT_ORDERS = { none: msg('query.none'), asc: msg('query.ascending'), desc: msg('query.descending') }
 
@@ -96,6 +101,7 @@ const COLOUR_MODES = [
     thresholds: msg('option.fromThresholds'),
     fixed: msg('option.singleColour'),
     shades: msg('option.shadesOfColour'),
+    gradient: msg('option.gradient'),
     'continuous-GrYlRd': msg('option.greenYellowRed'),
     'continuous-RdYlGr': msg('option.redYellowGreen'),
     'continuous-BlYlRd': msg('option.blueYellowRed'),
@@ -137,7 +143,7 @@ export function standard(colourMode: 'palette-classic' | 'thresholds', without =
       title,
       under(
         DEFAULTS,
-        settings.filter(({ path }) => !without.split(' ').includes(path.split('.')[0] ?? '')),
+        settings.filter(({ path }) => !without.split(' ').some((lacking) => path.startsWith(lacking))),
       ),
     )
   return [
@@ -151,7 +157,8 @@ export function standard(colourMode: 'palette-classic' | 'thresholds', without =
       text('displayName', msg('option.displayName'), { example: '${__field.labels.host}', wide: true }),
       flag('fieldMinMax', msg('option.minAndMax')),
       choice('color.mode', msg('option.colourScheme'), COLOUR_MODES, { usual: colourMode, wide: true }),
-      colour('color.fixedColor', msg('option.colour'), { when: ['color.mode', 'fixed', 'shades'] }),
+      colour('color.fixedColor', msg('option.colour'), { when: ['color.mode', 'fixed', 'shades', 'gradient'] }),
+      colour('color.gradientColorTo', msg('option.colourOfLeast'), { usual: 'super-light-blue', when: ['color.mode', 'gradient'] }),
     ),
     part(
       msg('option.thresholds'),
@@ -170,7 +177,13 @@ const LEGEND_PLACE = [
   numeric('width', msg('option.legendWidth'), { when: ['placement', 'right'] }),
 ]
 export const legendOf = (...more: Setting[]): Section => section(msg('query.legend'), under('options.legend', [...LEGEND_PLACE, ...more]))
-export const LEGEND = legendOf(several('calcs', msg('option.legendValues'), { alternatives: CALCULATIONS, wide: true }))
+const LEGEND_VALUES = several('calcs', msg('option.legendValues'), { alternatives: CALCULATIONS, wide: true })
+export const LEGEND = legendOf(LEGEND_VALUES)
+export const SORTED_LEGEND = legendOf(
+  LEGEND_VALUES,
+  choice('sortBy', msg('option.legendOrder'), [['', msg('query.none')], ...CALCULATIONS], { when: ['displayMode', 'table'] }),
+  flag('sortDesc', msg('query.descending'), { when: ['displayMode', 'table'] }),
+)
 export const HIDDEN = flag('hideFrom.viz', msg('option.hideInDrawing'))
 export const ORIENTATION = choice('orientation', msg('option.orientation'), {
   auto: msg('option.auto'),

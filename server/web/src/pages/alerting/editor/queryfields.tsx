@@ -3,6 +3,7 @@ import type { Step } from '../../../api/alertrules'
 import { record, unknown } from '../../../api/decode'
 import { SelectField, TextField } from '../../../ui/field'
 import { msg, t, type PlainId } from '../../../ui/i18n'
+import { later } from '../../../ui/later'
 import { sourceChoices, sourceOf } from '../forms/choices'
 import { AreaField, JsonField, PickField, SecondsField, wordedChoices, type Edits } from '../forms/fields'
 import { isInstant, languageOf, newQuery, queryText, withInstant } from './steps'
@@ -18,11 +19,14 @@ const SCENARIOS: Record<string, PlainId> = {
   random_walk_with_error: msg('alerting.error'),
 }
 
+const useSourceForm = later(() => import('./sourceform'))
+
 /** The text stays when the other source speaks the same language. */
 function withSource(step: Step, uid: string): Step {
   const { type } = sourceOf(uid)
   const fresh = newQuery(step.refId, uid, type)
-  const isAlike = Object.keys(fresh.model).some((name) => name in step.model)
+  const before = sourceOf(step.datasourceUid).type
+  const isAlike = before ? languageOf(before) === languageOf(type) : Object.keys(fresh.model).some((name) => name in step.model)
   return isAlike ? { ...step, datasourceUid: uid, model: { ...step.model, datasource: { uid, type } } } : fresh
 }
 
@@ -37,6 +41,8 @@ export function QueryFields({
   const language = languageOf(type)
   const change = (part: Step['model']): void => onValue({ ...step, model: { ...model, ...part } })
   const isBuilt = language === 'influx' && Boolean(model['measurement']) && !model['rawQuery']
+  const hasForm = ['sql', 'graphite', 'lucene'].includes(language)
+  const SourceForm = useSourceForm(hasForm)
   const json = (
     <JsonField label={t('alerting.asJson')} decoder={record(unknown)} value={model} onValue={(next) => onValue({ ...step, model: next })} />
   )
@@ -60,7 +66,9 @@ export function QueryFields({
             />
           )}
         </div>
-      ) : isBuilt ? (
+      ) : hasForm && SourceForm ? (
+        <SourceForm value={step} onValue={onValue} error={error} />
+      ) : isBuilt || hasForm ? (
         json
       ) : (
         <AreaField

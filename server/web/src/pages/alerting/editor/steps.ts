@@ -1,14 +1,15 @@
 // The queries and expressions of a rule, and how they hang together.
 import { expressionDecoder, type Condition, type Evaluator, type Expression, type Rule, type Step } from '../../../api/alertrules'
+import { COUNT_OVER_TIME, languageName } from '../../../queries/sourcetypes'
 
 const EXPRESSIONS = '__expr__'
 const LOOKS_BACK = { from: 600, to: 0 }
 
 export const isExpression = (step: Step): boolean => step.datasourceUid === EXPRESSIONS || step.datasourceUid === '-100'
-export const queryText = ({ model }: Step): string =>
-  String(model['expr'] ?? model['query'] ?? model['measurement'] ?? model['scenarioId'] ?? '')
+const writtenIn = (model: Step['model']): unknown => model['rawSql'] ?? model['expr'] ?? model['query'] ?? model['target']
+export const queryText = ({ model }: Step): string => String(writtenIn(model) ?? model['measurement'] ?? model['scenarioId'] ?? '')
 export const isUnwritten = ({ model }: Step): boolean =>
-  !model['measurement'] && !model['scenarioId'] && String(model['expr'] ?? model['query']).trim() === ''
+  !model['measurement'] && !model['scenarioId'] && !model['metrics'] && String(writtenIn(model)).trim() === ''
 export const isInstant = ({ model, queryType }: Step): boolean =>
   (model['instant'] === true && model['range'] !== true) || (model['queryType'] ?? queryType) === 'instant'
 
@@ -38,16 +39,22 @@ export function nextRefId(steps: { refId: string }[]): string {
   }
 }
 
-export const languageOf = (type: string): 'influx' | 'test' | 'expr' =>
-  type === 'influxdb' ? 'influx' : type.includes('testdata') ? 'test' : 'expr'
+const NEW_MODELS = {
+  influx: { query: '', rawQuery: true },
+  test: { scenarioId: 'random_walk' },
+  expr: { expr: '', instant: true, range: false },
+  sql: { rawSql: '', format: 'time_series', intervalMs: 60_000 },
+  graphite: { target: '' },
+  lucene: { ...COUNT_OVER_TIME, intervalMs: 60_000 },
+}
+
+export function languageOf(type: string): keyof typeof NEW_MODELS {
+  const name = languageName(type)
+  return !name || name === 'promql' || name === 'logql' || name === 'expression' ? 'expr' : name
+}
 
 export function newQuery(refId: string, datasourceUid: string, type: string): Step {
-  const models = {
-    influx: { query: '', rawQuery: true },
-    test: { scenarioId: 'random_walk' },
-    expr: { expr: '', instant: true, range: false },
-  }
-  return { refId, datasourceUid, relativeTimeRange: LOOKS_BACK, model: models[languageOf(type)] }
+  return { refId, datasourceUid, relativeTimeRange: LOOKS_BACK, model: NEW_MODELS[languageOf(type)] }
 }
 
 export const classicCondition = (input: string): Condition => ({

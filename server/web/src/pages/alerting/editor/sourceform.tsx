@@ -1,0 +1,26 @@
+import type { JSX } from 'preact'
+import type { Step } from '../../../api/alertrules'
+import type { JsonObject } from '../../../editor/json'
+import { QueryEditor } from '../../../queries/queryeditor'
+import { refOf } from '../../../queries/sources'
+import { Glyph } from '../../../ui/glyph'
+import type { Edits } from '../forms/fields'
+
+/** A query of a rule, in the form that panels have for its source. */
+export default function SourceForm({ value: step, onValue, error }: Edits<Step> & { error: string | undefined }): JSX.Element {
+  return (
+    <div class="field query-alone" tabIndex={-1} aria-invalid={error !== undefined}>
+      <QueryEditor
+        datasource={refOf(step.datasourceUid)}
+        query={step.model as JsonObject}
+        onChange={(model) => onValue({ ...step, model })}
+      />
+      {error && (
+        <span class="field-error" role="alert">
+          <Glyph state="down" />
+          {error}
+        </span>
+      )}
+    </div>
+  )
+}
