@@ -48,8 +48,36 @@ void OrgContent::assign(std::vector<FolderEntry> folders, std::vector<DashboardE
         m_dashboardsByTitle.push_back(add(std::move(dashboard)));
     sortByTitle(m_foldersByTitle);
     sortByTitle(m_dashboardsByTitle);
-    for (const auto &dashboard : m_dashboardsByTitle)
+    for (const auto &dashboard : m_dashboardsByTitle) {
         m_dashboardTitles.insert(m_dashboardTitles.size(), dashboard->foldedTitle);
+        shelve(dashboard);
+    }
+}
+
+void OrgContent::shelve(const std::shared_ptr<const DashboardEntry> &entry)
+{
+    Shelf &shelf = m_shelves[entry->folderUid];
+    shelf.dashboards.insert(placeOf(shelf.dashboards, *entry), entry);
+    for (const QString &tag : entry->tags) {
+        ++shelf.tagCounts[tag];
+        Dashboards &alike = m_tagged[tag];
+        alike.insert(placeOf(alike, *entry), entry);
+    }
+}
+
+void OrgContent::unshelve(const std::shared_ptr<const DashboardEntry> &entry)
+{
+    Shelf &shelf = m_shelves[entry->folderUid];
+    for (const QString &tag : entry->tags) {
+        if (--shelf.tagCounts[tag] == 0)
+            shelf.tagCounts.remove(tag);
+        eraseFrom(m_tagged[tag], entry);
+        if (m_tagged[tag].empty())
+            m_tagged.remove(tag);
+    }
+    eraseFrom(shelf.dashboards, entry);
+    if (shelf.dashboards.empty())
+        m_shelves.remove(entry->folderUid);
 }
 
 std::shared_ptr<const FolderEntry> OrgContent::add(FolderEntry folder)
@@ -65,6 +93,7 @@ std::shared_ptr<const DashboardEntry> OrgContent::add(DashboardEntry dashboard)
 {
     dashboard.foldedTitle = dashboard.title.toCaseFolded();
     dashboard.slug = slugOf(dashboard.title);
+    dashboard.tags.removeDuplicates();
     auto entry = std::make_shared<const DashboardEntry>(std::move(dashboard));
     m_dashboardUids.insert(entry->id.value, entry->uid);
     m_dashboards.insert(entry->uid, entry);
@@ -84,6 +113,7 @@ void OrgContent::put(DashboardEntry dashboard)
     const auto entry = add(std::move(dashboard));
     const auto place = m_dashboardsByTitle.insert(placeOf(m_dashboardsByTitle, *entry), entry);
     m_dashboardTitles.insert(static_cast<std::size_t>(place - m_dashboardsByTitle.begin()), entry->foldedTitle);
+    shelve(entry);
 }
 
 void OrgContent::removeFolder(const QString &uid)
@@ -102,6 +132,7 @@ void OrgContent::removeDashboard(const QString &uid)
         return;
     m_dashboardTitles.erase(eraseFrom(m_dashboardsByTitle, entry));
     m_dashboardUids.remove(entry->id.value);
+    unshelve(entry);
 }
 
 const FolderEntry *OrgContent::folder(const QString &uid) const

@@ -47,6 +47,15 @@ struct DashboardEntry
 class OrgContent
 {
 public:
+    /// In the order of dashboards().
+    using Dashboards = std::vector<std::shared_ptr<const DashboardEntry>>;
+    /// What stands in one folder, and not in those below it.
+    struct Shelf
+    {
+        Dashboards dashboards;
+        QHash<QString, int> tagCounts;
+    };
+
     /// Everything anew.
     void assign(std::vector<FolderEntry> folders, std::vector<DashboardEntry> dashboards);
     void put(FolderEntry folder);
@@ -63,12 +72,18 @@ public:
     [[nodiscard]] const std::vector<std::shared_ptr<const DashboardEntry>> &dashboards() const { return m_dashboardsByTitle; }
     /// Of dashboards(), in the same order.
     [[nodiscard]] const TitleText &dashboardTitles() const { return m_dashboardTitles; }
+    /// By the folder's uid; none is empty.
+    [[nodiscard]] const QHash<QString, Shelf> &shelves() const { return m_shelves; }
+    /// By tag; none is empty.
+    [[nodiscard]] const QHash<QString, Dashboards> &tagged() const { return m_tagged; }
     /// @p folderUid and the folders around it, root first; empty for the root itself.
     [[nodiscard]] std::vector<const FolderEntry *> path(const QString &folderUid) const;
 
 private:
     std::shared_ptr<const FolderEntry> add(FolderEntry folder);
     std::shared_ptr<const DashboardEntry> add(DashboardEntry dashboard);
+    void shelve(const std::shared_ptr<const DashboardEntry> &entry);
+    void unshelve(const std::shared_ptr<const DashboardEntry> &entry);
 
     QHash<QString, std::shared_ptr<const FolderEntry>> m_folders;
     QHash<QString, std::shared_ptr<const DashboardEntry>> m_dashboards;
@@ -76,6 +91,8 @@ private:
     std::vector<std::shared_ptr<const FolderEntry>> m_foldersByTitle;
     std::vector<std::shared_ptr<const DashboardEntry>> m_dashboardsByTitle;
     TitleText m_dashboardTitles;
+    QHash<QString, Shelf> m_shelves;
+    QHash<QString, Dashboards> m_tagged;
 };
 
 } // namespace mdash

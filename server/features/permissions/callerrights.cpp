@@ -37,6 +37,16 @@ std::optional<Right> CallerRights::uniform() const
     return std::nullopt;
 }
 
+std::vector<DashboardId> CallerRights::singledOut() const
+{
+    std::vector<DashboardId> ids;
+    for (const auto &[place, grants] : m_grants) {
+        if (place.first == SecuredObject::Kind::Dashboard)
+            ids.push_back(DashboardId{place.second});
+    }
+    return ids;
+}
+
 Right CallerRights::granted(const Place &place, bool isRoot) const
 {
     const auto found = m_grants.find(place);

@@ -20,6 +20,8 @@ public:
     [[nodiscard]] bool allows(const SecuredObject &object, Right least) const { return on(object) >= least; }
     /// Set if every object has this same right, so that a list needs no filter.
     [[nodiscard]] std::optional<Right> uniform() const;
+    /// Those with grants of their own. On all other dashboards of one folder the right is the same.
+    [[nodiscard]] std::vector<DashboardId> singledOut() const;
 
 private:
     using Place = std::pair<SecuredObject::Kind, qint64>;

@@ -26,22 +26,18 @@ SecuredObject::Kind kindOf(const QString &text)
                                : SecuredObject::Kind::Dashboard;
 }
 
-/// A condition for the object and the folders that hold it; appends its values to @p values.
+/// A condition for the object and the folders that hold it; appends its values to @p values. The first list is for the index.
 QString onTheWayTo(const SecuredObject &object, SqlValues &values)
 {
-    QString condition = u"(g.kind = ? AND g.object_id = ?)"_s;
-    values.emplace_back(kindText(object.kind));
     values.emplace_back(object.id);
-    if (!object.folders.empty()) {
-        QStringList marks;
-        values.emplace_back(kindText(SecuredObject::Kind::Folder));
-        for (const FolderId folder : object.folders) {
-            marks += u"?"_s;
-            values.emplace_back(folder);
-        }
-        condition += u" OR (g.kind = ? AND g.object_id IN (%1))"_s.arg(marks.join(u", "_s));
-    }
-    return u"(%1)"_s.arg(condition);
+    values.insert(values.end(), object.folders.begin(), object.folders.end());
+    values.emplace_back(kindText(object.kind));
+    if (object.folders.empty())
+        return u"g.object_id = ? AND g.kind = ?"_s;
+    values.emplace_back(object.id);
+    values.insert(values.end(), object.folders.begin(), object.folders.end());
+    return u"g.object_id IN (?, %1) AND ((g.kind = ? AND g.object_id = ?) OR (g.kind = 'folder' AND g.object_id IN (%1)))"_s.arg(
+        QStringList(std::ssize(object.folders), u"?"_s).join(u','));
 }
 
 const QString applied = u"SELECT g.kind, g.object_id, g.role, g.granted FROM object_grant g"
@@ -52,6 +48,16 @@ const QString applied = u"SELECT g.kind, g.object_id, g.role, g.granted FROM obj
 qint64 idOrNobody(UserId userId)
 {
     return userId.isSet() ? userId.value : -1;
+}
+
+/// A range of one index each, for roles, himself and his teams: an OR would read the grants of everybody.
+const QString grantsOfCaller = u"%1 0 AND team_id = 0 UNION ALL %1 ? AND team_id = 0"
+                               " UNION ALL %1 0 AND team_id IN (SELECT m.team_id FROM team_member m WHERE m.user_id = ?)"_s.arg(
+                                   u"SELECT kind, object_id, role, granted FROM object_grant WHERE org_id = ? AND user_id ="_s);
+
+SqlValues valuesOfCaller(OrgId orgId, UserId userId)
+{
+    return {orgId, orgId, idOrNobody(userId), orgId, idOrNobody(userId)};
 }
 
 AppliedGrant readApplied(const Row &row)
@@ -91,31 +97,22 @@ Result<std::vector<AppliedGrant>> PermissionsStore::appliedTo(OrgId orgId, UserI
 
 Result<std::vector<AppliedGrant>> PermissionsStore::appliedTo(OrgId orgId, UserId userId)
 {
-    return m_database.select(applied, {idOrNobody(userId), orgId, idOrNobody(userId)}, readApplied);
+    return m_database.select(grantsOfCaller, valuesOfCaller(orgId, userId), readApplied);
 }
 
 Result<Reach> PermissionsStore::reachOf(OrgId orgId, UserId userId, OrgRole role)
 {
     const qint64 user = idOrNobody(userId);
-    SqlValues values{user, orgId, user};
-    QString isHis = u"g.user_id = ? OR t.user_id IS NOT NULL"_s;
-    for (const OrgRole held : {OrgRole::Viewer, OrgRole::Editor}) {
-        if (role < held)
-            break;
-        isHis += u" OR g.role = ?"_s;
-        values.emplace_back(roleText(held));
-    }
+    const auto grants = m_database.select(u"SELECT kind, 0, role, MAX(granted) FROM (%1) AS his GROUP BY kind, role"_s.arg(grantsOfCaller),
+                                          valuesOfCaller(orgId, userId), readApplied);
+    if (!grants)
+        return tl::unexpected(grants.error());
     Reach reach;
-    const auto done = m_database.forEach(
-        u"SELECT g.kind, MAX(g.granted) FROM object_grant g"
-        " LEFT JOIN team_member t ON t.team_id = g.team_id AND t.user_id = ?"
-        " WHERE g.org_id = ? AND (%1) GROUP BY g.kind"_s.arg(isHis),
-        values, [&](const Row &row) {
-            Right &highest = kindOf(row.text(0)) == SecuredObject::Kind::ServiceAccount ? reach.onAccounts : reach.highest;
-            highest = std::max(highest, rightOfNumber(row.integer(1)).value_or(Right::None));
-        });
-    if (!done)
-        return tl::unexpected(done.error());
+    for (const AppliedGrant &grant : *grants) {
+        Right &highest = grant.kind == SecuredObject::Kind::ServiceAccount ? reach.onAccounts : reach.highest;
+        if (grant.role <= role)
+            highest = std::max(highest, grant.right);
+    }
     const auto inTeam = m_database.selectOne(
         u"SELECT COUNT(*), COALESCE(MAX(permission), 0) FROM team_member WHERE user_id = ? AND org_id = ?"_s, {user, orgId},
         [](const Row &row) { return std::pair(row.integer(0) > 0, row.integer(1) >= 4); });

@@ -1,5 +1,7 @@
 #include "features/search/searchservice.h"
 
+#include <algorithm>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -12,6 +14,22 @@ public:
     Visibility(const OrgContent &content, const CallerRights &rights, Right least)
         : m_content(content), m_rights(rights), m_least(least), m_uniform(rights.uniform())
     {
+        for (const DashboardId id : rights.singledOut()) {
+            if (const DashboardEntry *dashboard = content.dashboard(id))
+                m_singledOut.insert(dashboard);
+        }
+    }
+
+    [[nodiscard]] bool seesAll() const { return m_uniform && *m_uniform >= m_least; }
+    [[nodiscard]] const QSet<const DashboardEntry *> &singledOut() const { return m_singledOut; }
+
+    /// The dashboards of that folder, but for those that are singled out.
+    bool seesInside(const QString &folderUid)
+    {
+        const auto known = m_inside.constFind(folderUid);
+        if (known != m_inside.constEnd())
+            return *known;
+        return *m_inside.insert(folderUid, m_rights.allows(SecuredObject::dashboard({}, chain(folderUid)), m_least));
     }
 
     bool sees(const FolderEntry &folder)
@@ -25,6 +43,8 @@ public:
     {
         if (m_uniform)
             return *m_uniform >= m_least;
+        if (!m_singledOut.contains(&dashboard))
+            return seesInside(dashboard.folderUid);
         return m_rights.allows(SecuredObject::dashboard(dashboard.id, chain(dashboard.folderUid)), m_least);
     }
 
@@ -45,7 +65,32 @@ private:
     const Right m_least;
     const std::optional<Right> m_uniform;
     QHash<QString, std::vector<FolderId>> m_chains;
+    QHash<QString, bool> m_inside;
+    QSet<const DashboardEntry *> m_singledOut;
 };
+
+std::map<QString, int> visibleTagCounts(const OrgContent &content, Visibility visible)
+{
+    std::map<QString, int> counts;
+    if (visible.seesAll()) {
+        for (const auto &[tag, dashboards] : content.tagged().asKeyValueRange())
+            counts[tag] = static_cast<int>(dashboards.size());
+        return counts;
+    }
+    for (const auto &[folderUid, shelf] : content.shelves().asKeyValueRange()) {
+        if (!visible.seesInside(folderUid))
+            continue;
+        for (const auto &[tag, count] : shelf.tagCounts.asKeyValueRange())
+            counts[tag] += count;
+    }
+    for (const DashboardEntry *dashboard : visible.singledOut()) {
+        const int correction = static_cast<int>(visible.sees(*dashboard)) - static_cast<int>(visible.seesInside(dashboard->folderUid));
+        for (const QString &tag : dashboard->tags)
+            counts[tag] += correction;
+    }
+    std::erase_if(counts, [](const auto &each) { return each.second == 0; });
+    return counts;
+}
 
 /// One search over one organisation: takes what matches, page by page.
 class Finder
@@ -65,19 +110,95 @@ public:
     std::vector<SearchHit> run()
     {
         if (m_query.folders && m_query.tags.isEmpty() && !m_query.onlyStarred && m_query.dashboardIds.empty())
-            each(m_content.folders(), [this](const FolderEntry &folder) { return matches(folder); });
-        if (m_query.dashboards && !m_folded.isEmpty() && !m_query.descending)
-            eachOfText();
-        else if (m_query.dashboards)
-            each(m_content.dashboards(), [this](const DashboardEntry &dashboard) { return matches(dashboard); });
+            each(m_content.folders());
+        if (m_query.dashboards && !isFull())
+            findDashboards();
         return std::move(m_hits);
     }
 
 private:
     [[nodiscard]] bool isFull() const { return static_cast<qint64>(m_hits.size()) >= m_query.limit; }
 
-    template<class Entries, class Matches>
-    void each(const Entries &entries, Matches matches)
+    using Picked = std::vector<const DashboardEntry *>;
+
+    /// Looks at as few as it can; matches() judges each.
+    void findDashboards()
+    {
+        if (m_query.onlyStarred || !m_query.dashboardIds.empty() || !m_query.dashboardUids.isEmpty())
+            each(inOrder(named()));
+        else if (const auto &kept = shortestKeptList(); kept.size() < m_content.dashboards().size())
+            each(kept);
+        else if (!m_folded.isEmpty() && !m_query.descending)
+            eachOfText();
+        else if (auto few = ofFewFolders())
+            each(inOrder(std::move(*few)));
+        else
+            each(m_content.dashboards());
+    }
+
+    static Picked inOrder(Picked picked)
+    {
+        std::erase(picked, nullptr);
+        std::ranges::sort(picked, [](const DashboardEntry *a, const DashboardEntry *b) {
+            return a->foldedTitle != b->foldedTitle ? a->foldedTitle < b->foldedTitle : a->uid < b->uid;
+        });
+        picked.erase(std::unique(picked.begin(), picked.end()), picked.end());
+        return picked;
+    }
+
+    [[nodiscard]] Picked named() const
+    {
+        Picked picked;
+        for (const qint64 id : m_query.dashboardIds)
+            picked.push_back(m_content.dashboard(DashboardId{id}));
+        for (const QString &uid : m_query.dashboardUids)
+            picked.push_back(m_content.dashboard(uid));
+        if (m_query.onlyStarred) {
+            for (const DashboardId id : m_stars)
+                picked.push_back(m_content.dashboard(id));
+        }
+        return picked;
+    }
+
+    [[nodiscard]] const OrgContent::Dashboards &shortestKeptList() const
+    {
+        static const OrgContent::Dashboards none;
+        const OrgContent::Dashboards *shortest = &m_content.dashboards();
+        if (m_folderUids.size() == 1) {
+            const QString &uid = *m_folderUids.begin();
+            const auto shelf = m_content.shelves().constFind(uid == "general"_L1 ? QString() : uid);
+            shortest = shelf == m_content.shelves().constEnd() ? &none : &shelf->dashboards;
+        }
+        for (const QString &tag : m_query.tags) {
+            const auto alike = m_content.tagged().constFind(tag);
+            if (alike == m_content.tagged().constEnd())
+                return none;
+            if (alike->size() < shortest->size())
+                shortest = &*alike;
+        }
+        return *shortest;
+    }
+
+    /// What is in wanted and visible folders; nothing if sorting that costs more than passing the others.
+    std::optional<Picked> ofFewFolders()
+    {
+        const std::size_t most = m_content.dashboards().size() / 16;
+        Picked picked(m_visible.singledOut().begin(), m_visible.singledOut().end());
+        if (picked.size() > most || (m_visible.seesAll() && m_folderUids.isEmpty()))
+            return std::nullopt;
+        for (const auto &[folderUid, shelf] : m_content.shelves().asKeyValueRange()) {
+            if (!isInWantedFolder(folderUid) || !m_visible.seesInside(folderUid))
+                continue;
+            if (picked.size() + shelf.dashboards.size() > most)
+                return std::nullopt;
+            for (const auto &dashboard : shelf.dashboards)
+                picked.push_back(dashboard.get());
+        }
+        return picked;
+    }
+
+    template<class Entries>
+    void each(const Entries &entries)
     {
         const auto consider = [&](const auto &entry) {
             if (matches(*entry))
@@ -194,15 +315,7 @@ Result<std::map<QString, int>> SearchService::tags(const Principal &caller)
     if (!rights)
         return tl::unexpected(rights.error());
     return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
-        std::map<QString, int> counts;
-        Visibility visible(content, *rights, Right::View);
-        for (const auto &dashboard : content.dashboards()) {
-            if (!visible.sees(*dashboard))
-                continue;
-            for (const QString &tag : dashboard->tags)
-                ++counts[tag];
-        }
-        return counts;
+        return visibleTagCounts(content, Visibility(content, *rights, Right::View));
     });
 }
 

@@ -15,8 +15,8 @@ Result<User> wantedUser(UsersService &users, const QString &login)
     const auto all = users.list({});
     if (!all)
         return tl::unexpected(all.error());
-    const auto admin = std::find_if(all->begin(), all->end(), [](const User &user) { return user.isAdmin; });
-    if (admin == all->end())
+    const auto admin = std::find_if(all->rows.begin(), all->rows.end(), [](const User &user) { return user.isAdmin; });
+    if (admin == all->rows.end())
         return fail(ErrorCode::NotFound, u"there is no server administrator; name a user with --login"_s);
     return *admin;
 }

@@ -1,0 +1,148 @@
+#!/usr/bin/env python3
+"""Median time of lists and searches with 10,000 dashboards, 10,000 users and 1,000 teams, as a multiple of that with 100 of each.
+
+Starts two nodes of the release preset (MDASH_SERVER names another), each on a database of its own, and asks them in turn. Both
+give answers of the same length. Rows are written by SQL, since 10,000 passwords take minutes to hash. Ends with 1 if a multiple is
+above 2."""
+import argparse
+import contextlib
+import http.client
+import pathlib
+import sqlite3
+import statistics
+import subprocess
+import sys
+import time
+import urllib.parse
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from cluster import own_database_server  # noqa: E402
+from node import PASSWORD, Node  # noqa: E402
+
+LIMIT = 2
+# {number} and {word} change with each request: the first finds one row, the second all.
+OF_ADMIN = [
+    "/api/users/search?perpage=50",
+    "/api/users/search?perpage=50&page={last}",
+    "/api/users/search?perpage=50&query={number}",
+    "/api/users/search?perpage=50&query={word}",
+    "/api/org/users/search?perpage=50",
+    "/api/org/users/search?perpage=50&query={number}",
+    "/api/org/users/lookup?limit=50&query={number}",
+    "/api/users/lookup?loginOrEmail=person{number}",
+    "/api/teams/search?perpage=50",
+    "/api/teams/search?perpage=50&query={number}",
+    "/api/teams/search?name=team{number}",
+    "/api/teams/2/members",
+    "/api/users/2/teams",
+    "/api/serviceaccounts/search?perpage=50",
+    "/api/search?type=dash-db&limit=50",
+    "/api/search?type=dash-db&limit=50&page={last}",
+    "/api/search?limit=50&query={number}",
+    "/api/search?limit=50&tag=rare",
+    "/api/search?limit=50&folderUIDs=f1",
+    "/api/search?dashboardUIDs=d{number}",
+    "/api/search?starred=true",
+    "/api/dashboards/tags",
+    "/api/folders",
+    "/api/access-control/dashboards/d{number}",
+    "/api/teams/2/usage",
+]
+# He has no role, and sees one folder through a team.
+OF_MEMBER = ["/api/search?limit=50", "/api/search?query={number}", "/api/dashboards/tags", "/api/frontend/session"]
+
+
+def people_rows(users, teams):
+    people = ",".join(f"('u{n}','person{n:05}','person{n:05}@example.org','Person {n:05}',1,0,0,0,'',0,1,1)" for n in range(users))
+    crews = ",".join(f"('t{n}',1,'team{n:05}','',1,1)" for n in range(teams))
+    members = ",".join(f"(1,{team + 1},{(team * 10 + n) % users + 2},0,1)" for team in range(teams) for n in range(10))
+    return f"""
+        INSERT INTO user_account (uid, login, email, name, org_id, is_admin, is_disabled, is_service_account, theme, help_flags,
+                                  created_at, updated_at) VALUES {people};
+        INSERT INTO user_identifier (name, user_id) SELECT login, id FROM user_account WHERE id > 1;
+        INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) SELECT 1, id, 'Viewer', 1, 1 FROM user_account WHERE id > 1;
+        INSERT INTO team (uid, org_id, name, email, created_at, updated_at) VALUES {crews};
+        INSERT INTO team_member (org_id, team_id, user_id, permission, created_at) VALUES {members};"""
+
+
+def content_rows(count):
+    """Fifty folders; the first has twenty dashboards. Each dashboard is given to a user, and each team but the first has one."""
+    folders = ",".join(f"(1,'f{n}','','Folder {n}','',1,9,1,1,1,1)" for n in range(1, 51))
+    places = [(1, "rare") if n >= count - 20 else (2 + n % 49, f"tag{n % 7}") for n in range(count)]
+    boards = ",".join(f"""(1,'d{n:05}','f{folder}','Service {n:05} overview','["{tag}"]',1,9,1,1,1,1)"""
+                      for n, (folder, tag) in enumerate(places))
+    stamps = "version, changed_seq, created_at, created_by, updated_at, updated_by"
+    grant = "INSERT INTO object_grant (org_id, role, granted, created_at, updated_at, kind, object_id, user_id, team_id) SELECT 1, '', 1, 1, 1"
+    return f"""
+        INSERT INTO folder (org_id, uid, parent_uid, title, description, {stamps}) VALUES {folders};
+        INSERT INTO dashboard (org_id, uid, folder_uid, title, tags, {stamps}) VALUES {boards};
+        INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by, message, data)
+            SELECT id, 1, 0, 0, 1, 1, '', '{{}}' FROM dashboard;
+        DELETE FROM content_seq;
+        INSERT INTO content_seq (org_id, seq) VALUES (1, 9);
+        {grant}, 'dashboard', id, id + 1, 0 FROM dashboard;
+        {grant}, 'dashboard', id, 0, id FROM team WHERE id > 1;
+        {grant}, 'folder', 1, 0, 1;"""
+
+
+def add_member(node):
+    api = node.api()
+    member = api("POST", "/api/admin/users", json={"login": "member", "password": PASSWORD}).json()["id"]
+    api("PATCH", f"/api/org/users/{member}", json={"role": "None"}).raise_for_status()
+    api("POST", "/api/teams/1/members", json={"userId": member}).raise_for_status()
+
+
+def run_sql(node, url, script):
+    parts = urllib.parse.urlsplit(url)
+    if not url:
+        with contextlib.closing(sqlite3.connect(next((node.folder / "data").glob("*.db")))) as database:
+            database.executescript(script)
+    elif parts.scheme.startswith("postgres"):
+        subprocess.run(["psql", "-q", "-v", "ON_ERROR_STOP=1", url], input=script + "ANALYZE;", text=True, check=True)
+    else:
+        command = ["mariadb", "-h", parts.hostname, "-P", str(parts.port), "-u", parts.username, f"-p{parts.password}", parts.path[1:]]
+        subprocess.run(command, input=script, text=True, check=True)
+
+
+def timer_of(node, login, users):
+    cookies = node.api()("POST", "/login", json={"user": login, "password": PASSWORD}).cookies
+    headers = {"Cookie": "; ".join(f"{name}={value}" for name, value in cookies.items())}
+    connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=30)
+
+    def milliseconds(path, turn):
+        target = path.format(last=users // 50, number=f"{turn % 100:05}", word=("person", "example")[turn % 2])
+        began = time.perf_counter()
+        connection.request("GET", target, headers=headers)
+        answer = connection.getresponse()
+        body = answer.read()
+        assert answer.status == 200, body
+        return (time.perf_counter() - began) * 1000
+
+    return milliseconds
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("database", nargs="?", default="sqlite", choices=["sqlite", "postgres", "mysql"])
+    parser.add_argument("--turns", type=int, default=200)
+    options = parser.parse_args()
+    timers, worst = [], 0
+    with contextlib.ExitStack() as ending:
+        server = None if options.database == "sqlite" else ending.enter_context(own_database_server(options.database))
+        for users, teams in [(100, 100), (10_000, 1_000)]:
+            url = server.url(server.make_database()) if server else ""
+            node = Node(url)
+            ending.callback(node.remove)
+            run_sql(node.start(), url, people_rows(users, teams) + content_rows(users))
+            add_member(node)
+            timers.append({login: timer_of(node, login, users) for login in ("admin", "member")})
+        for login, path in [("admin", each) for each in OF_ADMIN] + [("member", each) for each in OF_MEMBER]:
+            times = [[timer[login](path, turn) for timer in timers] for turn in range(options.turns)]
+            few, many = (statistics.median(column) for column in zip(*times, strict=True))
+            print(f"{login:7}{path:52} {few:6.2f} ms {many:6.2f} ms {many / few:5.2f} x   first {times[0][1]:6.1f} ms")
+            worst = max(worst, many / few)
+    return int(worst > LIMIT)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
