@@ -428,6 +428,8 @@ qtTrId("paged.search");
 qtTrId("paged.none");
 //% "%1–%2 of %3"
 qtTrId("paged.range");
+//% "%1–%2"
+qtTrId("paged.rows");
 //% "Previous"
 qtTrId("paged.previous");
 //% "This is the first page."

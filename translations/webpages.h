@@ -146,8 +146,6 @@ qtTrId("browse.noneFound");
 qtTrId("browse.noneFoundDo");
 //% "This folder is empty"
 qtTrId("browse.emptyFolder");
-//% "The first %1 are shown. Type to narrow."
-qtTrId("browse.more");
 //% "%1, %n items"
 //~ one %1, %n item
 //~ other %1, %n items

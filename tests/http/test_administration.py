@@ -1,4 +1,6 @@
 """What the pages of administration ask: pages of lists, why somebody may do something, what a deletion concerns."""
+import collections
+
 import pytest
 
 PASSWORD = "a-password"
@@ -20,6 +22,28 @@ def admin(node):
 
 def add_user(admin, login, **more):
     return admin("POST", "admin/users", {"login": login, "password": PASSWORD, **more})
+
+
+@pytest.fixture(scope="module")
+def shelved(admin):
+    """Id of a user who was given a small folder and one dashboard of a closed one, among many that were moved and deleted."""
+    def save(number, folder, tag):
+        dashboard = {"uid": f"s{number}", "title": f"Shelved {number}", "tags": [tag, "shelved"]}
+        admin("POST", "dashboards/db", {"folderUid": folder, "overwrite": True, "dashboard": dashboard})
+
+    for uid in ("small", "closed"):
+        admin("POST", "folders", {"uid": uid, "title": uid})
+    for number in range(100):
+        save(number, "small" if number < 4 else "closed" if number < 50 else "", f"t{number % 3}")
+    admin("GET", "search")
+    save(2, "closed", "t1")
+    admin("DELETE", "dashboards/uid/s3")
+    user = add_user(admin, "searches")["id"]
+    for given in ("folders/small", "dashboards/s9"):
+        admin("POST", f"access-control/{given}/users/{user}", {"permission": "View"})
+    for taken in ("folders/closed", "dashboards/s60"):
+        admin("POST", f"access-control/{taken}/builtInRoles/Viewer", {"permission": ""})
+    return user
 
 
 def test_lists_of_people_follow_each_change_at_once(admin):
@@ -110,6 +134,54 @@ def test_usage_names_what_a_deletion_concerns(admin):
     assert uses(f"orgs/1/users/{account}") == {"tokens": ["pipeline"]}
     assert uses("dashboards/uid/used") == {"homes": ["used"]}
     assert uses("orgs/1")["datasources"] == ["made up"]
+
+
+def test_usage_of_a_folder_is_that_of_its_dashboards_at_any_depth(node, admin):
+    admin("POST", "folders", {"uid": "top", "title": "Top"})
+    admin("POST", "folders", {"uid": "below", "title": "Below", "parentUid": "top"})
+    admin("POST", "dashboards/db", {"folderUid": "below", "dashboard": {"uid": "played", "title": "Played"}})
+    admin("POST", "dashboards/uid/played/public-dashboards", {"isEnabled": True})
+    for name, uid in [("Wall", "played"), ("Other", "another")]:
+        admin("POST", "playlists", {"name": name, "interval": "1m", "items": [{"type": "dashboard_by_uid", "value": uid}]})
+    link, playlist = {"kind": "publicLinks", "count": 1, "titles": ["Played"]}, {"kind": "playlists", "count": 1, "titles": ["Wall"]}
+    assert admin("GET", "folders/top/usage") == admin("GET", "dashboards/uid/played/usage") == {"uses": [link, playlist]}
+
+    user, herself = add_user(admin, "deletes")["id"], node.api("deletes", PASSWORD)
+    assert herself("GET", "/api/folders/top/usage").status_code == 403
+    admin("POST", f"access-control/folders/top/users/{user}", {"permission": "Edit"})
+    assert herself("GET", "/api/folders/top/usage").json()["uses"] == [{**link, "titles": []}, playlist]
+
+
+def test_ids_of_another_organisation_answer_like_missing_ones(node, admin):
+    elsewhere = {"X-Grafana-Org-Id": str(admin("POST", "orgs", {"name": "foreign"})["orgId"])}
+    team = admin("POST", "teams", {"name": "ours"})["teamId"]
+    admin("POST", "folders", {"uid": "ours", "title": "Ours"})
+    admin("POST", "dashboards/db", {"dashboard": {"uid": "our-board", "title": "Our board"}})
+    for path in [f"teams/{team}/usage", "folders/ours/usage", "dashboards/uid/our-board/usage", "access-control/folders/ours/users/1"]:
+        assert node.api()("GET", "/api/" + path, headers=elsewhere).status_code == 404, path
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.parametrize("role", ["None", "Viewer", "Admin"])
+def test_each_way_to_search_finds_what_can_be_opened(node, admin, shelved, role):
+    admin("PATCH", f"org/users/{shelved}", {"role": role})
+    herself = node.api("searches", PASSWORD)
+    opened = [hit for hit in admin("GET", "search?type=dash-db") if herself("GET", f"/api/dashboards/uid/{hit['uid']}").ok]
+    assert opened
+    for query, fits in {
+        "": lambda hit: True,
+        "tag=t1": lambda hit: "t1" in hit["tags"],
+        "tag=t1&tag=nobody's": lambda hit: False,
+        "tag=t0&folderUIDs=general": lambda hit: "t0" in hit["tags"] and "folderUid" not in hit,
+        "folderUIDs=closed": lambda hit: hit.get("folderUid") == "closed",
+        "folderUIDs=small&folderUIDs=gone": lambda hit: hit.get("folderUid") == "small",
+        "dashboardUIDs=s9&dashboardUIDs=s1&dashboardUIDs=s9&dashboardUIDs=s3": lambda hit: hit["uid"] in ("s1", "s9"),
+    }.items():
+        expected = [hit for hit in opened if fits(hit)]
+        assert herself("GET", f"/api/search?type=dash-db&{query}").json() == expected, query
+        assert herself("GET", f"/api/search?type=dash-db&{query}&sort=alpha-desc&limit=2&page=2").json() == expected[::-1][2:4], query
+    counted = {each["term"]: each["count"] for each in herself("GET", "/api/dashboards/tags").json()}
+    assert counted == collections.Counter(tag for hit in opened for tag in hit["tags"])
 
 
 def test_viewers_see_dashboards_without_the_right_to_query(node, admin):

@@ -36,6 +36,7 @@ async function go(path) {
   await page.evaluate((to) => {
     history.pushState(null, '', to)
     dispatchEvent(new PopStateEvent('popstate'))
+    return new Promise(requestAnimationFrame)
   }, node.url + path)
   await page.locator('.arriving').waitFor({ state: 'detached' })
 }
@@ -54,7 +55,8 @@ async function look(name) {
 }
 
 before(async () => {
-  ;[browser, node] = await Promise.all([launch(), startNode({ subPath: '/md', settings: { MD_USERS_DEFAULT_THEME: 'system' } })])
+  node = await startNode({ subPath: '/md', settings: { MD_USERS_DEFAULT_THEME: 'system' } })
+  browser = await launch()
   ;({ page, context, errors } = await open({ browser, mock: node }, '/'))
   page.setDefaultTimeout(15_000)
 })
@@ -233,6 +235,54 @@ describe('administration by keyboard', () => {
     await confirm('Save')
     await seen('Paused')
     await look('public')
+  })
+
+  it('says what uses the dashboards of a folder, and why it stays while its library panel is shown', async () => {
+    const [{ uid, version }] = (await api('GET', 'library-elements')).result.elements
+    await api('PATCH', `library-elements/${uid}`, { kind: 1, version, folderUid: 'prod' })
+    await go('/dashboards')
+    await page.getByRole('checkbox', { name: /Production/ }).press('Space')
+    await press('Delete…')
+    await seen('Playlists: Wall', dialog())
+    await seen('Public dashboards: Latency', dialog())
+    await dialog().getByRole('textbox').fill('Production')
+    await press('Delete', dialog())
+    await seen('"Load"')
+    assert.match(errors.pop(), /status of 403/)
+  })
+
+  it('pages the dashboards of a folder, from either end', async () => {
+    for (let number = 100; number < 200; number += 1)
+      await api('POST', 'dashboards/db', { folderUid: 'prod', dashboard: { title: `Shop ${number}` } })
+    await go('/dashboards/f/prod')
+    await press('Next')
+    await seen('101–102')
+    await seen('Shop 199')
+    await look('folder')
+    await press('Name')
+    await seen('1–100')
+    assert.match(await page.locator('tbody tr').first().innerText(), /Shop 199/)
+  })
+
+  it('shows the other lists', async () => {
+    await api('POST', 'snapshots', { name: MARKUP, dashboard: { title: 'Then', panels: [] } })
+    await api('POST', 'org/invites', { loginOrEmail: 'guest@example.org', name: MARKUP, role: 'Editor' })
+    for (const path of [
+      'admin/users',
+      'admin/orgs',
+      'admin/orgs/edit/1',
+      'org/teams?page=2',
+      'org/invites',
+      'org/serviceaccounts',
+      'playlists',
+      'library-panels',
+      'dashboard/snapshots',
+      'profile/select-org',
+    ]) {
+      await go(`/${path}`)
+      await look(path.replaceAll(/\W/g, '-'))
+      assert.notEqual(await page.locator('main tbody tr').count(), 0, path)
+    }
   })
 
   it('makes an organisation and switches to it', async () => {

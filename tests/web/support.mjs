@@ -48,8 +48,7 @@ export async function openDashboard(set, path, options) {
 /** Serious and critical violations as readable lines. */
 export async function axe(page) {
   // Trusted Types forbid script text in the page, so axe comes through the debugger.
-  const session = await page.context().newCDPSession(page)
-  await session.send('Runtime.evaluate', { expression: AXE })
+  if (!await page.evaluate(() => 'axe' in globalThis)) await (await page.context().newCDPSession(page)).send('Runtime.evaluate', { expression: AXE })
   const { violations } = await page.evaluate(() => globalThis.axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] }))
   return violations.flatMap((one) => one.nodes.map((node) => `${one.impact} ${one.id}: ${node.target.join(' ')} ${node.failureSummary.split('\n')[1]?.trim() ?? ''}`))
 }

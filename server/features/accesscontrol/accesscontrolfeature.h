@@ -20,7 +20,8 @@ struct AccessControlWorker
                        worker.node.subUrl()),
           effectiveRoutes(needs.get<PermissionsWorker>().service, needs.get<FoldersWorker>().service, needs.get<DashboardsWorker>().service,
                           needs.get<TeamsWorker>().service, needs.get<PeopleWorker>()),
-          dependantsRoutes(worker.database, needs.get<TeamsWorker>().service, needs.get<DashboardsWorker>().service)
+          dependantsRoutes(worker.database, needs.get<TeamsWorker>().service, needs.get<FoldersWorker>().service,
+                           needs.get<DashboardsWorker>().service)
     {}
     void declare(Router &router)
     {

@@ -3,6 +3,7 @@
 #include "api/administration.h"
 #include "api/describedjson.h"
 #include "features/dashboards/dashboardsservice.h"
+#include "features/folders/foldersservice.h"
 #include "features/organisations/organisationsroutes.h"
 #include "features/teams/teamsservice.h"
 
@@ -11,14 +12,16 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Others than administrators learn how many there are, since they may not see all of them.
+/// Others than administrators learn how many there are, since they may not see all of them. Every role sees playlists.
 Result<Response> dependantsShownTo(const Principal &caller, Result<DependantsReport> report)
 {
     if (!report)
         return tl::unexpected(report.error());
     if (caller.role != OrgRole::Admin && !caller.isServerAdmin) {
-        for (Dependants &each : report->uses)
-            each.titles.clear();
+        for (Dependants &each : report->uses) {
+            if (each.kind != "playlists"_L1 || caller.role == OrgRole::None)
+                each.titles.clear();
+        }
     }
     return Response::json(jsonOf(*report));
 }
@@ -31,6 +34,7 @@ void DependantsRoutes::declare(Router &router)
     router.add(
         {Method::Get, "/api/orgs/:orgId/users/:userId/usage", Access::to("org.users:read"), 0, handler(this, &DependantsRoutes::ofMember)});
     router.add({Method::Get, "/api/teams/:id/usage", Access::to("teams:read"), 0, handler(this, &DependantsRoutes::ofTeam)});
+    router.add({Method::Get, "/api/folders/:uid/usage", Access::to("folders:delete"), 0, handler(this, &DependantsRoutes::ofFolder)});
     router.add(
         {Method::Get, "/api/dashboards/uid/:uid/usage", Access::to("dashboards:delete"), 0, handler(this, &DependantsRoutes::ofDashboard)});
 }
@@ -56,10 +60,17 @@ Result<Response> DependantsRoutes::ofTeam(const Request &request, const Principa
     });
 }
 
+Result<Response> DependantsRoutes::ofFolder(const Request &request, const Principal &caller)
+{
+    return m_folders.get(caller, request.param("uid")).and_then([&](const FolderView &view) {
+        return dependantsShownTo(caller, m_store.ofFolder(caller.orgId, view.folder.uid));
+    });
+}
+
 Result<Response> DependantsRoutes::ofDashboard(const Request &request, const Principal &caller)
 {
     return m_dashboards.get(caller, request.param("uid")).and_then([&](const DashboardView &view) {
-        return dependantsShownTo(caller, m_store.ofDashboard(caller.orgId, view.record.entry.id, view.record.entry.uid));
+        return dependantsShownTo(caller, m_store.ofDashboard(caller.orgId, view.record.entry.uid));
     });
 }
 

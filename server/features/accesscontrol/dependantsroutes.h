@@ -6,14 +6,15 @@
 namespace mdash {
 
 class DashboardsService;
+class FoldersService;
 class TeamsService;
 
-/// `…/usage` of organisations, members, teams and dashboards, for those who may delete them. One per worker.
+/// `…/usage` of organisations, members, teams, folders and dashboards, for those who may delete them. One per worker.
 class DependantsRoutes
 {
 public:
-    DependantsRoutes(Database &database, TeamsService &teams, DashboardsService &dashboards)
-        : m_store(database), m_teams(teams), m_dashboards(dashboards)
+    DependantsRoutes(Database &database, TeamsService &teams, FoldersService &folders, DashboardsService &dashboards)
+        : m_store(database), m_teams(teams), m_folders(folders), m_dashboards(dashboards)
     {}
 
     void declare(Router &router);
@@ -22,10 +23,12 @@ private:
     Result<Response> ofOrganisation(const Request &request, const Principal &caller);
     Result<Response> ofMember(const Request &request, const Principal &caller);
     Result<Response> ofTeam(const Request &request, const Principal &caller);
+    Result<Response> ofFolder(const Request &request, const Principal &caller);
     Result<Response> ofDashboard(const Request &request, const Principal &caller);
 
     DependantsStore m_store;
     TeamsService &m_teams;
+    FoldersService &m_folders;
     DashboardsService &m_dashboards;
 };
 

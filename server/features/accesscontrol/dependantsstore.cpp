@@ -1,6 +1,13 @@
 #include "features/accesscontrol/dependantsstore.h"
 
 #include "api/administration.h"
+#include "features/content/foldersstore.h"
+#include "features/playlists/playlistsstore.h"
+#include "platform/storage/conditions.h"
+
+#include <algorithm>
+#include <limits>
+#include <set>
 
 using namespace Qt::StringLiterals;
 
@@ -16,6 +23,31 @@ QString grantedTitlesSql(const QString &table, const QString &column)
         table, column);
 }
 
+void addDependant(Dependants &found, const QString &title)
+{
+    if (++found.count <= mostDependantTitles)
+        found.titles.push_back(title);
+}
+
+/// An item that names a tag is not broken by a deletion.
+Result<Dependants> playlistsNamingAnyOf(Database &database, OrgId orgId, const SqlConditions &dashboards)
+{
+    std::set<std::pair<QString, QString>> names;
+    const auto read = database.forEach(u"SELECT d.id, d.uid FROM dashboard d"_s + dashboards.sql, dashboards.values, [&](const Row &row) {
+        names.emplace(u"dashboard_by_id"_s, QString::number(row.integer(0)));
+        names.emplace(u"dashboard_by_uid"_s, row.text(1));
+    });
+    const auto all = read.and_then([&] { return PlaylistsStore(database).list(orgId, {}, std::numeric_limits<int>::max(), 0); });
+    if (!all)
+        return tl::unexpected(all.error());
+    Dependants found{u"playlists"_s, 0, {}};
+    for (const Playlist &playlist : *all) {
+        if (std::ranges::any_of(playlist.items, [&](const PlaylistItem &item) { return names.contains({item.type, item.value}); }))
+            addDependant(found, playlist.name);
+    }
+    return found;
+}
+
 } // namespace
 
 Result<DependantsReport> DependantsStore::answer(const std::vector<Question> &questions)
@@ -23,10 +55,8 @@ Result<DependantsReport> DependantsStore::answer(const std::vector<Question> &qu
     DependantsReport report;
     for (const Question &question : questions) {
         Dependants found{question.kind, 0, {}};
-        const auto done = m_database.forEach(question.sql + u" ORDER BY 1"_s, question.values, [&](const Row &row) {
-            if (++found.count <= mostDependantTitles)
-                found.titles.push_back(row.text(0));
-        });
+        const auto done =
+            m_database.forEach(question.sql + u" ORDER BY 1"_s, question.values, [&](const Row &row) { addDependant(found, row.text(0)); });
         if (!done)
             return tl::unexpected(done.error());
         if (found.count > 0)
@@ -66,17 +96,41 @@ Result<DependantsReport> DependantsStore::ofTeam(OrgId orgId, TeamId teamId)
     });
 }
 
-Result<DependantsReport> DependantsStore::ofDashboard(OrgId orgId, DashboardId id, const QString &uid)
+Result<DependantsReport> DependantsStore::ofDashboard(OrgId orgId, const QString &uid)
 {
-    return answer({
-        {u"rules"_s, u"SELECT title FROM alert_rule WHERE org_id = ? AND dashboard_uid = ?"_s, {orgId, uid}},
-        {u"publicLinks"_s, u"SELECT d.title FROM public_dashboard p JOIN dashboard d ON d.id = p.dashboard_id WHERE d.id = ?"_s, {id}},
-        {u"homes"_s,
-         u"SELECT COALESCE(u.login, t.name, o.name) FROM preference p JOIN org o ON o.id = p.org_id"
-         " LEFT JOIN user_account u ON u.id = p.user_id LEFT JOIN team t ON t.id = p.team_id"
-         " WHERE p.org_id = ? AND p.home_dashboard_id = ?"_s,
-         {orgId, id}},
+    return ofDashboards(orgId, u"uid"_s, {uid});
+}
+
+Result<DependantsReport> DependantsStore::ofFolder(OrgId orgId, const QString &uid)
+{
+    return FoldersStore(m_database).descendants(orgId, uid).and_then([&](const std::vector<FolderEntry> &below) {
+        SqlValues uids{uid};
+        for (const FolderEntry &folder : below)
+            uids.emplace_back(folder.uid);
+        return ofDashboards(orgId, u"folder_uid"_s, uids);
     });
+}
+
+Result<DependantsReport> DependantsStore::ofDashboards(OrgId orgId, const QString &column, const SqlValues &values)
+{
+    SqlConditions which(u"d.org_id = ?"_s, {orgId});
+    which.addAnyOf(u"d."_s + column, values);
+    const auto asking = [&](const QString &kind, const QString &title, const QString &joined) {
+        return Question{kind, u"SELECT %1 FROM dashboard d JOIN %2%3"_s.arg(title, joined, which.sql), which.values};
+    };
+    const auto playlists = playlistsNamingAnyOf(m_database, orgId, which);
+    if (!playlists)
+        return tl::unexpected(playlists.error());
+    auto report = answer({
+        asking(u"rules"_s, u"r.title"_s, u"alert_rule r ON r.org_id = d.org_id AND r.dashboard_uid = d.uid"_s),
+        asking(u"publicLinks"_s, u"d.title"_s, u"public_dashboard p ON p.dashboard_id = d.id"_s),
+        asking(u"homes"_s, u"COALESCE(u.login, t.name, o.name)"_s,
+               u"preference p ON p.home_dashboard_id = d.id JOIN org o ON o.id = p.org_id"
+               " LEFT JOIN user_account u ON u.id = p.user_id LEFT JOIN team t ON t.id = p.team_id"_s),
+    });
+    if (report && playlists->count > 0)
+        report->uses.push_back(*playlists);
+    return report;
 }
 
 } // namespace mdash

@@ -16,7 +16,9 @@ public:
     /// A person or a service account.
     [[nodiscard]] Result<DependantsReport> ofMember(OrgId orgId, UserId userId);
     [[nodiscard]] Result<DependantsReport> ofTeam(OrgId orgId, TeamId teamId);
-    [[nodiscard]] Result<DependantsReport> ofDashboard(OrgId orgId, DashboardId id, const QString &uid);
+    [[nodiscard]] Result<DependantsReport> ofDashboard(OrgId orgId, const QString &uid);
+    /// Of the dashboards in it, at any depth.
+    [[nodiscard]] Result<DependantsReport> ofFolder(OrgId orgId, const QString &uid);
 
 private:
     struct Question
@@ -26,6 +28,8 @@ private:
         SqlValues values;
     };
     Result<DependantsReport> answer(const std::vector<Question> &questions);
+    /// Of those whose @p column has one of the @p values.
+    Result<DependantsReport> ofDashboards(OrgId orgId, const QString &column, const SqlValues &values);
 
     Database &m_database;
 };

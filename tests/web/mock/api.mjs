@@ -179,7 +179,6 @@ export const ROUTES = [
   })],
   ['POST', 'api/dashboards/db', saveDashboard],
   ['POST', 'api/dashboards/import', importDashboard],
-  ['GET', 'api/folders', ({ state, query }) => ({ body: state.folders.filter((one) => (one.parentUid ?? '') === (query.get('parentUid') ?? '')).map(({ uid, title, parentUid }) => ({ id: 1, uid, title, parentUid })) })],
   ['POST', 'api/folders', createFolder],
   ['GET', 'api/folders/:uid', withFolder(({ state, me }, folder) => ({ body: folderBody(state, me, folder) }))],
   ['PUT', 'api/folders/:uid', withFolder(({ state, me, body }, folder) => { Object.assign(folder, { title: body.title, version: folder.version + 1 }); return { body: folderBody(state, me, folder) } })],
@@ -197,8 +196,8 @@ export const ROUTES = [
   })],
   ['GET', 'api/datasources/uid/:uid/health', sourceOf(health)],
   ['GET', 'api/datasources/uid/:uid/health/nodes', () => ({ body: { nodes: [{ name: 'node-a', status: 'OK' }] } })],
-  ['GET', 'api/datasources/uid/:uid/usage', () => ({ body: { dashboards: [], rules: [], more: false } })],
+  ['GET', 'api/datasources/uid/:uid/usage', () => ({ body: { dashboards: [], libraryPanels: [], rules: [], more: false } })],
   ['GET', 'api/dashboards/uid/:uid/usage', () => ({ body: { uses: [] } })],
-  ['GET', 'api/playlists', () => ({ body: [] })],
+  ['GET', 'api/folders/:uid/usage', () => ({ body: { uses: [] } })],
   ['GET', 'api/org/access', () => ({ body: { viewersMayQuery: true } })],
 ]

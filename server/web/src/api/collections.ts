@@ -16,8 +16,6 @@ export type PlaylistItem = Decoded<typeof item>
 const playlistPath = (uid: string): string => `api/playlists/${encodeURIComponent(uid)}`
 
 export const listPlaylists = plainList('api/playlists', playlist)
-export const playlistsWith = (dashboardUid: string) =>
-  request(withQuery('api/playlists', { dashboardUid }), array(playlist), { patient: false })
 export const getPlaylist = (uid: string, signal: AbortSignal) => request(playlistPath(uid), playlist, { signal })
 export const savePlaylist = ({ uid, ...draft }: Playlist) =>
   uid ? order('PUT', playlistPath(uid), draft) : order('POST', 'api/playlists', draft)
@@ -56,8 +54,7 @@ export const deleteLibraryPanel = (uid: string) => order('DELETE', libraryPath(u
 const snapshot = object({ key: string, name: string, created: string, expires: string })
 export type Snapshot = Decoded<typeof snapshot>
 
-export const listSnapshots: Lister<Snapshot> = ({ query, page }, signal) =>
-  plainList('api/dashboard/snapshots', snapshot)({ query: query && `%${query}%`, page }, signal)
+export const listSnapshots = plainList('api/dashboard/snapshots', snapshot)
 export const deleteSnapshot = (key: string) => order('DELETE', `api/snapshots/${encodeURIComponent(key)}`)
 
 const publicLink = object({ uid: string, accessToken: string, title: string, dashboardUid: string, isEnabled: boolean })

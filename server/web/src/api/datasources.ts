@@ -41,4 +41,4 @@ export type NodeHealth = Decoded<typeof nodeDecoder>
 export const checkFromNodes = (uid: string, signal: AbortSignal) => request(`${path(uid)}/health/nodes`, object({ nodes: array(nodeDecoder) }), { patient: false, signal })
 
 const titled = array(object({ title: string }))
-export const sourceUsage = (uid: string) => request(`${path(uid)}/usage`, object({ dashboards: titled, rules: titled, more: withDefault(boolean, false) }), { patient: false })
+export const sourceUsage = (uid: string) => request(`${path(uid)}/usage`, object({ dashboards: titled, libraryPanels: titled, rules: titled, more: withDefault(boolean, false) }), { patient: false })

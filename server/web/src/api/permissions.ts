@@ -66,7 +66,9 @@ export async function usesOf(...paths: string[]): Promise<Result<Use[]>> {
     if (!answer.ok) return answer
     for (const { kind, count, titles } of answer.value.uses) {
       const before = byKind.get(kind) ?? { count: 0, titles: [] }
-      byKind.set(kind, { kind, count: before.count + count, titles: [...before.titles, ...titles] })
+      // Only a playlist can use several of them.
+      const others = kind === 'playlists' ? titles.filter((title) => !before.titles.includes(title)) : titles
+      byKind.set(kind, { kind, count: before.count + count - (titles.length - others.length), titles: [...before.titles, ...others] })
     }
   }
   return ok([...byKind.values()])

@@ -3,11 +3,11 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { withQuery } from '../api/client'
 import { PAGE_SIZE, type Listed, type Lister, type Wanted } from '../api/lists'
 import { navigate, place } from '../app/router'
-import { Button } from './button'
 import { countText } from './format'
 import { t } from './i18n'
 import { Icon } from './icon'
 import { Loaded } from './loaded'
+import { Pager } from './pager'
 import { Blank } from './states'
 import { Table } from './table'
 import { useSettled } from './typing'
@@ -80,24 +80,13 @@ export function PagedList<Row>({ pages, about, acts, ...table }: Props<Row>): JS
       <div class="card records" aria-busy={pages.loading}>
         <Loaded data={pages}>{({ rows }) => (rows.length === 0 ? nothing : <Table {...table} rows={rows} />)}</Loaded>
       </div>
-      <Pager page={pages.wanted.page} total={pages.value?.total ?? 0} onPage={pages.onPage} />
+      <CountedPager page={pages.wanted.page} total={pages.value?.total ?? 0} onPage={pages.onPage} />
     </div>
   )
 }
 
-function Pager({ page, total, onPage }: { page: number; total: number; onPage: (page: number) => void }): JSX.Element {
+function CountedPager({ page, total, onPage }: { page: number; total: number; onPage: (page: number) => void }): JSX.Element {
   const last = Math.min(page * PAGE_SIZE, total)
-  return (
-    <div class="row">
-      <span class="soft grow" aria-live="polite">
-        {total > 0 && t('paged.range', countText((page - 1) * PAGE_SIZE + 1), countText(last), countText(total))}
-      </span>
-      {total > PAGE_SIZE && (
-        <>
-          <Button label={t('paged.previous')} disabledReason={page === 1 ? t('paged.first') : undefined} onClick={() => onPage(page - 1)} />
-          <Button label={t('paged.next')} disabledReason={last === total ? t('paged.last') : undefined} onClick={() => onPage(page + 1)} />
-        </>
-      )}
-    </div>
-  )
+  const shown = total > 0 ? t('paged.range', countText((page - 1) * PAGE_SIZE + 1), countText(last), countText(total)) : ''
+  return <Pager page={page} hasMore={last < total} shown={shown} onPage={onPage} />
 }

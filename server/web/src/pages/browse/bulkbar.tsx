@@ -42,7 +42,8 @@ export function BulkBar({ rows, tree, onClear, onChanged }: BulkBarProps): JSX.E
   const remove = async (): Promise<void> => {
     const folders = rows.filter((row) => row.kind === 'folder')
     const effect = folders.length > 0 ? t('browse.deleteEffectFolders') : t('browse.deleteEffect')
-    const concerned = concernedBy(folders.map((row) => row.uid), rows.filter((row) => row.kind !== 'folder').map((row) => row.uid))
+    setBusy(true)
+    const concerned = concernedBy(folders.map((row) => row.uid), rows.filter((row) => row.kind !== 'folder').map((row) => row.uid)).finally(() => setBusy(false))
     if (!await askKnowing({ title: t('browse.deleteTitle', rows.length), effect, act: t('browse.delete'), ...(folders[0] ? { typed: folders[0].title } : {}) }, concerned)) return
     setBusy(true)
     const { done, failed } = await each(rows, async (row) => {

@@ -1,12 +1,9 @@
-import { playlistsWith } from '../../api/collections'
 import { folderCounts } from '../../api/folders'
 import { mapped } from '../../api/lists'
 import { usesOf, type Use } from '../../api/permissions'
 import type { Result } from '../../api/result'
-import { may } from '../../app/session'
-import { namedUse } from '../admin/deletion'
 
-/** What would be deleted with these folders, and what uses these dashboards. */
+/** What would be deleted with these folders, and what uses their dashboards or these. */
 export async function concernedBy(folderUids: string[], dashboardUids: string[]): Promise<Result<Use[]>> {
   const inside = { folders: 0, dashboards: 0, libraryPanels: 0, rulesInside: 0 }
   for (const uid of folderUids) {
@@ -17,16 +14,9 @@ export async function concernedBy(folderUids: string[], dashboardUids: string[])
     inside.libraryPanels += counts.value.librarypanel
     inside.rulesInside += counts.value.alertrule
   }
-  const playlists = new Set<string>()
-  for (const uid of may('playlists:read') ? dashboardUids : []) {
-    const found = await playlistsWith(uid)
-    if (!found.ok) return found
-    for (const { name } of found.value) playlists.add(name)
-  }
-  const uses = await usesOf(...dashboardUids.map((uid) => `dashboards/uid/${encodeURIComponent(uid)}`))
-  return mapped(uses, (found) => [
-    ...Object.entries(inside).map(([kind, count]) => ({ kind, count, titles: [] })),
-    ...found,
-    namedUse('playlists', [...playlists]),
-  ])
+  const uses = await usesOf(
+    ...folderUids.map((uid) => `folders/${encodeURIComponent(uid)}`),
+    ...dashboardUids.map((uid) => `dashboards/uid/${encodeURIComponent(uid)}`),
+  )
+  return mapped(uses, (found) => [...Object.entries(inside).map(([kind, count]) => ({ kind, count, titles: [] })), ...found])
 }

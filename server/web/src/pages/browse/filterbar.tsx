@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { withQuery } from '../../api/client'
 import type { Tag } from '../../api/search'
 import { navigate, place } from '../../app/router'
 import { useShortcuts } from '../../app/shortcuts'
@@ -8,7 +7,7 @@ import { Button } from '../../ui/button'
 import { Choice } from '../../ui/choice'
 import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
-import type { Filter } from './listing'
+import { addressOf, type Filter } from './listing'
 import chevron from 'icon:chevron-down'
 import searchIcon from 'icon:search'
 import starIcon from 'icon:star'
@@ -19,7 +18,7 @@ const TYPING_MS = 200
 
 /** Writes the filter into the address: typing replaces, a choice can be gone back on. */
 function go(filter: Filter, replace: boolean): void {
-  navigate(withQuery(place.peek().path, { query: filter.query, tag: filter.tags, starred: filter.starred || undefined, sort: filter.descending ? 'alpha-desc' : undefined }), { replace })
+  navigate(addressOf(place.peek().path, filter), { replace })
 }
 
 /** Search over titles, tags, stars. */

@@ -1,18 +1,24 @@
 // What the browse page shows for an address: a folder's content, or what a search found anywhere.
-import { listFolders, getFolder, type Folder } from '../../api/folders'
+import { withQuery } from '../../api/client'
+import { getFolder, type Folder } from '../../api/folders'
 import { ok, type Result } from '../../api/result'
-import { search, type Hit } from '../../api/search'
+import { search, type Hit, type SearchQuery } from '../../api/search'
 
-export type Filter = { query: string; tags: string[]; starred: boolean; descending: boolean }
+export type Filter = { query: string; tags: string[]; starred: boolean; descending: boolean; page: number }
 export type Row = { kind: 'folder' | 'dashboard'; uid: string; title: string; url: string; tags: string[]; isStarred: boolean; folderTitle: string | undefined }
-export type Listing = { folder: Folder | undefined; rows: Row[]; more: boolean; /** Found by a search, so from any folder. */ searched: boolean }
+export type Listing = { folder: Folder | undefined; rows: Row[]; page: number; more: boolean; /** Found by a search, so from any folder. */ searched: boolean }
 
-export const LIMIT = 500
+export const LIMIT = 100
 const ROOT = 'general'
 
 export const filterOf = (query: URLSearchParams): Filter => ({
   query: query.get('query') ?? '', tags: query.getAll('tag'), starred: query.get('starred') === 'true', descending: query.get('sort') === 'alpha-desc',
+  page: Math.max(1, Math.trunc(Number(query.get('page'))) || 1),
 })
+
+/** Of the first page, unless another is named. */
+export const addressOf = (path: string, filter: Filter, page = 1): string =>
+  withQuery(path, { query: filter.query, tag: filter.tags, starred: filter.starred || undefined, sort: filter.descending ? 'alpha-desc' : undefined, page: page > 1 ? page : undefined })
 
 export const isSearch = (filter: Filter): boolean => filter.query !== '' || filter.tags.length > 0 || filter.starred
 
@@ -25,31 +31,20 @@ export function sorted(rows: Row[], descending: boolean): Row[] {
   return rows.toSorted((a, b) => a.kind === b.kind ? (descending ? -1 : 1) * a.title.localeCompare(b.title) : a.kind === 'folder' ? -1 : 1)
 }
 
-async function found(filter: Filter, folderUid: string | undefined, signal: AbortSignal): Promise<Result<Listing>> {
-  const answer = await search({
-    query: filter.query, tag: filter.tags, limit: LIMIT, ...(filter.starred ? { starred: true, type: 'dash-db' } : {}), ...(filter.descending ? { sort: 'alpha-desc' } : {}), ...(folderUid ? { folderUIDs: [folderUid] } : {}),
-  }, signal)
-  return answer.ok ? ok({ folder: undefined, rows: sorted(answer.value.map(toRow), filter.descending), more: answer.value.length === LIMIT, searched: true }) : answer
-}
+const questionOf = (folderUid: string | undefined, filter: Filter): SearchQuery => ({
+  query: filter.query, tag: filter.tags, ...(filter.starred ? { starred: true, type: 'dash-db' } : {}), ...(filter.descending ? { sort: 'alpha-desc' } : {}),
+  ...(folderUid || !isSearch(filter) ? { folderUIDs: [folderUid ?? ROOT] } : {}),
+})
 
-async function content(folderUid: string | undefined, filter: Filter, signal: AbortSignal): Promise<Result<Listing>> {
-  const [folder, folders, dashboards] = await Promise.all([
-    folderUid ? getFolder(folderUid, signal) : ok(undefined), listFolders(folderUid, signal), search({ folderUIDs: [folderUid ?? ROOT], type: 'dash-db', limit: LIMIT }, signal),
-  ])
-  if (!folder.ok) return folder
-  if (!folders.ok) return folders
-  if (!dashboards.ok) return dashboards
-  const rows: Row[] = [
-    ...folders.value.map((one): Row => ({ kind: 'folder', uid: one.uid, title: one.title, url: `dashboards/f/${encodeURIComponent(one.uid)}`, tags: [], isStarred: false, folderTitle: undefined })),
-    ...dashboards.value.map(toRow),
-  ]
-  return ok({ folder: folder.value, rows: sorted(rows, filter.descending), more: dashboards.value.length === LIMIT, searched: false })
-}
-
+/** In place of a page that is not there any more, the first. */
 export async function loadListing(folderUid: string | undefined, filter: Filter, signal: AbortSignal): Promise<Result<Listing>> {
-  if (!isSearch(filter)) return content(folderUid, filter, signal)
-  const answer = await found(filter, folderUid, signal)
-  if (!answer.ok || !folderUid) return answer
-  const folder = await getFolder(folderUid, signal)
-  return folder.ok ? ok({ ...answer.value, folder: folder.value }) : folder
+  const { page } = filter
+  const question = questionOf(folderUid, filter)
+  const [folder, hits] = await Promise.all([folderUid ? getFolder(folderUid, signal) : ok(undefined), search({ ...question, limit: LIMIT, page }, signal)])
+  if (!folder.ok) return folder
+  if (!hits.ok) return hits
+  if (hits.value.length === 0 && page > 1) return loadListing(folderUid, { ...filter, page: 1 }, signal)
+  const next = hits.value.length === LIMIT ? await search({ ...question, limit: 1, page: page * LIMIT + 1 }, signal) : ok([])
+  if (!next.ok) return next
+  return ok({ folder: folder.value, rows: sorted(hits.value.map(toRow), filter.descending), page, more: next.value.length > 0, searched: isSearch(filter) })
 }

@@ -1,16 +1,17 @@
 import type { JSX } from 'preact'
 import { navigate, place, url } from '../../app/router'
 import { may, mayOpen } from '../../app/session'
-import { withQuery } from '../../api/client'
 import { Button } from '../../ui/button'
 import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
+import { countText } from '../../ui/format'
+import { Pager } from '../../ui/pager'
 import { inThisFolder } from './thisfolder'
 import { Blank, Loading } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
 import { Star } from '../star'
 import { Tags } from '../tags'
-import { LIMIT, type Filter, type Listing, type Row } from './listing'
+import { addressOf, LIMIT, type Filter, type Listing, type Row } from './listing'
 import folderIcon from 'icon:folder'
 
 type ResultsProps = { listing: Listing | undefined; loading: boolean; filter: Filter; selected: ReadonlySet<string>; onSelected: (selected: ReadonlySet<string>) => void }
@@ -30,13 +31,17 @@ export function Results({ listing, loading, filter, selected, onSelected }: Resu
   if (!listing) return <section class="card"><Loading /></section>
   if (listing.rows.length === 0) return <section class="card"><Nothing searching={listing.searched} folder={listing.folder !== undefined} /></section>
   const pickable = may('dashboards:write') ? { selected, onSelected } : {}
+  const before = (listing.page - 1) * LIMIT
   return (
     <>
       <section class="card" aria-busy={loading ? 'true' : undefined}>
         <Table label={listing.folder?.title ?? t('nav.dashboards')} columns={columnsOf(listing.searched)} rows={listing.rows} keyOf={(row) => row.uid} nameOf={(row) => row.title} {...pickable}
-          sort={{ column: 'title', descending: filter.descending }} onSort={(sort) => navigate(withQuery(place.peek().path, { query: filter.query, tag: filter.tags, starred: filter.starred || undefined, sort: sort.descending ? 'alpha-desc' : undefined }))} />
+          sort={{ column: 'title', descending: filter.descending }} onSort={(sort) => navigate(addressOf(place.peek().path, { ...filter, descending: sort.descending }))} />
       </section>
-      {listing.more && <p class="muted caption">{t('browse.more', LIMIT)}</p>}
+      {(listing.more || before > 0) && (
+        <Pager page={listing.page} hasMore={listing.more} shown={t('paged.rows', countText(before + 1), countText(before + listing.rows.length))}
+          onPage={(page) => navigate(addressOf(place.peek().path, filter, page))} />
+      )}
     </>
   )
 }
