@@ -18,10 +18,12 @@ namespace {
 constexpr std::string_view Html = "text/html; charset=utf-8";
 
 // First segments of the addresses that the browser UI, and people's bookmarks, have.
-constexpr std::array<std::string_view, 29> PageRoots{
-    "a", "admin", "alerting", "annotations", "configuration", "connections", "d", "d-solo", "dashboard", "dashboards",
-    "datasources", "explore", "goto", "home", "import", "invite", "library-panels", "live", "login", "org", "orgs",
+// clang-format off
+constexpr std::array<std::string_view, 31> PageRoots{
+    "a", "admin", "alerting", "annotations", "api-docs", "configuration", "connections", "d", "d-edit", "d-solo", "dashboard",
+    "dashboards", "datasources", "explore", "goto", "home", "import", "invite", "library-panels", "live", "login", "org", "orgs",
     "playlists", "plugins", "profile", "public-dashboards", "signup", "teams", "user", "users"};
+// clang-format on
 
 /// A page with what this node writes into it; none if the file is not embedded.
 std::shared_ptr<const std::string> filled(std::span<const WebFile> files, std::string_view path, const std::string &base,
