@@ -133,6 +133,13 @@ describe('Explore', () => {
     await sees('Lines: 1 of 3')
   })
 
+  it('keeps the query of a source that is gone for the one that replaces it', async () => {
+    await explore('source=gone&query=up')
+    await sees('not found')
+    await field('Data source').selectOption('prom')
+    assert.equal(await code().textContent(), 'up')
+  })
+
   it('mixes sources and an expression, and hands them to a new dashboard', async () => {
     await explore(`left=${JSON.stringify({ datasource: 'prom', queries: [{ expr: 'vector(1)' }] })}`)
     await press('Add query')

@@ -52,7 +52,10 @@ function QueryCard({ value: query, onValue, source, others, facts, onRun, childr
   // What was written for another kind of source comes back with that kind.
   const setAside = useRef(new Map<QueryLanguage | undefined, JsonObject>()).current
   const chooseSource = (datasource: SourceRef): void => {
-    setAside.set(languageOf(sourceBehind(source, scope)), query)
+    const before = sourceBehind(source, scope)
+    // Of a source that is gone the language may be unknown; the chosen one is meant to replace it.
+    if (!before.type && !languageOf(before)) return onValue({ ...query, datasource })
+    setAside.set(languageOf(before), query)
     onValue({ ...(setAside.get(languageOf(sourceBehind(datasource, scope))) ?? newQuery(datasource, refId, scope)), refId, datasource })
   }
   return (
@@ -69,7 +72,7 @@ function QueryCard({ value: query, onValue, source, others, facts, onRun, childr
             onChange={chooseSource}
           />
         )}
-        <span class="grow soft caption">
+        <span class="query-facts clip soft caption">
           {query['hide'] ? t('query.hidden') : facts && t('query.facts', countText(facts.points), Math.round(facts.ms))}
         </span>
         <Button

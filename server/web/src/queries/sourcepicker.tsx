@@ -10,14 +10,14 @@ type SourcePickerProps = {
   label?: string
   /** Those that choose a data source are offered, too. */
   variables?: JsonObject[]
-  more?: SourceRef[]
+  more?: (SourceRef & { name?: string })[]
 }
 
 export function SourcePicker({ value, onChange, label = t('explore.source'), variables = [], more = [] }: SourcePickerProps): JSX.Element {
   const chosenByVariable = variables
     .filter((one) => one['type'] === 'datasource')
     .map((one) => ({ type: textAt(one, 'query'), uid: `\${${textAt(one, 'name')}}` }))
-  const all = [...knownSources(), ...[...chosenByVariable, ...more].map((one) => ({ ...one, name: one.uid }))]
+  const all = [...knownSources(), ...[...chosenByVariable, ...more].map((one) => ({ name: one.uid, ...one }))]
   return (
     <PickField
       label={label}

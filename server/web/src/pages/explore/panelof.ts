@@ -3,6 +3,7 @@ import type { Frame } from '../../api/queries'
 import { objectAt, textAt, withValue, type JsonObject } from '../../editor/json'
 import { languageOfQuery, newQuery } from '../../queries/languages'
 import { PROMQL } from '../../queries/languages/prometheus'
+import { SQL } from '../../queries/languages/sql'
 import { sourceOfTarget, withTargets } from '../../queries/targets'
 import { nextRefId } from '../alerting/editor/steps'
 import type { Pane, ViewKind } from './place'
@@ -43,8 +44,11 @@ const STYLES: Record<string, JsonObject> = {
 }
 
 /** A table of PromQL has the newest value of each series, with its labels as columns. */
-const forTable = (query: JsonObject): JsonObject =>
-  languageOfQuery(query) === PROMQL && query['format'] !== 'table' ? { ...query, instant: true, range: false, format: 'table' } : query
+function forTable(query: JsonObject): JsonObject {
+  const language = languageOfQuery(query)
+  if (language === SQL) return { ...query, format: 'table' }
+  return language === PROMQL && query['format'] !== 'table' ? { ...query, instant: true, range: false, format: 'table' } : query
+}
 
 const forGraph = (query: JsonObject): JsonObject =>
   languageOfQuery(query) === PROMQL ? { ...query, instant: false, range: true, format: 'time_series' } : query

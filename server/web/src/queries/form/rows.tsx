@@ -1,6 +1,6 @@
 // What every list of an editor has: rows that are added, moved and removed, and a focus that follows.
 import type { JSX } from 'preact'
-import { useEffect, useRef } from 'preact/hooks'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 import { moved } from '../../editor/json'
 import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'
@@ -19,7 +19,7 @@ export type Rows<Item> = {
 export function useRows<Item>(items: Item[], onItems: (items: Item[]) => void): Rows<Item> {
   const box = useRef<HTMLDivElement | null>(null)
   const next = useRef<(() => HTMLElement | null | undefined) | null>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     next.current?.()?.focus()
     next.current = null
   }, [items])

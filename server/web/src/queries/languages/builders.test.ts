@@ -5,6 +5,9 @@ import { influxText } from './influx'
 import { sqlText } from './sql'
 
 describe('the SQL builder', () => {
+  it('asks for a sample of a table that was just chosen', () => {
+    expect(sqlText({ table: 'cpu' }, { type: 'postgres', uid: '' })).toBe('SELECT *\nFROM "cpu"\nLIMIT 100')
+  })
   it('aggregates over time', () => {
     const sql = { timeColumn: 'at', columns: [{ name: 'AVG', parameters: [{ name: 'load' }] }], groupBy: [{ property: { name: 'host' } }] }
     expect(sqlText({ table: 'ops.cpu', sql }, { type: 'postgres', uid: '' }).split('\n')).toEqual([

@@ -44,6 +44,8 @@ export function sqlText(query: JsonObject, source: SourceRef): string {
   const isOverTime = time !== '' && query['format'] !== 'table' && columns.length > 0 && !columns.includes('*')
   const moment = isAggregated ? `$__timeGroupAlias(${time}, $__interval)` : `${time} AS time`
   const filters = objectsAt(sql, 'filters').filter((filter) => filter['column'])
+  // The panel editor runs a query as soon as its table is chosen.
+  const isWholeTable = !time && !condition && columns.length + groups.length + filters.length === 0
   const clause = (word: string, parts: (string | false)[], between = ', '): string[] =>
     parts.some(Boolean) ? [`${word} ${parts.filter(Boolean).join(between)}`] : []
   const table = textAt(query, 'table')
@@ -59,7 +61,7 @@ export function sqlText(query: JsonObject, source: SourceRef): string {
     ),
     ...clause('GROUP BY', [isOverTime && isAggregated && '1', ...groups]),
     ...clause('ORDER BY', [order ? order + (sql['orderByDirection'] === 'DESC' ? ' DESC' : '') : isOverTime && '1']),
-    ...clause('LIMIT', [textAt(sql, 'limit')]),
+    ...clause('LIMIT', [textAt(sql, 'limit') || (isWholeTable && '100')]),
   ].join('\n')
 }
 

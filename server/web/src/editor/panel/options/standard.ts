@@ -143,7 +143,7 @@ export function standard(colourMode: 'palette-classic' | 'thresholds', without =
       title,
       under(
         DEFAULTS,
-        settings.filter(({ path }) => !without.split(' ').some((lacking) => path.startsWith(lacking))),
+        settings.filter(({ path }) => !without.split(' ').some((lacking) => `${path}.`.startsWith(`${lacking}.`))),
       ),
     )
   return [
