@@ -44,6 +44,9 @@ def test_the_only_one_of_the_type_stands_in_and_of_several_the_chosen_one(api):
             api("PUT", CHOICES, json={"choices": [{"name": "Metrics", "type": "prometheus", "uid": uid}]}).raise_for_status()
         (missing,), panel = view(api)
         assert missing["isChosen"] and '"222"' in json.dumps(panel)
+        for schema in "v1", "v2":
+            draft = api("GET", f"/api/dashboards/uid/d?apiVersion={schema}").json()["dashboard"]
+            assert '"222"' in api("POST", "/api/panels/preview", json={"dashboard": draft}).text, schema
     assert api("GET", "/api/dashboards/uid/d").json()["dashboard"]["panels"] == [PANEL]
 
 

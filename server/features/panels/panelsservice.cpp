@@ -180,6 +180,9 @@ Result<std::shared_ptr<BodyStream>> PanelsService::preview(const Principal &call
     if (!upgraded)
         return tl::unexpected(upgraded.error());
     Loaded loaded{{}, std::move(*upgraded)};
+    // A draft has the chosen data sources and the annotations of the dashboard that it is made from.
+    if (const std::string &uid = loaded.dashboard->model->uid; !uid.empty())
+        loaded.stored = m_parts.sources.dashboard(caller, fromUtf8(uid)).value_or(StoredDashboard());
     loaded.stored.canEdit = true;
     return begin(caller, std::move(loaded), std::move(request), true);
 }
