@@ -226,6 +226,10 @@ qtTrId("edit.lockedWord");
 qtTrId("edit.provisionedWord");
 //% "The next change of the file %1 replaces what is saved here."
 qtTrId("edit.provisioned");
+//% "A panel stands in several places."
+qtTrId("edit.twiceWord");
+//% "Saving gives each place a copy of its own."
+qtTrId("edit.twice");
 //% "Older form."
 qtTrId("edit.upgradedWord");
 //% "Its panels lack ids or places on the grid. Saving writes the whole dashboard in today’s classic form."
@@ -242,6 +246,10 @@ qtTrId("edit.lockedRight");
 qtTrId("edit.lockedFile");
 //% "This dashboard is managed by %1. Download the JSON to change it there, or save a copy."
 qtTrId("edit.lockedTool");
+//% "Too large to arrange here"
+qtTrId("edit.tooLarge");
+//% "The grid takes %1 panels, rows and tabs; this dashboard has %2. Edit a panel from its menu on the dashboard, or change the JSON in the settings."
+qtTrId("edit.tooLargeDo");
 //% "Make editable"
 qtTrId("edit.makeEditable");
 //% "This dashboard is marked as read-only"
@@ -354,6 +362,8 @@ qtTrId("edit.gone");
 qtTrId("edit.colour");
 //% "Enabled"
 qtTrId("edit.enabled");
+//% "Annotations stored here"
+qtTrId("edit.storedHere");
 //% "Which ones"
 qtTrId("edit.which");
 //% "Those of this dashboard"
@@ -714,3 +724,31 @@ qtTrId("edit.startPrometheusAbout");
 qtTrId("edit.startCluster");
 //% "Template that needs no data source."
 qtTrId("edit.startClusterAbout");
+//% "Field of the time"
+qtTrId("edit.timeField");
+//% "Field of the end"
+qtTrId("edit.endField");
+//% "Field of the text"
+qtTrId("edit.textField");
+//% "Field of the tags"
+qtTrId("edit.tagsField");
+//% "Leave it out of links"
+qtTrId("edit.notInLinks");
+//% "Fixed values"
+qtTrId("edit.fixedValues");
+//% "Add value"
+qtTrId("edit.addValue");
+//% "Fixed values stand"
+qtTrId("edit.fixedStand");
+//% "First"
+qtTrId("edit.first");
+//% "Last"
+qtTrId("edit.last");
+//% "In order among the others"
+qtTrId("edit.sortedIn");
+//% "Written as"
+qtTrId("edit.writtenAs");
+//% "Time ranges to choose from"
+qtTrId("edit.rangeChoices");
+//% "Add time range"
+qtTrId("edit.addRange");

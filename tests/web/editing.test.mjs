@@ -21,11 +21,12 @@ before(async () => {
     JSON.stringify({ apiVersion: 1, providers: [{ name: 'files', options: { path: files } }] }),
   )
   writeFileSync(join(files, 'filed.json'), JSON.stringify({ uid: 'filed', title: 'Filed', panels: [note(1, 'One')] }))
-  ;[browser, node] = await Promise.all([launch(), startNode({ settings: { MD_PATHS_PROVISIONING: files } })])
+  node = await startNode({ settings: { MD_PATHS_PROVISIONING: files } })
+  browser = await launch()
   ;({ page, errors } = await open({ browser, mock: node }, '/dashboards/new', { viewport: WIDE }))
 })
 after(async () => {
-  await Promise.all([browser.close(), node.stop()])
+  await Promise.all([browser?.close(), node?.stop()])
   rmSync(files, { recursive: true })
 })
 afterEach(() => assert.deepEqual(errors.splice(0), []))
@@ -49,6 +50,10 @@ async function pick(button, item) {
   await (typeof button === 'number' ? tile(button).locator('.tile-head [aria-haspopup]').click() : press(page, button))
   await page.getByRole('menuitem', { name: new RegExp(`^${item}`) }).click()
 }
+async function add(entry) {
+  await press(page, `Add ${entry}`)
+  await page.locator('.listed :focus').waitFor()
+}
 async function save(tab = page) {
   await press(tab, 'Save…')
   await confirm(tab, 'Save')
@@ -70,7 +75,7 @@ async function keys(all) {
 }
 async function tabTo(target, key = 'Tab') {
   const element = await target.elementHandle()
-  for (let count = 0; !(await element.evaluate((one) => one === document.activeElement)); count += 1) {
+  for (let count = 0; !(await element.evaluate((one) => one === one.getRootNode().activeElement)); count += 1) {
     assert.ok(count < 80, `the keyboard does not reach ${target}`)
     await keys(key)
   }
@@ -80,9 +85,19 @@ async function typeInto(label, text, key) {
   await keys('Control+a')
   await page.keyboard.insertText(text)
 }
+const LOOKS = ['light', 'dark'].flatMap((colorScheme) => [WIDE, { width: 800, height: 900 }, PHONE].map((size) => ({ colorScheme, size })))
+let turn = 0
+/** Themes and widths take turns; with MDASH_ALL_LOOKS each screen is held against all six. */
 async function looksRight(name) {
-  await picture(page, `editing-${name}`)
-  errors.push(...(await axe(page)))
+  for (const { colorScheme, size } of process.env.MDASH_ALL_LOOKS ? LOOKS : [LOOKS[turn++ % LOOKS.length]]) {
+    const look = `editing-${name}-${colorScheme}-${size.width}`
+    await page.emulateMedia({ colorScheme })
+    await page.setViewportSize(size)
+    errors.push(...(await axe(page)).map((line) => `${look}: ${line}`))
+    if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) errors.push(`${look} scrolls sideways`)
+    await picture(page, look)
+  }
+  await page.setViewportSize(WIDE)
 }
 
 describe('a dashboard made from nothing', () => {
@@ -95,8 +110,8 @@ describe('a dashboard made from nothing', () => {
     await fill(page, { Title: 'By mouse' })
     await press(page, 'Create dashboard')
     await press(page, 'Add panel')
-    await page.locator('.cm-content').waitFor()
-    await fill(page, { Query: 'vector(1)', Title: '<b>One</b>' })
+    await page.locator('.cm-content').first().waitFor()
+    await fill(page, { Query: 'time()', Title: '<b>One</b>' })
     await follow(page, 'By mouse')
     await drawn(1)
     await pick(1, 'Duplicate')
@@ -107,7 +122,7 @@ describe('a dashboard made from nothing', () => {
     await looksRight('grid')
     await press(page, 'Settings')
     await follow(page, 'Variables')
-    await press(page, 'Add variable')
+    await add('variable')
     await fill(page, { Name: 'region' })
     await field(page, 'Kind').selectOption('custom')
     await fill(page, { 'Values, separated by commas': 'eu,us' })
@@ -130,10 +145,11 @@ describe('a dashboard made from nothing', () => {
     await keys('Enter')
     await tabTo(page.getByRole('button', { name: 'Add panel' }))
     await keys('Enter')
-    await page.locator('.cm-content').waitFor()
-    await typeInto('Query', 'vector(1)')
+    await page.locator('.cm-content').first().waitFor()
+    await typeInto('Query', 'time()')
     await typeInto('Title', '<b>One</b>')
-    await keys('Tab Escape')
+    await tabTo(page.getByRole('button', { name: 'Back to the panels' }), 'Shift+Tab')
+    await keys('Enter')
     await drawn(1)
     await keys('p d Enter Shift+ArrowLeft Shift+ArrowLeft Shift+ArrowUp Enter Enter ArrowRight Escape Enter ArrowLeft')
     assert.equal(await page.locator('#live').textContent(), 'Column 12, line 1, 10 wide, 7 high')
@@ -155,6 +171,15 @@ describe('a dashboard made from nothing', () => {
     const byKeyboard = await stored()
     assert.deepEqual(byKeyboard, { ...byMouse, id: byKeyboard.id, uid: byKeyboard.uid, title: 'By keyboard' })
     assert.equal((await api(`dashboards/uid/${byKeyboard.uid}/versions`))[0].message, 'No mouse')
+  })
+
+  it('from a template shows data', async () => {
+    await page.goto(`${node.url}/dashboards/new`)
+    await page.getByRole('radio', { name: /^Nodes of this cluster/ }).check()
+    await press(page, 'Create dashboard')
+    await page.locator('[data-tile] [data-state="done"]').first().waitFor()
+    await picture(page, 'editing-template')
+    assert.equal((await stored()).title, 'Nodes of this cluster')
   })
 
   it('from a question has the metrics and labels of its source', async () => {
@@ -194,6 +219,7 @@ describe('a stored dashboard', () => {
       /Changed\s+Panel Eight\s+title\s+Seven\s+Eight$/,
     )
     await keys('Escape')
+    await looksRight('versions')
     await press(page, 'Restore version 1')
     await confirm(page, 'Restore')
     await sees('Restored from version 1')
@@ -202,10 +228,11 @@ describe('a stored dashboard', () => {
 
   it('takes no JSON that fails the check', async () => {
     await follow(page, 'JSON')
-    await page.locator('.cm-content').waitFor()
+    await page.locator('.cm-content').first().waitFor()
     await typeInto('JSON of the dashboard', JSON.stringify({ title: 'Wide', panels: [{ type: 'text', gridPos: { w: 30 } }] }))
     await sees('panels[0].gridPos.w is 30: expected a number from 1 to 24.')
     await page.getByRole('button', { name: 'Close editor' }).waitFor()
+    await looksRight('json')
   })
 
   it('merges the draft of a tab that is gone with what another saved', async () => {
@@ -225,14 +252,58 @@ describe('a stored dashboard', () => {
     await press(page, 'Save…')
     await sees('You saved version 2 elsewhere.')
     await page.getByRole('group', { name: 'Both changed One › title' }).getByRole('radio', { name: 'Take the saved one' }).check()
-    await page.emulateMedia({ colorScheme: 'dark' })
-    await page.setViewportSize(PHONE)
     await looksRight('conflict')
-    await page.setViewportSize(WIDE)
     await confirm(page, 'Merge and save')
     assert.deepEqual(
       (await stored()).panels.map((panel) => panel.title),
       ['Saved', 'Second', 'One'],
+    )
+  })
+
+  it('keeps its draft over a reload, and does not overwrite a save that comes while the dialogue is open', async () => {
+    await pick(2, 'Remove')
+    await page.locator('[data-draft="kept"]').waitFor()
+    await page.reload()
+    await press(page, 'Save…')
+    await fill(page, { Message: 'Late' })
+    await api('dashboards/db', { dashboard: { ...(await stored()), tags: ['theirs'] } })
+    await press(page, 'Save')
+    await confirm(page, 'Merge and save')
+    assert.match(errors.shift(), /412/)
+    const { tags, panels } = await stored()
+    assert.deepEqual([tags, panels.length], [['theirs'], 2])
+    assert.equal(await page.getByRole('button', { name: /^Undo/ }).isDisabled(), true)
+  })
+
+  it('takes settings, annotations and links, and names who uses what is removed', async () => {
+    const user = { ...note(2, 'User', 12), type: 'stat', datasource: { uid: '-- Dashboard --' }, targets: [{ panelId: 1 }] }
+    await edit('set', { panels: [note(1, 'In $site'), user], templating: { list: [{ type: 'custom', name: 'site', query: 'eu' }] } })
+    await pick(1, 'Remove')
+    await page.getByText('1 part uses it: User').waitFor()
+    await confirm(page, 'Cancel')
+    await press(page, 'Settings')
+    await fill(page, { From: 'now-2d', 'Refresh every': 'often' })
+    await add('time range')
+    await sees('Expected a period')
+    await looksRight('settings')
+    await follow(page, 'Annotations')
+    await add('annotation query')
+    await fill(page, { Name: 'Deploys', Tags: 'deploy, $site' })
+    await looksRight('annotation')
+    await follow(page, 'Links')
+    await add('link')
+    await fill(page, { Title: 'Runbook', Address: '/runbooks/$site' })
+    await follow(page, 'Variables')
+    await page.getByRole('button', { name: /^Remove.*site/ }).click()
+    await page.getByText('3 parts use it: In $site, Deploys, Runbook').waitFor()
+    await confirm(page, 'Cancel')
+    await press(page, 'site')
+    await fill(page, { Name: 'zone' })
+    await save()
+    const { time, refresh, timepicker, annotations, links, panels } = await stored()
+    assert.deepEqual(
+      [time.from, refresh, timepicker.quick_ranges[0].from, annotations.list[0].target.tags, links[0].url, panels[0].title],
+      ['now-2d', undefined, 'now-1h', ['deploy', '$zone'], '/runbooks/$zone', 'In $zone'],
     )
   })
 
@@ -244,9 +315,10 @@ describe('a stored dashboard', () => {
     await confirm(page, 'Change to schema v2')
     await pick('Change “Tab 2”', 'Title and settings')
     await field(page, 'Arranged in').selectOption('AutoGridLayout')
-    await press(page, 'Add condition')
-    await press(page, 'Add variable')
+    await add('condition')
+    await add('variable')
     await field(page, 'Kind').selectOption('textbox')
+    await looksRight('section')
     await press(page, 'Back to the panels')
     await pick('Add', 'Copied panel')
     await sees('In eu')
@@ -275,6 +347,22 @@ describe('a stored dashboard', () => {
     const { elements } = await stored('?apiVersion=v2')
     assert.deepEqual([elements['panel-3'].kind, elements['panel-3'].spec.title], ['Panel', 'One'])
     assert.equal((await api(`library-elements/${elements['panel-1'].spec.libraryPanel.uid}`)).result.model.title, 'Shared')
+  })
+
+  it('takes a panel that is dropped on a tab, and hides it from viewers by a rule', async () => {
+    await edit('tabbed')
+    await tile(3)
+      .locator('.tile-grip')
+      .dragTo(page.getByRole('tab', { name: 'Tab 2' }))
+    await pick(3, 'Show or hide by a rule')
+    await add('condition')
+    await fill(page, { Value: 'us' })
+    await save()
+    await press(page, 'Close editor')
+    await ready(page, 'dashboard')
+    await page.getByRole('tab', { name: 'Tab 2' }).click()
+    await sees('In eu')
+    assert.deepEqual(await page.locator('[data-panel-title]').allTextContents(), ['In eu'])
   })
 
   it('is saved as a copy where it is provisioned', async () => {

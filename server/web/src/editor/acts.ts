@@ -9,10 +9,11 @@ import { t } from '../ui/i18n'
 import { toast } from '../ui/toast'
 import { copiedPanel } from './copying'
 import { addPanel, addSection, duplicatePanel, movePanel, nextName, removePanel } from './document/arranging'
-import { placeOf, variableListing, variablesAt } from './document/board'
+import { placeOf, variableListing, variablesAt, type Board } from './document/board'
 import type { Box } from './document/boxes'
 import { boxesOf, childrenOf, childSteps, type SectionKind, type Steps } from './document/layout'
 import { panelTitle } from './document/names'
+import { usersOfResults } from './document/references'
 import type { Editing } from './editing'
 import { listAt, objectAt, withValue, type JsonObject } from './json'
 import { openPart } from './places'
@@ -75,8 +76,25 @@ export function duplicate(editing: Editing, name: string): void {
   showPanel(editing, copy)
 }
 
-export function remove(editing: Editing, name: string): void {
+const MOST_NAMED = 30
+
+export const askToRemove = (title: string, users: string[]): Promise<boolean> =>
+  ask({
+    title: t('edit.removeNamed', title),
+    effect: t('edit.usedBy', users.length, users.slice(0, MOST_NAMED).join(', ')),
+    act: t('edit.remove'),
+    danger: true,
+  })
+
+/** Asks first if other panels show the results of the named ones. */
+export async function mayRemovePanels(board: Board, title: string, names: string[]): Promise<boolean> {
+  const users = usersOfResults(board, names).map((user) => panelTitle(board, user))
+  return users.length === 0 || askToRemove(title, users)
+}
+
+export async function remove(editing: Editing, name: string): Promise<void> {
   const title = panelTitle(editing.board.peek(), name)
+  if (!(await mayRemovePanels(editing.board.peek(), title, [name]))) return
   const names = boxesOf(placeOf(editing.board.peek(), name)?.grid ?? {}).map((box) => box.name)
   editing.change(t('edit.removeNamed', title), (board) => removePanel(board, name))
   editing.wantsFocus.value = names[names.indexOf(name) + 1] ?? names.at(-2) ?? name

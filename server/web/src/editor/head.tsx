@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { url } from '../app/router'
-import { useShortcuts } from '../app/shortcuts'
+import { keyName, useShortcuts } from '../app/shortcuts'
 import { TimePicker } from '../dashboards/bar/timepicker'
 import { ask } from '../ui/ask'
 import { Button } from '../ui/button'
@@ -28,32 +28,20 @@ async function leave(editing: Editing): Promise<void> {
 }
 
 function useEditorKeys(editing: Editing, save: () => void): void {
-  // In a dialogue, Ctrl+Z belongs to its fields.
-  const history =
-    editing.dialog.value || held.value
-      ? []
-      : [
-          { keys: 'Ctrl+z', label: t('edit.undo'), run: editing.undo },
-          { keys: 'Ctrl+y', label: t('edit.redo'), run: editing.redo },
-        ]
   useShortcuts(t('edit.editing'), [
-    ...history,
+    { keys: 'Ctrl+z', label: t('edit.undo'), run: editing.undo },
+    { keys: 'Ctrl+y', label: t('edit.redo'), run: editing.redo },
     { keys: 'Ctrl+s', label: t('edit.saveTitle'), run: save },
     { keys: 'd s', label: t('edit.settings'), run: () => openPart({ editview: 'settings' }) },
     { keys: 'd e', label: t('edit.close'), run: () => void leave(editing) },
     { keys: 'Esc', label: t('edit.back'), run: () => openPart({}) },
   ])
-  // Shortcuts do not tell Ctrl+Shift+Z from Ctrl+Z; the body hears a key before they do.
+  // The body hears a key before the shortcuts do, which neither leave Ctrl+Z to a dialogue's fields nor tell it from Ctrl+Shift+Z.
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
-      if (
-        event.defaultPrevented ||
-        editing.dialog.peek() ||
-        !event.shiftKey ||
-        !(event.ctrlKey || event.metaKey) ||
-        event.key.toLowerCase() !== 'z'
-      )
-        return
+      if (event.defaultPrevented || !['Ctrl+z', 'Ctrl+y'].includes(keyName(event))) return
+      if (held.peek() || document.querySelector('dialog[open], .popover')) return event.stopPropagation()
+      if (!event.shiftKey) return
       event.preventDefault()
       editing.redo()
     }
@@ -123,6 +111,7 @@ export function Head({ part, drafts, locked }: { part: string | undefined; draft
         />
       )}
       {!part && <Button icon={settingsIcon} label={t('edit.settings')} keys="d s" onClick={() => openPart({ editview: 'settings' })} />}
+      {part && <Button label={t('edit.back')} keys="Esc" onClick={() => openPart({})} />}
       <History />
       <TimePicker plain />
       <Button label={editing.isChanged.value ? t('edit.discard') : t('edit.close')} keys="d e" onClick={() => void leave(editing)} />

@@ -7,6 +7,7 @@ import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { exactText } from '../ui/format'
 import { t } from '../ui/i18n'
+import { isV2 } from './document/board'
 import type { Drafts } from './drafts'
 import { useEditing } from './editing'
 
@@ -21,7 +22,7 @@ function useNews(): News | undefined {
 
 export function EditorNotices({ drafts, locked }: { drafts: Drafts; locked: string }): JSX.Element {
   const editing = useEditing()
-  const { provisioned, provisionedExternalId, isUpgraded } = editing.stored.value
+  const { provisioned, provisionedExternalId, isUpgraded, json } = editing.stored.value
   const news = useNews()
   const who = news?.by || t('notice.somebody')
   const [draft] = editing.isChanged.value ? [] : drafts.others.value
@@ -59,8 +60,8 @@ export function EditorNotices({ drafts, locked }: { drafts: Drafts; locked: stri
         </Banner>
       )}
       {isUpgraded && (
-        <Banner state="info" word={t('edit.upgradedWord')}>
-          {t('edit.upgraded')}
+        <Banner state="info" word={isV2(json) ? t('edit.twiceWord') : t('edit.upgradedWord')}>
+          {isV2(json) ? t('edit.twice') : t('edit.upgraded')}
         </Banner>
       )}
     </div>

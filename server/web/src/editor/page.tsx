@@ -16,13 +16,14 @@ import { later } from '../ui/later'
 import { Blank, Failed, Loading } from '../ui/states'
 import { useData } from '../ui/usedata'
 import { paste } from './acts'
+import { childrenOf, layoutsIn } from './document/layout'
 import { panelTitle } from './document/names'
 import { Drafts } from './drafts'
 import { Editing, EditingContext, useEditing } from './editing'
 import { Canvas } from './grid/canvas'
 import { takeHandedPanel } from './handover'
 import { Head } from './head'
-import { textAt } from './json'
+import { textAt, valueAt } from './json'
 import { openLivePanels } from './livepanels'
 import { EditorNotices } from './notices'
 import { panelNamed } from './places'
@@ -34,6 +35,7 @@ import './editor.css'
 type Opened = { editing: Editing; drafts: Drafts; locked: string }
 
 const PAUSE_MS = 100
+const MOST_PARTS = 2000
 const useOnePanel = later(() => import('./onepanel'))
 const useSettings = later(() => import('./settings/settings'))
 
@@ -86,6 +88,14 @@ function Body({ panel, view, locked }: { panel: string | undefined; view: string
       />
     )
   }
+  const parts = layoutsIn(editing.board.value.layout).flatMap(({ layout }) => childrenOf(layout))
+  const count = parts.filter((part) => editing.board.value.isV2 || !valueAt(part, 'spec.hideHeader')).length
+  if (!panel && count > MOST_PARTS)
+    return (
+      <Blank state="info" title={t('edit.tooLarge')}>
+        {t('edit.tooLargeDo', MOST_PARTS, count)}
+      </Blank>
+    )
   return (
     <>
       <Notices />

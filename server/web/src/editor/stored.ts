@@ -1,10 +1,12 @@
 // The editor's questions to the node about dashboards.
 import { request, withQuery } from '../api/client'
+import { convertDashboard } from '../api/dashboards'
 import { array, boolean, ignored, number, object, record, string, withDefault, type Decoded, type Decoder } from '../api/decode'
 import { fail, ok, type Result } from '../api/result'
 import { organisationId } from '../app/session'
 import { typeWords } from '../dashboards/paneltype'
-import { isV2 } from './document/board'
+import { placedOnce } from './document/arranging'
+import { boardOf, isV2, jsonOf } from './document/board'
 import { isArrangeable } from './document/classicrows'
 import { isObject, objectAt, objectsAt, textAt, type JsonObject } from './json'
 
@@ -30,7 +32,7 @@ export type Stored = Decoded<typeof storedDecoder>['meta'] & {
   json: JsonObject
   id: number
   version: number
-  /** Its panels had no ids or places of today's kind */
+  /** Its panels did not each have an id and one place */
   isUpgraded: boolean
 }
 export type Version = Decoded<typeof versionDecoder>
@@ -54,12 +56,17 @@ export function unwrapped(json: JsonObject): JsonObject {
 }
 
 export async function converted(dashboard: JsonObject, to: 'upgraded' | 'v2'): Promise<Result<JsonObject>> {
-  const answer = await request('api/dashboards/convert', object({ dashboard: jsonObject }), { method: 'POST', body: { dashboard, to } })
-  return answer.ok ? ok(unwrapped(answer.value.dashboard)) : answer
+  const answer = await convertDashboard(dashboard, to)
+  return answer.ok ? ok(unwrapped(answer.value.dashboard as JsonObject)) : answer
 }
 
-export const arrangeable = async (json: JsonObject): Promise<Result<JsonObject>> =>
-  isV2(json) || isArrangeable(json) ? ok(json) : converted(json, 'upgraded')
+/** With a name and one place for each panel; the very same if it has. */
+export async function arrangeable(json: JsonObject): Promise<Result<JsonObject>> {
+  if (!isV2(json)) return isArrangeable(json) ? ok(json) : converted(json, 'upgraded')
+  const board = boardOf(json)
+  const placed = placedOnce(board)
+  return ok(placed === board ? json : jsonOf(placed, json))
+}
 
 /** All as v2 if one is. */
 export async function inOneForm(all: JsonObject[]): Promise<Result<JsonObject[]>> {
@@ -80,7 +87,7 @@ export async function upgradedPanel(panel: JsonObject, schemaVersion = SETTLED_S
   const answer = await converted({ title: 'panel', schemaVersion, panels: [old] }, 'upgraded')
   if (!answer.ok) return answer
   const { sourceType: _, ...upgraded } = objectsAt(answer.value, 'panels')[0] ?? panel
-  return ok( { ...upgraded, id: panel['id'], gridPos: panel['gridPos'] })
+  return ok({ ...upgraded, id: panel['id'], gridPos: panel['gridPos'] })
 }
 
 /** In the form in which it is stored. */

@@ -127,17 +127,30 @@ export function dissolveSection(board: Board, steps: Steps, at: number): Board {
   return withSections(board, steps, withValue(left, [heirAt, 'spec'], withValue(heir, grid.steps, joined)))
 }
 
-export function duplicateSection(board: Board, steps: Steps, at: number, title: string): Board {
-  const sections = childrenOf(objectAt(board, steps))
-  const spec = objectAt(sections[at], 'spec')
+/** A layout with copies in place of some of its panels, and the board that has them. */
+function withCopies(board: Board, original: JsonObject, isCopied: (name: string) => boolean): [Board, JsonObject] {
   let [next, id] = [board, nextId(board)]
   const copyOf = (item: JsonObject): JsonObject => {
+    if (!isCopied(nameOf(item))) return item
     next = withElementCopy(next, nameOf(item), id)
     return withValue(item, 'spec.element.name', elementName({ id: id++ }))
   }
-  const layout = mapLayouts(objectAt(spec, 'layout'), (inner) =>
-    isGrid(inner) ? withChildren(inner, childrenOf(inner).map(copyOf)) : inner,
-  )
+  const layout = mapLayouts(original, (inner) => (isGrid(inner) ? withChildren(inner, childrenOf(inner).map(copyOf)) : inner))
+  return [next, layout]
+}
+
+/** Schema v2 lets a panel stand in several places; each further place gets a copy. The very same board if there is none. */
+export function placedOnce(board: Board): Board {
+  const seen = new Set<string>()
+  const [next, layout] = withCopies(board, board.layout, (name) => name in board.elements && (seen.has(name) || !seen.add(name)))
+  return next === board ? board : { ...next, layout }
+}
+
+export function duplicateSection(board: Board, steps: Steps, at: number, title: string): Board {
+  const sections = childrenOf(objectAt(board, steps))
+  const spec = objectAt(sections[at], 'spec')
+  const [next, layout] = withCopies(board, objectAt(spec, 'layout'), () => true)
+  const id = nextId(next)
   return withSections(
     next,
     steps,

@@ -8,6 +8,7 @@ import {
   duplicateSection,
   movePanel,
   moveSection,
+  placedOnce,
   removePanel,
   removeSection,
 } from './arranging'
@@ -16,7 +17,7 @@ import { changesBetween } from './changes'
 import { gridItem, newItem, newLayout } from './layout'
 import { panelLens, variableLens } from './lenses'
 import { rebased } from './rebase'
-import { withUsesRenamed } from './references'
+import { usersOfResults, withUsesRenamed } from './references'
 import { schemaProblems } from './schema'
 
 type Edit = (board: Board) => Board
@@ -115,6 +116,12 @@ describe('a dashboard of schema v2', () => {
     )
   })
 
+  it('gets a copy of a panel for its second place', () => {
+    const once = edited(placedOnce, { ...V2, layout: newLayout('AutoGridLayout', [newItem('cpu'), newItem('cpu')]) })
+    expect(once['layout']).toEqual(newLayout('AutoGridLayout', [newItem('cpu'), newItem('panel-2')]))
+    expect(once['elements']).toEqual({ cpu: element, 'panel-2': withValue(element, 'spec.id', 2) })
+  })
+
   it('writes variables in its own words', () => {
     const classic = {
       type: 'query',
@@ -190,6 +197,14 @@ describe('the changes of two people', () => {
     const asked: string[] = []
     const both = rebased(CLASSIC, edited(mine), edited(theirs), (conflict) => (asked.push(conflict.path.join('.')), conflict.mine))
     expect([plan(both), asked, schemaProblems(both)]).toEqual([expected, conflicts, []])
+  })
+
+  it('lets the uses of my new panel follow it to another id', () => {
+    const using = (panelId: number): JsonObject => ({ annotations: { list: [{ name: 'n', filter: { ids: [1, panelId] } }] } })
+    const mine = withValue({ ...edited(add('m')), ...using(7) }, 'panels.0.targets.0.panelId', 7)
+    const both = rebased(CLASSIC, mine, edited(add('t')), () => null)
+    expect(both).toMatchObject(using(8))
+    expect([panelOf(boardOf(both), 'panel-8')['title'], usersOfResults(boardOf(both), ['panel-8'])]).toEqual(['m', ['panel-2']])
   })
 
   it('keeps the variables and tags of both', () => {

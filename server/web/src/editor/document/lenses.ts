@@ -204,7 +204,12 @@ export const settingsLens = lens(
       graphTooltip: Math.max(0, CURSORS.indexOf(textAt(spec, 'cursorSync'))),
       time: picked(time, ['from', 'to']),
       refresh: time['autoRefresh'],
-      timepicker: { refresh_intervals: time['autoRefreshIntervals'], hidden: time['hideTimepicker'], nowDelay: time['nowDelay'] },
+      timepicker: {
+        refresh_intervals: time['autoRefreshIntervals'],
+        hidden: time['hideTimepicker'],
+        nowDelay: time['nowDelay'],
+        quick_ranges: time['quickRanges'],
+      },
     }
   },
   (settings) => {
@@ -220,6 +225,7 @@ export const settingsLens = lens(
         autoRefreshIntervals: picker['refresh_intervals'],
         hideTimepicker: picker['hidden'] === true,
         nowDelay: picker['nowDelay'],
+        quickRanges: picker['quick_ranges'],
       },
     }
   },

@@ -6,6 +6,7 @@ import { elementName } from './classicrows'
 import { childrenOf, gridsIn, isGrid, mapLayouts, nameOf, numberAt, savedBox, settled, withChildren } from './layout'
 import { merged, type Decide } from './merge'
 import { placeTitle } from './names'
+import { withUsesRenumbered } from './references'
 
 /** A classic panel has its place a second time; only the layout's counts. */
 export const withoutPlaces = (board: Board): Board => ({
@@ -29,7 +30,7 @@ function renumbered(base: Board, mine: Board, theirs: Board): Board {
   let [next, id] = [mine, Math.max(nextId(mine), nextId(theirs))]
   for (const name of Object.keys(mine.elements)) {
     if (!taken.has(idOf(mine, name)) || isSame(mine.elements[name], theirs.elements[name])) continue
-    next = withValue(withElementCopy(next, name, id), ['elements', name], undefined)
+    next = withValue(withElementCopy(withUsesRenumbered(next, name, id), name, id), ['elements', name], undefined)
     names.set(name, elementName({ id: id++ }))
   }
   const renamed = (child: JsonObject): JsonObject => {

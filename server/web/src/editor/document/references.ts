@@ -1,6 +1,7 @@
 // Where a dashboard names a variable: `$x`, `${x:format}` and `[[x]]` in any text, repeats, and rules that show a part.
-import { isObject, isSame, objectAt, objectsAt, valueAt, withValue, type Json, type JsonObject } from '../json'
-import type { Board } from './board'
+// And where it names a panel: in queries for its results, and in the filters of annotations.
+import { isObject, isSame, listAt, objectAt, objectsAt, valueAt, withValue, type Json, type JsonObject } from '../json'
+import { annotationListing, contentOf, idOf, panelOf, withPanel, type Board } from './board'
 import { childrenOf, isGrid, nameOf, withChildren, type Steps } from './layout'
 
 const REFERENCE = /(\$\{?|\[\[)(\w+)/g
@@ -18,6 +19,31 @@ function withVariableRenamed<Value extends Json | undefined>(value: Value, from:
 }
 
 export const usesVariable = (value: Json | undefined, name: string): boolean => !isSame(value, withVariableRenamed(value, name, ''))
+
+/** The other panels that show the results of these. */
+export function usersOfResults(board: Board, names: string[]): string[] {
+  const ids = new Set<Json | undefined>(names.map((name) => idOf(board, name)))
+  return Object.keys(board.elements).filter(
+    (name) => objectsAt(contentOf(board, name), 'targets').some((target) => ids.has(target['panelId'])) && !names.includes(name),
+  )
+}
+
+/** What names a panel by its id names the id `to` instead. */
+export function withUsesRenumbered(board: Board, name: string, to: number): Board {
+  const [from, { steps }] = [idOf(board, name), annotationListing(board)]
+  let next = board
+  for (const user of usersOfResults(board, [name])) {
+    const panel = panelOf(board, user)
+    const targets = objectsAt(panel, 'targets').map((target) => (target['panelId'] === from ? withValue(target, 'panelId', to) : target))
+    next = withPanel(next, user, { ...panel, targets })
+  }
+  for (const at of listAt(board, steps).keys()) {
+    const ids = [...steps, at, ...(board.isV2 ? ['spec'] : []), 'filter', 'ids']
+    const found = listAt(board, ids).indexOf(from)
+    if (found >= 0) next = withValue(next, [...ids, found], to)
+  }
+  return next
+}
 
 /** Renames the uses of a variable of the dashboard or of a section, but not inside a section that has its own of that name. */
 export function withUsesRenamed(board: Board, section: Steps | undefined, from: string, to: string): Board {

@@ -36,7 +36,7 @@ function usePanelKeys(editing: Editing): void {
     { keys: 'p d', label: t('edit.duplicate'), run: onPanel((name) => duplicate(editing, name)) },
     { keys: 'p c', label: t('edit.copy'), run: onPanel((name) => copyPanel(editing.board.peek(), name)) },
     { keys: 'p v', label: t('edit.pasteKey'), run: () => void paste(editing) },
-    ...['p r', 'Delete'].map((keys) => ({ keys, label: t('edit.remove'), run: onPanel((name) => remove(editing, name)) })),
+    ...['p r', 'Delete'].map((keys) => ({ keys, label: t('edit.remove'), run: onPanel((name) => void remove(editing, name)) })),
   ])
   useEffect(() => {
     const onPaste = (event: ClipboardEvent): void => {

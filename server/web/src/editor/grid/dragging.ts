@@ -57,12 +57,16 @@ function nearestGrid(y: number): { steps: Steps; rect: DOMRect } | undefined {
     .toSorted((a, b) => distance(a) - distance(b))[0]
 }
 
-/** The closed tab or row under the pointer. */
-const closedSectionAt = (at: PointerEvent): string | null | undefined =>
-  document
-    .elementsFromPoint(at.clientX, at.clientY)
-    .find((one) => one.hasAttribute('data-drop'))
-    ?.getAttribute('data-drop')
+/** Marks the closed tab or row under the pointer, and gives the steps to it. */
+function aimAtSection(at: PointerEvent | undefined): string | undefined {
+  const section = [...document.querySelectorAll<HTMLElement>('[data-drop]')].find((one) => {
+    const { left, right, top, bottom } = one.getBoundingClientRect()
+    return at && at.clientX >= left && at.clientX < right && at.clientY >= top && at.clientY < bottom
+  })
+  document.querySelector('[data-aimed]')?.removeAttribute('data-aimed')
+  section?.toggleAttribute('data-aimed', true)
+  return section?.dataset['drop']
+}
 
 function wish(next: Held): void {
   if (!isSame(next, held.peek())) held.value = next
@@ -74,7 +78,8 @@ export function dragToMove(editing: Editing, name: string, down: PointerEvent, t
   const height = home.offsetHeight
   const follow = (at: PointerEvent): void => {
     const [left, top] = [from.left + at.clientX - down.clientX, from.top + at.clientY - down.clientY]
-    const grid = nearestGrid(at.clientY)
+    // A row that is aimed at must not be pushed away by the panel.
+    const grid = aimAtSection(at) ? undefined : nearestGrid(at.clientY)
     // The page must not shrink under the pointer.
     home.style.minHeight = `${height}px`
     tile.toggleAttribute('data-floating', true)
@@ -84,7 +89,8 @@ export function dragToMove(editing: Editing, name: string, down: PointerEvent, t
     wish({ ...first, steps: grid.steps, box: { ...first.box, x, y } })
   }
   track(down, follow, (at) => {
-    const section = at && closedSectionAt(at)
+    const section = aimAtSection(at)
+    aimAtSection(undefined)
     home.style.minHeight = ''
     tile.removeAttribute('data-floating')
     Object.assign(tile.style, { width: '', height: '', translate: '' })

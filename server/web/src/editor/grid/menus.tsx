@@ -6,11 +6,11 @@ import { SelectField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import type { MenuItem } from '../../ui/menu'
 import { FormDialog } from '../../ui/saving'
-import { createPanel, createSection, duplicate, move, paste, remove, showSection } from '../acts'
+import { createPanel, createSection, duplicate, mayRemovePanels, move, paste, remove, showSection } from '../acts'
 import { copyPanel } from '../copying'
 import { dissolveSection, duplicateSection, moveSection, removeSection } from '../document/arranging'
 import { placeOf, type Board } from '../document/board'
-import { childrenOf, childSteps, gridsIn, kindOf, type Steps } from '../document/layout'
+import { childrenOf, childSteps, gridsIn, itemsIn, kindOf, nameOf, type Steps } from '../document/layout'
 import { panelTitle, placeTitle } from '../document/names'
 import { useEditing, type Editing } from '../editing'
 import { objectAt, textAt, valueAt } from '../json'
@@ -52,7 +52,7 @@ export const panelItems = (editing: Editing, name: string, isLinked: boolean): M
     ? { label: t('edit.unlink'), run: () => void unlink(editing, name) }
     : { label: t('edit.toLibrary'), run: opens(editing, <NewLibraryPanel name={name} />) },
   LINE,
-  { label: t('edit.remove'), keys: 'p r', danger: true, run: () => remove(editing, name) },
+  { label: t('edit.remove'), keys: 'p r', danger: true, run: () => void remove(editing, name) },
 ]
 
 export const askQuestion = (editing: Editing): void => opens(editing, <QuestionDialog />)()
@@ -71,10 +71,11 @@ export function sectionItems(editing: Editing, steps: Steps, at: number): MenuIt
   const { isV2 } = editing.board.value
   const layout = objectAt(editing.board.value, steps)
   const [sections, own, isTab] = [childrenOf(layout), [...steps, ...childSteps(layout), at, 'spec'], kindOf(layout) === 'TabsLayout']
-  const title = textAt(sections[at], 'spec.title')
-  const act = (label: string, said: string, focus: number, change: (board: Board) => Board): MenuItem => ({
+  const [title, panels] = [textAt(sections[at], 'spec.title'), itemsIn(objectAt(sections[at], 'spec.layout')).map(nameOf)]
+  const act = (label: string, said: string, focus: number, change: (board: Board) => Board, lost: string[] = []): MenuItem => ({
     label,
-    run: () => {
+    run: async () => {
+      if (!(await mayRemovePanels(editing.board.peek(), title, lost))) return
       editing.change(said, change)
       editing.openRows.value = {}
       showSection(editing, steps, Math.max(0, focus))
@@ -105,6 +106,6 @@ export function sectionItems(editing: Editing, steps: Steps, at: number): MenuIt
     ),
     LINE,
     act(t('edit.dissolve'), t('edit.removeNamed', title), at - 1, (board) => dissolveSection(board, steps, at)),
-    act(t('edit.removeAll'), t('edit.removeNamed', title), at - 1, (board) => removeSection(board, steps, at)),
+    act(t('edit.removeAll'), t('edit.removeNamed', title), at - 1, (board) => removeSection(board, steps, at), panels),
   ]
 }

@@ -80,7 +80,10 @@ async function write(
     if (answer.ok) delete library[uid]
     else failures.push(t('edit.libraryUnsaved', edit.name, errorSentence(answer.error)))
   }
+  const isMerged = !isSame(editing.stored.peek().json, newest.json)
   editing.adopt(t('edit.takeSaved'), { ...newest, json, version, folderUid: options.folderUid, isUpgraded: false }, { json, library })
+  // Earlier steps lack what the other person saved: to undo one would take that away, too.
+  if (isMerged) editing.undos.value = []
   return failures.length > 0 ? refusal(failures.join(' ')) : ok(version)
 }
 

@@ -21,35 +21,47 @@ const COMMON = [
 ]
 const OF_STORED = [
   choice('type', msg('edit.which'), { dashboard: msg('edit.ofDashboard'), tags: msg('edit.withTags') }),
-  numeric('limit', msg('edit.limit'), { usual: 100, bounds: [1, 10_000] }),
+  numeric('limit', msg('edit.limit'), { usual: 100, bounds: [1, 2000] }),
   several('tags', msg('edit.tags'), { when: ['type', 'tags'] }),
   flag('matchAny', msg('edit.matchAny'), { when: ['type', 'tags'] }),
 ]
-const LANGUAGES: Record<string, Setting['language']> = { prometheus: 'promql', 'metrics-dashboard-self': 'promql', loki: 'logql' }
+const OF_LABELS = [
+  text('titleFormat', msg('edit.title'), { example: '{{job}}' }),
+  text('textFormat', msg('edit.text'), { example: '{{instance}}' }),
+  text('tagKeys', msg('edit.tagKeys'), { example: 'job,instance' }),
+]
+const OF_DOCUMENTS = [
+  text('timeField', msg('edit.timeField'), { example: '@timestamp' }),
+  text('timeEndField', msg('edit.endField')),
+  text('textField', msg('edit.textField'), { example: 'message' }),
+  text('tagsField', msg('edit.tagsField'), { example: 'tags' }),
+]
 
 const isStored = (annotation: JsonObject): boolean =>
   Boolean(annotation['builtIn']) ||
   [STORED.uid, STORED.type].includes(textAt(annotation, 'datasource.uid') || textAt(annotation, 'datasource'))
 
 /** Older annotations have their query beside their name, newer ones in `target`. */
-function querySettings(annotation: JsonObject): Setting[] {
+function querySettings(annotation: JsonObject, type: string): Setting[] {
   if (isStored(annotation)) return annotation['tags'] && !valueAt(annotation, 'target.type') ? OF_STORED : under('target', OF_STORED)
-  const language = LANGUAGES[refOf(annotation['datasource']).type]
-  if (!language) return []
-  return [
-    code(annotation['expr'] === undefined && valueAt(annotation, 'target.expr') !== undefined ? 'target.expr' : 'expr', msg('edit.query'), {
-      language,
-    }),
-    text('titleFormat', msg('edit.title'), { example: '{{job}}' }),
-    text('textFormat', msg('edit.text'), { example: '{{instance}}' }),
-    text('tagKeys', msg('edit.tagKeys'), { example: 'job,instance' }),
-    ...(language === 'promql' ? [text('step', msg('edit.autoMin'), { usual: '60s' })] : []),
-  ]
+  const query = (member: string, more: Partial<Setting>, older = member): Setting => {
+    const isOlder = (member === 'expr' || typeof annotation[older] === 'string') && valueAt(annotation, ['target', member]) === undefined
+    return code(isOlder ? older : `target.${member}`, msg('edit.query'), more)
+  }
+  if (type === 'prometheus' || type === 'metrics-dashboard-self')
+    return [query('expr', { language: 'promql' }), ...OF_LABELS, text('step', msg('edit.autoMin'), { usual: '60s' })]
+  if (type === 'loki') return [query('expr', { language: 'logql' }), ...OF_LABELS]
+  if (type === 'influxdb') return [query('query', { example: 'SELECT title, text, tags FROM events WHERE $timeFilter' })]
+  if (type === 'graphite')
+    return [query('target', { example: 'deploys.*' }), several(annotation['tags'] ? 'tags' : 'target.tags', msg('edit.tags'))]
+  if (/postgres|mysql/.test(type))
+    return [query('rawSql', { language: 'sql', example: 'SELECT time, text, tags FROM events WHERE $__timeFilter(time)' }, 'rawQuery')]
+  return /elasticsearch|opensearch/.test(type) ? [query('query', { example: 'kind:deploy' }), ...OF_DOCUMENTS] : []
 }
 
 function AnnotationForm(edited: Edited): JSX.Element {
   const [{ value, onValue }, board] = [edited, useEditing().board.value]
-  const settings = querySettings(value)
+  const settings = querySettings(value, refOf(value['datasource']).type)
   const panels = Object.keys(board.elements).map((name) => ({ value: String(idOf(board, name)), text: panelTitle(board, name) }))
   const onPanels = (ids: string[]): void =>
     onValue(ids.length > 0 ? withValue(value, 'filter.ids', ids.map(Number)) : withValue(value, 'filter', undefined))
@@ -59,7 +71,7 @@ function AnnotationForm(edited: Edited): JSX.Element {
       {!value['builtIn'] && (
         <SourcePicker
           value={isStored(value) ? STORED : value['datasource']}
-          more={[STORED]}
+          more={[{ ...STORED, name: t('edit.storedHere') }]}
           variables={variablesAt(board, [])}
           onChange={(datasource) =>
             onValue({ ...value, datasource, target: datasource.type === refOf(value['datasource']).type ? value['target'] : undefined })
@@ -67,7 +79,7 @@ function AnnotationForm(edited: Edited): JSX.Element {
         />
       )}
       {settings.length > 0 ? (
-        <SettingFields settings={settings} {...edited} />
+        <SettingFields key={settings[0]?.language} settings={settings} {...edited} />
       ) : (
         <ObjectField value={objectAt(value, 'target')} onValue={(target, typedAt) => onValue({ ...value, target }, typedAt)} />
       )}
@@ -95,7 +107,7 @@ export function AnnotationList(): JSX.Element {
       act={t('edit.editAnnotations')}
       add={t('edit.addAnnotation')}
       make={make}
-      hint={(entry) => textAt(entry, 'expr')}
+      hint={(entry) => textAt(entry, 'target.expr') || textAt(entry, 'expr')}
     >
       {(entry) => <AnnotationForm {...entry} />}
     </Entries>

@@ -2,12 +2,12 @@ import type { JSX } from 'preact'
 import { resolveTime } from '../../dashboards/time/timetext'
 import { refreshMs } from '../../dashboards/urlstate'
 import { ParsedField } from '../../pages/alerting/forms/fields'
-import { choice, flag, numeric, several, text, type Alternative } from '../../queries/form/setting'
+import { choice, flag, list, numeric, several, text, type Alternative } from '../../queries/form/setting'
 import { SettingFields, type Editing as Edited } from '../../queries/form/settingfields'
 import { msg, t } from '../../ui/i18n'
 import { settingsOf, withSettings } from '../document/board'
 import { useEditing } from '../editing'
-import { textAt, withValue } from '../json'
+import { objectAt, textAt, withValue } from '../json'
 import { numbered } from './variablekinds'
 
 const ABOUT = [
@@ -39,6 +39,12 @@ const TIME = [
   }),
   several('timepicker.refresh_intervals', msg('edit.refreshChoices'), { example: '10s, 1m, 5m', wide: true }),
   flag('timepicker.hidden', msg('edit.hidePicker')),
+  list(
+    'timepicker.quick_ranges',
+    msg('edit.rangeChoices'),
+    [text('display', msg('edit.name')), text('from', msg('edit.from')), text('to', msg('edit.to'))],
+    { add: [msg('edit.addRange'), () => ({ display: '', from: 'now-1h', to: 'now' })], order: 'manual' },
+  ),
 ]
 
 const isMoment = (typed: string): boolean => resolveTime(typed, { now: Date.now(), zone: 'UTC' }) !== null
@@ -50,14 +56,15 @@ export function General(): JSX.Element {
     value: settingsOf(editing.board.value),
     onValue: (next, key) => editing.change(t('edit.editSettings'), (board) => withSettings(board, next), { key }),
   }
+  const timed = { ...edited.value, time: { from: 'now-6h', to: 'now', ...objectAt(edited.value, 'time') } }
   const checked = (path: string, label: string, fits: (typed: string) => boolean, expected: string): JSX.Element => (
     <ParsedField
       label={label}
       expected={expected}
-      value={edited.value[path] === false ? '' : textAt(edited.value, path)}
+      value={edited.value[path] === false ? '' : textAt(timed, path)}
       show={String}
       parse={(typed) => (fits(typed) ? typed : undefined)}
-      onValue={(next) => edited.onValue(withValue(edited.value, path, next), path)}
+      onValue={(next) => edited.onValue(withValue(path.startsWith('time.') ? timed : edited.value, path, next), path)}
     />
   )
   const [moment, period] = [t('edit.momentExpected'), t('edit.periodExpected')]

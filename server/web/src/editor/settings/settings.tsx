@@ -2,11 +2,10 @@ import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { place, url } from '../../app/router'
 import { Permissions } from '../../pages/admin/permissions'
-import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'
 import { LinkTabs } from '../../ui/tabs'
 import { useEditing } from '../editing'
-import { openPart, partAddress } from '../places'
+import { partAddress } from '../places'
 import { AnnotationList } from './annotations'
 import { LayoutForm, PanelRules, SectionForm } from './arrangement'
 import { General } from './general'
@@ -65,9 +64,6 @@ export default function Settings({ view, locked }: { view: string; locked: strin
       ) : (
         <OfDashboard view={view} locked={locked} />
       )}
-      <div>
-        <Button label={t('edit.back')} keys="Esc" onClick={() => openPart({})} />
-      </div>
     </div>
   )
 }

@@ -1,10 +1,11 @@
 // The kinds of variables: what a new one has, and its form.
-import { choice, code, flag, numeric, text, type Alternative, type Setting } from '../../queries/form/setting'
+import { choice, code, flag, list, numeric, text, type Alternative, type Setting } from '../../queries/form/setting'
 import { knownSources, usualSource } from '../../queries/sources'
 import { msg, type PlainId } from '../../ui/i18n'
 import { isObject, textAt, type JsonObject } from '../json'
 
-type Kind = { word: PlainId; fresh: JsonObject; settings: Setting[] }
+/** `further` settings stand below the preview. */
+type Kind = { word: PlainId; fresh: JsonObject; settings: Setting[]; further?: Setting[] }
 
 export const numbered = (...words: PlainId[]): Alternative[] => words.map((word, at) => [at, word])
 
@@ -12,6 +13,18 @@ export const COMMON = [
   text('label', msg('edit.label')),
   choice('hide', msg('edit.display'), numbered(msg('edit.withLabel'), msg('edit.withoutLabel'), msg('edit.notShown'))),
   text('description', msg('edit.description'), { wide: true }),
+  flag('skipUrlSync', msg('edit.notInLinks')),
+]
+const FIXED = [
+  list('staticOptions', msg('edit.fixedValues'), [text('value', msg('edit.value')), text('text', msg('edit.text'))], {
+    add: [msg('edit.addValue'), () => ({ text: '', value: '' })],
+    order: 'manual',
+  }),
+  choice('staticOptionsOrder', msg('edit.fixedStand'), {
+    before: msg('edit.first'),
+    after: msg('edit.last'),
+    sorted: msg('edit.sortedIn'),
+  }),
 ]
 const SEVERAL = [
   flag('multi', msg('edit.multi')),
@@ -66,11 +79,17 @@ export function variableKinds(): Record<string, Kind> {
       word: msg('edit.kindQuery'),
       fresh: { ...chosen, datasource, query: '', regex: '', refresh: 2, sort: 1 },
       settings: [QUERY, REGEX, SORT, ...SEVERAL],
+      further: FIXED,
     },
     custom: {
       word: msg('edit.kindCustom'),
       fresh: { ...chosen, query: '' },
-      settings: [text('query', values, { wide: true, example: 'eu, us, Asia : ap' }), ...SEVERAL],
+      settings: [
+        text('query', values, { wide: true, example: 'eu, us, Asia : ap', when: ['valuesFormat', 'csv', '', undefined] }),
+        code('query', msg('edit.json'), { language: 'json', example: '[{"text": "Asia", "value": "ap"}]', when: ['valuesFormat', 'json'] }),
+        ...SEVERAL,
+      ],
+      further: [choice('valuesFormat', msg('edit.writtenAs'), { csv: msg('edit.kindCustom'), json: msg('edit.json') })],
     },
     textbox: { word: msg('edit.kindText'), fresh: { query: '' }, settings: [text('query', msg('edit.value'))] },
     constant: { word: msg('edit.kindConstant'), fresh: { query: '', hide: 2 }, settings: [text('query', msg('edit.value'))] },

@@ -7,13 +7,14 @@ import { useDashboard } from '../../dashboards/context'
 import { PickField } from '../../pages/alerting/forms/fields'
 import { SettingFields, type Editing as Edited } from '../../queries/form/settingfields'
 import { SourcePicker } from '../../queries/sourcepicker'
-import { ask } from '../../ui/ask'
 import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { FormError, refusal } from '../../ui/saving'
 import { useAnswer } from '../../ui/typing'
-import { variableListing, variablesAt, entriesOf, type Board } from '../document/board'
+import { askToRemove } from '../acts'
+import { annotationListing, entriesOf, linkListing, variableListing, variablesAt, type Board } from '../document/board'
 import { itemsIn, nameOf, type Steps } from '../document/layout'
+import { identityOf } from '../document/merge'
 import { panelTitle } from '../document/names'
 import { usesVariable, withUsesRenamed } from '../document/references'
 import { useEditing } from '../editing'
@@ -118,7 +119,7 @@ function VariableForm({ value, onValue, at, section }: Edited & { at: number; se
         onValue={(next, typedAt) => onValue(next['query'] === value['query'] ? next : withQueryFollowed(next), typedAt)}
       />
       {value['query'] && <Preview name={name} list={list} />}
-      <SettingFields settings={COMMON} value={value} onValue={onValue} />
+      <SettingFields settings={[...COMMON, ...(kinds[type]?.further ?? [])]} value={value} onValue={onValue} />
     </>
   )
 }
@@ -134,9 +135,12 @@ async function mayRemove(board: Board, section: Steps, name: string): Promise<bo
       .filter((panel) => usesVariable(board.elements[panel], name))
       .map((panel) => panelTitle(board, panel)),
     ...(usesVariable(layout, name) ? [t('edit.layout')] : []),
+    ...(section.length === 0 ? [annotationListing(board), linkListing] : [])
+      .flatMap((listing) => entriesOf(board, listing))
+      .filter((entry) => usesVariable(entry, name))
+      .map(identityOf),
   ]
-  const effect = t('edit.usedBy', users.length, users.slice(0, MOST_SHOWN).join(', '))
-  return users.length === 0 || ask({ title: t('edit.removeNamed', name), effect, act: t('edit.remove'), danger: true })
+  return users.length === 0 || askToRemove(name, users)
 }
 
 /** Of the dashboard, or of one row or tab. */
