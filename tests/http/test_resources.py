@@ -197,7 +197,8 @@ def test_every_error_is_a_status(node, api, dashboards, folders):
 
 
 def test_the_namespace_chooses_the_organisation(node, dashboards):
-    other = Resources(node.api(), namespace="org-%d" % node.api()("POST", "/api/orgs", json={"name": "Other"}).json()["orgId"])
+    number = node.api()("POST", "/api/orgs", json={"name": "Other"}).json()["orgId"]
+    other = Resources(node.api(), namespace=f"org-{number}")
     name = other.create()
     assert other.names() == [name]
     dashboards("GET", name, status=404)
@@ -269,3 +270,19 @@ def test_a_watch_ends_at_an_unknown_version_and_with_its_token(node, api, dashbo
         api("DELETE", f"/api/serviceaccounts/{number}")
         dashboards.create()
         assert [(kind, one["code"]) for kind, one in events] == [("ERROR", 401)]
+
+
+@pytest.mark.only_on("sqlite")
+def test_clients_of_resources_see_what_files_keep_and_the_version_they_ask_for(make_node):
+    node = make_node(**{"server.reported_version": "13.0.0"})
+    files = node.folder / "provisioning/dashboards"
+    (files / "kept").mkdir(parents=True)
+    (files / "all.yaml").write_text(f"apiVersion: 1\nproviders: [{{name: files, options: {{path: {files}/kept}}}}]")
+    (files / "kept/one.json").write_text('{"uid": "one", "title": "One"}')
+    dashboards = Resources(node.start().api())
+    assert dashboards.api("GET", "/api/health").json()["version"] == "13.0.0"
+    assert dashboards.api("POST", "/api/admin/provisioning/dashboards/reload").ok
+    assert dashboards("GET", "one")["metadata"]["annotations"]["grafana.app/managerId"] == "files"
+    for patch in ({"spec": {"title": "Two"}}, {"metadata": {"labels": {"a": "b"}}}):
+        dashboards.merge("one", patch, status=400)
+    dashboards("DELETE", "one", status=400)

@@ -7,16 +7,19 @@ let browser, node
 before(async () => ([browser, node] = await Promise.all([launch(), startNode()])))
 after(() => Promise.all([browser.close(), node.stop()]))
 
-for (const [colorScheme, viewport] of [['light', { width: 1440, height: 900 }], ['dark', PHONE]]) {
+for (const colorScheme of ['light', 'dark']) {
   it(`finds a route and shows what it takes and answers, by keyboard, ${colorScheme}`, async () => {
-    const { page, errors } = await open({ browser, mock: node }, '/api-docs', { colorScheme, viewport })
+    const { page, errors } = await open({ browser, mock: node }, '/api-docs', { colorScheme })
     await ready(page, 'apidocs')
     await page.getByLabel('Find a route').fill('post create a folder')
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')
     assert.match(await page.locator('details[open] dl').innerText(), /folders:create.*parentUid\?: string.*Answer 200.*id: integer/s)
-    assert.deepEqual(await axe(page), [])
-    await picture(page, `apidocs-${colorScheme}`)
+    for (const width of [1440, 800, PHONE.width]) {
+      await page.setViewportSize({ width, height: 900 })
+      assert.deepEqual(await axe(page), [])
+      await picture(page, `apidocs-${colorScheme}-${width}`)
+    }
     assert.deepEqual(errors, [])
   })
 }

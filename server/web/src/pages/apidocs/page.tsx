@@ -15,17 +15,30 @@ type RouteProps = { operation: Operation; named: Record<string, Schema> }
 
 function Facts({ operation, named }: RouteProps): JSX.Element {
   const payloadText = (payload: Payload): string =>
-    Object.entries(payload.content).map(([media, { schema }]) => `${media}\n${schemaText(schema, named)}`).join('\n\n') || t('apidocs.noBody')
+    Object.entries(payload.content)
+      .map(([media, { schema }]) => `${media}\n${schemaText(schema, named)}`)
+      .join('\n\n') || t('apidocs.noBody')
   const query = operation.parameters.filter((one) => one.in === 'query')
   const facts = [
     [t('apidocs.who'), operation['x-permission']],
     [t('apidocs.query'), query.map((one) => `${one.name}: ${schemaText(one.schema, named)}`).join('\n')],
     [t('apidocs.body'), operation.requestBody && payloadText(operation.requestBody)],
-    ...Object.entries(operation.responses).map(([status, payload]) => [status === 'default' ? t('apidocs.otherwise') : t('apidocs.answer', status), payloadText(payload)]),
+    ...Object.entries(operation.responses).map(([status, payload]) => [
+      status === 'default' ? t('apidocs.otherwise') : t('apidocs.answer', status),
+      payloadText(payload),
+    ]),
   ]
   return (
     <dl>
-      {facts.map(([name, text]) => text && <div key={name}><dt class="soft">{name}</dt><dd class="mono">{text}</dd></div>)}
+      {facts.map(
+        ([name, text]) =>
+          text && (
+            <div key={name}>
+              <dt class="soft">{name}</dt>
+              <dd class="mono">{text}</dd>
+            </div>
+          ),
+      )}
     </dl>
   )
 }
@@ -53,7 +66,9 @@ export default function ApiDocsPage(): JSX.Element {
         <div class="page-head">
           <h1>{t('apidocs.title')}</h1>
           <span class="grow" />
-          <a class="btn" href={url('api/openapi.json')} download="openapi.json">{t('apidocs.download')}</a>
+          <a class="btn" href={url('api/openapi.json')} download="openapi.json">
+            {t('apidocs.download')}
+          </a>
         </div>
         <div class="api-groups">
           <p class="soft">{t('apidocs.credentials')}</p>
@@ -61,11 +76,14 @@ export default function ApiDocsPage(): JSX.Element {
           {error && <Failed error={error} acts={<Button label={t('states.retry')} onClick={again} />} />}
           {loading && <Loading />}
           {value && groups.length === 0 && <Blank state="unknown" title={t('apidocs.none')} />}
-          {value && groups.map(([title, operations]) => (
-            <Card key={title} title={title}>
-              {operations.map((operation) => <ApiRoute key={operation.operationId} operation={operation} named={value.components.schemas} />)}
-            </Card>
-          ))}
+          {value &&
+            groups.map(([title, operations]) => (
+              <Card key={title} title={title}>
+                {operations.map((operation) => (
+                  <ApiRoute key={operation.operationId} operation={operation} named={value.components.schemas} />
+                ))}
+              </Card>
+            ))}
         </div>
       </div>
     </Page>
