@@ -129,7 +129,8 @@ def test_health_is_told_from_memory(pair, database_server):
 
 def test_dashboards_seen_here_stay_readable(pair, database_server):
     node = pair.nodes[0]
-    save(node, "seen")
+    node.api()("POST", "/api/library-elements", json={"uid": "lent", "kind": 1, "model": {"type": "text", "title": "From the library"}})
+    save(node, "seen", panels=[{"libraryPanel": {"uid": "lent"}}])
     save(node, "unseen")
     person, stranger = sign_in(node), sign_in(node)
     assert person.request("GET", "/api/dashboards/uid/seen").status == 200
@@ -144,6 +145,7 @@ def test_dashboards_seen_here_stay_readable(pair, database_server):
     assert "Set-Cookie" not in read.headers
     drawn = person.request("POST", "/api/dashboards/uid/seen/view", json={"width": 1000})
     assert drawn.status == 200 and '"staleSince":' in drawn.body and '"kind":"end"' in drawn.body
+    assert "From the library" in drawn.body
     page = person.request("GET", "/d/seen/x")
     assert page.status == 200 and "<html" in page.body
 

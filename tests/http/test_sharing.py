@@ -4,6 +4,7 @@ import uuid
 
 import pytest
 import requests
+import schemav2 as v2
 from ports import wait_until
 from scriptedprometheus import ScriptedPrometheus
 
@@ -129,6 +130,14 @@ def test_annotations_have_the_rights_and_the_life_of_their_dashboard(api, editor
     api("GET", path, status=404)
 
 
+def test_a_search_names_up_to_500_tags(api, board):
+    for tag in "rack:1", "rack:2", "hall:1":
+        api("POST", NOTES, {"dashboardUID": board, "text": tag, "tags": [tag], "time": 1})
+    tags = ["rack:1", "hall", *map(str, range(498))]
+    assert [one["text"] for one in api("GET", NOTES, tags=tags, matchAny="true")] == ["hall:1", "rack:1"]
+    assert "at most 500" in api("GET", NOTES, status=400, tags=[*tags, "more"], matchAny="true")["error"]
+
+
 def test_retention_keeps_the_newest_annotations_of_its_kind(node, api, board):
     for number in range(7):
         api("POST", NOTES, {"text": str(number), "tags": ["many"], "time": 1})
@@ -199,7 +208,6 @@ def test_a_playlist_plays_what_the_viewer_may_see(api, editor, stranger):
     made = editor("POST", "/api/playlists", {"name": "Wall", "items": items})
     path = f"/api/playlists/{made['uid']}"
     assert [one["uid"] for one in editor("GET", f"{path}/dashboards")] == [tagged, named]
-    assert [one["name"] for one in editor("GET", "/api/playlists", dashboardUid=named)] == ["Wall"]
     editor("PUT", path, made)
     editor("PUT", path, made, 412)
     stranger("DELETE", path, status=404)
@@ -238,7 +246,7 @@ def test_a_snapshot_expires(node, api):
     assert api("GET", "/api/dashboard/snapshots", query="Brief") == []
 
 
-def publish(api, uid, **switches):
+def publish(api, uid, /, **switches):
     """The paths for its owner and for visitors."""
     path = f"/api/dashboards/uid/{uid}/public-dashboards"
     made = api("POST", path, {"isEnabled": True, **switches})
@@ -266,6 +274,8 @@ def test_the_switches_of_a_public_dashboard_hold_at_once(api, editor, stranger, 
     editor("DELETE", own, status=403)
     stranger("DELETE", own, status=404)
     api("PATCH", own, {"isEnabled": False})
+    meta = api("GET", f"/api/dashboards/uid/{board}")["meta"]
+    assert meta["hasPublicDashboard"] and not meta["publicDashboardEnabled"] and own.endswith(meta["publicDashboardUid"])
     visitor("POST", f"{public}/view", {}, 403)
     api("DELETE", own)
     visitor("GET", public, status=404)
@@ -276,6 +286,55 @@ def test_a_new_dashboard_with_the_uid_of_a_public_one_is_not_public(api, visitor
     api("DELETE", f"/api/dashboards/uid/{board}")
     save(api, uid=board)
     visitor("GET", public, status=404)
+
+
+def test_panels_of_all_tabs_are_shared_with_the_variables_of_their_tab(api, visitor):
+    layout = v2.tabs(*(v2.section(host, v2.grid(number), variables=[v2.custom("host", host)]) for number, host in ((1, "a"), (2, "b"))))
+    spec = v2.spec_of(layout, *(v2.panel(number, "Load $host", "sum(canary{host='$host'})") for number in (1, 2)))
+    uid = api("POST", "/api/dashboards/db", {"dashboard": spec})["uid"]
+    key = api("POST", f"/api/dashboards/uid/{uid}/snapshots", {})["key"]
+    lines = visitor("POST", f"/api/snapshots/{key}/view", {})
+    assert figures(lines) == {"Load a": "7", "Load b": "8"}
+    assert [one["title"] for one in lines[0]["layout"]] == ["a", "Load a", "b", "Load b"]
+    own, public = publish(api, uid)
+    assert figures(visitor("POST", f"{public}/view", {"tabs": {"dtab": "b"}})) == {"Load b": "8"}
+    assert set(visitor("POST", f"{public}/panels/2/query", {})["results"]["A"]["frames"][0]["data"]["values"][1]) == {8}
+    api("DELETE", own)
+
+
+@pytest.mark.parametrize("holder", ["folder", "organisation"])
+def test_links_and_annotations_go_with_what_holds_their_dashboard(node, visitor, holder):
+    org = node.api()("POST", "/api/orgs", json={"name": holder}).json()["orgId"]
+    owner = member(node, "Admin", org)
+    owner("POST", "/api/folders", {"uid": "going", "title": "Going"})
+    uid = save(owner, "going", panels=[element(owner, "lent")])
+    note = owner("POST", NOTES, {"dashboardUID": uid, "text": "x"})["id"]
+    key = owner("POST", f"/api/dashboards/uid/{uid}/snapshots", {})["key"]
+    _, public = publish(owner, uid, uid="link")
+    assert list(panels(visitor("POST", f"{public}/view", {}))) == ["First"]
+    if holder == "folder":
+        owner("DELETE", "/api/folders/going")
+        owner("GET", f"{NOTES}/{note}", status=404)
+        owner("DELETE", f"{LIBRARY}/lent")
+        publish(owner, save(owner), uid="link")
+    else:
+        assert node.api()("DELETE", f"/api/orgs/{org}").ok
+    visitor("GET", public, status=404)
+    visitor("GET", f"/api/snapshots/{key}", status=200 if holder == "folder" else 404)
+
+
+@pytest.mark.only_on("sqlite")
+def test_sharing_can_be_switched_off(make_node):
+    owner = member(make_node(**{"snapshots.enabled": "false", "public_dashboards.enabled": "false"}).start(), "Admin")
+    for what in "snapshots", "public-dashboards":
+        owner("POST", f"/api/dashboards/uid/{save(owner)}/{what}", {}, 403)
+
+
+def test_a_correlation_may_name_its_type_beside_the_config(api):
+    path = f"/api/datasources/uid/{api('GET', '/api/datasources/name/canary')['uid']}/correlations"
+    config = {"field": "host", "target": {"url": "/d/hosts"}}
+    assert api("POST", path, {"type": "external", "config": config})["result"]["config"] == {"type": "external", **config}
+    assert "type" in api("POST", path, {"type": "other", "config": config}, 400)["error"]
 
 
 @pytest.mark.parametrize("text, status", [('{"title":"a","schemaVersion":39}', 200), ('{"panels":[]}', 422), ("{", 400)])

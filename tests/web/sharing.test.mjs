@@ -1,5 +1,6 @@
 // Annotating, sharing with people who have no account, and playing playlists, on a real node.
 import assert from 'node:assert/strict'
+import { json } from 'node:stream/consumers'
 import { after, before, it } from 'node:test'
 import { startNode } from './node.mjs'
 import { PHONE, axe, launch, openDashboard, picture } from './support.mjs'
@@ -35,7 +36,8 @@ before(async () => {
     { id: 1, type: 'timeseries', title: 'Heat', gridPos: { x: 0, y: 0, w: 14, h: 8 } },
     { id: 2, type: 'annolist', title: 'Notes', gridPos: { x: 14, y: 0, w: 10, h: 8 } },
   ]
-  for (const title of ['Ovens', 'Mixers']) await post('dashboards/db', { dashboard: { uid: title.toLowerCase(), title, tags: ['wall'], schemaVersion: 39, panels } })
+  for (const title of ['Ovens', 'Mixers'])
+    await post('dashboards/db', { dashboard: { uid: title.toLowerCase(), title, tags: ['wall'], schemaVersion: 39, panels } })
   owner = await openDashboard(set, '/d/ovens', { viewport: { width: 1440, height: 800 } })
 })
 after(() => Promise.all([set.browser.close(), set.mock.stop()]))
@@ -82,7 +84,8 @@ it('a snapshot is seen without an account', async () => {
 })
 
 it('a public dashboard is seen until it is paused', async () => {
-  const switchOn = (label) => Promise.all([owner.page.waitForResponse((answer) => answer.request().method() === 'PATCH'), owner.page.getByLabel(label).click()])
+  const switchOn = (label) =>
+    Promise.all([owner.page.waitForResponse((answer) => answer.request().method() === 'PATCH'), owner.page.getByLabel(label).click()])
   await owner.page.setViewportSize(PHONE)
   for (const name of ['Share', 'Public', 'Make public']) await press(owner.page, name)
   await switchOn('Visitors may choose the time range')
@@ -95,6 +98,20 @@ it('a public dashboard is seen until it is paused', async () => {
   await page.reload()
   await page.getByText('Sharing is paused').waitFor()
   await context.close()
+})
+
+it('a classic export carries its library panels', async () => {
+  const { page } = owner
+  const lent = { uid: 'lent', name: 'Lent', kind: 1, model: { type: 'text', title: 'From the library' } }
+  await post('library-elements', lent)
+  await post('dashboards/db', { dashboard: { uid: 'borrows', title: 'Borrows', panels: [{ id: 1, libraryPanel: { uid: 'lent' } }] } })
+  await page.goto(`${set.mock.url}/d/borrows`)
+  await page.getByRole('heading', { name: 'From the library' }).waitFor()
+  await page.locator('.dash-head button').last().click()
+  await page.getByRole('menuitem', { name: 'Export in another form' }).click()
+  await page.getByLabel('Form', { exact: true }).selectOption('classic')
+  const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')])
+  assert.deepEqual((await json(await file.createReadStream()))['__elements'], { lent })
 })
 
 it('a playlist goes round by itself and by hand', async () => {

@@ -83,15 +83,15 @@ void restrictToId(SqlConditions &where, const QString &column, qint64 id)
         where.add(column + u" = ?"_s, {id});
 }
 
-void restrictToAnyTag(SqlConditions &where, OrgId orgId, const QStringList &tags)
+void restrictToAnyTag(SqlConditions &where, const QStringList &tags)
 {
-    QStringList tests;
+    SqlValues pairs, keys;
     for (const QString &tag : tags)
-        tests << (tag.contains(u':') ? u"t.tag = ?"_s : u"t.tag_key = ?"_s);
-    SqlValues values(tags.begin(), tags.end());
-    values.emplace_back(orgId);
-    where.add(u"EXISTS (SELECT 1 FROM annotation_tag t WHERE t.annotation_id = a.id AND (%1) AND t.org_id = ?)"_s.arg(tests.join(u" OR ")),
-              values);
+        (tag.contains(u':') ? pairs : keys).emplace_back(tag);
+    const QString either = u"%1 OR %2"_s.arg(SqlConditions::anyOf(u"t.tag"_s, pairs), SqlConditions::anyOf(u"t.tag_key"_s, keys));
+    pairs.insert(pairs.end(), keys.begin(), keys.end());
+    // Without org_id, by which SQLite would read all tags of the organisation for each annotation.
+    where.add(u"EXISTS (SELECT 1 FROM annotation_tag t WHERE t.annotation_id = a.id AND (%1))"_s.arg(either), pairs);
 }
 
 } // namespace
@@ -105,10 +105,10 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::notes(OrgId orgId, const
     restrictToId(where, u"a.panel_id"_s, filter.panelId);
     restrictToId(where, u"a.user_id"_s, filter.userId);
     if (filter.matchesAnyTag && !filter.tags.isEmpty()) {
-        restrictToAnyTag(where, orgId, filter.tags);
+        restrictToAnyTag(where, filter.tags);
     } else {
         for (const QString &tag : filter.tags)
-            restrictToAnyTag(where, orgId, {tag});
+            restrictToAnyTag(where, {tag});
     }
     return m_database.select(selectNote + where.sql + u" ORDER BY a.ends_at DESC, a.begins_at DESC, a.id DESC LIMIT ? OFFSET ?"_s,
                              where.paged(filter.limit, offset), readNoteRow);
@@ -116,16 +116,20 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::notes(OrgId orgId, const
 
 Result<std::vector<StoredAnnotation>> AnnotationsStore::stateChanges(OrgId orgId, const AnnotationFilter &filter, qint64 offset)
 {
-    SqlConditions where(u"t.org_id = ?"_s, {orgId});
-    if (filter.from > 0 && filter.to > 0)
-        where.add(u"t.tick >= ? AND t.tick <= ?"_s, {filter.from, filter.to});
-    restrictToId(where, u"d.id"_s, filter.dashboardId);
+    // Only with two ranges does SQLite go back by the index of time, instead of sorting the whole history of the organisation.
+    const bool hasRange = filter.from > 0 && filter.to > 0;
+    SqlConditions where(u"t.org_id BETWEEN ? AND ? AND t.tick BETWEEN ? AND ?"_s,
+                        {orgId, orgId, hasRange ? filter.from : 0, hasRange ? filter.to : std::numeric_limits<qint64>::max()});
+    if (filter.dashboardId != 0)
+        where.add(u"t.org_id = ? AND t.rule_uid IN (SELECT x.uid FROM dashboard y JOIN alert_rule x"
+                  " ON x.org_id = y.org_id AND x.dashboard_uid = y.uid WHERE y.org_id = ? AND y.id = ?)"_s,
+                  {orgId, orgId, filter.dashboardId});
     restrictToId(where, u"r.panel_id"_s, filter.panelId);
     restrictToId(where, u"r.id"_s, filter.ruleId);
     if (!filter.ruleUid.isEmpty())
-        where.add(u"t.rule_uid = ?"_s, {filter.ruleUid});
+        where.add(u"t.org_id = ? AND t.rule_uid = ?"_s, {orgId, filter.ruleUid});
     return m_database.select(selectStateChange + where.sql +
-                                 u" ORDER BY t.tick DESC, t.rule_uid DESC, t.labels_hash DESC LIMIT ? OFFSET ?"_s,
+                                 u" ORDER BY t.tick DESC, t.org_id DESC, t.rule_uid DESC, t.labels_hash DESC LIMIT ? OFFSET ?"_s,
                              where.paged(filter.limit, offset), readStateChangeRow);
 }
 
@@ -139,7 +143,7 @@ Result<std::vector<AnnotationsStore::TagUse>> AnnotationsStore::tagsWith(OrgId o
     SqlConditions where(u"org_id = ?"_s, {orgId});
     if (!text.isEmpty())
         where.add(m_database.dialect().containsIgnoringCase(u"tag"_s), {Dialect::likePattern(text)});
-    return m_database.select(u"SELECT tag, dashboard_id, COUNT(*) FROM annotation_tag"_s + where.sql + u" GROUP BY tag, dashboard_id"_s,
+    return m_database.select(u"SELECT tag, dashboard_id, COUNT(*) FROM annotation_tag"_s + where.sql + u" GROUP BY dashboard_id, tag"_s,
                              where.values, [](const Row &row) {
                                  return TagUse{row.text(0), row.integer(1), row.integer(2)};
                              });

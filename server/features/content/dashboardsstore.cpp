@@ -121,14 +121,15 @@ Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid
 
 Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
 {
-    for (const QString &sql : {u"DELETE FROM dashboard_version WHERE dashboard_id = ?"_s, u"DELETE FROM dashboard_provisioning WHERE dashboard_id = ?"_s}) {
+    for (const QString &sql :
+         {u"DELETE FROM dashboard_version WHERE dashboard_id = ?"_s, u"DELETE FROM dashboard_provisioning WHERE dashboard_id = ?"_s,
+          u"DELETE FROM library_connection WHERE dashboard_id = ?"_s}) {
         if (auto done = m_database.execute(sql, {id}); !done)
             return tl::unexpected(done.error());
     }
     for (const QString &sql :
          {u"DELETE FROM annotation WHERE org_id = ? AND dashboard_id = ?"_s,
           u"DELETE FROM annotation_tag WHERE org_id = ? AND dashboard_id = ?"_s,
-          u"DELETE FROM library_connection WHERE org_id = ? AND dashboard_id = ?"_s,
           u"DELETE FROM public_dashboard WHERE org_id = ? AND dashboard_id = ?"_s,
           u"DELETE FROM star WHERE org_id = ? AND dashboard_id = ?"_s, u"DELETE FROM source_choice WHERE org_id = ? AND dashboard_id = ?"_s,
           u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s}) {

@@ -18,10 +18,11 @@ struct SqlConditions
         values.insert(values.end(), bound.begin(), bound.end());
     }
     /// @p column is one of @p choices.
-    void addAnyOf(const QString &column, const SqlValues &choices)
+    void addAnyOf(const QString &column, const SqlValues &choices) { add(anyOf(column, choices), choices); }
+    [[nodiscard]] static QString anyOf(const QString &column, const SqlValues &choices)
     {
         const QString marks = QStringList(std::ssize(choices), QStringLiteral("?")).join(u',');
-        add(choices.empty() ? QStringLiteral("1 = 0") : QStringLiteral("%1 IN (%2)").arg(column, marks), choices);
+        return choices.empty() ? QStringLiteral("1 = 0") : QStringLiteral("%1 IN (%2)").arg(column, marks);
     }
     /// The parameters, and those of `LIMIT ? OFFSET ?`.
     [[nodiscard]] SqlValues paged(qint64 limit, qint64 offset) const

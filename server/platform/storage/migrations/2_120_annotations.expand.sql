@@ -11,6 +11,6 @@ CREATE INDEX annotation_age ON annotation (created_at);
 CREATE TABLE annotation_tag (
   annotation_id BIGINT NOT NULL, tag VARCHAR(500) NOT NULL, tag_key VARCHAR(500) NOT NULL, org_id BIGINT NOT NULL,
   dashboard_id BIGINT NOT NULL, PRIMARY KEY (annotation_id, tag));
-CREATE INDEX annotation_tag_name ON annotation_tag (org_id, tag, dashboard_id);
-CREATE INDEX annotation_tag_key ON annotation_tag (org_id, tag_key);
-CREATE INDEX annotation_tag_dashboard ON annotation_tag (org_id, dashboard_id);
+CREATE INDEX annotation_tag_name ON annotation_tag (tag, annotation_id);
+CREATE INDEX annotation_tag_key ON annotation_tag (tag_key, annotation_id);
+CREATE INDEX annotation_tag_dashboard ON annotation_tag (org_id, dashboard_id, tag);

@@ -1,8 +1,7 @@
 // Adding, changing and deleting the annotations of a panel.
-import { render, type JSX } from 'preact'
+import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { deleteNote, findNotes, saveNote, type Note } from '../api/annotations'
-import { place } from '../app/router'
 import type { DashboardModel } from '../dashboards/model'
 import { resolveTime } from '../dashboards/time/timetext'
 import { dateTimeText } from '../dashboards/time/zone'
@@ -17,7 +16,14 @@ type Draft = { note: Note; text: string; tags: string; from: string; to: string;
 
 function draftOf(note: Note, zone: string): Draft {
   const written = (at: number): string => dateTimeText(at, zone, at % 1000 ? 'ms' : 'second')
-  return { note, text: note.text, tags: note.tags.join(', '), from: written(note.time), to: note.timeEnd > note.time ? written(note.timeEnd) : '', isOfAll: false }
+  return {
+    note,
+    text: note.text,
+    tags: note.tags.join(', '),
+    from: written(note.time),
+    to: note.timeEnd > note.time ? written(note.timeEnd) : '',
+    isOfAll: false,
+  }
 }
 
 const instantOf = (text: string, zone: string): number | null => resolveTime(text, { now: Date.now(), zone })
@@ -25,8 +31,8 @@ const instantOf = (text: string, zone: string): number | null => resolveTime(tex
 /** What was not touched stays exactly: a time of day may occur twice, a tag may have a comma. */
 function noteOf({ note, text, tags, from, to, isOfAll }: Draft, zone: string): Note {
   const before = draftOf(note, zone)
-  const time = from === before.from ? note.time : instantOf(from, zone) ?? note.time
-  const timeEnd = to && to === before.to ? note.timeEnd : instantOf(to, zone) ?? time
+  const time = from === before.from ? note.time : (instantOf(from, zone) ?? note.time)
+  const timeEnd = to && to === before.to ? note.timeEnd : (instantOf(to, zone) ?? time)
   return { ...note, text, time, timeEnd, tags: tags === before.tags ? note.tags : tags.split(','), panelId: isOfAll ? 0 : note.panelId }
 }
 
@@ -36,49 +42,88 @@ function Fields({ draft, zone, onDraft }: { draft: Draft; zone: string; onDraft:
   return (
     <>
       <Field label={t('annotations.text')}>
-        {(ids) => <textarea {...ids} class="input" rows={3} required value={draft.text} onInput={(event) => set({ text: event.currentTarget.value })} />}
+        {(ids) => (
+          <textarea
+            {...ids}
+            class="input"
+            rows={3}
+            required
+            value={draft.text}
+            onInput={(event) => set({ text: event.currentTarget.value })}
+          />
+        )}
       </Field>
       <TextField label={t('annotations.tags')} help={t('annotations.tagsHelp')} value={draft.tags} onValue={(tags) => set({ tags })} />
-      <TextField label={t('annotations.from')} help={zone} required error={complaint(draft.from)} value={draft.from} onValue={(from) => set({ from })} />
-      <TextField label={t('annotations.to')} help={t('annotations.toHelp')} error={complaint(draft.to)} value={draft.to} onValue={(to) => set({ to })} />
+      <TextField
+        label={t('annotations.from')}
+        help={zone}
+        required
+        error={complaint(draft.from)}
+        value={draft.from}
+        onValue={(from) => set({ from })}
+      />
+      <TextField
+        label={t('annotations.to')}
+        help={t('annotations.toHelp')}
+        error={complaint(draft.to)}
+        value={draft.to}
+        onValue={(to) => set({ to })}
+      />
       {!draft.note.id && <Check label={t('annotations.ofAll')} checked={draft.isOfAll} onChecked={(isOfAll) => set({ isOfAll })} />}
     </>
   )
 }
 
-function NoteDialog({ model, blank, onClose }: { model: DashboardModel; blank: Note; onClose: () => void }): JSX.Element {
+/** At the time under the cursor, else at the end of the range. */
+function blankNote(model: DashboardModel, key: string): Note {
+  const panelId =
+    model.session.cells
+      .peek()
+      .find((cell) => cell.key === key)
+      ?.placed.peek().id ?? 0
+  const time = Math.floor((model.environment.hover.peek()?.at ?? Math.min(model.instants.peek().to, Date.now())) / 1000) * 1000
+  return { id: 0, dashboardUID: model.uid, panelId, time, timeEnd: time, text: '', tags: [], login: '' }
+}
+
+export default function NoteDialog({ model, panel, onClose }: { model: DashboardModel; panel: string; onClose: () => void }): JSX.Element {
+  const [blank] = useState(() => blankNote(model, panel))
   const zone = model.zone.value
   const [draft, setDraft] = useState(draftOf(blank, zone))
   const found = useData('', (signal) => findNotes({ dashboardUID: model.uid, ...model.instants.peek(), limit: 500 }, signal))
   const notes = (found.value ?? []).filter((one) => !one.panelId || one.panelId === blank.panelId)
-  const options = notes.map((one) => ({ value: String(one.id), text: `${dateTimeText(one.time, zone, 'minute')} ${one.text.slice(0, 60)}` }))
+  const options = notes.map((one) => ({
+    value: String(one.id),
+    text: `${dateTimeText(one.time, zone, 'minute')} ${one.text.slice(0, 60)}`,
+  }))
   const choose = (id: string): void => setDraft(draftOf(notes.find((one) => String(one.id) === id) ?? blank, zone))
   const remove = async (): Promise<void> => {
     if (await askToDelete(draft.note.text.slice(0, 60), t('annotations.deleteEffect')))
-      await told(deleteNote(draft.note.id), t('annotations.deleted'), () => { onClose(); model.reload() })
+      await told(deleteNote(draft.note.id), t('annotations.deleted'), () => {
+        onClose()
+        model.reload()
+      })
   }
   return (
-    <FormDialog narrow title={draft.note.id ? t('annotations.edit') : t('annotations.add')} save={() => saveNote(noteOf(draft, zone))} onClose={onClose}
-      onSaved={() => { toast(t('annotations.saved')); model.reload() }}
-      beside={draft.note.id > 0 && <Button label={t('alerting.delete')} onClick={() => void remove()} />}>
-      {notes.length > 0 && <SelectField label={t('annotations.which')} value={String(draft.note.id)} onValue={choose} options={[{ value: '0', text: t('annotations.new') }, ...options]} />}
+    <FormDialog
+      narrow
+      title={draft.note.id ? t('annotations.edit') : t('annotations.add')}
+      save={() => saveNote(noteOf(draft, zone))}
+      onClose={onClose}
+      onSaved={() => {
+        toast(t('annotations.saved'))
+        model.reload()
+      }}
+      beside={draft.note.id > 0 && <Button label={t('alerting.delete')} onClick={() => void remove()} />}
+    >
+      {notes.length > 0 && (
+        <SelectField
+          label={t('annotations.which')}
+          value={String(draft.note.id)}
+          onValue={choose}
+          options={[{ value: '0', text: t('annotations.new') }, ...options]}
+        />
+      )}
       <Fields draft={draft} zone={zone} onDraft={setDraft} />
     </FormDialog>
   )
-}
-
-/** Opens the dialogue for the panel with this key, at the time under the cursor, else at the end of the range. */
-export function annotate(model: DashboardModel, key: string): void {
-  const panelId = model.session.cells.peek().find((cell) => cell.key === key)?.placed.peek().id ?? 0
-  const time = Math.floor((model.environment.hover.peek()?.at ?? Math.min(model.instants.peek().to, Date.now())) / 1000) * 1000
-  const blank = { id: 0, dashboardUID: model.uid, panelId, time, timeEnd: time, text: '', tags: [], login: '' }
-  const host = document.body.appendChild(document.createElement('div'))
-  const { path } = place.peek()
-  const stop = place.subscribe((now) => { if (now.path !== path) close() })
-  function close(): void {
-    stop()
-    render(null, host)
-    host.remove()
-  }
-  render(<NoteDialog model={model} blank={blank} onClose={close} />, host)
 }

@@ -34,10 +34,20 @@ export function AnnotationList({ body }: { body: ListBody }): JSX.Element {
   const { limit, tags = [] } = body
   const query = { limit, tags, ...(body.ofDashboard && { dashboardUID: model?.uid ?? '' }), ...(body.keepTime && model?.instants.value) }
   const isAsked = !isVisit.value && (!body.ofDashboard || Boolean(model?.session.dashboard.value?.version))
-  const notes = useData<Note[]>(JSON.stringify([query, model?.session.lastGood.value]), async (signal) => (isAsked ? findNotes(query, signal) : ok([])))
-  const marked = body.ofDashboard && isAsked ? [] : environment.annotations.value.filter((one) => tags.every((tag) => one.tags?.includes(tag)))
+  const notes = useData<Note[]>(JSON.stringify([query, model?.session.lastGood.value]), async (signal) =>
+    isAsked ? findNotes(query, signal) : ok([]),
+  )
+  const marked =
+    body.ofDashboard && isAsked ? [] : environment.annotations.value.filter((one) => tags.every((tag) => one.tags?.includes(tag)))
   const entries = merged(marked, notes.value ?? []).slice(0, limit)
-  if (!entries.length) return notes.error ? <Failed error={notes.error} /> : notes.value ? <Blank state="unknown" title={t('list.noAnnotations')} /> : <Loading />
+  if (!entries.length)
+    return notes.error ? (
+      <Failed error={notes.error} />
+    ) : notes.value ? (
+      <Blank state="unknown" title={t('list.noAnnotations')} />
+    ) : (
+      <Loading />
+    )
   const [zone, now] = [environment.zone.value, Date.now()]
   const show = (one: Entry): void => {
     const [from, to] = [one.time - AROUND_MS, (one.timeEnd ?? one.time) + AROUND_MS]
@@ -50,10 +60,18 @@ export function AnnotationList({ body }: { body: ListBody }): JSX.Element {
         <li key={`${one.time} ${i}`}>
           <button type="button" class="list-item" onClick={() => show(one)}>
             <span class="swatch" style={{ background: environment.palette.value.line(one.colour) }} />
-            <span class="clip grow" title={one.text}>{one.title || one.text}</span>
-            {one.tags?.map((tag) => <span key={tag} class="chip">{tag}</span>)}
+            <span class="clip grow" title={one.text}>
+              {one.title || one.text}
+            </span>
+            {one.tags?.map((tag) => (
+              <span key={tag} class="chip">
+                {tag}
+              </span>
+            ))}
             {one.login && <span class="muted caption hide-phone">{one.login}</span>}
-            <span class="muted caption" title={exactText(one.time, zone)}>{momentText(one.time, now, zone)}</span>
+            <span class="muted caption" title={exactText(one.time, zone)}>
+              {momentText(one.time, now, zone)}
+            </span>
           </button>
         </li>
       ))}

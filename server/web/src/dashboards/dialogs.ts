@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals'
 import type { DashboardModel } from './model'
 
-export type Opened = { which: 'inspect' | 'share' | 'sources' | 'export'; model: DashboardModel; panel: string }
+export type Opened = { which: 'annotate' | 'inspect' | 'share' | 'sources' | 'export'; model: DashboardModel; panel: string }
 
 export const opened = signal<Opened | null>(null)
 

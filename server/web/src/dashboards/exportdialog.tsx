@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { convertDashboard, getDashboardAs } from '../api/dashboards'
 import type { Result } from '../api/result'
+import { withLibraryPanels } from '../sharing/libraryexport'
 import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { Dialog } from '../ui/dialog'
@@ -19,10 +20,9 @@ async function exported(uid: string, form: string): Promise<Result<Exported>> {
   const converted = stored.ok ? await convertDashboard(stored.value.dashboard, form === 'v2' ? 'v2' : 'classic') : stored
   if (!converted.ok) return converted
   const { dashboard, lost } = converted.value
-  return {
-    ok: true,
-    value: { form, lost, dashboard: form === 'v2' ? { ...dashboard, apiVersion: 'dashboard.grafana.app/v2' } : dashboard },
-  }
+  if (form === 'v2') return { ok: true, value: { form, lost, dashboard: { ...dashboard, apiVersion: 'dashboard.grafana.app/v2' } } }
+  const whole = await withLibraryPanels(dashboard)
+  return whole.ok ? { ok: true, value: { form, lost, dashboard: whole.value } } : whole
 }
 
 /** The dashboard as a file of either schema, saying beforehand what that one cannot hold. */

@@ -6,7 +6,7 @@ import { t } from '../ui/i18n'
 import { useShortcuts, type Shortcut } from '../app/shortcuts'
 import { openDialog } from './dialogs'
 import type { DashboardModel } from './model'
-import { copyPanelLink, togglePanelView } from './panelmenu'
+import { copyPanelLink, isAnnotatable, togglePanelView } from './panelmenu'
 import { absoluteText, parseClipboard, rangeProblem } from './time/range'
 import { isEditable, toEditor } from './toeditor'
 
@@ -79,6 +79,7 @@ export function useDashboardKeys(model: DashboardModel) {
     { keys: 'f', label: t('menu.view'), run: () => onPanel(model, (key) => togglePanelView(model, key)) },
     { keys: 'i', label: t('menu.inspect'), run: () => onPanel(model, (key) => openDialog(model, 'inspect', key)) },
     { keys: 'p i', label: t('menu.inspect'), run: () => onPanel(model, (key) => openDialog(model, 'inspect', key)) },
+    ...(isAnnotatable(model) ? [{ keys: 'p a', label: t('annotations.open'), run: () => onPanel(model, (key) => openDialog(model, 'annotate', key)) }] : []),
     { keys: 'p s', label: t('menu.copyLink'), run: () => onPanel(model, (key) => copyPanelLink(model, key)) },
   ])
 }

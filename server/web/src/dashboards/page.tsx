@@ -69,7 +69,7 @@ function useDialogs(model: DashboardModel): JSX.Element | null {
   useEffect(() => {
     setComponent(null)
     if (!wanted) return
-    const load = { inspect: () => import('./inspect'), share: () => import('./share'), sources: () => import('./sourcesdialog'), export: () => import('./exportdialog') }[wanted.which]()
+    const load = { annotate: () => import('../annotations/dialog'), inspect: () => import('./inspect'), share: () => import('./share'), sources: () => import('./sourcesdialog'), export: () => import('./exportdialog') }[wanted.which]()
     void load.then((module) => setComponent(() => module.default))
   }, [wanted])
   useEffect(() => closeDialog, [])

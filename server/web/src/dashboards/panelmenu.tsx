@@ -34,6 +34,8 @@ export function copyPanelLink(model: DashboardModel, key: string) {
   void copyText(link).then((isCopied) => isCopied && toast(t('share.copied')))
 }
 
+export const isAnnotatable = (model: DashboardModel): boolean => Boolean(model.session.dashboard.value?.canEdit)
+
 async function savePicture(cell: PanelCell, title: string) {
   const panel = document.querySelector<HTMLElement>(`section[data-key="${CSS.escape(cell.key)}"]`)
   try {
@@ -55,6 +57,7 @@ function items(model: DashboardModel, cell: PanelCell, tabular: boolean, onTabul
     { label: t('menu.inspect'), icon: infoIcon, keys: 'i', run: () => openDialog(model, 'inspect', cell.key) },
     ...(mayOpen('explore') && !view?.text ? [{ label: t('nav.explore'), icon: searchIcon, run: () => void import('./fullview').then(({ explorePanel }) => explorePanel(model, cell)) }] : []),
     ...(may('alert.rules:create') && !view?.text && !view?.list ? [{ label: t('alerting.newFromPanel'), icon: bellIcon, run: () => void import('./alertfrompanel').then(({ alertOnPanel }) => alertOnPanel(model, cell)) }] : []),
+    ...(isAnnotatable(model) && view?.timeseries ? [{ label: t('annotations.open'), icon: pencilIcon, keys: 'p a', run: () => openDialog(model, 'annotate', cell.key) }] : []),
     ...(tabulated && !view.table ? [{ label: tabular ? t('menu.asDrawing') : t('menu.asTable'), icon: tableIcon, keys: 'Alt+t', run: onTabular }] : []),
     { kind: 'line' },
     { label: t('menu.copyLink'), icon: copyIcon, keys: 'p s', run: () => copyPanelLink(model, cell.key) },

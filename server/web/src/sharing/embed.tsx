@@ -22,7 +22,9 @@ export function ShareEmbed({ model, onClose }: ShareProps): JSX.Element {
   }
   const frame = `<iframe src="${address('', panel ? {} : { kiosk: '1' }).replaceAll('&', '&amp;')}" width="800" height="400"></iframe>`
   const drawn = (label: string, more: Record<string, string>): JSX.Element => (
-    <a class="btn" target="_blank" rel="noreferrer" href={address('render/', { tz: model.zone.value, ...more })}>{label}</a>
+    <a class="btn" target="_blank" rel="noreferrer" href={address('render/', { tz: model.zone.value, ...more })}>
+      {label}
+    </a>
   )
   return (
     <>

@@ -12,7 +12,8 @@ import { FormError } from '../ui/saving'
 import { useData } from '../ui/usedata'
 import { CopyButton, Foot, ShownText, wholeAddress, type ShareProps } from './parts'
 
-const shorten = (link: string) => request('api/short-urls', object({ url: string }), { method: 'POST', body: { path: link.slice(wholeAddress('').length) } })
+const shorten = (link: string) =>
+  request('api/short-urls', object({ url: string }), { method: 'POST', body: { path: link.slice(wholeAddress('').length) } })
 
 /** A link to what is on the screen. */
 export function ShareLink({ model, onClose }: ShareProps): JSX.Element {
@@ -22,7 +23,11 @@ export function ShareLink({ model, onClose }: ShareProps): JSX.Element {
   const long = lockedLink(model, { locked, theme: theme || null, viewPanel: model.url.value.viewPanel })
   const short = useData(`${isShort} ${locked} ${theme}`, async () => (isShort ? shorten(long) : ok({ url: '' })))
   const link = (isShort && !short.loading && !short.error && short.value?.url) || long
-  const themes = [{ value: '', text: t('share.themeTheirs') }, { value: 'light', text: t('theme.light') }, { value: 'dark', text: t('theme.dark') }]
+  const themes = [
+    { value: '', text: t('share.themeTheirs') },
+    { value: 'light', text: t('theme.light') },
+    { value: 'dark', text: t('theme.dark') },
+  ]
   return (
     <>
       <ShownText label={t('share.link')} text={link} />

@@ -14,14 +14,30 @@ export type ShareProps = { model: DashboardModel; onClose: () => void }
 export const wholeAddress = (path: string): string => location.origin + url(path)
 
 export function ShownText({ label, text }: { label: string; text: string }): JSX.Element {
-  return <TextField label={label} value={text} onValue={() => {}} readOnly onFocus={(event) => event.currentTarget.setSelectionRange(0, text.length, 'backward')} />
+  return (
+    <TextField
+      label={label}
+      value={text}
+      onValue={() => {}}
+      readOnly
+      onFocus={(event) => event.currentTarget.setSelectionRange(0, text.length, 'backward')}
+    />
+  )
 }
 
 export function Foot({ children }: { children: ComponentChildren }): JSX.Element {
   return <footer class="row wrap">{children}</footer>
 }
 
-export function CopyButton({ text, label = t('share.copy'), onCopied }: { text: string; label?: string; onCopied: () => void }): JSX.Element {
+export function CopyButton({
+  text,
+  label = t('share.copy'),
+  onCopied,
+}: {
+  text: string
+  label?: string
+  onCopied: () => void
+}): JSX.Element {
   const copy = async (): Promise<void> => {
     if (!(await copyText(text))) return
     toast(t('share.copied'))
@@ -31,8 +47,23 @@ export function CopyButton({ text, label = t('share.copy'), onCopied }: { text: 
 }
 
 /** The key of one panel, or nothing for all. */
-export function PanelChoice({ model, value, onValue }: { model: DashboardModel; value: string; onValue: (key: string) => void }): JSX.Element {
+export function PanelChoice({
+  model,
+  value,
+  onValue,
+}: {
+  model: DashboardModel
+  value: string
+  onValue: (key: string) => void
+}): JSX.Element {
   const panels = model.session.cells.value.filter((cell) => !['row', 'tab'].includes(cell.placed.value.type))
   const options = panels.map((cell) => ({ value: cell.key, text: cell.placed.value.title || t('sharing.untitled', cell.key) }))
-  return <SelectField label={t('sharing.what')} value={value} onValue={onValue} options={[{ value: '', text: t('sharing.whole') }, ...options]} />
+  return (
+    <SelectField
+      label={t('sharing.what')}
+      value={value}
+      onValue={onValue}
+      options={[{ value: '', text: t('sharing.whole') }, ...options]}
+    />
+  )
 }

@@ -23,14 +23,19 @@ const LONGEST_TIMER_MS = 2 ** 31 - 1
 
 /** `1m30s`, or bare seconds. */
 const periodOf = (interval: string): number =>
-  Math.min(Number(interval) * 1000 || resolveTime(`now${interval.replace(/\d+/g, '+$&')}`, { now: 0, zone: 'UTC' }) || USUAL_MS, LONGEST_TIMER_MS)
+  Math.min(
+    Number(interval) * 1000 || resolveTime(`now${interval.replace(/\d+/g, '+$&')}`, { now: 0, zone: 'UTC' }) || USUAL_MS,
+    LONGEST_TIMER_MS,
+  )
 
 async function load(uid: string, signal: AbortSignal): Promise<Result<Programme>> {
   const path = `api/playlists/${encodeURIComponent(uid)}`
   const playlist = await request(path, object({ name: string, interval: string }), { signal })
   if (!playlist.ok) return playlist
   const dashboards = await request(`${path}/dashboards`, array(object({ uid: string, url: string })), { signal })
-  return dashboards.ok ? ok({ name: playlist.value.name, period: periodOf(playlist.value.interval), dashboards: dashboards.value }) : dashboards
+  return dashboards.ok
+    ? ok({ name: playlist.value.name, period: periodOf(playlist.value.interval), dashboards: dashboards.value })
+    : dashboards
 }
 
 const choices = (): string => String(new URLSearchParams([...place.value.query].filter(([name]) => name !== 'kiosk')))
@@ -67,7 +72,16 @@ function Playing({ programme, onRound }: { programme: Programme; onRound: () => 
   const Dashboard = useDashboardPage(true)
   const { turn, isHeld, step, toggle } = useTurn(programme, onRound)
   const shown = programme.dashboards[turn]
-  if (!shown || !Dashboard) return <Instead name="player" title={programme.name}>{!shown && <Blank state="unknown" title={t('player.emptyTitle')}>{t('player.empty')}</Blank>}</Instead>
+  if (!shown || !Dashboard)
+    return (
+      <Instead name="player" title={programme.name}>
+        {!shown && (
+          <Blank state="unknown" title={t('player.emptyTitle')}>
+            {t('player.empty')}
+          </Blank>
+        )}
+      </Instead>
+    )
   return (
     <>
       <nav class={`row show-bar${kiosk.value === 'off' || isHeld ? '' : ' shy'}`} aria-label={t('player.playlist')}>
@@ -78,7 +92,9 @@ function Playing({ programme, onRound }: { programme: Programme; onRound: () => 
           <Button small icon={isHeld ? playIcon : pauseIcon} name={isHeld ? t('player.resume') : t('player.pause')} onClick={toggle} />
           <Button small icon={nextIcon} name={t('player.next')} onClick={() => step(1)} />
         </span>
-        <a class="btn small" href={url(shown.url)}>{t('player.stop')}</a>
+        <a class="btn small" href={url(shown.url)}>
+          {t('player.stop')}
+        </a>
       </nav>
       <Dashboard params={{ uid: shown.uid }} />
     </>
@@ -88,5 +104,9 @@ function Playing({ programme, onRound }: { programme: Programme; onRound: () => 
 export default function PlayerPage({ params: { uid = '' } }: PageProps): JSX.Element {
   const { value, error, again } = useData(uid, (signal) => load(uid, signal))
   if (value && error?.kind !== 'missing') return <Playing key={uid} programme={value} onRound={again} />
-  return <Instead name="player" title={t('player.playlist')}>{error && <Failed error={error} />}</Instead>
+  return (
+    <Instead name="player" title={t('player.playlist')}>
+      {error && <Failed error={error} />}
+    </Instead>
+  )
 }

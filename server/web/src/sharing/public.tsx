@@ -13,7 +13,13 @@ import { Failed, Loading } from '../ui/states'
 import { useData } from '../ui/usedata'
 import { CopyButton, Foot, ShownText, wholeAddress, type ShareProps } from './parts'
 
-const publicDecoder = object({ uid: string, accessToken: string, isEnabled: boolean, timeSelectionEnabled: boolean, annotationsEnabled: boolean })
+const publicDecoder = object({
+  uid: string,
+  accessToken: string,
+  isEnabled: boolean,
+  timeSelectionEnabled: boolean,
+  annotationsEnabled: boolean,
+})
 const listDecoder = object({ publicDashboards: array(object({ dashboardUid: string })) })
 type Public = Decoded<typeof publicDecoder>
 
@@ -23,7 +29,9 @@ const pathOf = (model: DashboardModel): string => `api/dashboards/uid/${encodeUR
 async function find(model: DashboardModel, signal: AbortSignal): Promise<Result<Public | null>> {
   const list = await request(withQuery('api/dashboards/public-dashboards', { perpage: 5000 }), listDecoder, { signal })
   if (!list.ok) return list
-  return list.value.publicDashboards.some((one) => one.dashboardUid === model.uid) ? request(pathOf(model), publicDecoder, { signal }) : ok(null)
+  return list.value.publicDashboards.some((one) => one.dashboardUid === model.uid)
+    ? request(pathOf(model), publicDecoder, { signal })
+    : ok(null)
 }
 
 function Published({ model, stored, onClose }: ShareProps & { stored: Public }): JSX.Element {
@@ -41,8 +49,16 @@ function Published({ model, stored, onClose }: ShareProps & { stored: Public }):
   return (
     <div class="stack" ref={box}>
       <ShownText label={t('share.link')} text={link} />
-      <Check label={t('sharing.selectsTime')} checked={shown.timeSelectionEnabled} onChecked={(timeSelectionEnabled) => change({ timeSelectionEnabled })} />
-      <Check label={t('sharing.showsAnnotations')} checked={shown.annotationsEnabled} onChecked={(annotationsEnabled) => change({ annotationsEnabled })} />
+      <Check
+        label={t('sharing.selectsTime')}
+        checked={shown.timeSelectionEnabled}
+        onChecked={(timeSelectionEnabled) => change({ timeSelectionEnabled })}
+      />
+      <Check
+        label={t('sharing.showsAnnotations')}
+        checked={shown.annotationsEnabled}
+        onChecked={(annotationsEnabled) => change({ annotationsEnabled })}
+      />
       <Check label={t('sharing.paused')} checked={!shown.isEnabled} onChecked={(isPaused) => change({ isEnabled: !isPaused })} />
       <FormError error={error} />
       <Foot>
@@ -62,7 +78,9 @@ export function SharePublic({ model, onClose }: ShareProps): JSX.Element {
     <>
       <p class="muted">{t('sharing.publicIs')}</p>
       <FormError error={error} />
-      {found.value ? <Published model={model} stored={found.value} onClose={onClose} /> : (
+      {found.value ? (
+        <Published model={model} stored={found.value} onClose={onClose} />
+      ) : (
         <Foot>
           <Button label={t('share.cancel')} onClick={onClose} />
           <Button kind="primary" busy={busy} label={t('sharing.publish')} onClick={publish} />

@@ -14,7 +14,10 @@ const DAY = 86_400
 
 function take(model: DashboardModel, name: string, expires: number, panel: string) {
   const { variables, timezone } = model.url.peek()
-  const placed = model.session.cells.peek().find((cell) => cell.key === panel)?.placed.peek()
+  const placed = model.session.cells
+    .peek()
+    .find((cell) => cell.key === panel)
+    ?.placed.peek()
   const panels = placed && [{ id: placed.id, repeatIndex: placed.repeatIndex, width: 1400 }]
   const body = { name, expires, ...model.range.peek(), ...reader.peek(), timezone, variables, panels }
   return request(`api/dashboards/uid/${encodeURIComponent(model.uid)}/snapshots`, object({ key: string }), { method: 'POST', body })
@@ -28,7 +31,10 @@ function Taken({ code, onClose }: { code: string; onClose: () => void }): JSX.El
     <div class="stack" ref={box}>
       <ShownText label={t('share.link')} text={link} />
       <Foot>
-        <Button label={t('sharing.deleteSnapshot')} onClick={() => void told(sendRaw(`api/snapshots/${code}`, { method: 'DELETE' }), t('sharing.snapshotDeleted'), onClose)} />
+        <Button
+          label={t('sharing.deleteSnapshot')}
+          onClick={() => void told(sendRaw(`api/snapshots/${code}`, { method: 'DELETE' }), t('sharing.snapshotDeleted'), onClose)}
+        />
         <CopyButton text={link} onCopied={onClose} />
       </Foot>
     </div>

@@ -28,11 +28,15 @@ async function snapshotTerms(path: string, signal: AbortSignal): Promise<Result<
   const answer = await send(`${path}/view`, { method: 'POST', body: { panels: [] }, patient: true, signal })
   if (!answer.ok) return answer
   let range = ''
-  await readView(Promise.resolve(answer), (line) => {
-    if (line.kind !== 'dashboard') return
-    const zone = line.timezone && isZone(line.timezone) ? zoneName(line.timezone) : timeZone.peek()
-    range = t('sharing.range', exactText(line.range.from, zone), exactText(line.range.to, zone), offsetText(line.range.to, zone))
-  }, signal)
+  await readView(
+    Promise.resolve(answer),
+    (line) => {
+      if (line.kind !== 'dashboard') return
+      const zone = line.timezone && isZone(line.timezone) ? zoneName(line.timezone) : timeZone.peek()
+      range = t('sharing.range', exactText(line.range.from, zone), exactText(line.range.to, zone), offsetText(line.range.to, zone))
+    },
+    signal,
+  )
   return ok({ isFixed: true, range })
 }
 
@@ -47,8 +51,18 @@ function useFixedRange(isFixed: boolean): void {
 }
 
 function Refusal({ error }: { error: ApiError }): JSX.Element {
-  if (error.status === 403) return <Blank state="unknown" title={t('sharing.pausedTitle')}>{t('sharing.askSender')}</Blank>
-  if (error.status === 404 || error.messageId === 'publicdashboards.invalidAccessToken') return <Blank state="unknown" title={t('sharing.goneTitle')}>{t('sharing.gone')}</Blank>
+  if (error.status === 403)
+    return (
+      <Blank state="unknown" title={t('sharing.pausedTitle')}>
+        {t('sharing.askSender')}
+      </Blank>
+    )
+  if (error.status === 404 || error.messageId === 'publicdashboards.invalidAccessToken')
+    return (
+      <Blank state="unknown" title={t('sharing.goneTitle')}>
+        {t('sharing.gone')}
+      </Blank>
+    )
   return <Failed error={error} />
 }
 
@@ -58,7 +72,9 @@ function Visit({ path, isSnapshot }: { path: string; isSnapshot: boolean }): JSX
   useEffect(() => {
     // At once: the next page asks for its view before this one is taken down.
     const here = place.peek().path
-    return place.subscribe((now) => { visited.path = now.path === here ? `${path}/view` : '' })
+    return place.subscribe((now) => {
+      visited.path = now.path === here ? `${path}/view` : ''
+    })
   }, [])
   useFixedRange(value?.isFixed ?? false)
   const what = isSnapshot ? t('sharing.snapshot') : t('sharing.publicDashboard')
@@ -72,7 +88,13 @@ function Visit({ path, isSnapshot }: { path: string; isSnapshot: boolean }): JSX
         </header>
       )}
       {/* As the home dashboard of the settings it has no stored self to follow, star or export. */}
-      {value && Dashboard ? <Dashboard params={{ uid: HOME_UID }} /> : <Instead name="visit" title={what}>{error && <Refusal error={error} />}</Instead>}
+      {value && Dashboard ? (
+        <Dashboard params={{ uid: HOME_UID }} />
+      ) : (
+        <Instead name="visit" title={what}>
+          {error && <Refusal error={error} />}
+        </Instead>
+      )}
     </>
   )
 }
