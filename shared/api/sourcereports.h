@@ -23,7 +23,7 @@ struct SourceUser
 /// Answer of GET /api/datasources/uid/:uid/usage.
 struct SourceUsage
 {
-    std::vector<SourceUser> dashboards, rules;
+    std::vector<SourceUser> dashboards, libraryPanels, rules;
     bool more = false; // there may be others
 };
 
@@ -37,6 +37,7 @@ template<>
 inline constexpr auto members<SourceUser> = std::tuple{member("uid", &SourceUser::uid), member("title", &SourceUser::title)};
 template<>
 inline constexpr auto members<SourceUsage> =
-    std::tuple{member("dashboards", &SourceUsage::dashboards), member("rules", &SourceUsage::rules), member("more", &SourceUsage::more)};
+    std::tuple{member("dashboards", &SourceUsage::dashboards), member("libraryPanels", &SourceUsage::libraryPanels),
+               member("rules", &SourceUsage::rules), member("more", &SourceUsage::more)};
 
 } // namespace mdash

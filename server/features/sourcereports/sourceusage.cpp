@@ -44,6 +44,28 @@ bool dashboardUses(const SourceUsageStore::Candidate &candidate, DataSourceList 
     });
 }
 
+using UsagePages = std::function<Result<std::vector<SourceUsageStore::Candidate>>(const QString &after)>;
+
+/// Whether all pages were read.
+Result<bool> findSourceUsers(std::vector<SourceUser> &users, const UsagePages &pageAfter, const DataSourceList &sources,
+                             const std::string &uid)
+{
+    const QDeadlineTimer patience(std::chrono::seconds(3));
+    for (QString after = u""_s; users.size() <= mostSourceUsers && !patience.hasExpired();) {
+        const auto page = pageAfter(after);
+        if (!page)
+            return tl::unexpected(page.error());
+        if (page->empty())
+            return true;
+        for (const SourceUsageStore::Candidate &candidate : *page) {
+            if (!candidate.json.empty() && dashboardUses(candidate, sources, uid))
+                users.push_back(candidate.user);
+        }
+        after = page->back().user.uid;
+    }
+    return false;
+}
+
 } // namespace
 
 Result<SourceUsage> usageOfSource(SourceUsageStore &store, OrgId orgId, const DataSource &source, const std::vector<DataSource> &all)
@@ -56,21 +78,17 @@ Result<SourceUsage> usageOfSource(SourceUsageStore &store, OrgId orgId, const Da
     if (!rules)
         return tl::unexpected(rules.error());
 
-    SourceUsage usage{{}, std::move(*rules), true};
+    SourceUsage usage{{}, {}, std::move(*rules), false};
     const QString word = wordOfSource(source, sources);
-    const QDeadlineTimer patience(std::chrono::seconds(3));
-    for (QString after = u""_s; usage.more && usage.dashboards.size() <= mostSourceUsers && !patience.hasExpired();) {
-        const auto page = store.dashboards(orgId, after, source.uid, word);
-        if (!page)
-            return tl::unexpected(page.error());
-        usage.more = !page->empty();
-        for (const SourceUsageStore::Candidate &candidate : *page) {
-            after = candidate.dashboard.uid;
-            if (!candidate.json.empty() && dashboardUses(candidate, sources, source.uid.toStdString()))
-                usage.dashboards.push_back(candidate.dashboard);
-        }
+    const UsagePages dashboards = [&](const QString &after) { return store.dashboards(orgId, after, source.uid, word); };
+    const UsagePages panels = [&](const QString &after) { return store.libraryPanels(orgId, after); };
+    for (const auto &[users, pages] : {std::pair{&usage.dashboards, dashboards}, std::pair{&usage.libraryPanels, panels}}) {
+        const auto isWhole = findSourceUsers(*users, pages, sources, source.uid.toStdString());
+        if (!isWhole)
+            return tl::unexpected(isWhole.error());
+        usage.more = usage.more || !*isWhole;
     }
-    for (std::vector<SourceUser> *users : {&usage.dashboards, &usage.rules}) {
+    for (std::vector<SourceUser> *users : {&usage.dashboards, &usage.libraryPanels, &usage.rules}) {
         usage.more = usage.more || users->size() > mostSourceUsers;
         std::ranges::sort(*users, {}, &SourceUser::title);
         users->resize(std::min(users->size(), mostSourceUsers));

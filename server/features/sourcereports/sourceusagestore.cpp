@@ -26,6 +26,15 @@ Result<std::vector<SourceUsageStore::Candidate>> SourceUsageStore::dashboards(Or
         });
 }
 
+Result<std::vector<SourceUsageStore::Candidate>> SourceUsageStore::libraryPanels(OrgId orgId, const QString &after)
+{
+    return m_database.select(
+        u"SELECT uid, name, model FROM library_element WHERE org_id = ? AND uid > ? AND kind = 1 ORDER BY uid LIMIT 20"_s, {orgId, after},
+        [](const Row &row) {
+            return Candidate{{row.text(0), row.text(1)}, R"({"schemaVersion":39,"panels":[)" + row.utf8(2) + "]}", {}};
+        });
+}
+
 Result<std::vector<SourceUser>> SourceUsageStore::rules(OrgId orgId, const QString &uid, qint64 most)
 {
     return m_database.select(u"SELECT uid, title FROM alert_rule WHERE org_id = ? AND definition LIKE ? ESCAPE '!' ORDER BY uid LIMIT ?"_s,
