@@ -63,7 +63,7 @@ QFuture<QueryResults> gatherAnswers(std::vector<QFuture<AnsweredQuery>> answers,
     using Answer = AnsweredQuery;
     if (answers.empty())
         return readyFuture(std::move(results));
-    return QtFuture::whenAll(answers.begin(), answers.end()).then(QtFuture::Launch::Sync, [results = std::move(results)](const QList<QFuture<Answer>> &all) mutable {
+    return whenAllAnswered(answers).then(QtFuture::Launch::Sync, [results = std::move(results)](const QList<QFuture<Answer>> &all) mutable {
         for (const QFuture<Answer> &one : all) {
             Answer answer = takeResultOf(one);
             results[answer.first] = std::move(answer.second);

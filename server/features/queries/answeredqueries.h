@@ -4,6 +4,7 @@
 #include "platform/net/egress.h"
 #include "platform/work/executor.h"
 
+#include <algorithm>
 #include <chrono>
 
 namespace mdash {
@@ -22,6 +23,22 @@ struct SentQuery
 
 /// What @p read makes of @p response; of one that is cut, with a warning.
 [[nodiscard]] Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::function<Result<Frames>(EgressResponse)> &read);
+
+/// As QtFuture::whenAll(), but cancelled if one of @p futures is, which then has no result: a node that ends drops the work on answers.
+template<class T>
+[[nodiscard]] QFuture<QList<QFuture<T>>> whenAllAnswered(std::vector<QFuture<T>> &futures)
+{
+    const auto promise = std::make_shared<QPromise<QList<QFuture<T>>>>();
+    promise->start();
+    QtFuture::whenAll(futures.begin(), futures.end()).then(QtFuture::Launch::Sync, [promise](const QList<QFuture<T>> &all) {
+        if (std::ranges::any_of(all, &QFuture<T>::isCanceled))
+            promise->future().cancel();
+        else
+            promise->addResult(all);
+        promise->finish();
+    });
+    return promise->future();
+}
 
 using AnsweredQuery = std::pair<std::string, QueryResult>; // with its refId
 

@@ -1,6 +1,7 @@
 #include "features/queries/queryservice.h"
 
 #include "base/utf8.h"
+#include "features/queries/answeredqueries.h"
 #include "features/queries/expressions/expressionengine.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -98,7 +99,7 @@ QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> quer
         asked.push_back(ask(std::move(batch)));
     if (asked.size() == 1 && results.empty() && expressions.empty())
         return std::move(asked.front());
-    const auto merged = QtFuture::whenAll(asked.begin(), asked.end());
+    const auto merged = whenAllAnswered(asked);
     return thenOn(m_executor, merged, [results = std::move(results), expressions, hidden](const QList<QFuture<QueryResults>> &answers) mutable {
         for (const QFuture<QueryResults> &answer : answers)
             results.merge(takeResultOf(answer));

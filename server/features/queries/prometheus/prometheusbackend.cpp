@@ -135,8 +135,7 @@ QFuture<QueryResults> PrometheusBackend::query(const DataSourceSettings &source,
                 break;
             }
             request->isUnwanted = query.isUnwanted;
-            request->keepsBeginning =
-                query.appliesFormat && target->format != "table" && target->format != "heatmap"; // those grow when shaped
+            request->keepsBeginning = query.appliesFormat;
             const bool isOptional = request->url.find("query_exemplars") != std::string::npos;
             batch->parts.push_back(thenOn(m_executor, m_egress.send(std::move(*request)),
                                           [target = *target, begun = Clockwork::now(), isOptional](Result<EgressResponse> response) {
@@ -146,16 +145,15 @@ QFuture<QueryResults> PrometheusBackend::query(const DataSourceSettings &source,
     }
     if (batch->parts.empty())
         return readyFuture(std::move(batch->results));
-    return QtFuture::whenAll(batch->parts.begin(), batch->parts.end())
-        .then(QtFuture::Launch::Sync, [batch](const QList<QFuture<Part>> &parts) {
-            for (const QFuture<Part> &done : parts) {
-                Part part = takeResultOf(done);
-                QueryResult &result = batch->results[part.refId];
-                merge(result, std::move(part));
-            }
-            applyFormats(*batch);
-            return std::move(batch->results);
-        });
+    return whenAllAnswered(batch->parts).then(QtFuture::Launch::Sync, [batch](const QList<QFuture<Part>> &parts) {
+        for (const QFuture<Part> &done : parts) {
+            Part part = takeResultOf(done);
+            QueryResult &result = batch->results[part.refId];
+            merge(result, std::move(part));
+        }
+        applyFormats(*batch);
+        return std::move(batch->results);
+    });
 }
 
 QFuture<Result<std::string>> PrometheusBackend::checkHealth(const DataSourceSettings &source)

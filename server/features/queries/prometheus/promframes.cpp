@@ -8,6 +8,13 @@ namespace mdash {
 namespace {
 
 constexpr const char *metricNameLabel = "__name__";
+/// Of a table, which repeats labels in each row, and of a heat map, which has each time in each bucket: far more than the answer had.
+constexpr std::size_t mostShapedCells = 2'000'000, mostShapedText = 64u << 20;
+
+Notice shapedRowsCut(std::size_t rows)
+{
+    return {"warning", "Only the first " + std::to_string(rows) + " rows are shown: choose a shorter time range or fewer series."};
+}
 
 std::string quotedLabel(std::string_view text)
 {
@@ -211,9 +218,12 @@ Frames promTable(const Frames &frames, const std::string &valueName)
     std::map<std::string, Column> labels;
     FrameMeta meta;
     std::string refId;
+    std::size_t rows = 0, textBytes = 0;
+    const auto hasRoom = [&] { return (time.size() + 1) * (labels.size() + 1) <= mostShapedCells && textBytes < mostShapedText; };
     for (const Frame &frame : frames) {
         if (!hasPoints(frame))
             continue;
+        rows += frame.rows();
         for (const auto &[name, text] : frame.fields[1].labels.value_or(Labels{}))
             labels.emplace(name, Column(name == "le" ? FieldType::Number : FieldType::String));
         if (refId.empty()) {
@@ -225,12 +235,13 @@ Frames promTable(const Frames &frames, const std::string &valueName)
         if (!hasPoints(frame))
             continue;
         const Labels own = frame.fields[1].labels.value_or(Labels{});
-        for (std::size_t row = 0; row < frame.rows(); ++row) {
+        for (std::size_t row = 0; row < frame.rows() && hasRoom(); ++row) {
             time.appendFrom(frame.fields[0].values, row);
             value.appendFrom(frame.fields[1].values, row);
             for (auto &[name, column] : labels) {
                 const auto found = own.find(name);
                 const std::string text = found == own.end() ? std::string() : found->second;
+                textBytes += text.size();
                 if (column.type() == FieldType::Number)
                     column.append(parseSampleValue(text));
                 else
@@ -240,6 +251,8 @@ Frames promTable(const Frames &frames, const std::string &valueName)
     }
     if (time.size() == 0)
         return frames;
+    if (time.size() < rows)
+        meta.notices.push_back(shapedRowsCut(time.size()));
     meta.type = "table";
     meta.preferredVisualisationType = "table";
     Frame table{.name = {}, .refId = refId, .meta = std::move(meta), .fields = {plainField("Time", std::move(time))}};
@@ -266,17 +279,20 @@ Frames promHeatmap(const Frames &frames)
     std::vector<std::int64_t> times;
     for (auto &[time, row] : rowOf) {
         row = times.size();
-        times.push_back(time);
+        if (times.size() < mostShapedCells / buckets.size())
+            times.push_back(time);
     }
     Frame heatmap{.name = {}, .refId = buckets.front()->refId, .meta = buckets.front()->meta, .fields = {plainField("Time", Column::times(times))}};
+    if (times.size() < rowOf.size())
+        heatmap.meta.notices.push_back(shapedRowsCut(times.size()));
     heatmap.meta.type = "heatmap-rows";
     heatmap.fields[0].config = buckets.front()->fields[0].config;
     std::vector<double> below(times.size(), 0);
     for (const Frame *bucket : buckets) {
         std::vector<double> cumulative = below, own(times.size(), 0); // a bucket without a sample adds nothing
         for (std::size_t row = 0; row < bucket->rows(); ++row) {
-            double &count = cumulative[rowOf[bucket->fields[0].values.times()[row]]];
-            count = std::max(count, bucket->fields[1].values.numbers()[row]); // NaN adds nothing either
+            if (const std::size_t at = rowOf[bucket->fields[0].values.times()[row]]; at < times.size())
+                cumulative[at] = std::max(cumulative[at], bucket->fields[1].values.numbers()[row]); // NaN adds nothing either
         }
         for (std::size_t row = 0; row < times.size(); ++row)
             own[row] = cumulative[row] - below[row];
