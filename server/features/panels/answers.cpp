@@ -34,10 +34,10 @@ bool isFailure(const VariableAnswer &answer)
 
 std::size_t sizeOf(const QueryResult &answer)
 {
-    constexpr std::size_t ofFrame = 1'000; // names, labels and what holds them
+    constexpr std::size_t ofSeries = 1'000; // names, labels and what holds them
     std::size_t bytes = 200;
     for (const Frame &frame : answer.frames) {
-        bytes += ofFrame;
+        bytes += ofSeries * pointsInRow(frame) + frame.meta.executedQueryString.size();
         for (const Field &field : frame.fields)
             bytes += sizeOfColumn(field.values);
     }

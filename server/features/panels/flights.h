@@ -158,7 +158,7 @@ private:
             waiting.swap(flight.waiting);
             state.removeOld();
             const auto held = state.flights.find(key);
-            const std::size_t bytes = sizeOf(*answer);
+            const std::size_t bytes = key.size() + sizeOf(*answer);
             const bool isKept = held != state.flights.end() && held->second.get() == &flight && flight.keepFor.count() > 0 &&
                                 !isFailure(*answer) && state.makeRoom(bytes);
             if (isKept) {

@@ -310,7 +310,11 @@ private:
         }
         const auto whole = wholeGraphiteTarget(target.model, m_models).and_then([&](const std::string &text) {
             std::string model;
-            JsonWriter(model).beginObject().member("target", text).rawMember("requestId", target.model["requestId"].json()).endObject();
+            JsonWriter json(model);
+            json.beginObject().member("target", text);
+            if (const JsonValue run = target.model["requestId"]; run.exists()) // an editor's new run is a new question
+                json.rawMember("requestId", run.json());
+            json.endObject();
             return JsonDocument::parse(model);
         });
         if (!whole) {

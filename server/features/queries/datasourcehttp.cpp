@@ -130,6 +130,8 @@ tl::unexpected<Error> upstreamFailure(const QString &product, int status, std::s
     const QString id = u"query.upstream"_s;
     if (status == 401 || (status == 403 && words.empty()))
         return fail(ErrorCode::BadGateway, u"%1 refused our credentials (HTTP status %2)"_s.arg(product).arg(status), id);
+    if (words.empty() && status >= 500)
+        return fail(ErrorCode::BadGateway, u"%1 failed with HTTP status %2: its log may say why"_s.arg(product).arg(status), id);
     if (words.empty())
         return fail(ErrorCode::BadGateway, u"The data source's answer is not that of %1 (HTTP status %2)"_s.arg(product).arg(status), id);
     return fail(status < 500 ? ErrorCode::InvalidInput : ErrorCode::BadGateway, product + u": "_s + fromUtf8(words.substr(0, 500)), id);

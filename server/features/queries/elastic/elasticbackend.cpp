@@ -45,6 +45,9 @@ Result<Out> readElastic(const EgressResponse &response, const QString &product, 
     const JsonValue root = document ? document->root() : JsonValue();
     const std::vector<JsonValue> all = root["responses"].elements();
     const JsonValue answer = all.empty() ? root : all.front();
+    if (answer["error"]["type"].string() == "too_many_buckets_exception" || answer["error"]["caused_by"]["max_buckets"].exists())
+        return fail(ErrorCode::TooLarge,
+                    u"%1 would make more buckets than its search.max_buckets: choose a longer interval or fewer terms"_s.arg(product));
     if (response.status >= 300 || !answer["error"].isNull() || (all.empty() && !root["fields"].isObject()))
         return upstreamFailure(product, static_cast<int>(answer["status"].integer(response.status)), elasticReason(answer["error"]));
     return read(answer);
@@ -58,8 +61,11 @@ Result<Frames> elasticFrames(const JsonValue &answer, const ElasticTarget &targe
         return frames;
     if (answer["_shards"]["failed"].integer() > 0 || answer["timed_out"].boolean()) {
         const std::vector<JsonValue> failures = answer["_shards"]["failures"].elements();
-        addWarning(*frames, "The answer is partial: " +
-                                std::string(failures.empty() ? "some shards did not answer." : elasticReason(failures.front()["reason"])));
+        const std::string words = "The answer is partial: " +
+                                  std::string(failures.empty() ? "some shards did not answer." : elasticReason(failures.front()["reason"]));
+        if (needsWholeAnswer(target.query))
+            return upstreamFailure(target.options.product, 502, words);
+        addWarning(*frames, words);
     }
     signFrames(*frames, target.query.refId, search);
     return frames;
