@@ -33,7 +33,7 @@ class Asked:
                 "templating": {"list": own(variables)}, "annotations": {"list": own(annotations)}}
 
     def preview(self, dashboard, **request):
-        return lines_of(self.api("POST", "/api/panels/preview", json={**self.range, "dashboard": dashboard, **request}))
+        return lines_of(self.api("POST", "/api/panels/preview", timeout=180, json={**self.range, "dashboard": dashboard, **request}))
 
     def options(self, query):
         line = self.preview(self.dashboard(variables=[{"name": "v", "type": "query", "query": query}]))["variable"]

@@ -2,6 +2,7 @@
 import contextlib
 import http.server
 import json
+import socket
 import threading
 import urllib.parse
 
@@ -20,7 +21,7 @@ class Scripted(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.server.asked.append((self.path, self.rfile.read(int(self.headers.get("Content-Length") or 0)).decode()))
         answer = self.server.answer
-        self.send_response(200)
+        self.send_response(self.server.status)
         self.end_headers()
         with contextlib.suppress(ConnectionError):
             self.wfile.write(answer if isinstance(answer, bytes) else json.dumps(answer).encode())
@@ -36,6 +37,7 @@ def upstream():
     """Gives its `answer` to everything, and notes what it was `asked`."""
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Scripted) as server:
         server.asked, server.answer, server.url = [], [], f"http://127.0.0.1:{server.server_port}"
+        server.status = 200
         threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
         yield server
         server.shutdown()
@@ -62,6 +64,8 @@ def test_graphite_gets_targets_whole_and_in_its_own_units(graphite, upstream):
     assert graphite.columns(target="a.load")["a.load"] == [9, None]
     assert graphite.states(target="a.load") == {"a.load": "Alerting"}
     assert "circle" in graphite.query(target="sum(#A)")["error"]
+    upstream.status, upstream.answer = 500, b"<body>Traceback"
+    assert "Graphite failed with HTTP status 500" in graphite.query(target="scale(a.load)")["error"]
 
 
 @once
@@ -110,6 +114,22 @@ def test_elasticsearch_gets_values_escaped_and_its_errors_are_told(elastic, upst
 
 
 @once
+def test_a_partial_answer_is_said_to_people_and_fails_a_rule(elastic, upstream):
+    buckets = {"t": {"buckets": [{"key": BEGIN, "doc_count": 2}]}}
+    upstream.answer = {"responses": [{"_shards": {"failed": 1}, "aggregations": buckets}]}
+    view = elastic.preview(elastic.dashboard([{"bucketAggs": [OVER_TIME]}]))["panel"]["view"]
+    assert view["state"] == "done" and "partial" in view["notices"][0]["text"]
+    assert "partial" in json.dumps(elastic.alerts(bucketAggs=[OVER_TIME]))
+
+
+@once
+def test_a_query_is_reported_whole_for_explore_and_new_rules(elastic):
+    dashboard = elastic.dashboard([{"query": "host:$v", "metrics": [AVERAGE]}], [{"name": "v", "type": "constant", "query": "a"}])
+    [query] = elastic.preview(dashboard, inspect=True)["panel"]["view"]["queries"]
+    assert json.loads(query["expression"]) == {"query": "host:a", "metrics": [AVERAGE]}
+
+
+@once
 def test_a_panel_mixes_sources_other_panels_and_expressions(node, graphite):
     made = {"refId": "A", "datasource": Asked(node, "testdata", "").ref, "scenarioId": "csv_metric_values", "stringInput": "4"}
     dashboard = graphite.dashboard([{"refId": "A", "target": "a.load"}])
@@ -118,6 +138,18 @@ def test_a_panel_mixes_sources_other_panels_and_expressions(node, graphite):
         {"refId": "C", "datasource": {"uid": "__expr__"}, "type": "math", "expression": "$B * 2"}]})
     [frames] = graphite.preview(dashboard, stages=True, panels=[{"id": 2, "width": 600, "height": 300}])["stages"]["stages"]
     assert [frame["data"]["values"][1][0] for frame in frames] == [4, 9, 18]
+
+
+@once
+def test_an_editor_stops_the_clock(graphite, upstream):
+    dashboard = graphite.dashboard([{"target": "a.load"}])
+    dashboard["panels"][0].update(timeFrom="1m", maxDataPoints=100_000)
+    moving = {"from": "now-1h", "to": "now", "reuse": True}
+    for _ in range(2):
+        assert graphite.preview(dashboard, **moving, now=BEGIN)["dashboard"]["range"]["to"] == BEGIN
+    assert len(upstream.asked) == 1 and f"until={BEGIN // 1000}" in "".join(upstream.asked[0])
+    refused = graphite.api("POST", "/api/panels/preview", json={"dashboard": dashboard, **moving, "now": 2**63 - 1})
+    assert refused.status_code == 400 and "before the year 2200" in refused.text
 
 
 @once
@@ -140,19 +172,46 @@ def test_of_ten_million_points_the_first_are_shown(node, upstream):
 
 
 @once
+@pytest.mark.parametrize("shape, rows", [("table", 1332), ("heatmap", 1333)])
+def test_a_small_answer_that_would_be_a_huge_table_is_cut(node, upstream, shape, rows):
+    series = [{"metric": {f"l{i}" if shape == "table" else "le": str(i)}, "values": [[BEGIN // 1000 + i, "1"]]} for i in range(1500)]
+    upstream.answer = {"status": "success", "data": {"resultType": "matrix", "result": series}}
+    source = Asked(node, "prometheus", upstream.url)
+    view = source.preview(source.dashboard([{"expr": "up", "format": shape}], kind="stat"))["panel"]["view"]
+    assert f"first {rows} rows" in json.dumps(view["notices"])
+
+
+@once
 def test_a_rule_takes_no_more_series_of_influxdb_than_of_others(node, upstream):
     upstream.answer = {"results": [{"series": [{}] * 10_001}]}
     assert "more than the 10000 series" in json.dumps(Asked(node, "influxdb", upstream.url).alerts(query="SELECT * FROM m"))
 
 
-def test_administrators_learn_who_reaches_a_source_and_what_uses_it(node, graphite, elastic):
+@once
+def test_a_node_ends_well_while_rules_wait_for_their_sources(make_node):
+    node = make_node().start()
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        silent.settimeout(60)
+        rules = [threshold_rule(kind, Asked(node, kind, f"http://127.0.0.1:{silent.getsockname()[1]}").uid) for kind in ("prometheus", "elasticsearch")]
+        node.api()("POST", "/api/folders", json={"uid": "ops", "title": "Ops"})
+        node.api()("PUT", "/api/v1/provisioning/folder/ops/rule-groups/all", json={"interval": 10, "rules": rules}).raise_for_status()
+        with silent.accept()[0], silent.accept()[0]:
+            assert node.stop() == 0
+
+
+def test_administrators_learn_who_reaches_a_source_and_what_uses_it(graphite, elastic):
     api = graphite.api
-    assert [(each["name"], each["status"]) for each in api("GET", graphite.path + "/health/nodes").json()["nodes"]] == [(node.name, "OK")]
+    for source, status in ((graphite, "OK"), (elastic, "ERROR")):
+        answer = api("GET", source.path + "/health/nodes")
+        assert [(each["name"], each["status"]) for each in answer.json()["nodes"]] == [(answer.headers["X-Mdash-Node"], status)]
     api("POST", "/api/folders", json={"uid": "ops", "title": "Ops"})
     api("POST", "/api/v1/provisioning/alert-rules", json=threshold_rule("busy", graphite.uid, isPaused=True)).raise_for_status()
     for source in (graphite, elastic):
         api("POST", "/api/dashboards/db", json={"dashboard": {**source.dashboard([{"refId": "A"}]), "description": graphite.uid}})
+        [panel] = source.dashboard([{"refId": "A"}])["panels"]
+        api("POST", "/api/library-elements", json={"uid": source.uid, "name": source.uid, "kind": 1, "model": panel}).raise_for_status()
+    own = [{"uid": graphite.uid, "title": graphite.uid}]
     assert api("GET", graphite.path + "/usage").json() == {
-        "dashboards": [{"uid": graphite.uid, "title": graphite.uid}], "rules": [{"uid": "busy", "title": "busy"}], "more": False}
+        "dashboards": own, "libraryPanels": own, "rules": [{"uid": "busy", "title": "busy"}], "more": False}
     beyond = api("GET", "/api/datasources", params={"query": graphite.uid.upper(), "limit": 1, "page": 2})
     assert (beyond.json(), beyond.headers["X-Total-Count"]) == ([], "1")

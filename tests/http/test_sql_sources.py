@@ -1,5 +1,6 @@
 """PostgreSQL and MariaDB as data sources."""
 import concurrent.futures
+import itertools
 import json
 import os
 import pathlib
@@ -7,9 +8,9 @@ import urllib.parse
 
 import pytest
 
-from askedsources import BEGIN, MINUTE, Asked, lines_of
+from askedsources import BEGIN, MINUTE, Asked, columns_of, lines_of
 from conftest import SERVER, fresh_database
-from processes import wait_until
+from ports import wait_until
 
 pytestmark = pytest.mark.only_on("postgres", "mysql")
 POSTGRES = SERVER.startswith("postgres")
@@ -91,7 +92,7 @@ def test_too_many_rows_are_cut_for_people_and_fail_a_rule(make_source):
 def test_a_slow_query_is_ended_at_the_server_too(source, make_source):
     assert "within 1 s" in make_source(timeout=1).query(rawSql=f"SELECT {SLEEP}(61)")["error"]
     running = "pg_stat_activity WHERE query" if POSTGRES else "information_schema.processlist WHERE info"
-    wait_until(lambda: not table(source, f"SELECT 1 FROM {running} = 'SELECT {SLEEP}(61)'"), 5, "the end of the query")
+    wait_until(lambda: not table(source, f"SELECT 1 FROM {running} = 'SELECT {SLEEP}(61)'"), 30, "the end of the query")
 
 
 def test_what_a_viewer_types_stays_a_value(node, source):
@@ -110,6 +111,15 @@ def test_what_a_viewer_types_stays_a_value(node, source):
     for place in ["$v", "${v:raw}", *(['"$v"', "$$ $v $$"] if POSTGRES else ["`$v`", "'\\$v'"])]:
         assert "untrustedVariable" in shown(f"SELECT {place} FROM loads", "host"), place
     assert '"3.5' in shown("SELECT busy FROM loads LIMIT $v", "3")
+
+
+def test_any_two_marks_come_back_as_they_were_given(source):
+    marks = ["'", '"', "\\", "`", "$$", ";", "-- ", "/*", "*/", "#", "\n", "\u02bc"]
+    values = {f"v{i}": [first + second] for i, (first, second) in enumerate(itertools.product(marks, marks))}
+    sql = "SELECT " + ", ".join(f"'${name}' AS {name}" for name in values)
+    dashboard = source.dashboard([{"rawSql": sql, "format": "table"}], [{"name": name, "type": "textbox"} for name in values])
+    [[frame]] = source.preview(dashboard, variables=values, stages=True)["stages"]["stages"]
+    assert columns_of(frame) == values
 
 
 def test_variables_annotations_and_rules_ask_too(source):

@@ -82,7 +82,8 @@ class Node:
         session = requests.Session()
         session.trust_env = False
         session.auth = (user, password)
-        return lambda method, path, **options: session.request(method, self.url + path, timeout=30, allow_redirects=False, **options)
+        return lambda method, path, timeout=30, **options: session.request(
+            method, self.url + path, timeout=timeout, allow_redirects=False, **options)
 
     @property
     def is_running(self):

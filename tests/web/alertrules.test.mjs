@@ -264,6 +264,24 @@ describe('a rule that fires', () => {
   })
 })
 
+describe('a panel whose query is more than a text', () => {
+  it('brings all of it to Explore and to a new rule', async () => {
+    await api('POST', 'datasources', { uid: 'search', name: 'Search', type: 'elasticsearch', access: 'proxy', url: outside })
+    const targets = [{ refId: 'A', query: 'job:$job', metrics: [{ id: '1', type: 'avg', field: 'lag' }] }]
+    const panels = [{ id: 1, type: 'timeseries', title: 'Found', gridPos: { w: 12, h: 8 }, datasource: { uid: 'search' }, targets }]
+    const templating = { list: [{ type: 'constant', name: 'job', query: 'db' }] }
+    await api('POST', 'dashboards/db', { dashboard: { uid: 'found', title: 'Searches', panels, templating } })
+    for (const name of ['Explore', 'New alert rule']) {
+      await page.goto(`${node.url}/d/found`)
+      await group('Found').locator('[aria-haspopup=menu]').click()
+      await page.getByRole('menuitem', { name }).click()
+      await sees('job:db')
+      assert.equal(await field(page, 'Field').first().inputValue(), 'lag')
+      await picture(page, `search-${name}`)
+    }
+  })
+})
+
 describe('an edit of a rule', () => {
   it('is the same in form and YAML, outlives a conflict, and is taken back', async () => {
     await visit(`${uid}/edit`)
