@@ -5,6 +5,8 @@
 
 namespace mdash {
 
+class EventBus;
+
 struct SourceReportsWorker;
 
 /// Checks a data source when any node asks all of them, and gathers the answers to this node's own questions.
