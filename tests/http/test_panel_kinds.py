@@ -3,6 +3,8 @@ import json
 
 import pytest
 
+pytestmark = pytest.mark.only_on("sqlite")
+
 START = 1_767_225_600_000
 
 
@@ -51,6 +53,35 @@ def test_an_xy_chart_reads_options_of_every_age(view, options):
     assert (layer["x"], layer["y"]) == ([2, 5], [3, 6])
 
 
+def test_a_trend_merges_only_points_of_one_pixel(view):
+    trend = view("trend", "x,y " + " ".join(f"{i / 2000},1" for i in range(2000)) + " 10,5 20,7 30,6")["trend"]
+    assert len(trend["x"]) < 100
+    assert (trend["x"][-3:], trend["chart"]["series"][0]["values"][-3:]) == ([10, 20, 30], [5, 7, 6])
+
+
+def test_an_xy_chart_of_one_number_runs_along_its_time(view):
+    assert view("xychart", timed("y", [3, 4]))["xy"]["layers"][0]["x"] == [START, START + 1000]
+
+
+def test_a_line_breaks_where_points_are_too_far_apart(view):
+    shown = view("timeseries", timed("y", [1, 2]) + f" {START + 9000},3", fieldConfig={"defaults": {"custom": {"insertNulls": 2000}}})
+    assert shown["timeseries"]["series"][0]["values"] == [1, 2, None, 3]
+
+
+def test_a_table_has_footers_by_field_and_pills(view):
+    custom = {"footer": {"reducers": ["sum", "countAll"]}, "cellOptions": {"type": "pill"}}
+    table = view("table", "site,load s,1 n,2", fieldConfig={"defaults": {"custom": custom}})["table"]
+    assert [cell["t"] for cell in table["footer"]] == ["Count: 2", "Total: 3, Count: 2"]
+    assert table["columns"][0]["cell"] == "color-background-solid"
+
+
+@pytest.mark.parametrize("kind, options, things", [("geomap", {"layers": [{}] * 50}, "places"),
+                                                   ("xychart", {"mapping": "manual", "series": [{}] * 50}, "points")])
+def test_too_many_marks_are_cut_and_counted(view, kind, options, things):
+    shown = view(kind, "lat,lon" + " 1,2" * 600, options=options)
+    assert shown["notices"][0]["text"] == f"The first 20000 of 30000 {things} are shown."
+
+
 def test_candles_without_room_become_longer_ones(view):
     chart = view("candlestick", timed("Close,Low,High,Open,Volume", ["5,1,6,2,10", "4,3,9,5,20"] * 100))["timeseries"]
     assert [chart["series"][chart["candles"][part]]["values"][0] for part in ("open", "high", "low", "close", "volume")] == [2, 9, 1, 4, 30]
@@ -83,6 +114,7 @@ def test_a_graph_leads_to_the_right_despite_circles(view):
 def test_a_large_graph_is_cut_and_says_so(view):
     shown = view("nodeGraph", "source,target " + " ".join(f"hub,n{i}" for i in range(600)))
     assert (len(shown["graph"]["edges"]), shown["notices"][0]["text"]) == (499, "The first 500 of 601 nodes are shown.")
+    assert len({one["y"] for one in shown["graph"]["nodes"]}) < 50, "not in one tall column"
 
 
 def test_a_canvas_needs_no_query_and_binds_elements_to_its_edges(view):
@@ -92,11 +124,15 @@ def test_a_canvas_needs_no_query_and_binds_elements_to_its_edges(view):
     assert (drawn["text"], drawn["from"]["x"]) == ("Limit 5", {"pixels": -60, "share": 1})
 
 
-@pytest.mark.parametrize("kind", ["trend", "xychart", "candlestick", "geomap", "nodeGraph", "canvas", "flamegraph"])
+@pytest.mark.parametrize("kind", ["trend", "xychart", "candlestick", "geomap", "nodeGraph", "canvas", "barchart", "histogram", "flamegraph"])
 def test_what_is_not_drawn_is_a_table_and_says_so(view, kind):
     shown = view(kind, "word one")
     assert shown["error"]["message"].endswith("the data is shown as a table.")
     assert columns(shown["table"]) == {"word": ["one"]}
+
+
+def test_no_table_is_promised_without_data(view):
+    assert view("news")["error"]["message"] == "Panels of type news cannot be drawn here."
 
 
 @pytest.mark.parametrize("tables, steps, expected", [
@@ -115,6 +151,11 @@ def test_transformations(view, tables, steps, expected):
 def test_regression_keeps_its_digits_on_epoch_times(view, model, expected):
     chart = view("timeseries", timed("y", [0, 1, 4, 9, 16]), **step("regression", modelType=model, predictionCount=5))["timeseries"]
     assert (chart["series"][1]["name"], chart["series"][1]["values"]) == ("y predicted", pytest.approx(expected, abs=1e-9))
+
+
+def test_data_that_transformations_took_away_is_told_of(view):
+    shown = view("table", "a 1", **step("organize", excludeByName={"a": True}))
+    assert (shown["state"], shown["notices"][0]["text"]) == ("nodata", "The queries gave data, but the transformations leave none of it.")
 
 
 def test_smoothing_removes_a_ripple_and_keeps_a_dip(view):

@@ -155,15 +155,17 @@ describe('panel kinds', () => {
     assert.match(await panel(9).innerText(), /No row has a place on the map; the data is shown as a table.*Atlantis/s)
   })
 
-  it('is accessible in both themes, and breaks no rule of the policy that forbids other hosts', async () => {
+  it('is accessible in both themes and three widths, and breaks no rule of the policy that forbids other hosts', async () => {
     for (const colorScheme of ['light', 'dark']) {
       await page.emulateMedia({ colorScheme })
       assert.deepEqual(await axe(page), [])
       await picture(page, `kinds-${colorScheme}`)
     }
-    await page.setViewportSize({ ...PHONE, height: 2400 })
-    assert.deepEqual(await axe(page), [])
-    await picture(page, 'kinds-phone')
+    for (const width of [800, PHONE.width]) {
+      await page.setViewportSize({ width, height: 3200 }) // all panels: none lies half behind the status bar
+      assert.deepEqual(await axe(page), [])
+      await picture(page, `kinds-${width}`)
+    }
     assert.deepEqual(errors, [])
   })
 })

@@ -41,6 +41,18 @@ NodeLists graphLayers(const NodeLists &sources, const NodeLists &targets)
     return layers;
 }
 
+/// A long layer becomes several: a panel that fits one tall column shows nothing readable.
+NodeLists foldedLayers(const NodeLists &layers, std::size_t nodes)
+{
+    const std::size_t tallest = std::max<std::size_t>(8, static_cast<std::size_t>(std::sqrt(static_cast<double>(nodes))));
+    NodeLists folded;
+    for (const std::vector<std::size_t> &layer : layers) {
+        for (std::size_t i = 0; i < layer.size(); ++i)
+            (i % tallest == 0 ? folded.emplace_back() : folded.back()).push_back(layer[i]);
+    }
+    return folded;
+}
+
 } // namespace
 
 void layOutInLayers(view::GraphBody &graph)
@@ -52,7 +64,7 @@ void layOutInLayers(view::GraphBody &graph)
             targets[edge.source].push_back(edge.target);
         }
     }
-    NodeLists layers = graphLayers(sources, targets);
+    NodeLists layers = foldedLayers(graphLayers(sources, targets), graph.nodes.size());
     const double pitch = nodePitch(graph);
     // Ordered by the mean height of their neighbours, on either side in turn, few edges cross.
     for (const NodeLists *neighbours : {&sources, &targets, &sources}) {

@@ -110,7 +110,11 @@ PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewConte
     }
     addFrameNotices(frames, view.notices);
     const auto interpolate = [&context](std::string_view text) { return context.withValues(text); };
+    const auto hasRows = [](const Frame &frame) { return frame.rows() > 0; };
+    const bool hadRows = std::ranges::any_of(frames, hasRows);
     frames = transformed(std::move(frames), panel.transformations, interpolate, context.zone, view.notices);
+    if (hadRows && std::ranges::none_of(frames, hasRows))
+        view.notices.push_back({"info", "The queries gave data, but the transformations leave none of it."});
     const FieldDefaults defaults{kind ? kind->colourMode : "thresholds"};
     const PanelFrames fields = resolveFieldOptions(frames, panel.fieldConfig, defaults, context, view.notices);
     if (kind) {
@@ -120,9 +124,15 @@ PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewConte
         return view;
     }
     buildTable({panel, fields, context}, view);
+    const char *ending = view.state == view::PanelState::NoData ? "." : "; the data is shown as a table.";
     view.state = view::PanelState::Unsupported;
-    view.error = panel.type.empty() ? view::PanelError{"panel.untyped", "The dashboard does not say what kind of panel this is: that of a library panel must be part of it.", {}, {}}
-                                    : view::PanelError{"panel.unsupported", "Panels of type " + panel.type + " cannot be drawn here; the data is shown as a table.", {}, {}};
+    view.error =
+        panel.type.empty()
+            ? view::PanelError{"panel.untyped",
+                               "The dashboard does not say what kind of panel this is: that of a library panel must be part of it.",
+                               {},
+                               {}}
+            : view::PanelError{"panel.unsupported", "Panels of type " + panel.type + " cannot be drawn here" + ending, {}, {}};
     return view;
 }
 

@@ -127,10 +127,8 @@ void buildBarChart(const ViewInput &input, PanelView &view)
     const PanelFrame *frame = frameWithBars(input.frames);
     const PanelField *category =
         frame ? categoryField(*frame, input.context.replaced(input.options()["xField"].string())) : nullptr;
-    if (!category) {
-        view.state = view::PanelState::NoData;
-        return;
-    }
+    if (!category)
+        return showUnfitAsTable(input, "Bars need a number, and a text or time to stand along", view);
     const std::size_t rows = std::min(frame->rows(), mostCategories);
     if (rows < frame->rows())
         view.notices.push_back({"warning", "The first " + std::to_string(rows) + " of " +
@@ -157,10 +155,8 @@ void buildHistogram(const ViewInput &input, PanelView &view)
     readBarOptions(input, body);
     body.legend.columns.clear();
     const PanelField *field = firstNumber(input.frames);
-    if (!field) {
-        view.state = view::PanelState::NoData;
-        return;
-    }
+    if (!field)
+        return showUnfitAsTable(input, "A histogram needs numbers", view);
     Frames frames = plainFrames(input.frames);
     if (!isHistogram(frames.front())) {
         const JsonValue options = input.options();

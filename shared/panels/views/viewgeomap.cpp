@@ -73,6 +73,10 @@ struct MapTally
 void addMapMarks(const PanelFrame &frame, const JsonValue &json, const ViewContext &context, view::MarkLayer &layer, DataRows &rows,
                  MapTally &tally)
 {
+    if (rows.size() == mostMarks) {
+        tally.placed += frame.rows();
+        return;
+    }
     const auto points = locateRows(frame.plain(), json["location"]);
     if (!points) {
         tally.problem = points.error().detail.toStdString();

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <set>
 
 namespace mdash {
 namespace {
@@ -39,6 +40,8 @@ std::string cellKind(const CustomOptions &custom)
         return "gauge-basic";
     if (type == "lcd-gauge")
         return "gauge-lcd";
+    if (type == "pill")
+        return "color-background-solid";
     if (type == "json-view")
         return "json";
     return oneOf(type, {"color-text", "color-background-solid", "image", "sparkline"}, "auto");
@@ -249,6 +252,28 @@ void addFooter(const std::vector<Shown> &columns, const JsonValue &footer, view:
     }
 }
 
+/// Newer dashboards name the reducers by field.
+void addFieldFooters(const std::vector<Shown> &columns, view::TableBody &body)
+{
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        const PanelField &field = *columns[i].field;
+        std::set<std::string_view> done;
+        std::string text;
+        for (const JsonValue &json : field.options.custom["footer.reducers"].elements()) {
+            const std::string_view reducer = json.string() == "countAll" ? "count" : json.string();
+            const bool counts = reducer == "count";
+            if (!isReducer(reducer) || (!counts && !field.isNumber()) || !done.insert(reducer).second)
+                continue;
+            text += (text.empty() ? "" : ", ") + reducerTitle(reducer) + ": ";
+            text += counts ? std::to_string(body.total) : columns[i].display.show(reduce(field.field.values, reducer)).joined();
+        }
+        if (text.empty())
+            continue;
+        body.footer.resize(columns.size());
+        body.footer[i].text = std::move(text);
+    }
+}
+
 std::string frameName(const PanelFrame &frame)
 {
     if (!frame.name.empty())
@@ -310,6 +335,7 @@ void buildTable(const ViewInput &input, PanelView &view)
         view.notices.push_back({"warning", "The first " + std::to_string(shown) + " of " +
                                                std::to_string(order.size()) + " rows are shown."});
     addFooter(columns, input.options()["footer"], body);
+    addFieldFooters(columns, body);
     view.count = body.rows.size();
     if (body.rows.empty())
         view.state = view::PanelState::NoData;

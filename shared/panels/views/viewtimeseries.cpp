@@ -126,12 +126,18 @@ view::Series seriesOf(const Candidate &candidate, const ViewInput &input, const 
     return series;
 }
 
-JoinedSeries joined(const std::vector<Candidate> &candidates)
+/// How far apart two points of a line may be: the data source's step, else the option's milliseconds, which mean nothing to a trend.
+std::optional<double> longestStepOf(const Candidate &candidate, const PanelModel &panel)
+{
+    const std::optional<double> step = candidate.time->field.config.intervalMs;
+    return step || panel.type == "trend" ? step : numberIn(candidate.field->options.custom["insertNulls"]);
+}
+
+JoinedSeries joined(const std::vector<Candidate> &candidates, const PanelModel &panel)
 {
     std::vector<TimedValues> timed;
     for (const Candidate &candidate : candidates) {
-        timed.push_back({&candidate.time->field.values, &candidate.field->field.values,
-                         candidate.time->field.config.intervalMs,
+        timed.push_back({&candidate.time->field.values, &candidate.field->field.values, longestStepOf(candidate, panel),
                          candidate.field->options.custom["nullsAsZero"].boolean()});
     }
     return joinOnTime(timed);
@@ -159,7 +165,7 @@ void buildFrom(const std::vector<Candidate> &candidates, const ViewInput &input,
     body.tooltip = readTooltip(input.options()["tooltip"]);
     body.timeRegions = timeRegions(input.options()["timeRegions"], input.context);
 
-    JoinedSeries data = joined(candidates);
+    JoinedSeries data = joined(candidates, input.panel);
     const std::size_t points = data.times.size();
     const bool reduced =
         !input.context.inspect && reduceToColumns(data, static_cast<std::size_t>(std::max(input.context.width, 1)));

@@ -3,32 +3,57 @@
 #include "panels/views/viewbuilders.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace mdash {
 namespace {
 
-/// The numbers of @p frame beside a time that is the place of @p x among @p all.
-PanelFrame rankedAlong(const PanelFrame &frame, const PanelField &x, const view::Numbers &all, bool &repeats)
+/// A time of its own for each x, so that a trend is joined and reduced as time series are. They are spaced as the axis spaces the x: only
+/// points of one pixel are merged.
+class TrendTimes
 {
-    PanelField ranks;
-    ranks.field.values = Column(FieldType::Time);
-    for (std::size_t row = 0; row < frame.rows(); ++row) {
-        if (const auto number = x.numberAt(row))
-            ranks.field.values.append(static_cast<std::int64_t>(std::ranges::lower_bound(all, *number) - all.begin()));
-        else
-            ranks.field.values.appendNull();
+public:
+    TrendTimes(view::Numbers all, bool isLinear) : m_x(std::move(all))
+    {
+        constexpr double span = 1e12;
+        std::ranges::sort(m_x);
+        m_x.erase(std::unique(m_x.begin(), m_x.end()), m_x.end());
+        const auto bent = [&](double x) { return isLinear ? x : m_x.front() > 0 ? std::log(x) : std::asinh(x); };
+        for (const double x : m_x) {
+            const double ratio = (bent(x) - bent(m_x.front())) / (bent(m_x.back()) - bent(m_x.front()));
+            m_times.push_back(m_times.empty() ? 0 : std::max(m_times.back() + 1, static_cast<std::int64_t>(std::fmin(ratio, 1) * span)));
+        }
     }
+
+    [[nodiscard]] std::int64_t timeOf(double x) const { return *(m_times.begin() + (std::ranges::lower_bound(m_x, x) - m_x.begin())); }
+    [[nodiscard]] double xAt(std::int64_t time) const
+    {
+        return *(m_x.begin() + (std::lower_bound(m_times.begin(), m_times.end() - 1, time) - m_times.begin()));
+    }
+
+private:
+    view::Numbers m_x;
+    std::vector<std::int64_t> m_times;
+};
+
+/// The other numbers of @p frame beside the times of @p x.
+PanelFrame timedAlong(const PanelFrame &frame, const PanelField &x, const TrendTimes &times, bool &repeats)
+{
+    PanelField time;
+    time.field.values = Column(FieldType::Time);
     std::vector<std::int64_t> taken;
     for (std::size_t row = 0; row < frame.rows(); ++row) {
-        if (!ranks.field.values.isNull(row))
-            taken.push_back(ranks.field.values.times()[row]);
+        if (const auto number = x.numberAt(row))
+            time.field.values.append(taken.emplace_back(times.timeOf(*number)));
+        else
+            time.field.values.appendNull();
     }
     std::ranges::sort(taken);
     repeats = repeats || std::ranges::adjacent_find(taken) != taken.end();
-    PanelFrame ranked{frame.name, frame.refId, {}, {std::move(ranks)}};
-    std::ranges::copy_if(frame.fields, std::back_inserter(ranked.fields),
+    PanelFrame timed{frame.name, frame.refId, {}, {std::move(time)}};
+    std::ranges::copy_if(frame.fields, std::back_inserter(timed.fields),
                          [&](const PanelField &field) { return &field != &x && field.isNumber(); });
-    return ranked;
+    return timed;
 }
 
 } // namespace
@@ -40,7 +65,7 @@ void buildTrend(const ViewInput &input, PanelView &view)
     view::Numbers all;
     for (const PanelFrame &frame : input.frames) {
         const PanelField *x = asked.empty() ? frame.first(FieldType::Number) : frame.named(asked);
-        if (!x)
+        if (!x || std::ranges::none_of(frame.fields, [&](const PanelField &field) { return &field != x && field.isNumber(); }))
             continue;
         sources.emplace_back(&frame, x);
         for (std::size_t row = 0; row < frame.rows(); ++row) {
@@ -48,26 +73,26 @@ void buildTrend(const ViewInput &input, PanelView &view)
                 all.push_back(*number);
         }
     }
-    std::ranges::sort(all);
-    all.erase(std::unique(all.begin(), all.end()), all.end());
-    PanelFrames ranked;
-    bool repeats = false;
-    for (const auto &[frame, x] : sources)
-        ranked.push_back(rankedAlong(*frame, *x, all, repeats));
-    std::erase_if(ranked, [](const PanelFrame &frame) { return frame.fields.size() < 2; });
-    if (all.empty() || ranked.empty())
+    if (all.empty())
         return showUnfitAsTable(
             input, "A trend needs numbers in " + (asked.empty() ? "one field" : "the field " + asked) + " for x, and in another for y",
             view);
+    const view::Axis axis = horizontalAxis(*sources.front().second, input.context);
+    const TrendTimes times(std::move(all), axis.scale.kind == "linear");
+    PanelFrames timed;
+    bool repeats = false;
+    for (const auto &[frame, x] : sources)
+        timed.push_back(timedAlong(*frame, *x, times, repeats));
     if (repeats)
         view.notices.push_back({"warning", "Of rows with the same x the last is shown. An XY chart shows them all."});
 
-    buildTimeSeries({input.panel, ranked, input.context}, view);
-    view::TrendBody body{std::get<view::TimeSeriesBody>(std::move(view.body)), {}, horizontalAxis(*sources.front().second, input.context)};
-    for (const std::int64_t rank : expandedTimes(body.chart.x))
-        body.x.push_back(all[std::min(static_cast<std::size_t>(rank), all.size() - 1)]);
+    buildTimeSeries({input.panel, timed, input.context}, view);
+    view::TrendBody body{std::get<view::TimeSeriesBody>(std::move(view.body)), {}, axis};
+    for (const std::int64_t time : expandedTimes(body.chart.x))
+        body.x.push_back(times.xAt(time));
+    body.chart.x = view::EvenTimes{0, 1, body.x.size()};
     for (view::Series &series : body.chart.series) {
-        if (ranked.size() > 1 && std::holds_alternative<double>(series.spanNulls)) // over the x that only other frames have
+        if (timed.size() > 1 && std::holds_alternative<double>(series.spanNulls)) // over the x that only other frames have
             series.spanNulls = true;
     }
     view.body = std::move(body);

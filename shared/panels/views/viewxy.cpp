@@ -50,7 +50,8 @@ const PanelField *dimensionField(const PanelFrame &frame, const JsonValue &dimen
 /// Where no y is named, every number that has no other part is one.
 void addXySeries(const PanelFrame &frame, const JsonValue &options, std::vector<XySeries> &all)
 {
-    const PanelField *x = dimensionField(frame, options["x"], frame.first(FieldType::Number));
+    const bool hasOneNumber = std::ranges::count_if(frame.fields, &PanelField::isNumber) == 1;
+    const PanelField *x = dimensionField(frame, options["x"], frame.first(hasOneNumber ? FieldType::Time : FieldType::Number));
     const PanelField *size = dimensionField(frame, options["size"], dimensionField(frame, options["pointSize"], nullptr));
     const PanelField *colour = dimensionField(frame, options["color"], dimensionField(frame, options["pointColor"], nullptr));
     const auto asked = dimensionFields(frame, options["y"]);
@@ -153,6 +154,10 @@ void buildXyChart(const ViewInput &input, PanelView &view)
     DataRows rows(input.context);
     std::size_t points = 0;
     for (std::size_t i = 0; i < std::min(all.size(), mostXySeries); ++i) {
+        if (rows.size() == mostMarks) {
+            points += all[i].frame->rows();
+            continue;
+        }
         body.layers.push_back(xyLayerOf(all[i], i, input, body.legend, axes));
         points += addXyMarks(all[i], all.size() == 1, input.context, body.layers.back(), rows);
     }

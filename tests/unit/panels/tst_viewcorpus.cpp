@@ -82,14 +82,10 @@ private Q_SLOTS:
     void buildPanelView_drawsWhatItSupports_data()
     {
         QTest::addColumn<QString>("file");
-        int refused = 0; // dashboards of the second schema
         for (const QString &file : corpusFiles()) {
-            if (dashboardIn(file))
-                QTest::newRow(qPrintable(file)) << file;
-            else
-                ++refused;
+            QVERIFY2(dashboardIn(file), qPrintable(file));
+            QTest::newRow(qPrintable(file)) << file;
         }
-        QVERIFY(refused <= 1);
     }
     void buildPanelView_drawsWhatItSupports()
     {
