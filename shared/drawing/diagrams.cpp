@@ -1,6 +1,8 @@
 #include "drawing/bodies.h"
 #include "drawing/legend.h"
 
+#include <QPainterPath>
+
 namespace mdash::drawing {
 namespace {
 
@@ -37,6 +39,28 @@ void drawNode(const Canvas &canvas, const view::GraphNode &node)
     canvas.text(below.translated(0, nodeLine), node.subtitle, {11, canvas.theme.token("text3"), Qt::AlignCenter});
 }
 
+QPointF rimTowards(const view::GraphNode &node, QPointF other)
+{
+    const QPointF centre(node.x, node.y);
+    return centre + QLineF::fromPolar(node.radius + 3, QLineF(centre, other).angle()).p2();
+}
+
+/// One that leads back or far is bent, so that it covers neither its opposite nor the nodes between.
+void drawEdge(const Canvas &canvas, const view::GraphEdge &edge, const view::GraphNode &source, const view::GraphNode &target)
+{
+    const QLineF direct(source.x, source.y, target.x, target.y);
+    const double bow = direct.dx() <= 0 || direct.dx() > 8 * source.radius ? 0.3 : 0;
+    const QPointF loop(edge.source == edge.target ? source.radius : 0, 0);
+    const QPointF bend = direct.center() + QPointF(direct.dy() * bow, -direct.dx() * bow - 2.4 * loop.x());
+    QPainterPath path(rimTowards(source, bend - loop));
+    path.quadTo(bend, rimTowards(target, bend + loop));
+    const QColor colour = edge.colour.empty() ? canvas.theme.token("text3") : canvas.theme.ink(edge.colour);
+    const QPen pen(colour, edge.width, edge.dashed ? Qt::DashLine : Qt::SolidLine);
+    canvas.painter.strokePath(path, pen);
+    drawArrowHead(canvas, bend, path.currentPosition(), pen);
+    canvas.text({path.pointAtPercent(0.5) - QPointF(60, nodeLine), QSizeF(120, nodeLine)}, edge.text, {11, {}, Qt::AlignCenter});
+}
+
 void drawElement(const Canvas &canvas, QRectF box, const view::CanvasElement &element)
 {
     QPainter &painter = canvas.painter;
@@ -69,31 +93,31 @@ void drawBody(const Canvas &canvas, QRectF area, const view::GraphBody &body)
     drawKey(canvas, area, {}, body.key);
     QRectF all;
     for (const view::GraphNode &node : body.nodes)
-        all |= circleOf(node).adjusted(-30, -4, 30, 2 * nodeLine + 4);
+        all |= circleOf(node).adjusted(-30, -node.radius, 30, 2 * nodeLine + 4);
     const double zoom = std::min({1.0, area.width() / all.width(), area.height() / all.height()});
     const Clip clip(canvas, area);
     canvas.painter.translate(area.center() - all.center() * zoom);
     canvas.painter.scale(zoom, zoom);
-    for (const view::GraphEdge &edge : body.edges) {
-        const view::GraphNode &source = body.nodes.at(edge.source), &target = body.nodes.at(edge.target);
-        const QPen pen(canvas.theme.ink(edge.colour), edge.width, edge.dashed ? Qt::DashLine : Qt::SolidLine);
-        QLineF line(source.x, source.y, target.x, target.y);
-        canvas.text({line.center() - QPointF(60, nodeLine), QSizeF(120, nodeLine)}, edge.text, {11, {}, Qt::AlignCenter});
-        line.setLength(line.length() - target.radius - 3);
-        canvas.line({line.p1(), line.p2()}, pen);
-        drawArrowHead(canvas, line.p1(), line.p2(), pen);
-    }
+    for (const view::GraphEdge &edge : body.edges)
+        drawEdge(canvas, edge, body.nodes.at(edge.source), body.nodes.at(edge.target));
     for (const view::GraphNode &node : body.nodes)
         drawNode(canvas, node);
 }
 
 void drawBody(const Canvas &canvas, QRectF area, const view::CanvasBody &body)
 {
+    QSizeF room = area.size().expandedTo({1, 1});
     const auto place = [&](const view::CanvasPoint &point) {
-        return area.topLeft() + QPointF(point.x.pixels + point.x.share * area.width(), point.y.pixels + point.y.share * area.height());
+        return QPointF(point.x.pixels + point.x.share * room.width(), point.y.pixels + point.y.share * room.height());
     };
+    double excess = 1; // what was made for a larger panel is shrunk
+    for (const view::CanvasElement &element : body.elements)
+        excess = std::max({excess, place(element.to).x() / room.width(), place(element.to).y() / room.height()});
+    room *= excess;
     const Clip clip(canvas, area);
     canvas.painter.fillRect(area, canvas.theme.fill(body.background));
+    canvas.painter.translate(area.topLeft());
+    canvas.painter.scale(1 / excess, 1 / excess);
     for (const view::CanvasElement &element : body.elements)
         drawElement(canvas, {place(element.from), place(element.to)}, element);
     for (const view::CanvasConnection &connection : body.connections) {

@@ -91,9 +91,10 @@ void drawBody(const Canvas &canvas, QRectF area, const view::MapBody &body)
     QPointF centre = mercator(body.longitude, body.latitude);
     double world = 256 * std::exp2(body.zoom.value_or(1));
     if (!body.zoom && !east.isEmpty() && !north.isEmpty()) {
-        const QRectF marks(mercator(east.low - 1, north.high + 1), mercator(east.high + 1, north.low - 1));
+        const double margin = east.low == east.high && north.low == north.high ? 15 : 0.005; // degrees
+        const QRectF marks(mercator(east.low - margin, north.high + margin), mercator(east.high + margin, north.low - margin));
         centre = marks.center();
-        world = 0.85 * std::min(area.width() / marks.width(), area.height() / marks.height());
+        world = 0.75 * std::min(area.width() / marks.width(), area.height() / marks.height());
     }
     const QTransform onPanel =
         QTransform::fromTranslate(area.center().x(), area.center().y()).scale(world, world).translate(-centre.x(), -centre.y());

@@ -49,7 +49,8 @@ void drawCell(const Canvas &canvas, QRectF box, const view::Cell &cell, const vi
     box.adjust(cellPadding, 4, -cellPadding, -4);
     if (cell.ratio)
         canvas.painter.fillRect(QRectF(box.topLeft(), QSizeF(box.width() * *cell.ratio, box.height())), faded(ink, 0.25));
-    drawSparkline(canvas, box, cell.spark, ink);
+    if (!cell.spark.empty())
+        drawSparkline(canvas, cut(box, Qt::LeftEdge, box.width() * (cell.text.empty() ? 1 : 0.7)), cell.spark, ink);
     canvas.text(box, cell.text,
                 {12, cell.background.empty() ? ink : canvas.theme.on(cell.background), alignmentNamed(column.align) | Qt::AlignVCenter});
 }
