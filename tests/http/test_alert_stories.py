@@ -19,6 +19,7 @@ def rules(**edits):
         return {"notification_settings": {"receiver": receiver, **more}}
     special = {"own": told_to("team"), "sticky": {"recovery": 2}, "pending": {"for": "1h"}, "late": told_to("ops-mail"),
                "refused": told_to("pager"), "eu1": {"source": "eu"}, "eu2": {"source": "eu"}, "effect": told_to("all", group_wait="14s"),
+               "calmed": {"annotations": {"__dashboardUid__": "calm", "__panelId__": "1"}},
                "recorded": {"record": {"metric": "host:load", "from": "B", "target_datasource_uid": "store"}, "labels": {"by": "us"}}}
     return [threshold_rule(name, **{**special.get(name, {}), **edits.get(name, {})}) for name in [*FIRING, "broken", "recorded"]]
 
@@ -209,6 +210,8 @@ def test_changes_of_state_are_annotations(scene):
     found = scene.call("GET", "/api/annotations", alertUID="calmed", type="alert")
     assert [(each["prevState"], each["newState"]) for each in found] == [("Alerting", "Normal"), ("Normal", "Alerting")]
     assert "host=a" in found[0]["text"]
+    scene.call("POST", "/api/dashboards/db", {"dashboard": {"uid": "calm", "title": "Calm"}})
+    assert [each["id"] for each in scene.call("GET", "/api/annotations", dashboardUID="calm", panelId=1)] == [each["id"] for each in found]
 
 
 def test_who_may_not_see_a_folder_learns_nothing_of_its_alerts(scene):
