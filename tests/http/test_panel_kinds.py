@@ -132,7 +132,8 @@ def test_what_is_not_drawn_is_a_table_and_says_so(view, kind):
 
 
 def test_no_table_is_promised_without_data(view):
-    assert view("news")["error"]["message"] == "Panels of type news cannot be drawn here."
+    shown = view("news", targets=[{"refId": "A", "hide": True}])
+    assert shown["error"]["message"] == "Panels of type news cannot be drawn here."
 
 
 @pytest.mark.parametrize("tables, steps, expected", [
