@@ -147,6 +147,7 @@ describe('a dashboard made from nothing', () => {
     await keys('Enter')
     await page.locator('.cm-content').first().waitFor()
     await typeInto('Query', 'time()')
+    await keys('Escape') // else Tab takes a completion
     await typeInto('Title', '<b>One</b>')
     await tabTo(page.getByRole('button', { name: 'Back to the panels' }), 'Shift+Tab')
     await keys('Enter')
