@@ -141,6 +141,15 @@ def test_the_classic_view_posted_back_changes_only_what_was_changed(api):
     assert stored(api, "back") == wanted
 
 
+def test_variables_changed_in_the_classic_view_keep_what_it_does_not_show(api):
+    origin = {"type": "datasource", "group": "loki"}
+    save(api, resource("lists", FLEET | {"variables": [custom("a", "1", origin=origin), custom("b", "2"), custom("c", "3", origin=origin)]}))
+    classic = read(api, "lists")
+    first, _, last = classic["templating"]["list"]
+    save(api, classic | {"templating": {"list": [last | {"label": "C"}, first]}})
+    assert stored(api, "lists")["variables"] == [custom("c", "3", origin=origin, label="C"), custom("a", "1", origin=origin)]
+
+
 def test_a_classic_dashboard_of_its_own_replaces_one_of_schema_v2(api):
     save(api, resource("replaced", FLEET))
     save(api, {"uid": "replaced", "title": "Plain"})

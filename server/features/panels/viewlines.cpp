@@ -104,7 +104,7 @@ std::string variableLine(const VariableModel &variable, const ResolvedVariable &
     if (variable.section != 0)
         line.section = variable.section;
     line.label = variable.label.empty() ? variable.name : variable.label;
-    line.type = variable.typeName;
+    line.type = variable.kind == VariableKind::Unknown ? "custom" : variable.typeName;
     line.hide = variable.hide;
     line.state = stateName(resolved.state);
     line.multi = variable.multi;

@@ -33,10 +33,39 @@ std::map<std::string_view, const JsonTree *> membersByName(const JsonTree &objec
     return members;
 }
 
+void applyChanges(JsonTree &target, const JsonTree &before, const JsonTree &after);
+
+/// By what an entry of a list is known again: variables and annotations by name, queries by refId, others only while unchanged.
+std::string identityOfEntry(const JsonTree &entry)
+{
+    const JsonTree &spec = entry["spec"], &name = spec[spec.has("refId") ? "refId" : "name"];
+    return name.isString() ? std::string(entry["kind"].text()).append(name.json()) : entry.json();
+}
+
+/// @p target has an entry for each of @p before. Those that stay keep what the classic view does not show.
+void applyListChanges(JsonTree &target, const JsonTree::Array &before, JsonTree::Array after)
+{
+    std::map<std::string, std::size_t> places;
+    for (std::size_t i = 0; i < before.size(); ++i)
+        places.emplace(identityOfEntry(before[i]), i);
+    for (JsonTree &entry : after) {
+        if (const auto place = places.extract(identityOfEntry(entry))) {
+            JsonTree &kept = target.writableElements()[place.mapped()];
+            applyChanges(kept, before[place.mapped()], entry);
+            entry = std::move(kept);
+        }
+    }
+    target = JsonTree::array(std::move(after));
+}
+
 void applyChanges(JsonTree &target, const JsonTree &before, const JsonTree &after)
 {
     if (before == after)
         return;
+    if (after.isArray() && target.elements().size() == before.elements().size()) {
+        applyListChanges(target, before.elements(), after.elements());
+        return;
+    }
     if (!target.isObject() || !before.isObject() || !after.isObject()) {
         target = after;
         return;

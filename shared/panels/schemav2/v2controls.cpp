@@ -146,6 +146,8 @@ JsonTree classicVariable(const JsonTree &variable)
         const JsonTree &query = spec["query"].isObject() ? spec["query"]["spec"] : spec["query"];
         classic.set("query", query.has("__legacyStringValue") ? query["__legacyStringValue"] : query);
         classic.set("sort", numberOfWord(spec["sort"], sortWords));
+        if (!spec["current"]["value"].truthy() && !spec["current"]["text"].truthy()) // how schema v2 says that nothing is chosen
+            classic.set("current", JsonTree::object());
     } else if (type == "datasource") {
         classic.set("query", spec["pluginId"].text());
     } else if (type == "switch") {
