@@ -2,6 +2,7 @@
 // Counted is processor time of the page's main thread, so that other programs on the machine do not matter.
 import assert from 'node:assert/strict'
 import { after, before, it } from 'node:test'
+import { longestTask } from './longesttask.mjs'
 import { open, ready, stage } from './support.mjs'
 
 const ROUNDS = 5
@@ -11,27 +12,6 @@ let set
 before(async () => { set = await stage() })
 after(() => set.stop())
 
-/** Records what the browser does during `work`. */
-async function traced(page, work) {
-  const session = await page.context().newCDPSession(page)
-  const events = []
-  session.on('Tracing.dataCollected', ({ value }) => events.push(...value))
-  await session.send('Tracing.start', { traceConfig: { includedCategories: ['toplevel', 'devtools.timeline'] }, transferMode: 'ReportEvents' })
-  await work()
-  const complete = new Promise((resolve) => session.once('Tracing.tracingComplete', resolve))
-  await session.send('Tracing.end')
-  await complete
-  await session.detach()
-  return events
-}
-
-/** Processor time in ms of the longest task of the thread that ran the page's scripts. */
-function longestTask(events) {
-  const scripts = events.find((one) => one.name === 'FunctionCall')
-  const tasks = events.filter((one) => one.name === 'RunTask' && one.pid === scripts.pid && one.tid === scripts.tid)
-  return Math.max(...tasks.map((one) => (one.tdur ?? 0) / 1000))
-}
-
 it('draws new data of twenty panels without a task of more than 50 ms', async () => {
   const { page, context } = await open(set, '/d/twenty', { viewport: { width: 1600, height: 1200 } })
   await ready(page, 'dashboard')
@@ -40,11 +20,12 @@ it('draws new data of twenty panels without a task of more than 50 ms', async ()
   const longest = []
   for (let round = 0; round < ROUNDS; round += 1) {
     const before = await page.locator('section[data-panel-id="20"] .legend').textContent()
-    longest.push(longestTask(await traced(page, async () => {
+    const { processor } = await longestTask(page, async () => {
       await page.keyboard.press('d')
       await page.keyboard.press('r')
       await page.waitForFunction((text) => document.querySelector('section[data-panel-id="20"] .legend').textContent !== text, before)
-    })))
+    })
+    longest.push(processor)
   }
   const middle = longest.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)]
   process.stdout.write(`# longest task of a refresh: ${middle.toFixed(1)} ms of ${LONGEST_MS} ms\n`)

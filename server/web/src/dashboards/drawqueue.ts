@@ -9,9 +9,9 @@ export type DrawQueue = {
 
 export type FrameTimer = { request(run: () => void): void; now(): number }
 
-/** Frames of the browser; a hidden page gets no frames, so it goes on by timer. */
+/** After each frame of the browser, so that script and painting are two tasks; a hidden page gets no frames, so it goes on by timer. */
 export const browserFrames: FrameTimer = {
-  request: (run) => { if (document.hidden) setTimeout(run, 50); else requestAnimationFrame(run) },
+  request: (run) => { if (document.hidden) setTimeout(run, 50); else requestAnimationFrame(() => setTimeout(run)) },
   now: () => performance.now(),
 }
 
