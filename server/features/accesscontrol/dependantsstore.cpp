@@ -16,11 +16,11 @@ namespace {
 
 constexpr qint64 mostDependantTitles = 10;
 
-/// Of the folders or dashboards on which the user or team in @p column has a grant. Parameters: organisation, grantee.
-QString grantedTitlesSql(const QString &table, const QString &column)
+/// Of the folders or dashboards on which somebody has a grant. Parameters: organisation, user or 0, team or 0.
+QString grantedTitlesSql(const QString &table)
 {
-    return u"SELECT o.title FROM object_grant g JOIN %1 o ON o.id = g.object_id WHERE g.kind = '%1' AND g.org_id = ? AND g.%2 = ?"_s.arg(
-        table, column);
+    return u"SELECT o.title FROM object_grant g JOIN %1 o ON o.id = g.object_id"
+           " WHERE g.kind = '%1' AND g.org_id = ? AND g.user_id = ? AND g.team_id = ?"_s.arg(table);
 }
 
 void addDependant(Dependants &found, const QString &title)
@@ -82,8 +82,8 @@ Result<DependantsReport> DependantsStore::ofMember(OrgId orgId, UserId userId)
     return answer({
         {u"tokens"_s, u"SELECT name FROM api_token WHERE org_id = ? AND service_account_id = ?"_s, who},
         {u"teams"_s, u"SELECT t.name FROM team_member m JOIN team t ON t.id = m.team_id WHERE m.org_id = ? AND m.user_id = ?"_s, who},
-        {u"folderPermissions"_s, grantedTitlesSql(u"folder"_s, u"user_id"_s), who},
-        {u"dashboardPermissions"_s, grantedTitlesSql(u"dashboard"_s, u"user_id"_s), who},
+        {u"folderPermissions"_s, grantedTitlesSql(u"folder"_s), {orgId, userId, 0}},
+        {u"dashboardPermissions"_s, grantedTitlesSql(u"dashboard"_s), {orgId, userId, 0}},
     });
 }
 
@@ -91,8 +91,8 @@ Result<DependantsReport> DependantsStore::ofTeam(OrgId orgId, TeamId teamId)
 {
     return answer({
         {u"members"_s, u"SELECT u.login FROM team_member m JOIN user_account u ON u.id = m.user_id WHERE m.team_id = ?"_s, {teamId}},
-        {u"folderPermissions"_s, grantedTitlesSql(u"folder"_s, u"team_id"_s), {orgId, teamId}},
-        {u"dashboardPermissions"_s, grantedTitlesSql(u"dashboard"_s, u"team_id"_s), {orgId, teamId}},
+        {u"folderPermissions"_s, grantedTitlesSql(u"folder"_s), {orgId, 0, teamId}},
+        {u"dashboardPermissions"_s, grantedTitlesSql(u"dashboard"_s), {orgId, 0, teamId}},
     });
 }
 

@@ -6,13 +6,15 @@ namespace mdash {
 
 Result<ListPage<OrgMember>> MembersStore::list(OrgId orgId, const ListFilter &filter)
 {
-    const QString from = u" FROM org_user m JOIN user_account u ON u.id = m.user_id WHERE m.org_id = ?"_s;
     const NamedList people{
         .key = u"members %1"_s.arg(orgId.value),
-        .namesSql = u"SELECT u.id, u.login, u.email, u.name%1 AND u.is_service_account = 0 ORDER BY u.login"_s.arg(from),
+        .namesSql = u"SELECT u.id, u.login, u.email, u.name FROM org_user m JOIN user_account u ON u.id = m.user_id"
+                    " WHERE m.org_id = ? AND u.is_service_account = 0 ORDER BY u.login"_s,
         .namesValues = {orgId},
         .nameColumns = 3,
-        .rowsSql = u"SELECT u.id, u.uid, u.login, u.email, u.name, m.role, u.is_disabled, u.last_seen_at%1 AND m.user_id"_s.arg(from),
+        // For a join PostgreSQL reads all users.
+        .rowsSql = u"SELECT u.id, u.uid, u.login, u.email, u.name, (SELECT m.role FROM org_user m WHERE m.org_id = ? AND m.user_id = u.id),"
+                   " u.is_disabled, u.last_seen_at FROM user_account u WHERE u.id"_s,
         .rowsValues = {orgId}};
     return m_names.page<OrgMember>(people, filter, [&](const Row &row) {
         return OrgMember{orgId,
@@ -63,8 +65,8 @@ Result<std::optional<MembersStore::Change>> MembersStore::wouldNotLeaveAnAdminis
 {
     const auto members = m_database.select(
         u"SELECT m.user_id, m.role FROM org_user m JOIN user_account u ON u.id = m.user_id"
-        " WHERE m.org_id = ? AND u.is_service_account = 0 AND (m.role = ? OR m.user_id = ?) {forupdate}"_s,
-        {orgId, roleName(OrgRole::Admin), userId}, [](const Row &row) { return std::pair(row.id<UserId>(0), row.text(1)); });
+        " WHERE u.is_service_account <> 1 AND ((m.org_id = ? AND m.role = ?) OR (m.org_id = ? AND m.user_id = ?)) {forupdate}"_s,
+        {orgId, roleName(OrgRole::Admin), orgId, userId}, [](const Row &row) { return std::pair(row.id<UserId>(0), row.text(1)); });
     if (!members)
         return tl::unexpected(members.error());
     const QString admin = roleName(OrgRole::Admin);

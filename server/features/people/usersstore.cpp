@@ -171,8 +171,8 @@ Result<std::optional<QString>> UsersStore::passwordHashOf(UserId id)
 Result<std::optional<UsersStore::Change>> UsersStore::wouldNotLeaveAnAdministrator(UserId id)
 {
     const auto rows = m_database.select(
-        u"SELECT id, is_admin, is_disabled FROM user_account WHERE is_service_account = 0 AND (is_admin = 1 OR id = ?) {forupdate}"_s, {id},
-        [](const Row &row) { return std::pair(row.id<UserId>(0), row.truth(1) && !row.truth(2)); });
+        u"SELECT id, is_admin, is_disabled FROM user_account WHERE is_service_account <> 1 AND (is_admin = 1 OR id = ?) {forupdate}"_s,
+        {id}, [](const Row &row) { return std::pair(row.id<UserId>(0), row.truth(1) && !row.truth(2)); });
     if (!rows)
         return tl::unexpected(rows.error());
     if (std::ranges::none_of(*rows, [&](const auto &one) { return one.first == id; }))

@@ -51,9 +51,9 @@ qint64 idOrNobody(UserId userId)
 }
 
 /// A range of one index each, for roles, himself and his teams: an OR would read the grants of everybody.
-const QString grantsOfCaller = u"%1 0 AND team_id = 0 UNION ALL %1 ? AND team_id = 0"
-                               " UNION ALL %1 0 AND team_id IN (SELECT m.team_id FROM team_member m WHERE m.user_id = ?)"_s.arg(
-                                   u"SELECT kind, object_id, role, granted FROM object_grant WHERE org_id = ? AND user_id ="_s);
+const QString grantsOfCaller = u"%1 role IN ('Viewer', 'Editor', 'Admin') UNION ALL %1 user_id = ? AND team_id = 0"
+                               " UNION ALL %1 team_id IN (SELECT m.team_id FROM team_member m WHERE m.user_id = ?)"_s.arg(
+                                   u"SELECT kind, object_id, role, granted FROM object_grant WHERE org_id = ? AND"_s);
 
 SqlValues valuesOfCaller(OrgId orgId, UserId userId)
 {
@@ -130,7 +130,7 @@ Result<std::vector<ObjectGrant>> PermissionsStore::grantsOn(OrgId orgId, const S
         u"SELECT g.id, g.kind, g.object_id, g.user_id, g.team_id, g.role, g.granted, g.created_at, g.updated_at,"
         " u.login, u.email, t.name, t.email, u.is_service_account, u.uid, t.uid FROM object_grant g"
         " LEFT JOIN user_account u ON u.id = g.user_id LEFT JOIN team t ON t.id = g.team_id"
-        " WHERE g.org_id = ? AND %1 ORDER BY g.id"_s.arg(condition),
+        " WHERE g.org_id = ? AND %1 ORDER BY g.id + 0"_s.arg(condition), // for the bare id MariaDB walks the primary key
         values, [&](const Row &row) {
             ObjectGrant grant{row.integer(0), {row.id<UserId>(3), row.id<TeamId>(4), parseRole(row.text(5)).value_or(OrgRole::None)},
                               rightOfNumber(row.integer(6)).value_or(Right::None)};

@@ -1,6 +1,8 @@
 #include "features/search/searchservice.h"
 
 #include <algorithm>
+#include <span>
+#include <utility>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -127,13 +129,23 @@ private:
         if (m_query.onlyStarred || !m_query.dashboardIds.empty() || !m_query.dashboardUids.isEmpty())
             each(inOrder(named()));
         else if (const auto &kept = shortestKeptList(); kept.size() < m_content.dashboards().size())
-            each(kept);
+            eachKept(kept);
         else if (!m_folded.isEmpty() && !m_query.descending)
             eachOfText();
         else if (auto few = ofFewFolders())
             each(inOrder(std::move(*few)));
         else
-            each(m_content.dashboards());
+            eachKept(m_content.dashboards());
+    }
+
+    /// Where all of the list match, the pages before are not looked at.
+    void eachKept(std::span<const std::shared_ptr<const DashboardEntry>> kept)
+    {
+        if (m_visible.seesAll() && m_folded.isEmpty() && m_folderUids.size() + m_query.tags.size() <= 1) {
+            const std::size_t left = kept.size() - std::min(kept.size(), static_cast<std::size_t>(std::exchange(m_skip, 0)));
+            kept = m_query.descending ? kept.first(left) : kept.last(left);
+        }
+        each(kept);
     }
 
     static Picked inOrder(Picked picked)

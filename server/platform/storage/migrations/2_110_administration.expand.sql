@@ -12,7 +12,9 @@ CREATE INDEX user_account_org ON user_account (org_id, is_service_account);
 CREATE INDEX org_user_role ON org_user (org_id, role);
 CREATE INDEX team_member_org ON team_member (org_id, team_id);
 CREATE INDEX invitation_age ON invitation (created_at);
-CREATE INDEX object_grant_grantee ON object_grant (org_id, user_id, team_id);
+CREATE INDEX object_grant_grantee ON object_grant (org_id, user_id, team_id, kind, object_id);
+CREATE INDEX api_token_account ON api_token (org_id, service_account_id, name);
+CREATE INDEX object_grant_role ON object_grant (org_id, role);
 CREATE INDEX preference_home ON preference (home_dashboard_id);
 
 -- What goes with a user or a team.
