@@ -36,6 +36,7 @@ struct ViewRequest
     bool inspect = false;
     bool panelsOnly = false; // leave out the dashboard and variable lines: a refresh or a later part of the same page
     bool reuse = false; // previews: what was asked before over the same range is not asked again
+    std::optional<std::int64_t> now; // with reuse: the moment from which relative times count, so that they stand still
     bool stages = false; // previews: with the data before and after each transformation
 };
 
@@ -191,15 +192,23 @@ template<>
 inline constexpr auto members<view::WindowSize> =
     std::tuple{member("width", &view::WindowSize::width), member("height", &view::WindowSize::height)};
 template<>
-inline constexpr auto members<view::ViewRequest> =
-    std::tuple{member("from", &view::ViewRequest::from),           member("to", &view::ViewRequest::to),
-               sparse("timezone", &view::ViewRequest::timezone),   sparse("browserZone", &view::ViewRequest::browserZone),
-               sparse("weekStart", &view::ViewRequest::weekStart), sparse("variables", &view::ViewRequest::variables),
-               member("panels", &view::ViewRequest::panels),       member("window", &view::ViewRequest::window),
-               sparse("rows", &view::ViewRequest::rows),           sparse("tabs", &view::ViewRequest::tabs),
-               sparse("reveal", &view::ViewRequest::reveal),       sparse("everyTab", &view::ViewRequest::everyTab),
-               sparse("inspect", &view::ViewRequest::inspect),     sparse("reuse", &view::ViewRequest::reuse),
-               sparse("stages", &view::ViewRequest::stages),       sparse("panelsOnly", &view::ViewRequest::panelsOnly)};
+inline constexpr auto members<view::ViewRequest> = std::tuple{member("from", &view::ViewRequest::from),
+                                                              member("to", &view::ViewRequest::to),
+                                                              sparse("timezone", &view::ViewRequest::timezone),
+                                                              sparse("browserZone", &view::ViewRequest::browserZone),
+                                                              sparse("weekStart", &view::ViewRequest::weekStart),
+                                                              sparse("variables", &view::ViewRequest::variables),
+                                                              member("panels", &view::ViewRequest::panels),
+                                                              member("window", &view::ViewRequest::window),
+                                                              sparse("rows", &view::ViewRequest::rows),
+                                                              sparse("tabs", &view::ViewRequest::tabs),
+                                                              sparse("reveal", &view::ViewRequest::reveal),
+                                                              sparse("everyTab", &view::ViewRequest::everyTab),
+                                                              sparse("inspect", &view::ViewRequest::inspect),
+                                                              sparse("reuse", &view::ViewRequest::reuse),
+                                                              sparse("stages", &view::ViewRequest::stages),
+                                                              sparse("panelsOnly", &view::ViewRequest::panelsOnly),
+                                                              member("now", &view::ViewRequest::now)};
 template<>
 inline constexpr auto members<view::RawRange> = std::tuple{member("from", &view::RawRange::from), member("to", &view::RawRange::to)};
 template<>

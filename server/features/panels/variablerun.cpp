@@ -55,9 +55,11 @@ void VariableRun::ask(const VariableQuestion &question, Done done)
     asked.model = question.query;
     asked.range = m_range;
     const auto start = [&](const VariableFlights::Unwanted &) { return source->backend->variableValues(settings, question.query, m_range); };
-    m_tickets.push_back(m_parts.variables.join(flightKey(m_orgId, settings.version, asked), optionsKept, start, [&post = m_parts.post, done = std::move(done)](const VariableFlights::Shared &values) {
-        post([done, values] { done(*values); });
-    }));
+    const Millis keepFor = m_reuses ? keptForReuse : optionsKept;
+    m_tickets.push_back(m_parts.variables.join(flightKey(m_orgId, settings.version, asked), keepFor, start,
+                                               [&post = m_parts.post, done = std::move(done)](const VariableFlights::Shared &values) {
+                                                   post([done, values] { done(*values); });
+                                               }));
 }
 
 void VariableRun::onAnswer(std::size_t index, const VariableAnswer &values)

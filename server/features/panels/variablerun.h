@@ -18,6 +18,8 @@ class VariableRun final : public std::enable_shared_from_this<VariableRun>
 public:
     VariableRun(const ViewParts &parts, std::shared_ptr<RunSources> sources, OrgId orgId, DashboardModelPtr dashboard, VariableContext context);
 
+    /// Answers may be as old as `keptForReuse`.
+    void reuseAnswers() { m_reuses = true; }
     /// Calls @p onProgress now and each time that more is known, until every variable is done.
     void begin(std::function<void()> onProgress);
     /// Asks and tells no more; what nobody else waits for is cancelled.
@@ -35,6 +37,7 @@ private:
     const std::shared_ptr<RunSources> m_sources;
     const OrgId m_orgId;
     const TimeRange m_range;
+    bool m_reuses = false;
     VariableResolver m_resolver;
     std::function<void()> m_onProgress;
     std::vector<VariableFlights::Ticket> m_tickets;

@@ -101,6 +101,12 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
     request.inspect = json["inspect"].boolean();
     request.panelsOnly = json["panelsOnly"].boolean();
     request.reuse = json["reuse"].boolean();
+    if (const JsonValue now = json["now"]; request.reuse && now.exists()) {
+        constexpr qint64 year2200 = 7'258'118'400'000;
+        if (now.integer(-1) < 0 || now.integer() >= year2200)
+            return wrong(u"now"_s, now, u"milliseconds since 1970, before the year 2200"_s);
+        request.now = TimePoint(Millis(now.integer()));
+    }
     request.stages = json["stages"].boolean();
     return request;
 }

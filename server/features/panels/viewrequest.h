@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/clock.h"
 #include "base/json.h"
 
 #include <QTimeZone>
@@ -41,6 +42,7 @@ struct ViewRequest
     bool inspect = false;
     bool panelsOnly = false;
     bool reuse = false;
+    std::optional<TimePoint> now; // only with reuse
     bool stages = false;
 };
 
