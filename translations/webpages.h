@@ -14,7 +14,7 @@ qtTrId("start.lookText");
 qtTrId("start.lookDo");
 //% "Connect your data"
 qtTrId("start.connect");
-//% "Say where your Prometheus, Loki or InfluxDB answers. The address is tested at once."
+//% "Say where your Prometheus, Loki, database or other source answers. The address is tested at once."
 qtTrId("start.connectText");
 //% "Bring your dashboards"
 qtTrId("start.bring");

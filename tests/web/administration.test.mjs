@@ -5,7 +5,7 @@ import { freePort, startNode } from './node.mjs'
 import { axe, launch, open, picture } from './support.mjs'
 
 const MARKUP = '<i>On call</i>'
-const LOOKS = [1440, 390, 820].flatMap((width) => ['light', 'dark'].map((colorScheme) => ({ width, colorScheme })))
+const LOOKS = [1440, 390, 700].flatMap((width) => ['light', 'dark'].map((colorScheme) => ({ width, colorScheme })))
 
 let browser, node, page, context, errors
 let looks = 0
@@ -47,6 +47,7 @@ async function look(name) {
     await page.evaluate(() => document.querySelectorAll('.toast button').forEach((button) => button.click()))
     await page.setViewportSize({ width, height: 900 })
     await page.emulateMedia({ colorScheme })
+    await page.evaluate(() => scrollTo(0, 0)) // what has scrolled under the top bar is too small for axe
     await picture(page, `admin-${name}-${width}-${colorScheme}`)
     errors.push(...(await axe(page)).map((line) => `${name} ${width} ${line}`))
     if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) errors.push(`${name} is wider than ${width}`)
@@ -58,7 +59,6 @@ before(async () => {
   node = await startNode({ subPath: '/md', settings: { MD_USERS_DEFAULT_THEME: 'system' } })
   browser = await launch()
   ;({ page, context, errors } = await open({ browser, mock: node }, '/'))
-  page.setDefaultTimeout(15_000)
 })
 afterEach(() =>
   assert.deepEqual(

@@ -47,13 +47,13 @@ async function visit(path, name, options) {
   return opened
 }
 const press = (page, name) => page.getByRole('button', { name, exact: true }).first().click()
-async function drag(page) {
+async function drag(page, address = /from=\d+/) {
   const { x, y } = await page.locator('.u-over').first().boundingBox()
   await page.mouse.move(x + 100, y + 50)
   await page.mouse.down()
   await page.mouse.move(x + 300, y + 50, { steps: 4 })
   await page.mouse.up()
-  await page.waitForURL(/from=\d+/)
+  await page.waitForURL(address)
 }
 
 before(async () => {
@@ -164,10 +164,13 @@ describe('Explore', () => {
     await page.goto(`${node.url}/d/d`)
     await ready(page, 'dashboard')
     await page.locator('[data-key="1"] [aria-haspopup=menu]').click()
-    const [answer] = await Promise.all([page.waitForResponse((one) => one.request().postData()?.includes('vector(1)')), page.getByRole('menuitem', { name: 'Explore' }).click()])
+    const [answer] = await Promise.all([
+      page.waitForResponse((one) => one.request().postData()?.includes('vector(1)')),
+      page.getByRole('menuitem', { name: 'Explore' }).click(),
+    ])
     assert.match(await answer.text(), /"step":15000\b/)
     assert.equal(await page.textContent('.cm-content'), 'sum(up{job="itself"}) or vector(1)')
-    await drag(page)
+    await drag(page, /panes=.*from%22%3A%22\d+/)
     assert.match(await page.getByLabel('From', { exact: true }).inputValue(), /^\d{4}-\d\d-\d\d \d\d:/)
   })
 })

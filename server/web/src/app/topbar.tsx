@@ -51,7 +51,7 @@ export function TopBar(): JSX.Element {
       <NodesPill />
       <Menu label={t('theme.menu')} items={themeItems()} trigger={(button) => <Button {...button} kind="ghost" class="hide-phone" icon={sunMoon} name={t('theme.menu')} keys="c t" />} />
       <Menu label={t('account.menu')} items={accountItems()} trigger={(button) => <button type="button" {...button} class="avatar hide-phone" aria-label={`${initials(accountName())}, ${accountName()}`}>{initials(accountName())}</button>} />
-      <Menu label={t('nav.menu')} items={phoneItems()} trigger={(button) => <Button {...button} kind="ghost" class="only-phone" icon={menuIcon} name={t('nav.menu')} />} />
+      <Menu label={t('nav.menu')} items={phoneItems()} trigger={(button) => <Button {...button} kind="ghost" class="nav-menu" icon={menuIcon} name={t('nav.menu')} />} />
     </header>
   )
 }

@@ -28,7 +28,6 @@ export function Area({ name, title, places, spots }: Props): JSX.Element {
   useLayoutEffect(() => {
     scrollTo(0, 0)
     if (document.activeElement === document.body) document.getElementById('main')?.focus({ preventScroll: true })
-    document.querySelector('.tabs [aria-current]')?.scrollIntoView({ block: 'nearest' })
   }, [path, tab?.id])
   return (
     <Page name={name} state={sessionKnown.value && awaitedParts.value === 0 ? 'ready' : 'loading'} title={tab?.label ?? title}>

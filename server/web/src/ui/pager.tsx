@@ -6,6 +6,10 @@ type Props = { page: number; hasMore: boolean; shown: string; onPage: (page: num
 
 /** Below a list: which rows are shown, and the way to the others. */
 export function Pager({ page, hasMore, shown, onPage }: Props): JSX.Element {
+  const turn = (step: number): void => {
+    onPage(page + step)
+    scrollTo(0, 0)
+  }
   return (
     <div class="row">
       <span class="soft grow" aria-live="polite">
@@ -13,8 +17,8 @@ export function Pager({ page, hasMore, shown, onPage }: Props): JSX.Element {
       </span>
       {(page > 1 || hasMore) && (
         <>
-          <Button label={t('paged.previous')} disabledReason={page === 1 ? t('paged.first') : undefined} onClick={() => onPage(page - 1)} />
-          <Button label={t('paged.next')} disabledReason={hasMore ? undefined : t('paged.last')} onClick={() => onPage(page + 1)} />
+          <Button label={t('paged.previous')} disabledReason={page === 1 ? t('paged.first') : undefined} onClick={() => turn(-1)} />
+          <Button label={t('paged.next')} disabledReason={hasMore ? undefined : t('paged.last')} onClick={() => turn(1)} />
         </>
       )}
     </div>
