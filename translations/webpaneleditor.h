@@ -1094,6 +1094,8 @@ qtTrId("query.sentTo");
 qtTrId("query.series");
 //% "Spread"
 qtTrId("query.spread");
+//% "The data source %1 is not here; %2 answers in its place."
+qtTrId("query.standsIn");
 //% "Start value"
 qtTrId("query.startValue");
 //% "Step"

@@ -135,7 +135,7 @@ describe('Explore', () => {
 
   it('keeps the query of a source that is gone for the one that replaces it', async () => {
     await explore('source=gone&query=up')
-    await sees('not found')
+    await sees('gone is not here; prom answers in its place')
     await field('Data source').selectOption('prom')
     assert.equal(await code().textContent(), 'up')
   })

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { send } from '../api/client'
 import { array } from '../api/decode'
-import type { Line, PanelView, QueryInfo } from '../api/panelview'
+import type { Line, MissingSource, PanelView, QueryInfo } from '../api/panelview'
 import { frameDecoder, type Frame } from '../api/queries'
 import { reader } from '../app/session'
 import type { Instants, RangeText } from '../dashboards/time/range'
@@ -31,6 +31,7 @@ export type Preview = {
   values: Record<string, string[]>
   range?: Instants
   zone?: string
+  missingSources?: MissingSource[] | undefined
   busy: boolean
 }
 
@@ -94,7 +95,7 @@ async function askPreview(question: PreviewQuestion, run: Run, signal: AbortSign
   const answer: Partial<Preview> = { values, ...(stages && { stages: [] }) }
   let message = t('panel.unanswered')
   const onLine = (line: Line | { kind: 'stages'; stages: unknown }): void => {
-    if (line.kind === 'dashboard') Object.assign(answer, { range: line.range, zone: line.timezone })
+    if (line.kind === 'dashboard') Object.assign(answer, { range: line.range, zone: line.timezone, missingSources: line.missingSources })
     else if (line.kind === 'variable') values[line.name] = line.current.value
     else if (line.kind === 'error') message = line.message
     else if (line.kind === 'panel' && line.view) Object.assign(answer, { view: line.view }, stages && { facts: line.view.queries })

@@ -13,7 +13,7 @@ import { LabelBrowser } from './labelbrowser'
 import { languageOf } from './languages'
 import type { Builder, QueryLanguage } from './languages/language'
 import { QueryScope, variableNames } from './scope'
-import { EXPRESSION, OTHER_PANEL, sourceBehind, type Source, type SourceRef } from './sources'
+import { EXPRESSION, OTHER_PANEL, sourceBehind, standInFor, type Source, type SourceRef } from './sources'
 import searchIcon from 'icon:search'
 
 type LanguageProps = Editing & { language: QueryLanguage; source: Source }
@@ -147,6 +147,7 @@ export function QueryEditor({ datasource, query, onChange, onRun, inputs = [] }:
     <CodeVocabulary.Provider value={vocabulary}>
       <Suggestions.Provider value={suggest}>
         <div class="step-body" role="presentation" onKeyDown={onKeyDown}>
+          {standInFor(datasource, scope) && <p class="caption warning">{t('query.standsIn', datasource.uid, source.name)}</p>}
           {source.uid === OTHER_PANEL.uid && (
             <PickField
               label={t('query.useResultsOf')}

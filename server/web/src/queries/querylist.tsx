@@ -45,19 +45,25 @@ function NameField({ value: query, onValue, others }: Editing & { others: string
   )
 }
 
-function QueryCard({ value: query, onValue, source, others, facts, onRun, children }: CardProps): JSX.Element {
+/** What was written for another kind of source comes back with that kind. */
+function useSourceChange({ value: query, onValue }: Editing, source: SourceRef): (datasource: SourceRef) => void {
   const scope = useContext(QueryScope)
-  const [isJson, setJson] = useState(false)
   const refId = textAt(query, 'refId')
-  // What was written for another kind of source comes back with that kind.
   const setAside = useRef(new Map<QueryLanguage | undefined, JsonObject>()).current
-  const chooseSource = (datasource: SourceRef): void => {
+  return (datasource) => {
     const before = sourceBehind(source, scope)
     // Of a source that is gone the language may be unknown; the chosen one is meant to replace it.
     if (!before.type && !languageOf(before)) return onValue({ ...query, datasource })
     setAside.set(languageOf(before), query)
     onValue({ ...(setAside.get(languageOf(sourceBehind(datasource, scope))) ?? newQuery(datasource, refId, scope)), refId, datasource })
   }
+}
+
+function QueryCard({ value: query, onValue, source, others, facts, onRun, children }: CardProps): JSX.Element {
+  const scope = useContext(QueryScope)
+  const [isJson, setJson] = useState(false)
+  const refId = textAt(query, 'refId')
+  const chooseSource = useSourceChange({ value: query, onValue }, source)
   return (
     <div class="card listed" role="group" aria-label={t('query.named', refId)}>
       <div class="step-head">

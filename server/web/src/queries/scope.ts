@@ -1,4 +1,5 @@
 import { createContext } from 'preact'
+import type { MissingSource } from '../api/panelview'
 import type { Instants } from '../dashboards/time/range'
 import { textAt, type JsonObject } from '../editor/json'
 
@@ -10,6 +11,7 @@ export type Scope = {
   values: Record<string, string[]>
   /** The other panels of the dashboard. */
   panels: JsonObject[]
+  missingSources?: MissingSource[] | undefined
   /** Names are looked up within it. */
   range?: Instants | undefined
 }

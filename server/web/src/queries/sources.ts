@@ -38,8 +38,16 @@ export function refOf(written: Json | undefined): SourceRef {
   return { type: found?.type ?? type, uid: found?.uid ?? uid }
 }
 
-/** A variable gives way to its present value. */
+/** The source that the node asks in place of one that is not here. */
+export function standInFor(ref: SourceRef, scope: Scope): Source | undefined {
+  const uid = scope.missingSources?.find(({ name }) => name === ref.uid)?.uid
+  return knownSources().find((one) => one.uid === uid)
+}
+
+/** A variable gives way to its present value, a missing source to its stand-in. */
 export function sourceBehind(ref: SourceRef, scope: Scope): Source {
+  const standIn = standInFor(ref, scope)
+  if (standIn) return { ...standIn, range: scope.range }
   const name = /^\$\{?(\w+)/.exec(ref.uid)?.[1]
   const variable = scope.variables.find((one) => one['name'] === name)
   const { type, uid } = refOf(

@@ -35,7 +35,7 @@ export type PanelEditorProps = {
   view: RangeText & { variables: Record<string, string[]> }
   /** Changes that follow each other with one `mergeKey` are one piece of typing. */
   onChange: (panel: JsonObject, mergeKey?: string) => void
-  onRange: (range: RangeText) => void
+  onRange?: (range: RangeText) => void
 }
 
 const PAUSE_MS = 300
@@ -154,7 +154,7 @@ export function PanelEditor({
   others = [],
   view: { from, to, variables },
   onChange,
-  onRange,
+  onRange = () => {},
 }: PanelEditorProps): JSX.Element {
   const box = useRef<HTMLDivElement | null>(null)
   const [isWriting, setWriting] = useState(false)
@@ -175,6 +175,7 @@ export function PanelEditor({
     values: { ...variables, ...preview.values },
     panels: others,
     range: preview.range,
+    missingSources: preview.missingSources,
   }
   const names = { variables: scope.variables.map(nameOf), elements: objectsAt(panel, 'options.root.elements').map(nameOf) }
   const suggest = useMemo(() => suggesting({ ...namesIn(preview.stages.at(-1)), ...names }), [preview.stages, JSON.stringify(names)])

@@ -109,7 +109,9 @@ export function ExplorePane({ pane, name, onPane, children }: PaneProps): JSX.El
         <span class="grow" />
         {children}
       </div>
-      <QueryScope.Provider value={{ ...NO_SCOPE, range: resolveRange(pane.range, presentTime()) ?? undefined }}>
+      <QueryScope.Provider
+        value={{ ...NO_SCOPE, missingSources: preview.missingSources, range: resolveRange(pane.range, presentTime()) ?? undefined }}
+      >
         <QueryList value={draft} onValue={(next) => setDraft(next)} facts={preview.facts} onRun={run}>
           {user.value && <Button icon={historyIcon} label={t('explore.history')} onClick={() => setDialog('history')} />}
           {(may('dashboards:write') || may('dashboards:create')) && (
