@@ -198,7 +198,9 @@ describe('the changes of two people', () => {
     const both = rebased(CLASSIC, edited(mine), edited(theirs), (conflict) => (asked.push(conflict.path.join('.')), conflict.mine))
     expect([plan(both), asked, schemaProblems(both)]).toEqual([expected, conflicts, []])
   })
+})
 
+describe('a merge', () => {
   it('lets the uses of my new panel follow it to another id', () => {
     const using = (panelId: number): JsonObject => ({ annotations: { list: [{ name: 'n', filter: { ids: [1, panelId] } }] } })
     const mine = withValue({ ...edited(add('m')), ...using(7) }, 'panels.0.targets.0.panelId', 7)
