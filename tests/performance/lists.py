@@ -98,7 +98,8 @@ def run_sql(node, url, script):
         with contextlib.closing(sqlite3.connect(next((node.folder / "data").glob("*.db")))) as database:
             database.executescript(script)
     elif parts.scheme.startswith("postgres"):
-        subprocess.run(["psql", "-q", "-v", "ON_ERROR_STOP=1", url], input=script + "ANALYZE;", text=True, check=True)
+        script += "SET client_min_messages = error; ANALYZE;"
+        subprocess.run(["psql", "-q", "-v", "ON_ERROR_STOP=1", url], input=script, text=True, check=True)
     else:
         command = ["mariadb", "-h", parts.hostname, "-P", str(parts.port), "-u", parts.username, f"-p{parts.password}", parts.path[1:]]
         subprocess.run(command, input=script, text=True, check=True)
