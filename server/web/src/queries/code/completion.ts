@@ -25,6 +25,8 @@ async function complete(
 ): Promise<CompletionResult | null> {
   const variable = context.matchBefore(/\$\w*/)
   if (variable) return offering(variable.from, variables)
+  // The query may be finished, and Tab or Enter would add what nobody asked for.
+  if (!context.explicit && context.matchBefore(/[)\]}]\s*|(?<![\w.])\d+/)) return null
   if (language === 'promql') return new HybridComplete(source && clientOf(source)).promQL(context)
   if (!words || !(context.explicit || context.matchBefore(/[\w.{[]|[=~]"|\| /))) return null
   const word = context.matchBefore(language === 'logql' ? /(?<=[=~]")[^"]*|\w*/ : /[\w@-]*/)
