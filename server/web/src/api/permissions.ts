@@ -65,7 +65,7 @@ export async function usesOf(...paths: string[]): Promise<Result<Use[]>> {
     const answer = await request(`api/${path}/usage`, object({ uses: array(use) }), { patient: false })
     if (!answer.ok) return answer
     for (const { kind, count, titles } of answer.value.uses) {
-      const before = byKind.get(kind) ?? { count: 0, titles: [] }
+      const before: Use = byKind.get(kind) ?? { kind, count: 0, titles: [] }
       // Only a playlist can use several of them.
       const others = kind === 'playlists' ? titles.filter((title) => !before.titles.includes(title)) : titles
       byKind.set(kind, { kind, count: before.count + count - (titles.length - others.length), titles: [...before.titles, ...others] })
