@@ -11,7 +11,7 @@ check_pie_supported()
 find_program(MDASH_CCACHE ccache)
 if(MDASH_CCACHE)
     # Paths relative to the tree and tolerant of precompiled headers, so that a second checkout hits the same cache.
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
+    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=1 ${MDASH_CCACHE})
 endif()
 find_program(MDASH_MOLD mold)
@@ -25,6 +25,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
 else()
     target_compile_options(mdash_options INTERFACE -Wno-unknown-warning-option -Wno-gnu-zero-variadic-macro-arguments # Qt's logging
         "SHELL:-Xclang -fno-pch-timestamp")
+    # CMake also names the header's source, by an absolute path that would keep checkouts from sharing the cache.
+    set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
 endif()
 target_compile_definitions(mdash_options INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS
     QT_DISABLE_DEPRECATED_BEFORE=0x060400 _GLIBCXX_ASSERTIONS)
