@@ -41,6 +41,7 @@ function worldOf(body: MapBody, sight: Sight): Ground {
       context.fillStyle = withAlpha(sight.palette.token('text'), 0.09)
       context.strokeStyle = withAlpha(sight.palette.token('text'), 0.22)
       context.lineWidth = 0.7 / lens.scale
+      // oxlint-disable-next-line unicorn/no-array-fill-with-reference-type -- a canvas, not an array
       context.fill(land)
       context.stroke(land)
       context.restore()

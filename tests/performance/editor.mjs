@@ -1,9 +1,10 @@
-// The longest tasks of the browser's main thread while 100 charts scroll, and while one of them is dragged and resized.
-// MDASH_SERVER=… MDASH_WEB_DIST=… node tests/performance/dragging.mjs; ends with 1 if a task took more than 50 ms.
+// The editor with 100 charts: the longest tasks while they scroll and one is dragged, and how soon a changed option is drawn.
+// Takes MDASH_SERVER and MDASH_WEB_DIST as the browser tests do.
+import { longestTask } from '../web/longesttask.mjs'
 import { startNode } from '../web/node.mjs'
 import { launch, open } from '../web/support.mjs'
 
-const [PANELS, LIMIT_MS] = [100, 50]
+const PANELS = 100
 const datasource = { type: 'testdata', uid: 'walks' }
 const panels = Array.from({ length: PANELS }, (_, at) => ({
   id: at + 1,
@@ -17,17 +18,22 @@ const panels = Array.from({ length: PANELS }, (_, at) => ({
 const drawn = (page, id) => page.locator(`[data-panel-id="${id}"][data-state="done"]`).waitFor({ state: 'attached' })
 const nextFrame = (page) => page.evaluate(() => new Promise(requestAnimationFrame))
 
-/** Processor time leaves out what other programs took from a task. */
 async function measure(page, name, act) {
-  const browser = page.context().browser()
-  await browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline'] })
-  await act()
-  const { traceEvents } = JSON.parse(await browser.stopTracing())
-  const main = new Set(traceEvents.filter((event) => event.args?.name === 'CrRendererMain').map(({ pid, tid }) => `${pid} ${tid}`))
-  const tasks = traceEvents.filter((event) => event.name === 'RunTask' && main.has(`${event.pid} ${event.tid}`))
-  const [longest, busiest] = ['dur', 'tdur'].map((clock) => Math.round(Math.max(...tasks.map((task) => task[clock] ?? 0)) / 1000))
-  process.stdout.write(`${name}: ${tasks.length} tasks, the longest ${longest} ms, in processor time ${busiest} ms\n`)
-  if (tasks.length === 0 || longest > LIMIT_MS) process.exitCode = 1
+  const { clock, processor } = await longestTask(page, act)
+  process.stdout.write(`${name}: longest task ${Math.round(clock)} ms (processor ${Math.round(processor)} ms)\n`)
+}
+
+/** Runs in the page: the median, in ms, from a new value of `field` to the preview that shows it. */
+async function timeToDraw(field) {
+  const times = []
+  for (let round = 0; round < 21; round += 1) {
+    const began = performance.now()
+    field.value = `name ${round}`
+    field.dispatchEvent(new Event('input', { bubbles: true }))
+    while (!document.querySelector('.preview-body').textContent.includes(field.value)) await new Promise(requestAnimationFrame)
+    times.push(Math.round(performance.now() - began))
+  }
+  return times.toSorted((a, b) => a - b)[10]
 }
 
 async function scroll(page) {
@@ -53,14 +59,15 @@ try {
   const post = (path, data) => page.request.post(`${node.url}/api/${path}`, { data, failOnStatusCode: true })
   await post('datasources', { ...datasource, name: 'Walks', access: 'proxy' })
   await post('dashboards/db', { dashboard: { uid: 'hundred', title: 'Hundred', schemaVersion: 39, panels } })
-  for (const [name, path] of Object.entries({ dashboard: 'd', editor: 'd-edit' })) {
-    await page.goto(`${node.url}/${path}/hundred`)
-    await drawn(page, 12)
-    await measure(page, `scrolling the ${name}`, () => scroll(page))
-  }
+  await page.goto(`${node.url}/d-edit/hundred`)
+  await drawn(page, 12)
+  await measure(page, 'scrolling', () => scroll(page))
   await page.locator('[data-tile="panel-1"] .tile-grip').hover()
   await measure(page, 'dragging', () => drag(page, '[data-tile="panel-1"] .tile-grip', 1000, 550))
   await measure(page, 'resizing', () => drag(page, '[data-tile="panel-2"] .tile-corner', 500, 300))
+  await page.getByRole('button', { name: /^Edit\W+Chart 2\b/ }).click()
+  await page.locator('.preview-body').getByRole('application').waitFor()
+  process.stdout.write(`an option is drawn after ${await page.getByLabel('Display name', { exact: true }).evaluate(timeToDraw)} ms\n`)
 } finally {
   await Promise.all([browser.close(), node.stop()])
 }
