@@ -177,7 +177,7 @@ private:
         static const OrgContent::Dashboards none;
         const OrgContent::Dashboards *shortest = &m_content.dashboards();
         if (m_folderUids.size() == 1) {
-            const QString &uid = *m_folderUids.begin();
+            const QString uid = m_folderUids.values().value(0);
             const auto shelf = m_content.shelves().constFind(uid == "general"_L1 ? QString() : uid);
             shortest = shelf == m_content.shelves().constEnd() ? &none : &shelf->dashboards;
         }
