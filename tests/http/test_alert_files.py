@@ -70,7 +70,8 @@ def test_files_bring_rules_and_notifications_and_leave_what_people_add(node):
     assert api("POST", RULES, json=mine).status_code == 201
     before = {path: api("GET", path).json() for path in (RULES, POINTS, POLICIES)}
     node.stop()
-    assert {path: node.start().api()("GET", path).json() for path in (RULES, POINTS, POLICIES)} == before  # the same files change nothing
+    api = node.start().api()
+    assert {path: api("GET", path).json() for path in (RULES, POINTS, POLICIES)} == before  # the same files change nothing
 
 
 def test_a_reload_applies_a_changed_file_at_once(node):
