@@ -2,13 +2,12 @@
 import assert from 'node:assert/strict'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { freePort, startNode } from './node.mjs'
-import { axe, launch, open, picture } from './support.mjs'
+import { flawsOfLook } from './looks.mjs'
+import { launch, open } from './support.mjs'
 
 const MARKUP = '<i>On call</i>'
-const LOOKS = [1440, 390, 700].flatMap((width) => ['light', 'dark'].map((colorScheme) => ({ width, colorScheme })))
 
 let browser, node, page, context, errors
-let looks = 0
 
 async function api(method, path, data) {
   const answer = await context.request.fetch(`${node.url}/api/${path}`, { method, data })
@@ -40,19 +39,10 @@ async function go(path) {
   }, node.url + path)
   await page.locator('.arriving').waitFor({ state: 'detached' })
 }
-/** Themes and widths take turns; with MDASH_ALL_LOOKS each page gets all of them. */
 async function look(name) {
   await page.locator('main[data-state=ready]').waitFor()
-  for (const { width, colorScheme } of process.env.MDASH_ALL_LOOKS ? LOOKS : [LOOKS[looks++ % LOOKS.length]]) {
-    await page.evaluate(() => document.querySelectorAll('.toast button').forEach((button) => button.click()))
-    await page.setViewportSize({ width, height: 900 })
-    await page.emulateMedia({ colorScheme })
-    await page.evaluate(() => scrollTo(0, 0)) // what has scrolled under the top bar is too small for axe
-    await picture(page, `admin-${name}-${width}-${colorScheme}`)
-    errors.push(...(await axe(page)).map((line) => `${name} ${width} ${line}`))
-    if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) errors.push(`${name} is wider than ${width}`)
-  }
-  await page.setViewportSize({ width: 1440, height: 900 })
+  await page.evaluate(() => document.querySelectorAll('.toast button').forEach((button) => button.click()))
+  errors.push(...(await flawsOfLook(page, `admin-${name}`)))
 }
 
 before(async () => {

@@ -5,8 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { confirm, field, fill, follow, press } from './alertforms.mjs'
+import { flawsOfLook } from './looks.mjs'
 import { startNode } from './node.mjs'
-import { PHONE, axe, launch, open, picture, ready } from './support.mjs'
+import { launch, open, picture, ready } from './support.mjs'
 
 const WIDE = { width: 1440, height: 900 }
 const files = mkdtempSync(join(tmpdir(), 'mdash-editing-'))
@@ -85,20 +86,7 @@ async function typeInto(label, text, key) {
   await keys('Control+a')
   await page.keyboard.insertText(text)
 }
-const LOOKS = ['light', 'dark'].flatMap((colorScheme) => [WIDE, { width: 800, height: 900 }, PHONE].map((size) => ({ colorScheme, size })))
-let turn = 0
-/** Themes and widths take turns; with MDASH_ALL_LOOKS each screen is held against all six. */
-async function looksRight(name) {
-  for (const { colorScheme, size } of process.env.MDASH_ALL_LOOKS ? LOOKS : [LOOKS[turn++ % LOOKS.length]]) {
-    const look = `editing-${name}-${colorScheme}-${size.width}`
-    await page.emulateMedia({ colorScheme })
-    await page.setViewportSize(size)
-    errors.push(...(await axe(page)).map((line) => `${look}: ${line}`))
-    if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) errors.push(`${look} scrolls sideways`)
-    await picture(page, look)
-  }
-  await page.setViewportSize(WIDE)
-}
+const looksRight = async (name) => errors.push(...(await flawsOfLook(page, `editing-${name}`)))
 
 describe('a dashboard made from nothing', () => {
   const drawn = (id) => tile(id).locator('[data-state="done"]').waitFor()

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict'
 import { json } from 'node:stream/consumers'
 import { after, before, it } from 'node:test'
+import { flawsOfLook } from './looks.mjs'
 import { startNode } from './node.mjs'
-import { PHONE, axe, launch, openDashboard, picture } from './support.mjs'
+import { PHONE, launch, openDashboard } from './support.mjs'
 
 let set, owner
 const MARKUP = 'Release <b>2.41</b>'
@@ -15,11 +16,7 @@ async function post(path, body) {
   assert.equal(answer.status, 200, await answer.text())
 }
 
-async function looksRight(page, name) {
-  await picture(page, name)
-  assert.deepEqual(await axe(page), [])
-  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'no sideways scrolling')
-}
+const looksRight = async (page, name) => assert.deepEqual(await flawsOfLook(page, name), [])
 
 /** Opens the link of the owner's dialogue as somebody without an account. */
 async function follow(options) {
