@@ -6,6 +6,7 @@
 #include "features/queries/queriesroutes.h"
 #include "features/queries/testdata/testdatabackend.h"
 #include "panels/queries/datasourcelist.h"
+#include "platform/http/httpmetrics.h"
 #include "platform/work/bodystream.h"
 
 #include <algorithm>
@@ -16,18 +17,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-std::string_view methodName(Method method)
-{
-    switch (method) {
-    case Method::Head: return "HEAD";
-    case Method::Post: return "POST";
-    case Method::Put: return "PUT";
-    case Method::Patch: return "PATCH";
-    case Method::Delete: return "DELETE";
-    default: return "GET";
-    }
-}
 
 /// What follows @p marker and @p segments further path segments in the path as it was sent, still encoded.
 std::string_view encodedRest(std::string_view rawPath, std::string_view marker, int segments)

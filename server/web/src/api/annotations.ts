@@ -1,7 +1,16 @@
 import { request, send, withQuery } from './client'
 import { array, number, object, optional, string, type Decoded } from './decode'
 
-const noteDecoder = object({ id: number, dashboardUID: optional(string), panelId: number, time: number, timeEnd: number, text: string, tags: array(string), login: string })
+const noteDecoder = object({
+  id: number,
+  dashboardUID: optional(string),
+  panelId: number,
+  time: number,
+  timeEnd: number,
+  text: string,
+  tags: array(string),
+  login: string,
+})
 export type Note = Decoded<typeof noteDecoder>
 export type NoteQuery = { dashboardUID?: string; from?: number; to?: number; tags?: string[]; limit: number }
 
@@ -12,6 +21,7 @@ export function findNotes({ from, to, ...rest }: NoteQuery, signal: AbortSignal)
 }
 
 /** A new one has the id 0. */
-export const saveNote = (note: Note) => send(`api/annotations${note.id ? `/${note.id}` : ''}`, { method: note.id ? 'PUT' : 'POST', body: note })
+export const saveNote = (note: Note) =>
+  send(`api/annotations${note.id ? `/${note.id}` : ''}`, { method: note.id ? 'PUT' : 'POST', body: note })
 
 export const deleteNote = (id: number) => send(`api/annotations/${id}`, { method: 'DELETE' })
