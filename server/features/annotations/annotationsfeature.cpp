@@ -7,10 +7,14 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// The keys are text, since configuration files of the field have them without a value.
-Result<AnnotationRetention> annotationRetentionOf(const Settings &settings, const QString &kind)
+QStringList annotationSections()
 {
-    const QString section = u"annotations."_s + kind;
+    return {u"annotations.api"_s, u"annotations.dashboard"_s};
+}
+
+/// The keys are text, since configuration files of the field have them without a value.
+Result<AnnotationRetention> annotationRetentionOf(const Settings &settings, const QString &section)
+{
     const QString age = settings.text(section, u"max_age"_s), count = settings.text(section, u"max_annotations_to_keep"_s);
     const auto duration = age.isEmpty() ? Millis() : parseDuration(age.toStdString());
     if (!duration)
@@ -20,15 +24,15 @@ Result<AnnotationRetention> annotationRetentionOf(const Settings &settings, cons
     if (!isNumber || most < 0)
         return fail(ErrorCode::InvalidInput,
                     u"[%1] max_annotations_to_keep is \"%2\": expected a whole number from 0"_s.arg(section, count));
-    return AnnotationRetention{kind == "dashboard"_L1, duration->count(), most};
+    return AnnotationRetention{section == "annotations.dashboard"_L1, duration->count(), most};
 }
 
 } // namespace
 
 Result<void> AnnotationsWorker::check(const Settings &settings)
 {
-    for (const QString &kind : {u"api"_s, u"dashboard"_s}) {
-        if (const auto retention = annotationRetentionOf(settings, kind); !retention)
+    for (const QString &section : annotationSections()) {
+        if (const auto retention = annotationRetentionOf(settings, section); !retention)
             return tl::unexpected(retention.error());
     }
     return {};
@@ -37,11 +41,11 @@ Result<void> AnnotationsWorker::check(const Settings &settings)
 std::vector<PeriodicJob> AnnotationsWorker::jobs(NodeBase &node)
 {
     std::vector<PeriodicJob> all;
-    for (const QString &kind : {u"api"_s, u"dashboard"_s}) {
-        const AnnotationRetention retention = annotationRetentionOf(*node.settings, kind).value_or(AnnotationRetention());
+    for (const QString &section : annotationSections()) {
+        const AnnotationRetention retention = annotationRetentionOf(*node.settings, section).value_or(AnnotationRetention());
         const auto prune = [retention](Database &database) { return AnnotationsStore(database).prune(retention, Jobs::batchRows); };
         if (retention.ageMs > 0 || retention.count > 0)
-            all.push_back(guardedJob(u"annotations-"_s + kind, std::chrono::minutes(10), prune));
+            all.push_back(guardedJob(QString(section).replace(u'.', u'-'), std::chrono::minutes(10), prune));
     }
     return all;
 }
