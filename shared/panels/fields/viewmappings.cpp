@@ -1,5 +1,6 @@
 #include "panels/fields/viewmappings.h"
 
+#include "frames/jsonnumber.h"
 #include "frames/numbertext.h"
 
 #include <algorithm>
@@ -8,19 +9,6 @@
 
 namespace mdash {
 namespace {
-
-/// A number, or a text that is one: old dashboards have both.
-std::optional<double> numberOf(const JsonValue &json)
-{
-    if (json.isNumber())
-        return json.number();
-    const std::string_view text = json.string();
-    double number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (text.empty() || error != std::errc{} || end != text.data() + text.size())
-        return std::nullopt;
-    return number;
-}
 
 std::string shownText(const JsonValue &json)
 {
@@ -86,8 +74,8 @@ std::optional<ValueMappings::Mapping> ValueMappings::readOne(const JsonValue &js
                                  [&](const std::string &key) { return options[key]["index"].number(); });
     } else if (type == "range") {
         mapping.kind = Kind::Range;
-        mapping.from = numberOf(options["from"]);
-        mapping.to = numberOf(options["to"]);
+        mapping.from = numberIn(options["from"]);
+        mapping.to = numberIn(options["to"]);
     } else if (type == "regex") {
         mapping.kind = Kind::Pattern;
         if (auto regex = Regex::fromDashboard(options["pattern"].string()))
@@ -115,8 +103,8 @@ std::optional<ValueMappings::Mapping> ValueMappings::readOld(const JsonValue &js
     const Outcome outcome = outcomeOf(json);
     if (json["type"].integer() == 2) {
         mapping.kind = Kind::Range;
-        mapping.from = numberOf(json["from"]);
-        mapping.to = numberOf(json["to"]);
+        mapping.from = numberIn(json["from"]);
+        mapping.to = numberIn(json["to"]);
         mapping.outcome = outcome;
     } else if (shownText(json["value"]) == "null") {
         mapping.kind = Kind::Null;

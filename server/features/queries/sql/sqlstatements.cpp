@@ -3,6 +3,8 @@
 #include "base/asciitext.h"
 #include "base/utf8.h"
 
+#include <set>
+
 using namespace Qt::StringLiterals;
 
 namespace mdash {
