@@ -23,6 +23,7 @@ public:
         probe.listen(QHostAddress::LocalHost);
         m_port = probe.serverPort();
         probe.close();
+        m_process.setChildProcessModifier([] {}); // makes Qt fork: its clone() in shared memory breaks the thread sanitizer's state
         start();
     }
     ~OwnRedis() { kill(); }
