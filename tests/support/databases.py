@@ -53,6 +53,10 @@ class Postgres:
         return [self.bin / "postgres", "-D", self.data, "-p", str(self.port)] + [
             argument for key, value in settings.items() for argument in ("-c", f"{key}={value}")]
 
+    def is_ready(self):
+        """It listens before that, and turns clients away while it starts or recovers."""
+        return subprocess.run([self.bin / "pg_isready", "-q", "-d", self.url], check=False).returncode == 0
+
 
 class Mysql:
     name, account, variable, stop_signal = "mysql", "mysql", "MD_TEST_MYSQL", signal.SIGTERM
@@ -72,6 +76,9 @@ class Mysql:
                 f"--socket={self.data.parent}/socket", f"--ssl-cert={self.data.parent}/server.pem",
                 f"--ssl-key={self.data.parent}/server.key", "--skip-name-resolve", "--skip-log-bin", "--max-connections=200",
                 "--innodb-flush-log-at-trx-commit=2", "--innodb-fast-shutdown=2", "--innodb-doublewrite=OFF"]
+
+    def is_ready(self):
+        return accepts(self.port)
 
 
 SERVERS = {kind.name: kind for kind in (Postgres, Mysql)}
@@ -147,7 +154,7 @@ def serve(server, account):
 def answers(server, process, deadline):
     """Waits until the server accepts connections; false if it ended instead, or the time is over."""
     while time.monotonic() < deadline and process.poll() is None:
-        if accepts(server.port):
+        if server.is_ready():
             return True
         time.sleep(0.05)
     return False
