@@ -107,6 +107,14 @@ private Q_SLOTS:
         QCOMPARE(frames->at(1).fields[1].values.strings(), (std::vector<std::string>{"up", "down"}));
     }
 
+    void parseInfluxAnswer_takesNoHugeNumberForATime()
+    {
+        const std::string answer = R"({"results":[{"series":[{"name":"cpu","columns":["time","mean"],"values":[[1e300,1],[5,2]]}]}]})";
+        const auto frames = parseInfluxAnswer(answer, 200, targetOf(""));
+        QVERIFY(frames->at(0).fields[0].values.isNull(0));
+        QCOMPARE(frames->at(0).fields[0].values.times()[1], 5);
+    }
+
     void parseInfluxAnswer_alias_data()
     {
         QTest::addColumn<QByteArray>("alias");

@@ -4,6 +4,7 @@
 #include "features/queries/answerlimits.h"
 
 #include <charconv>
+#include <cmath>
 #include <set>
 
 using namespace Qt::Literals::StringLiterals;
@@ -50,7 +51,7 @@ void append(Column &column, const JsonValue &value)
 {
     if (value.isNull())
         column.appendNull();
-    else if (column.type() == FieldType::Time && value.isNumber())
+    else if (column.type() == FieldType::Time && value.isNumber() && std::abs(value.number()) < 9e18)
         column.append(static_cast<std::int64_t>(value.integer(static_cast<qint64>(value.number()))));
     else if (column.type() == FieldType::Number && value.isNumber())
         column.append(value.number());
@@ -59,7 +60,7 @@ void append(Column &column, const JsonValue &value)
     else if (column.type() == FieldType::String)
         column.append(value.isString() ? std::string(value.string()) : value.json());
     else
-        column.appendNull(); // of another type than the column's first value
+        column.appendNull(); // of another type than the column's first value, or a number that is no time
 }
 
 std::vector<std::vector<JsonValue>> cellsOf(const InfluxSeries &series)
