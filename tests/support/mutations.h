@@ -2,7 +2,6 @@
 
 #include "panels/upgrade/jsontree.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 #include <QtGlobal>
 
@@ -13,18 +12,11 @@
 
 namespace mdash::test {
 
-/// Breaks well-formed input in ways that people, old programs and attackers do. The same seed gives the same breakage:
-/// MD_TEST_SEED sets the first one, MD_TEST_FUZZ_SECONDS how long a test goes on.
+/// Breaks well-formed input in ways that people, old programs and attackers do. The same seed gives the same breakage.
 class Mutations
 {
 public:
     explicit Mutations(quint32 seed) : m_random(seed) {}
-
-    [[nodiscard]] static quint32 firstSeed() { return qEnvironmentVariable("MD_TEST_SEED", QStringLiteral("1")).toUInt(); }
-    [[nodiscard]] static qint64 milliseconds()
-    {
-        return static_cast<qint64>(qEnvironmentVariable("MD_TEST_FUZZ_SECONDS", QStringLiteral("3")).toDouble() * 1000);
-    }
 
     [[nodiscard]] std::size_t below(std::size_t count) { return count == 0 ? 0 : std::uniform_int_distribution<std::size_t>(0, count - 1)(m_random); }
 
@@ -137,17 +129,17 @@ private:
     std::mt19937 m_random;
 };
 
-/// Calls @p attempt with one seed after the other until the time is over or it failed; says how far it came.
+/// Calls @p attempt with the seeds 1 to @p count, the same on every machine, and names one that fails. MD_TEST_SEED sets another
+/// first one, MD_TEST_SEEDS another count.
 template<class Attempt>
-void untilTimeIsOver(const char *what, Attempt attempt)
+void forSeeds(quint32 count, Attempt attempt)
 {
-    QElapsedTimer elapsed;
-    elapsed.start();
-    quint32 seed = Mutations::firstSeed();
-    do
-        attempt(seed++);
-    while (elapsed.elapsed() < Mutations::milliseconds() && !QTest::currentTestFailed());
-    qInfo("%s: seeds %u to %u", what, Mutations::firstSeed(), seed - 1);
+    const quint32 first = qEnvironmentVariable("MD_TEST_SEED", QStringLiteral("1")).toUInt();
+    const quint32 end = first + qEnvironmentVariable("MD_TEST_SEEDS", QString::number(count)).toUInt();
+    for (quint32 seed = first; seed < end; ++seed) {
+        attempt(seed);
+        QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("seed %1").arg(seed)));
+    }
 }
 
 } // namespace mdash::test

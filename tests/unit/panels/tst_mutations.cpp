@@ -9,6 +9,7 @@
 #include "support/corpus.h"
 #include "support/mutations.h"
 
+#include <QElapsedTimer>
 #include <QTest>
 
 using namespace mdash;
@@ -109,7 +110,7 @@ private Q_SLOTS:
 
     void stages_surviveWrongValuesAnywhere()
     {
-        untilTimeIsOver("wrong values", [&](quint32 seed) {
+        forSeeds(100, [&](quint32 seed) {
             Mutations mutations(seed);
             const auto document = JsonDocument::parse(m_dashboards[mutations.below(m_dashboards.size())]);
             const std::string broken = mutations.mutated(JsonTree(document->root())).json();
@@ -123,7 +124,7 @@ private Q_SLOTS:
 
     void upgrade_survivesBrokenText()
     {
-        untilTimeIsOver("broken text", [&](quint32 seed) {
+        forSeeds(3'000, [&](quint32 seed) {
             Mutations mutations(seed);
             const std::string broken = mutations.mutated(m_dashboards[mutations.below(m_dashboards.size())]);
             const auto dashboard = upgradeDashboard(broken);
@@ -145,7 +146,7 @@ private Q_SLOTS:
     void transformations_surviveAnyOptions()
     {
         const auto ids = knownTransformations();
-        untilTimeIsOver("transformations", [&](quint32 seed) {
+        forSeeds(1'500, [&](quint32 seed) {
             Mutations mutations(seed);
             JsonTree step = JsonTree::object({{"id", ids[mutations.below(ids.size())]},
                                               {"options", JsonTree::object({{"byField", "Time"}, {"mode", mutations.nastyValue()},
@@ -172,7 +173,7 @@ private Q_SLOTS:
         Scope scope;
         scope.set("a", ScopeValue{.values = {"x", "", "'\"\\", std::string("\0", 1)}, .multi = true, .trusted = false});
         scope.set("b", ScopeValue::single("$a"));
-        untilTimeIsOver("interpolation", [&](quint32 seed) {
+        forSeeds(10'000, [&](quint32 seed) {
             Mutations mutations(seed);
             std::string text = "rate(x{job=~\"$a\", y='${b:regex}'}[[a:csv]][5m]) ${a:date:YYYY} ${__from:date} $ab ${a.b.c:sqlstring} `${a:json}` # $b";
             for (int turn = 0; turn < 3; ++turn)

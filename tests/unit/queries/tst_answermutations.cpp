@@ -62,7 +62,7 @@ class tst_AnswerMutations : public QObject
 private Q_SLOTS:
     void answers_surviveBreakage()
     {
-        untilTimeIsOver("answers", [](quint32 seed) {
+        forSeeds(2'500, [](quint32 seed) {
             Mutations mutations(seed);
             const int status = mutations.below(4) == 0 ? 400 : 200;
             (void)parsePromAnswer(broken(promAnswer, mutations), status);
@@ -80,7 +80,7 @@ private Q_SLOTS:
 
     void frames_surviveBreakage()
     {
-        untilTimeIsOver("frames", [](quint32 seed) {
+        forSeeds(5'000, [](quint32 seed) {
             Mutations mutations(seed);
             if (const auto table = frameFromCsv(repairedUtf8(broken(csv, mutations)))) // it comes in JSON
                 checkFrames({*table});
@@ -94,7 +94,7 @@ private Q_SLOTS:
 
     void expressions_surviveBreakage()
     {
-        untilTimeIsOver("expressions", [](quint32 seed) {
+        forSeeds(20'000, [](quint32 seed) {
             Mutations mutations(seed);
             (void)parseMath(broken("abs($A) * ${B c} ** -2 > 1e3 && !log(nan()) || (inf() % 3)", mutations));
             (void)parseSelfQuery(broken("sum by (node, job) (rate(md_x_total{node=~\"a.*\",code!=\"2xx\"}[5m])) / 2 > 1.5e-3", mutations));
