@@ -8,6 +8,8 @@
 #include <QScopedValueRollback>
 #include <QThread>
 
+#include <bit>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -15,6 +17,13 @@ namespace mdash {
 namespace {
 
 constexpr int maxAttempts = 5;
+
+/// Of a table without statistics PostgreSQL takes any index that begins with the organisation, reads all its rows for each one that is
+/// asked for, and keeps that plan. Autovacuum ends this only a minute later: too late for a first import.
+bool hasDoubledYoungTable(qint64 newId)
+{
+    return newId >= 64 && newId <= 8'192 && std::has_single_bit(static_cast<quint64>(newId));
+}
 
 } // namespace
 
@@ -54,14 +63,18 @@ Result<qint64> Database::execute(const QString &sql, const SqlValues &values)
 Result<qint64> Database::insert(const QString &sql, const SqlValues &values)
 {
     const bool returnsId = d->dialect.returnsInsertedId();
-    const auto running = d->execute(returnsId ? sql + " RETURNING id"_L1 : sql, values, false);
-    if (!running)
-        return tl::unexpected(running.error());
-    if (!returnsId)
-        return running->statement().lastInsertId();
-    if (!running->statement().next())
-        return fail(ErrorCode::Internal, u"the database gave no id for a new row"_s);
-    return running->statement().integer(0);
+    const auto id =
+        d->execute(returnsId ? sql + " RETURNING id"_L1 : sql, values, false).and_then([&](const auto &running) -> Result<qint64> {
+            if (!returnsId)
+                return running.statement().lastInsertId();
+            if (!running.statement().next())
+                return fail(ErrorCode::Internal, u"the database gave no id for a new row"_s);
+            return running.statement().integer(0);
+        });
+    if (!id || d->options.kind != DatabaseKind::Postgres || !hasDoubledYoungTable(*id))
+        return id;
+    const auto analysed = run(u"ANALYZE (SKIP_LOCKED) "_s + sql.section(u' ', 2, 2)); // INSERT INTO name …
+    return analysed || !d->inTransaction ? id : tl::unexpected(analysed.error());
 }
 
 Result<bool> Database::insertIfAbsent(const QString &table, const QStringList &columns, const SqlValues &values)

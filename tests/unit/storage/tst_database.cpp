@@ -13,6 +13,7 @@ private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
     void insert_answersTheNewId();
     void insert_reportsConflictOfAUniqueIndex();
+    void insert_keepsPostgresToldOfAGrowingTable();
     void insertIfAbsent_tellsWhetherTheRowIsNew();
     void execute_countsMatchedRows();
     void execute_refusesTextWithNul();
@@ -57,6 +58,22 @@ void TestDatabaseClass::insert_answersTheNewId()
     QVERIFY(first && second);
     QVERIFY(*first > 0);
     QCOMPARE(*second, *first + 1);
+}
+
+void TestDatabaseClass::insert_keepsPostgresToldOfAGrowingTable()
+{
+    TEST_DATABASE(database);
+    createThings(database);
+    auto transaction = Transaction::begin(database); // autovacuum sees none of the rows
+    for (int number = 1; number <= 130; ++number)
+        QCOMPARE(database->insert(insertName, {QString::number(number)}).value(), number);
+
+    if (TestDatabase::presentKind() == DatabaseKind::Postgres) {
+        const auto known = database->selectOne(u"SELECT reltuples FROM pg_class WHERE oid = 'thing'::regclass"_s, {},
+                                               [](const Row &row) { return row.integer(0); });
+        QCOMPARE(known.value(), 128);
+    }
+    QVERIFY(transaction->commit());
 }
 
 void TestDatabaseClass::insert_reportsConflictOfAUniqueIndex()
