@@ -49,7 +49,10 @@ SetUpResult setUpPostgres(QSqlDatabase &connection, const DatabaseOptions &optio
                           " set_config('default_transaction_isolation', 'read committed', false),"
                           " set_config('lock_timeout', '%1', false), set_config('statement_timeout', '%2', false),"
                           " set_config('idle_in_transaction_session_timeout', '30000', false),"
-                          " set_config('client_min_messages', 'warning', false), set_config('TimeZone', 'UTC', false)"_s.arg(
+                          " set_config('client_min_messages', 'warning', false), set_config('TimeZone', 'UTC', false),"
+                          // Packs a dashboard several times as fast as the default; where the server has it, and nobody chose.
+                          " (SELECT set_config(name, 'lz4', false) FROM pg_settings"
+                          " WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals))"_s.arg(
                               QString::number(options.lockTimeout.count()), QString::number(options.statementTimeout.count())));
     if (!rows)
         return tl::unexpected(rows.error());

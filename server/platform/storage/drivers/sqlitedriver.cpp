@@ -5,6 +5,8 @@
 
 #include <QFileInfo>
 
+#include <sqlite3.h>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -24,6 +26,8 @@ SetUpResult checkAccess(const QString &path)
 
 SetUpResult describeSqlite(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &)
 {
+    // Before the first connection: else all workers take one lock for each allocation, only to count it.
+    [[maybe_unused]] static const int once = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     connection.setDatabaseName(options.path);
     connection.setConnectOptions(u"QSQLITE_BUSY_TIMEOUT=%1"_s.arg(options.lockTimeout.count()));
     QFile file(options.path);
