@@ -258,6 +258,15 @@ private Q_SLOTS:
         }
     }
 
+    /// platform/work/continuation.h says why.
+    void continuations_areNotQts()
+    {
+        static const QRegularExpression call(uR"(^(?!\s*//).*((\.|->)(then|onFailed|onCanceled)|QtFuture::when\w+)\()"_s,
+                                             QRegularExpression::MultilineOption);
+        for (const QString &path : sources())
+            QVERIFY2(!textOf(path).contains(call), qPrintable(path + u": use whenFinished()"_s));
+    }
+
     /// Two headers that define `mdash::X` compile, link, and run the other one's destructor.
     void classNames_areGivenOnce()
     {

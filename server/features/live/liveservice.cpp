@@ -5,6 +5,7 @@
 #include "features/live/liveclient.h"
 #include "features/queries/queryjson.h"
 #include "model/accessdenied.h"
+#include "platform/work/continuation.h"
 
 #include <algorithm>
 
@@ -85,7 +86,7 @@ Result<void> LiveService::call(LiveClient &client, const LiveCommand &command, c
     if (!results)
         return tl::unexpected(results.error());
     // Data sources answer on a thread that is not to be kept.
-    results->then(QtFuture::Launch::Sync, [&hub = m_hub, self = client.shared_from_this(), id = command.id, turn](const QueryResults &done) {
+    whenFinished(*results, [&hub = m_hub, self = client.shared_from_this(), id = command.id, turn](const QueryResults &done) {
         const bool isTaken = hub.run([self, id, turn, done](LiveService &) {
             self->send(liveReply(id, "rpc", "{\"data\":" + writeQueryResults(done) + "}"));
         });

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "platform/work/continuation.h"
 
 #include <QFuture>
 
@@ -145,7 +146,7 @@ private:
 
     void begin(const std::string &key, const std::shared_ptr<Flight> &flight, const Start &start)
     {
-        start(flight->unwanted).then(QtFuture::Launch::Sync, [state = m_state, key, flight](const Answer &answer) {
+        whenFinished(start(flight->unwanted), [state = m_state, key, flight](const Answer &answer) {
             land(*state, key, *flight, std::make_shared<const Answer>(answer));
         });
     }

@@ -3,6 +3,7 @@
 #include "api/describedjson.h"
 #include "api/missingsourcetypes.h"
 #include "features/panels/viewanswers.h"
+#include "platform/work/continuation.h"
 
 #include <QUrlQuery>
 
@@ -94,7 +95,7 @@ QFuture<Result<Response>> PanelsRoutes::options(const Request &request, const Pr
     wanted.search = request.query("search").value_or(QString()).toStdString();
     wanted.page = static_cast<std::size_t>(std::clamp<qint64>(request.queryInteger("page", 1), 1, 1'000'000));
     wanted.view = viewInAddress(request);
-    return m_panels.options(caller, wanted).then(QtFuture::Launch::Sync, [](const Result<OptionsPage> &page) {
+    return whenFinished(m_panels.options(caller, wanted), [](const Result<OptionsPage> &page) {
         return page.map([](const OptionsPage &found) { return Response::json(writeOptions(found)); });
     });
 }

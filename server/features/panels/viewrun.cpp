@@ -5,6 +5,7 @@
 #include "panels/sectionlayout.h"
 #include "panels/variables/interpolate.h"
 #include "panels/views/view.h"
+#include "platform/work/continuation.h"
 
 #include <algorithm>
 
@@ -348,7 +349,7 @@ QueryFlights::Ticket ViewRun::fly(DataQuery query, Millis keepFor, const Askable
     query.hidden = false;
     const auto start = [&](const QueryFlights::Unwanted &unwanted) {
         query.isUnwanted = unwanted;
-        return source.backend->query(*source.settings, {query}).then(QtFuture::Launch::Sync, [](const QFuture<QueryResults> &done) {
+        return whenFinished(source.backend->query(*source.settings, {query}), [](const QFuture<QueryResults> &done) {
             QueryResults results = done.result();
             return results.empty() ? QueryResult{} : std::move(results.begin()->second);
         });

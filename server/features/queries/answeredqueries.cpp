@@ -1,6 +1,7 @@
 #include "features/queries/answeredqueries.h"
 
 #include "features/queries/answerlimits.h"
+#include "platform/work/continuation.h"
 
 namespace mdash {
 namespace {
@@ -63,7 +64,7 @@ QFuture<QueryResults> gatherAnswers(std::vector<QFuture<AnsweredQuery>> answers,
     using Answer = AnsweredQuery;
     if (answers.empty())
         return readyFuture(std::move(results));
-    return whenAllAnswered(answers).then(QtFuture::Launch::Sync, [results = std::move(results)](const QList<QFuture<Answer>> &all) mutable {
+    return whenFinished(whenAllAnswered(answers), [results = std::move(results)](const QList<QFuture<Answer>> &all) mutable {
         for (const QFuture<Answer> &one : all) {
             Answer answer = takeResultOf(one);
             results[answer.first] = std::move(answer.second);

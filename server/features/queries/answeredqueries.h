@@ -4,7 +4,7 @@
 #include "platform/net/egress.h"
 #include "platform/work/executor.h"
 
-#include <algorithm>
+#include <atomic>
 #include <chrono>
 
 namespace mdash {
@@ -24,20 +24,29 @@ struct SentQuery
 /// What @p read makes of @p response; of one that is cut, with a warning.
 [[nodiscard]] Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::function<Result<Frames>(EgressResponse)> &read);
 
-/// As QtFuture::whenAll(), but cancelled if one of @p futures is, which then has no result: a node that ends drops the work on answers.
+/// @p futures when all have their results. Cancelled if one of them is: a node that ends drops the work on answers.
 template<class T>
-[[nodiscard]] QFuture<QList<QFuture<T>>> whenAllAnswered(std::vector<QFuture<T>> &futures)
+[[nodiscard]] QFuture<QList<QFuture<T>>> whenAllAnswered(const std::vector<QFuture<T>> &futures)
 {
-    const auto promise = std::make_shared<QPromise<QList<QFuture<T>>>>();
-    promise->start();
-    QtFuture::whenAll(futures.begin(), futures.end()).then(QtFuture::Launch::Sync, [promise](const QList<QFuture<T>> &all) {
-        if (std::ranges::any_of(all, &QFuture<T>::isCanceled))
-            promise->future().cancel();
-        else
-            promise->addResult(all);
-        promise->finish();
-    });
-    return promise->future();
+    if (futures.empty())
+        return readyFuture(QList<QFuture<T>>());
+    struct Gathering
+    {
+        QList<QFuture<T>> all;
+        std::atomic<std::size_t> missing;
+        QPromise<QList<QFuture<T>>> promise{};
+    };
+    const std::shared_ptr<Gathering> gathering(new Gathering{{futures.begin(), futures.end()}, futures.size()});
+    gathering->promise.start();
+    for (const QFuture<T> &future : futures) {
+        whenFinished(future, [gathering](const T &) {
+            if (--gathering->missing > 0)
+                return;
+            gathering->promise.addResult(std::move(gathering->all));
+            gathering->promise.finish();
+        });
+    }
+    return gathering->promise.future();
 }
 
 using AnsweredQuery = std::pair<std::string, QueryResult>; // with its refId

@@ -57,7 +57,7 @@ QFuture<QueryResults> BuiltInBackend::query(const DataSourceSettings &source, st
     }
     if (walks.empty())
         return readyFuture(std::move(results));
-    return m_testData->query(source, std::move(walks)).then(QtFuture::Launch::Sync, [results](const QFuture<QueryResults> &walked) mutable {
+    return whenFinished(m_testData->query(source, std::move(walks)), [results](const QFuture<QueryResults> &walked) mutable {
         results.merge(takeResultOf(walked));
         return results;
     });

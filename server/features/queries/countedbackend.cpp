@@ -25,7 +25,7 @@ QFuture<QueryResults> CountedBackend::query(const DataSourceSettings &source, st
         count(m_counters, *answer.constBegin());
         return answer;
     }
-    return answer.then(QtFuture::Launch::Sync, [this](const QFuture<QueryResults> &done) {
+    return whenFinished(answer, [this](const QFuture<QueryResults> &done) {
         QueryResults results = takeResultOf(done);
         count(m_counters, results);
         return results;

@@ -8,6 +8,7 @@
 #include "panels/queries/datasourcelist.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/work/bodystream.h"
+#include "platform/work/continuation.h"
 
 #include <algorithm>
 #include <array>
@@ -184,10 +185,10 @@ Reply DataSourceProxyRoutes::labels(const Request &request, const DataSourceSett
     const auto question = labelQuestion(path, request.query("match[]").value_or(QString()));
     if (!question)
         return Result<Response>(fail(ErrorCode::NotFound, u"Not found"_s));
-    return m_queries.variableValues(source.orgId, {{}, source.uid}, *question, labelRange(request, m_clock.now()))
-        .then(QtFuture::Launch::Sync, [](const Result<std::vector<std::string>> &values) {
-            return values.map([](const std::vector<std::string> &found) { return Response::json(labelsJson(found)); });
-        });
+    return whenFinished(m_queries.variableValues(source.orgId, {{}, source.uid}, *question, labelRange(request, m_clock.now())),
+                        [](const Result<std::vector<std::string>> &values) {
+                            return values.map([](const std::vector<std::string> &found) { return Response::json(labelsJson(found)); });
+                        });
 }
 
 Reply DataSourceProxyRoutes::forward(const Request &request, const Principal &caller, const DataSourceSettings &source, std::string_view path)

@@ -2,6 +2,7 @@
 
 #include "base/utf8.h"
 #include "features/panels/panelsroutes.h"
+#include "platform/work/continuation.h"
 
 #include <QRegularExpression>
 
@@ -105,7 +106,7 @@ Reply RenderRoutes::render(const Request &request, const Principal &caller)
 
 Reply fileReply(QFuture<Result<std::string>> file, std::string contentType)
 {
-    return file.then(QtFuture::Launch::Sync, [type = std::move(contentType)](const Result<std::string> &made) {
+    return whenFinished(file, [type = std::move(contentType)](const Result<std::string> &made) {
         return made.map([&](const std::string &bytes) { return Response{.contentType = type, .body = bytes}; });
     });
 }

@@ -1,6 +1,7 @@
 #include "features/sessions/verifiedpasswords.h"
 
 #include "platform/crypto/random.h"
+#include "platform/work/continuation.h"
 
 namespace mdash {
 namespace {
@@ -46,20 +47,19 @@ std::optional<QFuture<Result<void>>> VerifiedPasswords::join(const QByteArray &k
 
 QFuture<Result<void>> VerifiedPasswords::verify(const QByteArray &key, const Secret &password, const std::optional<QString> &phc)
 {
-    return m_hasher.verify(password, phc).then(
-        QtFuture::Launch::Sync, [state = m_state, id = key.toStdString(), &clock = m_clock](const Result<PasswordHasher::Verdict> &verdict) {
-            settle(*state, id, verdict.map([](const auto &found) { return Verdict{found.matches, found.outdated, true}; }), clock.now());
-            return verdict.map([](const auto &) {});
-        });
+    return whenFinished(m_hasher.verify(password, phc), [state = m_state, id = key.toStdString(),
+                                                         &clock = m_clock](const Result<PasswordHasher::Verdict> &verdict) {
+        settle(*state, id, verdict.map([](const auto &found) { return Verdict{found.matches, found.outdated, true}; }), clock.now());
+        return verdict.map([](const auto &) {});
+    });
 }
 
 QFuture<Result<void>> VerifiedPasswords::refuse(const QByteArray &key, const QFuture<Result<void>> &delay)
 {
-    return QFuture<Result<void>>(delay).then(QtFuture::Launch::Sync,
-                                             [state = m_state, id = key.toStdString(), &clock = m_clock](const Result<void> &done) {
-                                                 settle(*state, id, Verdict{.isRefusal = true}, clock.now());
-                                                 return done;
-                                             });
+    return whenFinished(delay, [state = m_state, id = key.toStdString(), &clock = m_clock](const Result<void> &done) {
+        settle(*state, id, Verdict{.isRefusal = true}, clock.now());
+        return done;
+    });
 }
 
 void VerifiedPasswords::abandon(const QByteArray &key, const Error &why)

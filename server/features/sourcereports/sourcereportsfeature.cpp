@@ -2,6 +2,7 @@
 
 #include "features/sourcereports/healthrounds.h"
 #include "platform/cluster/eventbus.h"
+#include "platform/work/continuation.h"
 
 using namespace Qt::StringLiterals;
 
@@ -43,7 +44,7 @@ void SourceReportsNode::answer(Worker &worker, const QString &question)
 {
     auto checked =
         worker.queries.checkHealth(OrgId{question.section(u' ', 1, 1).toLongLong()}, {{}, question.section(u' ', 2).toStdString()});
-    checked.then(QtFuture::Launch::Sync, [this, round = question.section(u' ', 0, 0)](const Result<std::string> &health) {
+    whenFinished(checked, [this, round = question.section(u' ', 0, 0)](const Result<std::string> &health) {
         const QStringList words{round, m_node.nodeId, health ? u"OK"_s : u"ERROR"_s,
                                 health ? QString::fromStdString(*health) : health.error().detail};
         post([words](Worker &idle) { std::ignore = publishHealthEvent(idle.database, sourceCheckedTopic, words); });

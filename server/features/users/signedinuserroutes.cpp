@@ -4,6 +4,7 @@
 #include "features/organisations/organisationsjson.h"
 #include "features/users/usersjson.h"
 #include "features/users/usersroutes.h"
+#include "platform/work/continuation.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -76,7 +77,7 @@ Reply SignedInUserRoutes::changePassword(const Request &request, const Principal
 
     auto next = std::make_shared<QPromise<Result<Response>>>();
     next->start();
-    m_hasher.verify(old, *stored).then(QtFuture::Launch::Sync, [this, next, fresh, caller](const Result<PasswordHasher::Verdict> &verdict) {
+    whenFinished(m_hasher.verify(old, *stored), [this, next, fresh, caller](const Result<PasswordHasher::Verdict> &verdict) {
         const auto answer = [&]() -> QFuture<Result<Response>> {
             if (!verdict)
                 return finished(tl::unexpected(verdict.error()));
@@ -86,7 +87,7 @@ Reply SignedInUserRoutes::changePassword(const Request &request, const Principal
                 return finished(tl::unexpected(good.error()));
             return storePassword(fresh, caller);
         };
-        answer().then(QtFuture::Launch::Sync, [next](const Result<Response> &response) {
+        whenFinished(answer(), [next](const Result<Response> &response) {
             next->addResult(response);
             next->finish();
         });

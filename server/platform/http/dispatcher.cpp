@@ -213,7 +213,7 @@ void Dispatcher::authenticate(Worker &worker, const std::shared_ptr<Job> &job, i
         who = unauthenticated({ErrorCode::TooManyRequests, u"Too many sign-ins at once, please try again"_s, u"login.busy"_s, {}});
     if (!who.wait)
         return serveAs(context, job, std::move(who));
-    who.wait->then(QtFuture::Launch::Sync, [this, &worker, job, waits](const Result<void> &done) {
+    whenFinished(*who.wait, [this, &worker, job, waits](const Result<void> &done) {
         worker.post([this, &worker, job, waits, done] {
             if (done)
                 authenticate(worker, job, waits - 1);
@@ -240,11 +240,8 @@ void Dispatcher::serveAs(HandlerContext &context, const std::shared_ptr<Job> &jo
         return send(refused(reached.error(), job->request));
     if (auto *ready = std::get_if<Result<Response>>(&*reached))
         return send(ready->has_value() ? std::move(**ready) : refused(ready->error(), job->request));
-    std::get<QFuture<Result<Response>>>(*reached)
-        .then(QtFuture::Launch::Sync,
-              [this, send, job](const Result<Response> &result) {
-                  send(result ? *result : refused(result.error(), job->request));
-              });
+    whenFinished(std::get<QFuture<Result<Response>>>(*reached),
+                 [this, send, job](const Result<Response> &result) { send(result ? *result : refused(result.error(), job->request)); });
 }
 
 } // namespace mdash

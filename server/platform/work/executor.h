@@ -1,7 +1,6 @@
 #pragma once
 
-#include <QFuture>
-#include <QPromise>
+#include "platform/work/continuation.h"
 
 #include <functional>
 #include <memory>
@@ -27,7 +26,7 @@ auto thenOn(const Executor &executor, QFuture<T> future, Next next) -> QFuture<s
     auto promise = std::make_shared<QPromise<Out>>();
     promise->start();
     auto result = promise->future();
-    future.then(QtFuture::Launch::Sync, [executor, promise, next = std::move(next)](QFuture<T> done) mutable {
+    whenFinished(future, [executor, promise, next = std::move(next)](QFuture<T> done) mutable {
         executor([promise, done = std::move(done), next = std::move(next)]() mutable {
             promise->addResult(next(takeResultOf(done)));
             promise->finish();

@@ -1,7 +1,6 @@
 #pragma once
 
-#include <QFuture>
-#include <QPromise>
+#include "platform/work/continuation.h"
 
 #include <condition_variable>
 #include <deque>
@@ -76,7 +75,7 @@ auto continueOn(Worker &worker, QFuture<T> future, Next next) -> QFuture<std::in
     auto promise = std::make_shared<QPromise<Out>>();
     promise->start();
     auto result = promise->future();
-    future.then(QtFuture::Launch::Sync, [&worker, promise, next = std::move(next)](const T &value) mutable {
+    whenFinished(future, [&worker, promise, next = std::move(next)](const T &value) mutable {
         worker.post([promise, next = std::move(next), value]() mutable {
             promise->addResult(next(value));
             promise->finish();

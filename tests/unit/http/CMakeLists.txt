@@ -1,4 +1,4 @@
-foreach(name IN ITEMS bodystream websocket workerpool)
+foreach(name IN ITEMS bodystream continuation websocket workerpool)
     mdash_add_test(tst_${name} LINKS mdash_http LABELS concurrent)
 endforeach()
 mdash_add_test(tst_httpabuse LINKS mdash_http LABELS bounds timed TIMEOUT 180)

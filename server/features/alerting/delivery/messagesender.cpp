@@ -5,6 +5,7 @@
 #include "features/alerting/integrations/forwardingstore.h"
 #include "features/alerting/integrations/receiptsstore.h"
 #include "features/alerting/integrations/serviceexchange.h"
+#include "platform/work/continuation.h"
 
 #include <QLoggingCategory>
 
@@ -185,7 +186,7 @@ void MessageSender::sendRequests(const SendingPtr &sending)
         request.isUnwanted = m_isEnding;
         auto answered = m_egress.send(std::move(request));
         if (counts)
-            answered.then([this, sending](const Result<EgressResponse> &answer) {
+            whenFinished(answered, [this, sending](const Result<EgressResponse> &answer) {
                 end(sending, serviceOutcome(sending->outgoing, answer, sending->armedAt > 0));
             });
     }

@@ -2,6 +2,7 @@
 
 #include "base/utf8.h"
 #include "features/alerting/evaluation/sourcewatch.h"
+#include "platform/work/continuation.h"
 
 #include <unordered_map>
 
@@ -58,12 +59,11 @@ void EvaluationRun::ask(QueryService &queries)
     finish(std::move(withoutQueries));
     for (Due &one : due) {
         const std::string refId = one.query.refId;
-        queries.run(one.orgId, {std::move(one.query)})
-            .then(QtFuture::Launch::Sync,
-                  [self = shared_from_this(), number = one.number, attempt = one.attempt, refId](const QueryResults &results) {
-                      const auto found = results.find(refId);
-                      self->answer(number, attempt, found == results.end() ? QueryResult() : found->second);
-                  });
+        whenFinished(queries.run(one.orgId, {std::move(one.query)}),
+                     [self = shared_from_this(), number = one.number, attempt = one.attempt, refId](const QueryResults &results) {
+                         const auto found = results.find(refId);
+                         self->answer(number, attempt, found == results.end() ? QueryResult() : found->second);
+                     });
     }
     m_open -= isFirst ? 1 : 0;
 }

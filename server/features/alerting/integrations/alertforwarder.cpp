@@ -6,6 +6,7 @@
 #include "features/alerting/integrations/messagedata.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/queries/datasourcehttp.h"
+#include "platform/work/continuation.h"
 
 #include <QLoggingCategory>
 #include <QUrl>
@@ -170,7 +171,7 @@ void AlertForwarder::post(Egress &egress, EgressRequest request, const std::vect
         }
         json.endArray();
         ++line->open;
-        egress.send(request).then([line, host = QUrl(fromUtf8(request.url)).host()](const Result<EgressResponse> &answer) {
+        whenFinished(egress.send(request), [line, host = QUrl(fromUtf8(request.url)).host()](const Result<EgressResponse> &answer) {
             const bool hasFailed = !answer || answer->status / 100 != 2;
             if (!line->isTroubled.exchange(hasFailed) && hasFailed)
                 qCWarning(lcNotify).noquote() << "an Alertmanager does not take alerts"

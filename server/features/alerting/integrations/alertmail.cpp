@@ -1,6 +1,7 @@
 #include "features/alerting/integrations/alertmail.h"
 
 #include "base/utf8.h"
+#include "platform/work/continuation.h"
 
 #include <QDeadlineTimer>
 #include <QRegularExpression>
@@ -114,7 +115,7 @@ void sendNextMail(const std::shared_ptr<MailSeries> &series)
             series->permission = series->mayBegin();
         return *series->permission;
     };
-    series->mailer.send(mail, mayBegin).then([series, address = mail.to.address](const Result<void> &sent) {
+    whenFinished(series->mailer.send(mail, mayBegin), [series, address = mail.to.address](const Result<void> &sent) {
         if (sent)
             series->reached.append(address);
         else if (const ErrorCode code = sent.error().code; code == ErrorCode::Timeout || code == ErrorCode::Unavailable)

@@ -4,6 +4,7 @@
 #include "base/timestamp.h"
 #include "features/alerting/integrations/messagedata.h"
 #include "features/alerting/integrations/samplealert.h"
+#include "platform/work/continuation.h"
 
 using namespace Qt::StringLiterals;
 
@@ -81,7 +82,7 @@ Reply ReceiverTestRoutes::test(const Request &request, const Principal &caller)
     auto running = problem.isEmpty() ? m_tests.run(caller, alert, std::move(tests)) : fail(ErrorCode::InvalidInput, problem);
     if (!running)
         return Result<Response>(tl::unexpected(running.error()));
-    return running->then(QtFuture::Launch::Sync, [alert](const std::vector<ReceiverTest> &done) -> Result<Response> {
+    return whenFinished(*running, [alert](const std::vector<ReceiverTest> &done) -> Result<Response> {
         return Response::json(jsonBody([&](JsonWriter &json) { writeReceiverTests(json, alert, done); }), statusOfTests(done));
     });
 }

@@ -5,6 +5,7 @@
 #include "features/alerting/integrations/samplealert.h"
 #include "features/alerting/integrations/serviceexchange.h"
 #include "platform/crypto/random.h"
+#include "platform/work/continuation.h"
 
 #include <QLoggingCategory>
 #include <QPromise>
@@ -112,9 +113,8 @@ void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integra
         return done({.result = DeliveryResult::Delivered});
     for (std::size_t i = 1; i < requests.size(); ++i)
         static_cast<void>(m_egress.send(requests[i]));
-    m_egress.send(requests.front()).then([message, done](const Result<EgressResponse> &answer) {
-        done(serviceOutcome(*message, answer, true).report);
-    });
+    whenFinished(m_egress.send(requests.front()),
+                 [message, done](const Result<EgressResponse> &answer) { done(serviceOutcome(*message, answer, true).report); });
 }
 
 Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &caller, const AlertInstance &alert,

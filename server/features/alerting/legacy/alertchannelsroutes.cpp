@@ -3,6 +3,7 @@
 #include "base/duration.h"
 #include "base/timestamp.h"
 #include "features/alerting/integrations/samplealert.h"
+#include "platform/work/continuation.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -132,7 +133,7 @@ Reply AlertChannelsRoutes::test(const Request &request, const Principal &caller)
     auto running = startTest(request, caller);
     if (!running)
         return Result<Response>(tl::unexpected(running.error()));
-    return running->then(QtFuture::Launch::Sync, [](const std::vector<ReceiverTest> &done) -> Result<Response> {
+    return whenFinished(*running, [](const std::vector<ReceiverTest> &done) -> Result<Response> {
         const ReceiverTest &tried = done.at(0);
         if (tried.error().isEmpty())
             return Response::message("Test notification sent");

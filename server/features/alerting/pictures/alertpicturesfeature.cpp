@@ -3,6 +3,7 @@
 #include "base/utf8.h"
 #include "features/alerting/states/alertinstance.h"
 #include "features/rendering/rendererprogram.h"
+#include "platform/work/continuation.h"
 
 #include <QPromise>
 
@@ -56,7 +57,7 @@ QFuture<Result<std::string>> AlertPicturesNode::png(const QString &url)
         promise->addResult(drawn);
         promise->finish();
     };
-    if (!m_post([finish, picture](Worker &worker) { worker.draw(*picture).then(QtFuture::Launch::Sync, finish); }))
+    if (!m_post([finish, picture](Worker &worker) { whenFinished(worker.draw(*picture), finish); }))
         finish(fail(ErrorCode::Unavailable, u"this node is too busy for pictures"_s));
     return promise->future();
 }

@@ -5,6 +5,7 @@
 #include "features/alerting/integrations/messagepayload.h"
 #include "features/alerting/rehearsal/messagereplay.h"
 #include "features/alerting/rehearsal/pastanswers.h"
+#include "platform/work/continuation.h"
 
 #include <deque>
 #include <future>
@@ -170,7 +171,7 @@ Result<QueryResult> Rehearsal::ask(DataQuery query)
     query.isUnwanted = isUnwanted;
     const auto promise = std::make_shared<std::promise<QueryResults>>();
     auto answer = promise->get_future();
-    backend->query(source, {query}).then(QtFuture::Launch::Sync, [promise](const QueryResults &results) { promise->set_value(results); });
+    whenFinished(backend->query(source, {query}), [promise](const QueryResults &results) { promise->set_value(results); });
     while (answer.wait_for(Millis(100)) != std::future_status::ready) {
         if (const auto allowed = m_mayGoOn(); !allowed) {
             *isUnwanted = true;

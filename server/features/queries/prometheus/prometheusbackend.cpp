@@ -6,6 +6,7 @@
 #include "features/queries/datasourcehttp.h"
 #include "features/queries/prometheus/promframes.h"
 #include "features/queries/prometheus/promvariable.h"
+#include "platform/work/continuation.h"
 
 #include <chrono>
 
@@ -145,7 +146,7 @@ QFuture<QueryResults> PrometheusBackend::query(const DataSourceSettings &source,
     }
     if (batch->parts.empty())
         return readyFuture(std::move(batch->results));
-    return whenAllAnswered(batch->parts).then(QtFuture::Launch::Sync, [batch](const QList<QFuture<Part>> &parts) {
+    return whenFinished(whenAllAnswered(batch->parts), [batch](const QList<QFuture<Part>> &parts) {
         for (const QFuture<Part> &done : parts) {
             Part part = takeResultOf(done);
             QueryResult &result = batch->results[part.refId];
