@@ -64,7 +64,6 @@ async function rehearsed(words) {
 before(async () => {
   ;[browser, node] = await Promise.all([launch(), startNode(), once(world.listen(0, '127.0.0.1'), 'listening')])
   ;({ page, errors } = await open({ browser, mock: node }, '/alerting/list'))
-  page.setDefaultTimeout(15_000)
   outside = `http://127.0.0.1:${world.address().port}`
   told = once(world, 'told')
   await api('POST', 'datasources', { uid: 'prom', name: 'Prometheus', type: 'prometheus', access: 'proxy', url: outside })

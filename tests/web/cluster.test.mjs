@@ -13,7 +13,7 @@ async function cluster(options) {
   await ready(opened.page, 'cluster')
   return opened
 }
-const appears = (page, text) => page.getByText(text).first().waitFor({ timeout: 8000 })
+const appears = (page, text) => page.getByText(text).first().waitFor()
 const row = (page, name) => page.getByRole('table', { name: 'Nodes' }).getByRole('row').filter({ hasText: name })
 const asked = (what) => set.mock.state.seen.filter((one) => one === what).length
 

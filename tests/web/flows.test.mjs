@@ -11,7 +11,7 @@ after(() => set.stop())
 const focused = (page) => page.evaluate(() => document.activeElement?.getAttribute('aria-label') || document.activeElement?.id || document.activeElement?.textContent)
 const said = (page) => page.locator('#live').textContent()
 const path = (page) => { const url = new URL(page.url()); return url.pathname + url.search }
-const appears = (page, text) => page.getByText(text).first().waitFor({ timeout: 8000 })
+const appears = (page, text) => page.getByText(text).first().waitFor()
 
 describe('sign-in', () => {
   it('leads by keyboard alone to the dashboard that was asked for', async () => {

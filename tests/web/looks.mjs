@@ -1,4 +1,4 @@
-import { axe, picture } from './support.mjs'
+import { axe, picture, setColorScheme } from './support.mjs'
 
 const LOOKS = [1440, 390, 700].flatMap((width) => ['light', 'dark'].map((colorScheme) => ({ width, colorScheme })))
 let turn = 0
@@ -9,7 +9,7 @@ export async function flawsOfLook(page, name) {
   for (const { width, colorScheme } of process.env.MDASH_ALL_LOOKS ? LOOKS : [LOOKS[turn++ % LOOKS.length]]) {
     const look = `${name}-${width}-${colorScheme}`
     await page.setViewportSize({ width, height: 900 })
-    await page.emulateMedia({ colorScheme })
+    await setColorScheme(page, colorScheme)
     await page.evaluate(() => scrollTo(0, 0)) // what has scrolled under the top bar is too small for axe
     await picture(page, look)
     flaws.push(...(await axe(page)).map((line) => `${look}: ${line}`))

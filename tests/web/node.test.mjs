@@ -11,7 +11,7 @@ before(async () => {
 })
 after(async () => { await browser?.close(); await node?.stop() })
 
-const appears = (page, text) => page.getByText(text).first().waitFor({ timeout: 10_000 })
+const appears = (page, text) => page.getByText(text).first().waitFor()
 
 describe('what the node serves', () => {
   it('is precompressed, immutable where hashed, and under a policy', async () => {

@@ -16,5 +16,5 @@ it('goes where Enter says, though it came before the titles', async () => {
   await page.waitForSelector('dialog.palette[open]')
   await page.keyboard.type('trials')
   await page.keyboard.press('Enter')
-  await page.getByRole('heading', { level: 1, name: 'Trials' }).waitFor({ timeout: 8000 })
+  await page.getByRole('heading', { level: 1, name: 'Trials' }).waitFor()
 })

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
 import { startNode } from './node.mjs'
-import { axe, launch, openDashboard, picture, PHONE } from './support.mjs'
+import { axe, launch, openDashboard, picture, PHONE, setColorScheme } from './support.mjs'
 
 const START = Date.UTC(2026, 0, 1)
 const rows = (head, count, row) => [head, ...Array.from({ length: count }, (_, i) => row(i).join(','))].join('\n')
@@ -157,7 +157,7 @@ describe('panel kinds', () => {
 
   it('is accessible in both themes and three widths, and breaks no rule of the policy that forbids other hosts', async () => {
     for (const colorScheme of ['light', 'dark']) {
-      await page.emulateMedia({ colorScheme })
+      await setColorScheme(page, colorScheme)
       assert.deepEqual(await axe(page), [])
       await picture(page, `kinds-${colorScheme}`)
     }

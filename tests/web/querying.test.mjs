@@ -4,7 +4,7 @@ import { after, afterEach, before, describe, it } from 'node:test'
 import { startNode } from './node.mjs'
 import { startPrometheus } from './prometheus.mjs'
 import { startSources } from './sources.mjs'
-import { PHONE, axe, launch, open, picture, ready } from './support.mjs'
+import { PHONE, axe, launch, open, picture, ready, setColorScheme } from './support.mjs'
 
 const WIDE = { width: 1440, height: 900 }
 let browser, node, prometheus, sources, page, errors
@@ -39,7 +39,7 @@ async function explore(query = '') {
 
 async function looksRight(name, viewport = WIDE, colorScheme = 'light') {
   await page.setViewportSize(viewport)
-  await page.emulateMedia({ colorScheme })
+  await setColorScheme(page, colorScheme)
   await page.waitForFunction(() => document.documentElement.scrollWidth <= innerWidth)
   errors.push(...(await axe(page)))
   await picture(page, name)

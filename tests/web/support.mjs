@@ -37,12 +37,18 @@ export async function open({ browser, mock }, path, { user = 'admin', viewport =
 }
 
 /** Waits until `main` says that the page can be used. */
-export const ready = (page, name) => page.waitForSelector(`main[data-page="${name}"][data-state="ready"]`, { timeout: 10_000 })
+export const ready = (page, name) => page.waitForSelector(`main[data-page="${name}"][data-state="ready"]`)
 /** As open(), once the dashboard stands. */
 export async function openDashboard(set, path, options) {
   const opened = await open(set, path, options)
   await ready(opened.page, 'dashboard')
   return opened
+}
+
+/** Changes the system's theme. Styles follow at once, scripts hear of it with the next frame. */
+export async function setColorScheme(page, colorScheme) {
+  await page.emulateMedia({ colorScheme })
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))))
 }
 
 /** Serious and critical violations as readable lines. */
