@@ -4,10 +4,14 @@
 
 #include "support/testdatabase.h"
 
-#include <QProcess>
 #include <QStandardPaths>
 #include <QTcpServer>
 #include <QTest>
+
+#include <csignal>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 namespace mdash {
 
@@ -23,20 +27,22 @@ public:
         probe.listen(QHostAddress::LocalHost);
         m_port = probe.serverPort();
         probe.close();
-        m_process.setChildProcessModifier([] {}); // makes Qt fork: its clone() in shared memory breaks the thread sanitizer's state
         start();
     }
     ~OwnRedis() { kill(); }
+    /// Not by QProcess, whose clone() in shared memory breaks the thread sanitizer's own state.
     void start()
     {
-        const QString arguments = QStringLiteral("--port %1 --bind 127.0.0.1 --save  --requirepass sesame").arg(m_port);
-        m_process.start(QStringLiteral("redis-server"), arguments.split(u' ')); // --save takes the empty word
-        QVERIFY(m_process.waitForStarted());
+        const std::string port = std::to_string(m_port);
+        const char *words[] = {"redis-server",  "--port", port.c_str(), "--bind",    "127.0.0.1", "--save", "",
+                               "--requirepass", "sesame", "--logfile",  "/dev/null", nullptr};
+        QCOMPARE(posix_spawnp(&m_pid, words[0], nullptr, nullptr, const_cast<char **>(words), environ), 0);
     }
     void kill()
     {
-        m_process.kill();
-        m_process.waitForFinished();
+        if (m_pid > 0 && ::kill(m_pid, SIGKILL) == 0)
+            waitpid(m_pid, nullptr, 0);
+        m_pid = 0;
     }
     [[nodiscard]] RedisOptions options() const
     {
@@ -49,7 +55,7 @@ public:
     }
 
 private:
-    QProcess m_process;
+    pid_t m_pid = 0;
     quint16 m_port = 0;
 };
 
