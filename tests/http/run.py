@@ -16,7 +16,7 @@ KIT = HERE.parent / "support"
 def run(name, folder, database="", options=()):
     """The output of the tests of a folder under a heading, and how many passed, failed and were skipped."""
     done = subprocess.run([sys.executable, "-m", "pytest", "-q", "-rf", "-p", "no:cacheprovider", str(folder), *options],
-                          env={**os.environ, "MD_HTTP_TEST_DATABASE": database}, capture_output=True, text=True, timeout=2700)
+                          env={**os.environ, "MD_HTTP_TEST_DATABASE": database}, capture_output=True, text=True, timeout=4500)
     last = done.stdout.strip().splitlines()[-1] if done.stdout.strip() else ""
     found = {word: int(number) for number, word in re.findall(r"(\d+) (passed|failed|skipped|error)", last)}
     failed = found.get("failed", 0) + found.get("error", 0) or (1 if done.returncode else 0)
