@@ -21,6 +21,9 @@ QString helpText(const QStringList &pages)
     return CommandLine::tr("Usage: metrics-dashboard-console [options]\n\n"
                            "Shows and administers a cluster of Metrics Dashboard. Any of its nodes will do.\n\n"
                            "Options:\n"
+                           "  --profile NAME         a cluster of the list; default: the last one, unless it is production\n"
+                           "  --readonly             change nothing in any cluster\n"
+                           "  --tray                 open no window, only watch from the tray\n"
                            "  --connect URL          a node, such as https://node-a:3000\n"
                            "  --user NAME            who signs in, with --password-file\n"
                            "  --password-file FILE   its first line is the password\n"
@@ -105,6 +108,11 @@ Result<Command> commandIn(const QCommandLineParser &parser, const QStringList &p
     if (!command.page.isEmpty() && !pages.contains(command.page))
         return fail(ErrorCode::InvalidInput,
                     CommandLine::tr("--page is \"%1\", expected one of %2").arg(command.page, pages.join(u", "_s)));
+    command.profile = parser.value(u"profile"_s);
+    command.isReadOnly = parser.isSet(u"readonly"_s);
+    command.startsInTray = parser.isSet(u"tray"_s);
+    if (parser.isSet(u"profile"_s) && (command.profile.isEmpty() || parser.isSet(u"connect"_s)))
+        return fail(ErrorCode::InvalidInput, CommandLine::tr("--profile: expected a name, and no --connect"));
     if (parser.isSet(u"connect"_s)) {
         const auto node = parseNodeAddress(parser.value(u"connect"_s));
         if (!node)
@@ -124,11 +132,13 @@ Result<Command> commandIn(const QCommandLineParser &parser, const QStringList &p
         command.looks = *looks;
     }
     command.picture = parser.value(u"picture"_s);
-    if (parser.isSet(u"picture"_s) && (command.picture.isEmpty() || command.node.isEmpty()))
-        return fail(ErrorCode::InvalidInput, CommandLine::tr("--picture: expected a file, and --connect"));
+    if (parser.isSet(u"picture"_s) && (command.picture.isEmpty() || (command.node.isEmpty() && command.profile.isEmpty())))
+        return fail(ErrorCode::InvalidInput, CommandLine::tr("--picture: expected a file, and --connect or --profile"));
     const auto credentials = credentialsIn(parser);
     if (!credentials)
         return tl::unexpected(credentials.error());
+    if (!credentials->secret.isEmpty() && command.node.isEmpty() && command.profile.isEmpty())
+        return fail(ErrorCode::InvalidInput, CommandLine::tr("A password, token or code: expected --connect or --profile, too"));
     command.credentials = *credentials;
     return command;
 }
@@ -141,6 +151,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QStringList
     for (const QString &name : {u"connect"_s, u"user"_s, u"password-file"_s, u"token-file"_s, u"code-file"_s, u"code"_s, u"page"_s,
                                 u"picture"_s, u"size"_s, u"look"_s})
         parser.addOption(QCommandLineOption(name, {}, u"VALUE"_s));
+    parser.addOptions({{u"profile"_s, {}, u"NAME"_s}, QCommandLineOption(u"readonly"_s), QCommandLineOption(u"tray"_s)});
     parser.addOption(QCommandLineOption(QStringList{u"h"_s, u"help"_s}));
     parser.addOption(QCommandLineOption(QStringList{u"v"_s, u"version"_s}));
     if (!parser.parse(QStringList{u"metrics-dashboard-console"_s} + arguments))

@@ -13,7 +13,9 @@ struct Command
 {
     enum class Kind { Open, Help, Version };
     Kind kind = Kind::Open;
-    QUrl node; // empty: the window asks
+    QString profile; // name; may be empty
+    QUrl node; // may be empty
+    bool isReadOnly = false, startsInTray = false;
     Credentials credentials;
     QString page; // id; empty: the first
     QString picture; // file; empty: none

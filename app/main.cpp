@@ -1,19 +1,11 @@
-// metrics-dashboard-console: parses the command line, gives the window its pages, waits.
+// metrics-dashboard-console: parses the command line, opens the windows, waits.
 #include "commandline.h"
-#include "pages/alerting/hapage.h"
-#include "pages/dashboards/dashboardspage.h"
-#include "pages/licence/licencepage.h"
-#include "pages/overview/overviewpage.h"
-#include "pages/users/userspage.h"
-#include "shell/connectpanel.h"
-#include "shell/mainwindow.h"
+#include "desk.h"
 #include "shell/picture.h"
 #include "widgets/consolestyle.h"
 #include "widgets/icons.h"
 
 #include <QApplication>
-#include <QDir>
-#include <QEventLoop>
 #include <QStandardPaths>
 #include <QTextStream>
 
@@ -34,11 +26,6 @@ int print(const QString &text)
     return 0;
 }
 
-QString fileOf(const QString &name)
-{
-    return QDir(QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation)).filePath(name);
-}
-
 /// Platforms without a screen warn of what no picture misses; whoever makes one waits for a sentence of ours.
 void dropWarnings(QtMsgType type, const QMessageLogContext &, const QString &text)
 {
@@ -49,34 +36,18 @@ void dropWarnings(QtMsgType type, const QMessageLogContext &, const QString &tex
 int open(const Command &command)
 {
     QApplication::setStyle(new ConsoleStyle);
-    QApplication::setWindowIcon(icon(u"chart-line"_s));
-    ClusterClient client(fileOf(u"certificates.json"_s));
-    ClusterNews news(client);
-    Jobs jobs;
-    Looks looks;
-    if (command.looks)
-        looks.choose(*command.looks);
-    MainWindow window(client, news, jobs, looks);
-    window.add(new OverviewPage(client, news));
-    window.add(new UsersPage(client, jobs));
-    window.add(new DashboardsPage(client, jobs));
-    window.add(new HaPage(client, news));
-    window.add(new LicencePage(client, jobs));
-    window.go(command.page);
-    if (command.size.isValid())
-        window.resize(command.size);
-    window.connectPanel().setAddress(command.node.toString(), command.credentials.user);
-    if (!command.node.isEmpty())
-        client.open(command.node, command.credentials);
-    if (!command.picture.isEmpty()) {
-        new Picture(window, client, *window.page(command.page), command.picture,
+    QApplication::setWindowIcon(programIcon());
+    QApplication::setDesktopFileName(u"metrics-dashboard-console"_s);
+    Desk desk(command, QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation));
+    const auto first = desk.start();
+    if (!first)
+        return reportFatal(first.error());
+    if (OpenCluster *cluster = *first; cluster && !command.picture.isEmpty()) {
+        new Picture(cluster->window(), cluster->client(), *cluster->window().page(command.page), command.picture,
                     [](const mdash::Result<void> &saved) { QApplication::exit(saved ? 0 : reportFatal(saved.error())); });
     }
-    window.show();
     const int verdict = QApplication::exec();
-    QEventLoop last;
-    client.signOut(&last, [&last] { last.quit(); });
-    last.exec();
+    desk.signOut();
     return verdict;
 }
 
@@ -86,7 +57,7 @@ int main(int argc, char *argv[])
 {
     QCoreApplication::setApplicationName(u"metrics-dashboard-console"_s);
     QCoreApplication::setApplicationVersion(u"" MDASH_VERSION ""_s);
-    const QStringList pages{u"overview"_s, u"users"_s, u"dashboards"_s, u"alerting/ha"_s, u"licence"_s};
+    const QStringList pages = pageIds();
     QStringList arguments;
     for (int i = 1; i < argc; ++i)
         arguments.append(QString::fromLocal8Bit(argv[i]));

@@ -8,6 +8,7 @@ foreach(part IN ITEMS base config crypto net http storage cluster frames panels 
 endforeach()
 if(MDASH_CONSOLE)
     add_subdirectory(unit/app)
+    add_subdirectory(app)
 endif()
 add_subdirectory(architecture)
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/performance/CMakeLists.txt)

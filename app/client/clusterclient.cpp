@@ -21,6 +21,7 @@ struct ClusterClient::Pending
     QUrl node; // that has it now; empty: it waits
     QPointer<QNetworkReply> reply;
     int moves = 0; // to another node
+    bool isAtGate = false;
 
     [[nodiscard]] std::chrono::milliseconds left() const { return call.deadline - std::chrono::milliseconds(since.elapsed()); }
 };
@@ -84,12 +85,12 @@ void ClusterClient::set(ConnectionState state)
     Q_EMIT stateChanged();
 }
 
-void ClusterClient::open(const QUrl &seed, const Credentials &credentials)
+void ClusterClient::open(const QList<QUrl> &seeds, const Credentials &credentials)
 {
     const auto calls = m_calls; // what was meant for one cluster never reaches another
     for (const PendingCall &pending : calls)
         finish(pending, fail(ErrorCode::Unavailable, tr("Another cluster was opened.")));
-    m_nodes = {seed};
+    m_nodes = m_seeds = seeds;
     m_pinned.clear();
     m_credentials = credentials;
     m_authorization = {};
@@ -110,24 +111,19 @@ void ClusterClient::signIn(const Credentials &credentials)
 
 void ClusterClient::signOut(QObject *context, std::function<void()> done)
 {
+    m_credentials = {}; // else a call under way would sign in again
     if (!std::exchange(m_hasSession, false) || m_authorization.isEmpty() || m_state.phase != Phase::Online) {
         QMetaObject::invokeMethod(context, std::move(done), Qt::QueuedConnection);
         return;
     }
-    m_line.send({.method = "POST",
-                 .node = m_state.node,
-                 .path = u"/api/login/console/end"_s,
-                 .body = "{}",
-                 .authorization = m_authorization,
-                 .deadline = 1s},
-                context, [done = std::move(done)](const NodeOutcome &) { done(); });
+    endSession(m_line, m_state.node, m_authorization, context, std::move(done));
 }
 
-void ClusterClient::acceptCertificate()
+Result<void> ClusterClient::acceptCertificate()
 {
-    if (m_state.certificate)
-        m_trusted.accept(*m_state.certificate);
+    auto kept = m_state.certificate ? m_trusted.accept(*m_state.certificate) : Result<void>();
     tryNow();
+    return kept;
 }
 
 void ClusterClient::tryNow()
@@ -144,14 +140,14 @@ void ClusterClient::pin(const QUrl &node)
 
 void ClusterClient::learn(const QStringList &addresses)
 {
-    const QUrl &seed = m_nodes.first();
-    QList<QUrl> nodes{seed};
+    const QUrl seed = m_seeds.value(0);
+    QList<QUrl> nodes = m_seeds;
     for (const QString &address : addresses) {
         const auto node = parseNodeAddress(address, seed.scheme());
         if (node && isAsPrivateAs(*node, seed) && !nodes.contains(*node) && node->host() != "0.0.0.0"_L1 && node->host() != "::"_L1)
             nodes.append(*node);
     }
-    if (nodes.size() > 1) // else what was known before still helps more
+    if (nodes.size() > m_seeds.size()) // else what was known before still helps more
         m_nodes = nodes;
 }
 
@@ -201,7 +197,7 @@ void ClusterClient::onFound(const NodeSearch::Found &found)
 void ClusterClient::startSession()
 {
     ConnectionState state = m_state;
-    if (m_credentials.secret.isEmpty()) { // none yet, or a code that was used
+    if (m_credentials.secret.isEmpty()) { // none yet, or one that served once
         state.phase = Phase::SignInNeeded;
         state.problem = state.user.isEmpty() ? QString() : tr("The session has ended. Sign in again; what you typed stays.");
         set(state);
@@ -214,13 +210,14 @@ void ClusterClient::startSession()
         if (session) {
             m_authorization = session->authorization;
             m_hasSession = session->isSession;
-            if (m_credentials.kind == Credentials::Kind::Code)
-                m_credentials = {}; // it is used up
+            if (m_credentials.kind == Credentials::Kind::Code || !m_credentials.signsInAgain)
+                m_credentials = {};
             next.phase = Phase::Online;
             next.user = session->user;
             next.problem.clear();
             set(next);
             m_watch.start();
+            Q_EMIT signedIn();
             Q_EMIT wentOn({}, next.nodeName);
             return sendWaiting();
         }
@@ -296,7 +293,7 @@ void ClusterClient::sendWaiting()
 {
     const auto calls = m_calls;
     for (const PendingCall &pending : calls) {
-        if (pending->node.isEmpty())
+        if (pending->node.isEmpty() && !pending->isAtGate)
             dispatch(pending);
     }
 }
@@ -305,12 +302,37 @@ void ClusterClient::failWaiting(const Error &error, bool onlyLate)
 {
     const auto calls = m_calls;
     for (const PendingCall &pending : calls) {
-        if (pending->node.isEmpty() && (!onlyLate || pending->left() <= 0ms))
+        if (pending->node.isEmpty() && !pending->isAtGate && (!onlyLate || pending->left() <= 0ms))
             finish(pending, tl::unexpected(error));
     }
 }
 
 void ClusterClient::dispatch(const PendingCall &pending)
+{
+    if (pending->call.isRepeatable || !m_gate)
+        return transmit(pending);
+    pending->isAtGate = true;
+    m_gate([this, pending](const Result<void> &permit) {
+        QMetaObject::invokeMethod(
+            this, [this, pending, permit] { onPermit(pending, permit); }, Qt::QueuedConnection);
+    });
+}
+
+void ClusterClient::onPermit(const PendingCall &pending, const Result<void> &permit)
+{
+    if (std::find(m_calls.begin(), m_calls.end(), pending) == m_calls.end())
+        return;
+    pending->isAtGate = false;
+    pending->since.restart();
+    if (!permit)
+        finish(pending, tl::unexpected(permit.error()));
+    else if (m_state.phase == Phase::Online)
+        transmit(pending);
+    else if (m_state.phase == Phase::SignInNeeded)
+        finish(pending, fail(ErrorCode::Unauthenticated, tr("Sign in first.")));
+}
+
+void ClusterClient::transmit(const PendingCall &pending)
 {
     const QUrl node = m_state.node;
     pending->node = node;
@@ -345,6 +367,16 @@ void ClusterClient::onOutcome(const PendingCall &pending, const QUrl &node, cons
         const QString unknown =
             pending->call.isRepeatable ? QString() : u' ' + tr("Nobody knows whether it was done: look before you try again.");
         return finish(pending, fail(outcome.kind == Kind::Late ? ErrorCode::Timeout : ErrorCode::Unavailable, outcome.problem + unknown));
+    }
+    onAnswer(pending, outcome);
+}
+
+void ClusterClient::onAnswer(const PendingCall &pending, const NodeOutcome &outcome)
+{
+    if (outcome.status == 403 && m_gate && !pending->call.isRepeatable && errorIn(outcome).messageId == "session.readOnly"_L1) {
+        pending->node.clear();
+        Q_EMIT writingRefused();
+        return dispatch(pending);
     }
     if (outcome.status == 401 && pending->moves++ == 0) { // the session ended; the password may still be good
         pending->node.clear();

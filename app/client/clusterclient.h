@@ -59,23 +59,33 @@ public:
     explicit ClusterClient(const QString &certificates = {}, QObject *parent = nullptr);
     ~ClusterClient() override;
 
-    void open(const QUrl &seed, const Credentials &credentials);
+    /// @p seeds: at least one.
+    void open(const QList<QUrl> &seeds, const Credentials &credentials);
+    void open(const QUrl &seed, const Credentials &credentials) { open(QList<QUrl>{seed}, credentials); }
+    /// Before open(): the cluster's own authorities, and the client certificate.
+    void useTls(const std::optional<QSslConfiguration> &tls) { m_trusted.use(tls); }
     /// Anew, after a refusal or when the session has ended.
     void signIn(const Credentials &credentials);
     /// Ends the session on all nodes, if there is one, and calls @p done at most a second later, unless @p context is gone.
     void signOut(QObject *context, std::function<void()> done);
-    /// Trusts the certificate that the state asks about.
-    void acceptCertificate();
+    /// Trusts the certificate that the state asks about. Fails if that cannot be kept for the next start.
+    Result<void> acceptCertificate();
     /// Looks for a node now instead of after the next pause.
     void tryNow();
     /// Stays at @p node, also when it is in trouble; an empty one: any.
     void pin(const QUrl &node);
 
     [[nodiscard]] const ConnectionState &state() const { return m_state; }
-    /// The address that was typed, then the others.
+    /// Not with a token.
+    [[nodiscard]] bool hasSession() const { return m_hasSession; }
+    /// The addresses that were typed, then the others.
     [[nodiscard]] const QList<QUrl> &nodes() const { return m_nodes; }
     /// Addresses that the cluster itself names.
     void learn(const QStringList &addresses);
+
+    using Permit = std::function<void(const Result<void> &)>;
+    /// Is asked before each order leaves, and answers once, now or later. The order's deadline begins then.
+    void setGate(std::function<void(const Permit &)> gate) { m_gate = std::move(gate); }
 
     using Done = std::function<void(const Result<ApiAnswer> &)>;
     /// Waits for a node if none answers, up to the call's deadline. Calls @p done once, later, and never after @p context is gone.
@@ -86,6 +96,10 @@ public:
 
 Q_SIGNALS:
     void stateChanged();
+    /// With a new session or token, before any call that waited for it leaves.
+    void signedIn();
+    /// A node refused an order, since writing is not open for the session. The order goes back to the gate.
+    void writingRefused();
     /// Another node answers now; @p from is empty at the first one.
     void wentOn(const QString &from, const QString &to);
 
@@ -102,14 +116,18 @@ private:
     void sendWaiting();
     void failWaiting(const Error &error, bool onlyLate);
     void dispatch(const PendingCall &pending);
+    void onPermit(const PendingCall &pending, const Result<void> &permit);
+    void transmit(const PendingCall &pending);
     void onOutcome(const PendingCall &pending, const QUrl &node, const NodeOutcome &outcome);
+    void onAnswer(const PendingCall &pending, const NodeOutcome &outcome);
     void finish(const PendingCall &pending, const Result<ApiAnswer> &result);
 
     TrustedCertificates m_trusted;
     HttpLine m_line{m_trusted};
     HttpLine m_looks{m_trusted}; // connections of its own: a look never waits behind long answers
     ConnectionState m_state;
-    QList<QUrl> m_nodes;
+    QList<QUrl> m_seeds, m_nodes;
+    std::function<void(const Permit &)> m_gate;
     QUrl m_pinned;
     Credentials m_credentials;
     Secret m_authorization;

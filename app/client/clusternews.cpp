@@ -4,6 +4,14 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
+QString otherVersionSentence(const QString &node, const QString &version)
+{
+    const QString own = QCoreApplication::applicationVersion();
+    if (version.section(u'.', 0, 1) == own.section(u'.', 0, 1))
+        return {};
+    return ClusterNews::tr("%1 runs %2, and this program is %3. What one of them does not know is left out.").arg(node, version, own);
+}
+
 ClusterNews::ClusterNews(ClusterClient &client, QObject *parent) : QObject(parent), m_client(client)
 {
     connect(&client, &ClusterClient::wentOn, this, &ClusterNews::refresh);

@@ -5,6 +5,9 @@
 
 namespace mdash::console {
 
+/// What to say of a node that runs @p version; empty if that is this program's release.
+[[nodiscard]] QString otherVersionSentence(const QString &node, const QString &version);
+
 /// What the cluster says of itself, for all who show it: asked once for everybody. Tells the client where the other nodes are.
 class ClusterNews final : public QObject
 {

@@ -112,9 +112,18 @@ NodeOutcome outcomeOf(QNetworkReply &reply, const NodeRequest &request, const No
 
 } // namespace
 
+HttpLine::~HttpLine()
+{
+    // A reply says "finished" while it is destroyed, and by then its context may be half gone.
+    for (QNetworkReply *reply : m_network.findChildren<QNetworkReply *>() + m_orders.findChildren<QNetworkReply *>())
+        reply->disconnect();
+}
+
 QNetworkReply *HttpLine::start(const NodeRequest &request)
 {
     QNetworkRequest head = headOf(request);
+    if (m_trusted.tls())
+        head.setSslConfiguration(*m_trusted.tls());
     const QByteArray body = QByteArray::fromStdString(request.body);
     if (!request.isOrder)
         return m_network.sendCustomRequest(head, request.method, body);

@@ -54,6 +54,7 @@ class HttpLine
 
 public:
     explicit HttpLine(TrustedCertificates &trusted) : m_trusted(trusted) {}
+    ~HttpLine();
 
     using Done = std::function<void(const NodeOutcome &)>;
     /// Calls @p done once, later, on this thread, and never after @p context is gone. abort() of what is returned makes it Lost.

@@ -1,5 +1,6 @@
 #include "client/nodesearch.h"
 
+#include "base/json.h"
 #include "client/nodeaddress.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -23,6 +24,8 @@ void NodeSearch::hear(const QUrl &node, bool isFirst, const NodeOutcome &outcome
     const bool answers = outcome.kind == NodeOutcome::Kind::Answered;
     if (answers && (outcome.status == 200 || outcome.status == 503)) {
         m_found.isReady = outcome.status == 200;
+        if (const auto said = JsonDocument::parse(outcome.body.toStdString()); said && said->root()["database"].string() == "failing")
+            m_found.isDatabaseAway = true;
         if (m_found.isReady || m_found.node.isEmpty()) {
             m_found.node = node;
             m_found.nodeName = outcome.nodeName;

@@ -93,4 +93,15 @@ void signIn(HttpLine &line, const QUrl &node, const Credentials &credentials, QO
               });
 }
 
+void endSession(HttpLine &line, const QUrl &node, const Secret &authorization, QObject *context, std::function<void()> done)
+{
+    line.send({.method = "POST",
+               .node = node,
+               .path = u"/api/login/console/end"_s,
+               .body = "{}",
+               .authorization = authorization,
+               .deadline = std::chrono::seconds(1)},
+              context, [done = std::move(done)](const NodeOutcome &) { done(); });
+}
+
 } // namespace mdash::console

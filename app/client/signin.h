@@ -12,6 +12,7 @@ struct Credentials
     Kind kind = Kind::Password;
     QString user; // of a password
     Secret secret;
+    bool signsInAgain = true; // when the session has ended; else a person is asked
 };
 
 /// What signs every request, at any node of the cluster.
@@ -26,5 +27,8 @@ struct SignedIn
 /// unless @p context is gone. Fails with Unauthenticated if the credentials are wrong.
 void signIn(HttpLine &line, const QUrl &node, const Credentials &credentials, QObject *context,
             std::function<void(const Result<SignedIn> &)> done);
+
+/// Ends a session on all nodes. Calls @p done at most a second later, unless @p context is gone.
+void endSession(HttpLine &line, const QUrl &node, const Secret &authorization, QObject *context, std::function<void()> done);
 
 } // namespace mdash::console

@@ -1,11 +1,10 @@
 #include "client/trustedcertificates.h"
 
 #include "base/json.h"
+#include "client/wholefile.h"
 
 #include <QCryptographicHash>
-#include <QDir>
-#include <QFileInfo>
-#include <QSaveFile>
+#include <QSslKey>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -17,9 +16,9 @@ QString placeOf(const QUrl &node)
     return u"%1:%2"_s.arg(node.host()).arg(node.port(443));
 }
 
-QString fingerprintOf(const QSslCertificate &certificate)
+QString fingerprintOf(const QByteArray &der)
 {
-    return QString::fromLatin1(certificate.digest(QCryptographicHash::Sha256).toHex(':')).toUpper();
+    return QString::fromLatin1(QCryptographicHash::hash(der, QCryptographicHash::Sha256).toHex(':')).toUpper();
 }
 
 QString nameOf(const QStringList &common, const QStringList &organisation)
@@ -27,58 +26,90 @@ QString nameOf(const QStringList &common, const QStringList &organisation)
     return (common + organisation).join(u", "_s);
 }
 
+CertificateFacts factsOf(const QSslCertificate &certificate)
+{
+    return {.fingerprint = fingerprintOf(certificate.toDer()),
+            .owner = nameOf(certificate.subjectInfo(QSslCertificate::CommonName), certificate.subjectInfo(QSslCertificate::Organization)),
+            .issuer = nameOf(certificate.issuerInfo(QSslCertificate::CommonName), certificate.issuerInfo(QSslCertificate::Organization)),
+            .validUntil = certificate.expiryDate().date().toString(Qt::ISODate),
+            .key = certificate.publicKey().isNull() ? QString() : fingerprintOf(certificate.publicKey().toDer())};
+}
+
+CertificateFacts factsIn(const JsonValue &stored)
+{
+    if (stored.isString())
+        return {.fingerprint = stored.text()};
+    return {stored["fingerprint"].text(), stored["owner"].text(), stored["issuer"].text(), stored["validUntil"].text(),
+            stored["key"].text()};
+}
+
 } // namespace
 
 TrustedCertificates::TrustedCertificates(QString file) : m_file(std::move(file))
 {
-    QFile stored(m_file);
-    if (m_file.isEmpty() || !stored.open(QIODevice::ReadOnly))
+    load();
+}
+
+void TrustedCertificates::load()
+{
+    if (m_file.isEmpty())
         return;
-    const QByteArray text = stored.readAll();
-    const auto document = JsonDocument::parse(std::string_view(text.constData(), static_cast<std::size_t>(text.size())));
+    const auto document = JsonDocument::parse(readSmall(m_file).value_or(QByteArray()).toStdString());
     if (!document)
         return; // they are asked for again
-    for (const auto &[place, fingerprint] : document->root().members())
-        m_fingerprints.insert(QString::fromUtf8(place.data(), static_cast<qsizetype>(place.size())), fingerprint.text());
+    for (const auto &[place, stored] : document->root().members())
+        m_accepted.insert(QString::fromUtf8(place.data(), static_cast<qsizetype>(place.size())), factsIn(stored));
 }
 
 bool TrustedCertificates::accepts(const QUrl &node, const QSslCertificate &certificate)
 {
-    const QString fingerprint = fingerprintOf(certificate);
     if (certificate.isNull())
         return false;
-    if (m_fingerprints.value(placeOf(node)) == fingerprint)
+    const QString fingerprint = fingerprintOf(certificate.toDer());
+    if (!m_seen.contains(fingerprint))
+        load(); // it may have been accepted in another window
+    if (m_accepted.value(placeOf(node)).fingerprint == fingerprint)
         m_seen.insert(fingerprint);
     return m_seen.contains(fingerprint);
 }
 
 CertificateQuestion TrustedCertificates::question(const QUrl &node, const QSslCertificate &certificate, const QString &problem) const
 {
-    return {.node = node,
-            .owner = nameOf(certificate.subjectInfo(QSslCertificate::CommonName), certificate.subjectInfo(QSslCertificate::Organization)),
-            .issuer = nameOf(certificate.issuerInfo(QSslCertificate::CommonName), certificate.issuerInfo(QSslCertificate::Organization)),
-            .fingerprint = fingerprintOf(certificate),
-            .validUntil = certificate.expiryDate().date().toString(Qt::ISODate),
-            .problem = problem,
-            .isChanged = m_fingerprints.contains(placeOf(node))};
+    const auto before = m_accepted.constFind(placeOf(node));
+    return {node, factsOf(certificate), before == m_accepted.cend() ? std::nullopt : std::optional(*before), problem};
 }
 
-void TrustedCertificates::accept(const CertificateQuestion &answered)
+Result<void> TrustedCertificates::accept(const CertificateQuestion &answered)
 {
-    m_fingerprints.insert(placeOf(answered.node), answered.fingerprint);
+    load();
+    if (answered.before)
+        m_seen.remove(answered.before->fingerprint);
+    m_seen.insert(answered.shown.fingerprint);
+    m_accepted.insert(placeOf(answered.node), answered.shown);
     if (m_file.isEmpty())
-        return;
+        return {};
     std::string text;
     JsonWriter json(text);
     json.beginObject();
-    for (auto it = m_fingerprints.cbegin(); it != m_fingerprints.cend(); ++it)
-        json.member(it.key().toStdString(), it.value());
+    for (auto it = m_accepted.cbegin(); it != m_accepted.cend(); ++it) {
+        json.key(it.key().toStdString()).beginObject().member("fingerprint", it->fingerprint).member("owner", it->owner);
+        json.member("issuer", it->issuer).member("validUntil", it->validUntil).member("key", it->key).endObject();
+    }
     json.endObject();
-    QDir().mkpath(QFileInfo(m_file).path());
-    QSaveFile stored(m_file);
-    if (stored.open(QIODevice::WriteOnly) &&
-        stored.write(text.data(), static_cast<qint64>(text.size())) == static_cast<qint64>(text.size()))
-        stored.commit();
+    return writeWhole(m_file, text);
+}
+
+QList<QUrl> TrustedCertificates::nodes() const
+{
+    QList<QUrl> nodes;
+    for (auto it = m_accepted.cbegin(); it != m_accepted.cend(); ++it) {
+        QUrl &node = nodes.emplace_back();
+        node.setScheme(u"https"_s);
+        node.setHost(it.key().section(u':', 0, -2));
+        if (const int port = it.key().section(u':', -1).toInt(); port != 443)
+            node.setPort(port);
+    }
+    return nodes;
 }
 
 } // namespace mdash::console

@@ -1,5 +1,7 @@
 #include "models/keyedmodel.h"
 
+#include "models/texts.h"
+
 #include <QHash>
 #include <QSet>
 
@@ -153,7 +155,7 @@ QVariant KeyedModel::data(const QModelIndex &index, int role) const
     const Cell &cell = item.cells[column];
     switch (role) {
     case Qt::DisplayRole: return cell.text;
-    case Qt::ToolTipRole: return cell.tip.isEmpty() ? QVariant() : cell.tip;
+    case Qt::ToolTipRole: return cell.tip.isEmpty() ? QVariant() : plainTip(cell.tip);
     case Qt::TextAlignmentRole:
         return QVariant::fromValue((m_columns[column].isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     case OrderRole: return cell.order.isValid() ? cell.order : cell.text;

@@ -1,5 +1,7 @@
 #include "models/orders.h"
 
+#include "client/writeguard.h"
+
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
@@ -51,6 +53,8 @@ void goOn(const std::shared_ptr<Act> &act)
     // The client is the context: what was ordered is reported even when its page is gone.
     act->client.send(act->orders[act->results.size()].call, &act->client, [act](const Result<ApiAnswer> &answer) {
         const Order &order = act->orders[act->results.size()];
+        if (!answer && answer.error().messageId == WriteGuard::refusal)
+            act->isCancelled = true; // one no is for the whole act
         if (!answer)
             act->results.push_back(tl::unexpected(answer.error()));
         else

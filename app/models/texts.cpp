@@ -52,4 +52,9 @@ QString signedText(qint64 value)
     return value > 0 ? u'+' + QLocale().toString(value) : QLocale().toString(value).replace(u'-', u"−"_s);
 }
 
+QString plainTip(const QString &text)
+{
+    return text.contains(u'<') || text.contains(u'&') ? u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(text.toHtmlEscaped()) : text;
+}
+
 } // namespace mdash::console

@@ -15,5 +15,7 @@ namespace mdash::console {
 [[nodiscard]] QString numberText(std::optional<double> value, int decimals = 0);
 /// With its sign: `+2`, `−1`.
 [[nodiscard]] QString signedText(qint64 value);
+/// Tool tips guess whether they hold markup; this one shows @p text as it is.
+[[nodiscard]] QString plainTip(const QString &text);
 
 } // namespace mdash::console

@@ -1,9 +1,11 @@
 #pragma once
 
 #include "client/clusterclient.h"
+#include "client/profile.h"
 
 #include <QWidget>
 
+class QCheckBox;
 class QComboBox;
 class QLabel;
 class QLineEdit;
@@ -13,32 +15,35 @@ namespace mdash::console {
 
 class Banner;
 
-/// Asks in its place for what the connection lacks: an address, who asks, or whether a certificate is trusted. What was typed stays,
-/// whatever comes of it.
+/// Asks in its place for what the connection lacks: who asks, or whether a certificate is trusted. What was typed stays, whatever
+/// comes of it.
 class ConnectPanel final : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit ConnectPanel(ClusterClient &client, QWidget *parent = nullptr);
-
-    void setAddress(const QString &address, const QString &user);
+    ConnectPanel(ClusterClient &client, const Profile &profile, QWidget *parent = nullptr);
 
 Q_SIGNALS:
-    void opened(const QUrl &seed, const QString &user);
+    /// `signsInAgain` says whether the secret is to be kept in the keychain.
+    void entered(const mdash::console::Credentials &credentials);
+    void failed(const QString &sentence);
 
 private:
+    void arrange();
     void follow();
     void showKind();
     void submit();
 
     ClusterClient &m_client;
     Banner *m_banner;
-    QLineEdit *m_address, *m_user, *m_secret;
+    QWidget *m_form;
+    QLineEdit *m_user, *m_secret;
     QComboBox *m_kind;
+    QCheckBox *m_keep;
     QLabel *m_userLabel, *m_secretLabel, *m_certificate;
     QPushButton *m_submit;
-    QUrl m_opened; // the address that the client tries
+    bool m_canKeep;
 };
 
 } // namespace mdash::console

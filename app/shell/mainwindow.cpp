@@ -1,17 +1,18 @@
 #include "shell/mainwindow.h"
 
-#include "client/nodeaddress.h"
-#include "models/clusterrows.h"
 #include "models/texts.h"
+#include "shell/clusterbar.h"
 #include "shell/commandpalette.h"
 #include "shell/connectpanel.h"
 #include "shell/navigation.h"
+#include "shell/writebar.h"
 #include "widgets/banner.h"
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
 #include "widgets/statelabel.h"
 
 #include <QActionGroup>
+#include <QApplication>
 #include <QDateTime>
 #include <QDockWidget>
 #include <QEvent>
@@ -20,8 +21,6 @@
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QStatusBar>
-#include <QToolBar>
-#include <QToolButton>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
@@ -30,15 +29,19 @@ namespace mdash::console {
 
 using Phase = ConnectionState::Phase;
 
-MainWindow::MainWindow(ClusterClient &client, ClusterNews &news, Jobs &jobs, Looks &looks)
-    : m_client(client), m_news(news), m_jobs(jobs), m_looks(looks), m_navigation(new Navigation(this)), m_stack(new QStackedWidget(this)),
-      m_connect(new ConnectPanel(client, this)), m_trouble(new Banner(this))
+MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard &guard, ClusterNews &news, Jobs &jobs, Looks &looks)
+    : m_client(client), m_guard(guard), m_news(news), m_jobs(jobs), m_looks(looks), m_navigation(new Navigation(this)),
+      m_stack(new QStackedWidget(this)), m_connect(new ConnectPanel(client, profile, this)), m_trouble(new Banner(this)),
+      m_notice(new Banner(this))
 {
+    setWindowTitle(tr("%1 – Metrics Dashboard Console").arg(profile.name));
     auto *right = new QWidget(this);
     auto *layout = new QVBoxLayout(right);
     layout->setContentsMargins({});
     layout->setSpacing(0);
     layout->addWidget(m_trouble);
+    layout->addWidget(m_notice);
+    layout->addWidget(new WriteBar(guard, profile.name, this));
     layout->addWidget(m_connect);
     layout->addWidget(m_stack, 1);
     auto *splitter = new QSplitter(this);
@@ -49,20 +52,27 @@ MainWindow::MainWindow(ClusterClient &client, ClusterNews &news, Jobs &jobs, Loo
     splitter->setHandleWidth(1);
     setCentralWidget(splitter);
     makeMenus();
-    makeToolBar();
+    makeToolBar(profile);
     makeJobs();
     makeStatusBar();
     resize(1280, 800);
+    listen();
+    follow();
+}
 
+void MainWindow::listen()
+{
     m_patience.setSingleShot(true);
     m_patience.setInterval(1500ms);
     connect(&m_patience, &QTimer::timeout, this,
             [this] { m_trouble->say(State::Degraded, tr("Looking for a node."), m_client.state().problem, tr("Retry now")); });
-    connect(m_trouble, &Banner::acted, &client, &ClusterClient::tryNow);
+    connect(m_trouble, &Banner::acted, &m_client, &ClusterClient::tryNow);
+    connect(m_notice, &Banner::acted, m_notice, &Banner::clear);
+    connect(m_connect, &ConnectPanel::failed, this, &MainWindow::notify);
     connect(m_navigation, &Navigation::chosen, this, &MainWindow::go);
-    connect(&client, &ClusterClient::stateChanged, this, &MainWindow::follow);
-    connect(&news, &ClusterNews::changed, this, &MainWindow::followNews);
-    connect(&client, &ClusterClient::wentOn, this, [this](const QString &from, const QString &to) {
+    connect(&m_client, &ClusterClient::stateChanged, this, &MainWindow::follow);
+    connect(&m_news, &ClusterNews::changed, this, &MainWindow::followNews);
+    connect(&m_client, &ClusterClient::wentOn, this, [this](const QString &from, const QString &to) {
         if (!from.isEmpty() && from != to)
             statusBar()->showMessage(
                 tr("Now on %1; %2 stopped answering at %3.").arg(to, from, timeText(QDateTime::currentMSecsSinceEpoch())), 10'000);
@@ -70,7 +80,6 @@ MainWindow::MainWindow(ClusterClient &client, ClusterNews &news, Jobs &jobs, Loo
     });
     connect(&m_clock, &QTimer::timeout, this, &MainWindow::refresh);
     m_clock.start(5s);
-    follow();
 }
 
 void MainWindow::add(Page *page)
@@ -122,7 +131,7 @@ void MainWindow::back(int steps)
 
 void MainWindow::refresh()
 {
-    if (m_client.state().phase != Phase::Online || isMinimized())
+    if (m_client.state().phase != Phase::Online || isMinimized() || !isVisible())
         return follow();
     m_news.refresh();
     if (auto *page = static_cast<Page *>(m_stack->currentWidget()))
@@ -141,7 +150,14 @@ QAction *MainWindow::act(QMenu &menu, const QString &text, const QKeySequence &k
 void MainWindow::makeMenus()
 {
     QMenu *file = menuBar()->addMenu(tr("&File"));
-    act(*file, tr("&Quit"), QKeySequence::Quit, [this] { close(); });
+    act(*file, tr("&Clusters…"), QKeySequence::Open, [this] { Q_EMIT clustersWanted(); })->setIcon(icon(u"layers"_s));
+    if (m_guard.policy() == WriteGuard::Policy::Asks) {
+        act(*file, tr("&Open writing…"), QKeySequence(u"Ctrl+E"_s), [this] { m_guard.ask(); })->setIcon(icon(u"pencil"_s));
+        act(*file, tr("C&lose writing"), QKeySequence(u"Ctrl+Shift+E"_s), [this] { m_guard.close(); });
+    }
+    file->addSeparator();
+    act(*file, tr("Close &window"), QKeySequence::Close, [this] { close(); });
+    act(*file, tr("&Quit"), QKeySequence::Quit, &QApplication::quit);
     QMenu *view = menuBar()->addMenu(tr("&View"));
     act(*view, tr("&Refresh"), QKeySequence::Refresh, [this] { refresh(); })->setIcon(icon(u"refresh-cw"_s));
     QAction *pause = act(*view, tr("&Pause"), {}, [] {});
@@ -171,44 +187,12 @@ void MainWindow::makeLooksMenu(QMenu &menu)
     }
 }
 
-void MainWindow::makeToolBar()
+void MainWindow::makeToolBar(const Profile &profile)
 {
-    QToolBar *bar = addToolBar(tr("Cluster"));
-    bar->setObjectName(u"cluster"_s);
-    bar->setMovable(false);
-    bar->setIconSize({18, 18});
-    m_cluster = new QLabel(bar);
-    QFont strong = font();
-    strong.setWeight(QFont::DemiBold);
-    m_cluster->setFont(strong);
-    m_cluster->setContentsMargins(8, 0, 8, 0);
-    m_nodeButton = new QToolButton(bar);
-    m_nodeButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_nodeButton->setIcon(icon(u"server"_s));
-    m_nodeButton->setPopupMode(QToolButton::InstantPopup);
-    m_nodeButton->setMenu(new QMenu(m_nodeButton));
-    m_nodeButton->setToolTip(tr("Which node answers"));
-    connect(m_nodeButton->menu(), &QMenu::aboutToShow, this, &MainWindow::listNodes);
-    m_health = new StateLabel(bar);
-    m_health->setContentsMargins(10, 0, 10, 0);
-    auto *space = new QWidget(bar);
-    space->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
-    auto *search = new QToolButton(bar);
-    search->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    search->setIcon(icon(u"search"_s));
-    search->setText(tr("Search or run…   Ctrl+K"));
-    connect(search, &QToolButton::clicked, this, &MainWindow::openPalette);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_cluster, m_nodeButton, m_health, space, search})
-        bar->addWidget(part);
-}
-
-void MainWindow::listNodes()
-{
-    QMenu *menu = m_nodeButton->menu();
-    menu->clear();
-    connect(menu->addAction(tr("Any node that is ready")), &QAction::triggered, this, [this] { m_client.pin({}); });
-    for (const QUrl &node : m_client.nodes())
-        connect(menu->addAction(tr("Only %1").arg(shortAddress(node))), &QAction::triggered, this, [this, node] { m_client.pin(node); });
+    auto *bar = new ClusterBar(profile, m_client, m_news, m_guard, this);
+    addToolBar(bar);
+    connect(bar, &ClusterBar::clustersWanted, this, &MainWindow::clustersWanted);
+    connect(bar, &ClusterBar::searchWanted, this, &MainWindow::openPalette);
 }
 
 void MainWindow::makeJobs()
@@ -236,6 +220,7 @@ void MainWindow::makeStatusBar()
     m_age = new QLabel(this);
     m_zone = new QLabel(QDateTime::currentDateTime().timeZoneAbbreviation(), this);
     for (QLabel *label : std::initializer_list<QLabel *>{m_node, m_version, m_user, m_age}) {
+        label->setTextFormat(Qt::PlainText);
         label->setContentsMargins(6, 0, 10, 0);
         statusBar()->addWidget(label);
     }
@@ -261,6 +246,8 @@ void MainWindow::follow()
     m_wasOnline = m_wasOnline || isOnline;
     const bool asks =
         state.phase == Phase::Closed || state.phase == Phase::SignInNeeded || state.phase == Phase::CertificateNeeded || !m_wasOnline;
+    if (!asks && m_connect->isAncestorOf(focusWidget()))
+        m_navigation->setFocus();
     m_connect->setVisible(asks);
     m_stack->setVisible(m_wasOnline);
     if (state.phase == Phase::Searching && m_wasOnline) {
@@ -275,10 +262,6 @@ void MainWindow::follow()
         else
             m_trouble->clear();
     }
-    const QString where = m_client.nodes().isEmpty() ? QString() : shortAddress(m_client.nodes().first());
-    m_cluster->setText(where);
-    setWindowTitle(where.isEmpty() ? tr("Metrics Dashboard Console") : tr("%1 – Metrics Dashboard Console").arg(where));
-    m_nodeButton->setText(isOnline ? state.nodeName : tr("No node"));
     const QString latency = state.latencyMs ? u" %1 ms"_s.arg(*state.latencyMs) : QString();
     m_node->say(isOnline ? State::Ok : State::Degraded, isOnline ? state.nodeName + latency : tr("not connected"));
     m_user->setText(state.user);
@@ -290,23 +273,33 @@ void MainWindow::follow()
 void MainWindow::followNews()
 {
     if (!m_news.cluster())
-        return m_health->say(State::None, {});
-    const ClusterReport &cluster = *m_news.cluster();
-    const auto ready =
-        std::count_if(cluster.nodes.begin(), cluster.nodes.end(), [](const MemberReport &node) { return node.state == "ready"_L1; });
-    m_health->say(stateOfHealth(cluster.health), tr("%1 of %2 up").arg(ready).arg(cluster.nodes.size()));
-    for (const MemberReport &node : cluster.nodes) {
+        return;
+    for (const MemberReport &node : m_news.cluster()->nodes) {
         if (!node.self)
             continue;
-        const QString own = QCoreApplication::applicationVersion();
-        const bool isSame = node.version.section(u'.', 0, 1) == own.section(u'.', 0, 1);
         m_version->setText(node.version);
-        m_otherVersion =
-            isSame
-                ? QString()
-                : tr("%1 runs %2, and this program is %3. What one of them does not know is left out.").arg(node.name, node.version, own);
+        m_otherVersion = otherVersionSentence(node.name, node.version);
     }
     follow();
+}
+
+void MainWindow::notify(const QString &sentence)
+{
+    m_notice->say(State::Warning, {}, sentence, tr("Dismiss"));
+}
+
+void MainWindow::showEvent(QShowEvent *event)
+{
+    QMainWindow::showEvent(event);
+    refresh();
+    if (m_connect->isVisible())
+        m_connect->setFocus();
+}
+
+void MainWindow::closeEvent(QCloseEvent *event)
+{
+    QMainWindow::closeEvent(event);
+    Q_EMIT closed();
 }
 
 void MainWindow::changeEvent(QEvent *event)

@@ -22,7 +22,7 @@ void Picture::look()
     using Phase = ConnectionState::Phase;
     if (state.phase == Phase::CertificateNeeded && state.certificate)
         return end(fail(ErrorCode::Forbidden, tr("Nobody vouches for the certificate of %1 (SHA-256 %2). Trust it in the window first.")
-                                                  .arg(state.certificate->node.toString(), state.certificate->fingerprint)));
+                                                  .arg(state.certificate->node.toString(), state.certificate->shown.fingerprint)));
     if (state.phase == Phase::SignInNeeded || (state.phase == Phase::Searching && !state.problem.isEmpty()))
         return end(fail(ErrorCode::Unavailable, state.problem.isEmpty() ? tr("Say who asks, see --help.") : state.problem));
     if (m_page.progress() == Page::Progress::Failed)

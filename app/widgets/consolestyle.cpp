@@ -12,12 +12,19 @@ ConsoleStyle::ConsoleStyle() : QProxyStyle(QStringLiteral("Fusion")) {}
 void ConsoleStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *option, QPainter *painter, const QWidget *widget) const
 {
     if (element != PE_FrameFocusRect)
-        return QProxyStyle::drawPrimitive(element, option, painter, widget);
+        QProxyStyle::drawPrimitive(element, option, painter, widget);
+    if (element != PE_FrameFocusRect && element != PE_IndicatorCheckBox)
+        return;
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     painter->setBrush(Qt::NoBrush);
-    painter->setPen(QPen(colour(option->palette, QStringLiteral("focus")), 2));
-    painter->drawRoundedRect(QRectF(option->rect).adjusted(1, 1, -1, -1), 3, 3);
+    if (element == PE_IndicatorCheckBox) { // Fusion's outline is darker than the window, so not seen in the dark
+        painter->setPen(option->palette.color(QPalette::PlaceholderText));
+        painter->drawRect(QRectF(option->rect).adjusted(0.5, 0.5, -0.5, -0.5));
+    } else {
+        painter->setPen(QPen(colour(option->palette, QStringLiteral("focus")), 2));
+        painter->drawRoundedRect(QRectF(option->rect).adjusted(1, 1, -1, -1), 3, 3);
+    }
     painter->restore();
 }
 

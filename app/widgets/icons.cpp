@@ -72,6 +72,23 @@ QIcon icon(const QString &name)
     return QIcon(new LineIcon(name));
 }
 
+QIcon programIcon(State state)
+{
+    QPixmap pixmap(64, 64);
+    pixmap.fill(Qt::transparent);
+    QPainter painter(&pixmap);
+    QSvgRenderer(u":/metrics-dashboard-console.svg"_s).render(&painter);
+    if (state != State::None) {
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(Qt::white);
+        painter.drawEllipse(QRectF(20, 20, 44, 44));
+        drawState(painter, QRectF(26, 25, 32, 32), state, paletteOf(Look::Light));
+    }
+    painter.end();
+    return pixmap;
+}
+
 void drawState(QPainter &painter, const QRectF &place, State state, const QPalette &palette)
 {
     const QColor ink = stateColours(palette, state).text;

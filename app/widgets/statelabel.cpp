@@ -17,6 +17,7 @@ void StateLabel::say(State state, const QString &text)
     if (state == m_state && text == this->text())
         return;
     m_state = state;
+    setTextFormat(Qt::PlainText);
     setText(text);
     updateGeometry();
     update();

@@ -1,4 +1,5 @@
 """The console as a program, without a screen, against a real node. The program is MDASH_CONSOLE, by default that of the release preset."""
+import json
 import os
 import pathlib
 import subprocess
@@ -11,9 +12,22 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from node import PASSWORD, ROOT, Node  # noqa: E402
 
 CONSOLE = os.environ.get("MDASH_CONSOLE", str(ROOT / "build/release/app/metrics-dashboard-console"))
+BUILD = pathlib.Path(CONSOLE).parents[1]
 
 
-@pytest.fixture(scope="module")
+def environment_in(home):
+    """Without a screen, and without the settings, the keychain and the tray of whoever runs the tests."""
+    return {**os.environ, "QT_QPA_PLATFORM": "offscreen", "HOME": str(home), "XDG_CONFIG_HOME": str(home / "config"),
+            "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
+
+
+def write_profiles(home, *profiles):
+    folder = home / "config/metrics-dashboard-console"
+    folder.mkdir(parents=True, exist_ok=True)
+    (folder / "profiles.json").write_text(json.dumps({"profiles": profiles}))
+
+
+@pytest.fixture(scope="session")
 def node():
     one = Node(settings={"instance_name": "node-a"}).start()
     yield one
@@ -26,7 +40,6 @@ def console(tmp_path):
     (tmp_path / "password").write_text(PASSWORD + "\n")
 
     def run(*arguments, **options):
-        environment = {**os.environ, "QT_QPA_PLATFORM": "offscreen", "HOME": str(tmp_path), "XDG_CONFIG_HOME": str(tmp_path / "config")}
-        return subprocess.run([CONSOLE, *map(str, arguments)], env=environment, capture_output=True, text=True, timeout=40, **options)
+        return subprocess.run([CONSOLE, *map(str, arguments)], env=environment_in(tmp_path), capture_output=True, text=True, timeout=40, **options)
 
     return run

@@ -62,6 +62,8 @@ def test_nobody_who_listens_is_said(console, tmp_path):
     (["--password-file", "/missing", "--user", "a"], "--password-file: /missing cannot be read"),
     (["--code", "123"], "--code: expected -"),
     (["--size", "9"], '--size is "9", expected one like 1600x1000'),
+    (["--profile", "eu"], 'The profile is "eu", but there are none yet'),
+    (["--profile", "eu", "--connect", "127.0.0.1:1"], "--profile: expected a name, and no --connect"),
     (["more"], 'unknown argument "more"'),
 ])
 def test_wrong_arguments_are_named(console, arguments, sentence):

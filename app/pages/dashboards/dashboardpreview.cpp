@@ -86,7 +86,9 @@ void DashboardPreview::show(const DashboardContent &content)
     auto *canvas = new QWidget;
     for (const view::Placed &place : content.dashboard.layout) {
         if (place.type == "row") {
-            m_panels.emplace_back(place, new QLabel(QString::fromStdString(place.title), canvas));
+            auto *title = new QLabel(QString::fromStdString(place.title), canvas);
+            title->setTextFormat(Qt::PlainText);
+            m_panels.emplace_back(place, title);
             continue;
         }
         auto *card = new PanelCard(QString::fromStdString(place.title), canvas);

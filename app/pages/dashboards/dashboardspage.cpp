@@ -1,5 +1,6 @@
 #include "pages/dashboards/dashboardspage.h"
 
+#include "client/wholefile.h"
 #include "models/dashboardtext.h"
 #include "pages/dashboards/dashboardpreview.h"
 #include "widgets/banner.h"
@@ -12,7 +13,6 @@
 #include <QDragEnterEvent>
 #include <QFileDialog>
 #include <QMimeData>
-#include <QSaveFile>
 #include <QSplitter>
 
 using namespace Qt::Literals::StringLiterals;
@@ -38,10 +38,7 @@ Result<void> writeFile(const QString &folder, const ContentHit &dashboard, const
     const auto text = fileTextOf(viewOf(answer.body));
     if (!text)
         return tl::unexpected(text.error());
-    QSaveFile file(QDir(folder).filePath(fileNameOf(dashboard.title, dashboard.uid)));
-    if (!file.open(QIODevice::WriteOnly) || file.write(text->data(), static_cast<qint64>(text->size())) < 0 || !file.commit())
-        return fail(ErrorCode::Internal, u"%1: %2"_s.arg(file.fileName(), file.errorString()));
-    return {};
+    return writeWhole(QDir(folder).filePath(fileNameOf(dashboard.title, dashboard.uid)), *text);
 }
 
 QString namesOf(const std::vector<ContentHit> &dashboards)

@@ -89,7 +89,7 @@ QWidget *drawn(const view::StatsBody &body, QWidget *parent)
         auto *label = new StatLabel(text(item.prefix + item.text + item.suffix), body.items.size() > 4 ? 1.3 : 2, stats);
         label->setTextFormat(Qt::PlainText);
         label->setAlignment(Qt::AlignCenter);
-        label->setToolTip(text(item.name));
+        label->setToolTip(plainTip(text(item.name)));
         QPalette palette = label->palette();
         palette.setColor(QPalette::WindowText, panelColour(palette, text(item.colour), true));
         label->setPalette(palette);

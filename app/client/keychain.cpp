@@ -1,0 +1,75 @@
+#include "client/keychain.h"
+
+#include <qt6keychain/keychain.h>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+/// It deletes itself when it has ended.
+template<class Job>
+Job *keychainJob(const QString &id)
+{
+    auto *job = new Job(u"metrics-dashboard-console"_s);
+    job->setKey(id);
+    job->setInsecureFallback(false);
+    return job;
+}
+
+/// QtKeychain 0.13 reports a missing keychain as OtherError, so no error but this one is harmless.
+bool hasFailed(const QKeychain::Job &job)
+{
+    return job.error() != QKeychain::NoError && job.error() != QKeychain::EntryNotFound;
+}
+
+QString noKeychainSentence()
+{
+    return Keychain::tr("No keychain found, or it is locked. The password is kept until you close the program. "
+                        "The packages gnome-keyring and kwalletmanager each bring a keychain.");
+}
+
+} // namespace
+
+void Keychain::read(const QString &id, QObject *context, std::function<void(const Secret &)> done)
+{
+    if (m_known.contains(id)) {
+        QMetaObject::invokeMethod(
+            context, [done = std::move(done), secret = m_known.value(id)] { done(secret); }, Qt::QueuedConnection);
+        return;
+    }
+    auto *job = keychainJob<QKeychain::ReadPasswordJob>(id);
+    connect(job, &QKeychain::Job::finished, this, [this, job, id] {
+        if (hasFailed(*job))
+            Q_EMIT failed(id, noKeychainSentence());
+    });
+    connect(job, &QKeychain::Job::finished, context, [job, done = std::move(done)] { done(Secret(job->textData().toUtf8())); });
+    job->start();
+}
+
+void Keychain::write(const QString &id, const Secret &secret)
+{
+    m_known.insert(id, secret);
+    auto *job = keychainJob<QKeychain::WritePasswordJob>(id);
+    job->setTextData(QString::fromUtf8(secret.reveal()));
+    connect(job, &QKeychain::Job::finished, this, [this, job, id] {
+        if (hasFailed(*job))
+            Q_EMIT failed(id, noKeychainSentence());
+    });
+    job->start();
+}
+
+void Keychain::forget(const QString &id)
+{
+    m_known.insert(id, {});
+    auto *job = keychainJob<QKeychain::DeletePasswordJob>(id);
+    connect(job, &QKeychain::Job::finished, this, [this, job, id] {
+        if (hasFailed(*job))
+            Q_EMIT failed(id, tr("The keychain did not confirm that the password is removed. If it has one, remove it there."));
+    });
+    job->start();
+}
+
+} // namespace mdash::console
+
+#include "moc_keychain.cpp"

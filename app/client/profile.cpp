@@ -1,0 +1,128 @@
+#include "client/profile.h"
+
+#include "client/nodeaddress.h"
+#include "client/wholefile.h"
+
+#include <QCoreApplication>
+#include <QSslKey>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+struct ProfileTexts
+{
+    Q_DECLARE_TR_FUNCTIONS(ProfileTexts)
+};
+
+Result<QStringList> checkedNodes(const QStringList &typed)
+{
+    QStringList nodes;
+    for (const QString &each : typed) {
+        const QUrl first(nodes.value(0));
+        const auto node = parseNodeAddress(each, nodes.isEmpty() ? u"http"_s : first.scheme());
+        if (!node)
+            return tl::unexpected(node.error());
+        if (!nodes.isEmpty() && (!isAsPrivateAs(*node, first) || !isAsPrivateAs(first, *node)))
+            return fail(ErrorCode::InvalidInput,
+                        ProfileTexts::tr("The nodes are %1 and %2, expected https for all or for none: each gets the password.")
+                            .arg(first.toString(), node->toString()));
+        nodes.append(node->toString());
+    }
+    if (nodes.isEmpty())
+        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("There is no node, expected at least one like https://node-a:3000"));
+    nodes.removeDuplicates();
+    return nodes;
+}
+
+Result<QList<QSslCertificate>> certificatesIn(const QString &file)
+{
+    const auto text = readSmall(file);
+    if (!text)
+        return tl::unexpected(text.error());
+    const auto certificates = QSslCertificate::fromData(*text);
+    if (certificates.isEmpty())
+        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("%1 holds no certificate, expected one as PEM.").arg(file));
+    return certificates;
+}
+
+Result<QSslKey> privateKeyIn(const QString &file)
+{
+    const auto text = readSmall(file);
+    if (!text)
+        return tl::unexpected(text.error());
+    for (const QSsl::KeyAlgorithm algorithm : {QSsl::Rsa, QSsl::Ec}) {
+        if (const QSslKey key(*text, algorithm); !key.isNull())
+            return key;
+    }
+    return fail(ErrorCode::InvalidInput,
+                ProfileTexts::tr("%1 holds no private key, expected an RSA or EC key as PEM, without a passphrase.").arg(file));
+}
+
+} // namespace
+
+QList<QUrl> Profile::addresses() const
+{
+    return QUrl::fromStringList(nodes);
+}
+
+QStringList profileColours()
+{
+    return {u"red"_s, u"orange"_s, u"green"_s, u"blue"_s, u"purple"_s};
+}
+
+Profile profileAt(const QUrl &node)
+{
+    return {.name = shortAddress(node), .nodes = {node.toString()}};
+}
+
+Credentials credentialsOf(const Profile &profile, const Secret &secret)
+{
+    return {profile.usesToken ? Credentials::Kind::Token : Credentials::Kind::Password, profile.user, secret, profile.keepsSecret};
+}
+
+Result<Profile> checked(Profile profile)
+{
+    profile.name = profile.name.simplified();
+    if (profile.name.isEmpty() || profile.name.size() > 80)
+        return fail(ErrorCode::InvalidInput,
+                    ProfileTexts::tr("The name is \"%1\", expected 1 to 80 characters.").arg(profile.name.left(100)));
+    if (!profile.colour.isEmpty() && !profileColours().contains(profile.colour))
+        return fail(
+            ErrorCode::InvalidInput,
+            ProfileTexts::tr("The colour is \"%1\", expected one of %2.").arg(profile.colour.left(100), profileColours().join(u", "_s)));
+    if (profile.certificateFile.isEmpty() && !profile.keyFile.isEmpty())
+        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("The key is %1, expected its client certificate, too.").arg(profile.keyFile));
+    const auto nodes = checkedNodes(profile.nodes);
+    if (!nodes)
+        return tl::unexpected(nodes.error());
+    profile.nodes = *nodes;
+    return profile;
+}
+
+Result<std::optional<QSslConfiguration>> tlsOf(const Profile &profile)
+{
+    if (profile.authorityFile.isEmpty() && profile.certificateFile.isEmpty())
+        return std::nullopt;
+    QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
+    if (!profile.authorityFile.isEmpty()) {
+        const auto authorities = certificatesIn(profile.authorityFile);
+        if (!authorities)
+            return tl::unexpected(authorities.error());
+        tls.setCaCertificates(*authorities);
+    }
+    if (!profile.certificateFile.isEmpty()) {
+        const auto chain = certificatesIn(profile.certificateFile);
+        if (!chain)
+            return tl::unexpected(chain.error());
+        const auto key = privateKeyIn(profile.keyFile.isEmpty() ? profile.certificateFile : profile.keyFile);
+        if (!key)
+            return tl::unexpected(key.error());
+        tls.setLocalCertificateChain(*chain);
+        tls.setPrivateKey(*key);
+    }
+    return tls;
+}
+
+} // namespace mdash::console

@@ -1,0 +1,233 @@
+#include "client/profilestore.h"
+
+#include "api/describedjson.h"
+#include "client/trustedcertificates.h"
+#include "client/wholefile.h"
+
+#include <QDir>
+#include <QUuid>
+
+#include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+template<>
+inline constexpr auto names<console::Environment> =
+    std::array{named(console::Environment::None, "none"), named(console::Environment::Test, "test"),
+               named(console::Environment::Production, "production")};
+template<>
+inline constexpr auto members<console::Profile> = std::tuple{sparse("id", &console::Profile::id),
+                                                             member("name", &console::Profile::name),
+                                                             sparse("environment", &console::Profile::environment),
+                                                             sparse("colour", &console::Profile::colour),
+                                                             member("nodes", &console::Profile::nodes),
+                                                             sparse("usesToken", &console::Profile::usesToken),
+                                                             sparse("user", &console::Profile::user),
+                                                             sparse("keepsSecret", &console::Profile::keepsSecret),
+                                                             sparse("authorityFile", &console::Profile::authorityFile),
+                                                             sparse("certificateFile", &console::Profile::certificateFile),
+                                                             sparse("keyFile", &console::Profile::keyFile),
+                                                             sparse("isReadOnly", &console::Profile::isReadOnly),
+                                                             sparse("isWatched", &console::Profile::isWatched)};
+template<>
+inline constexpr auto members<console::ProfileFile> =
+    std::tuple{member("profiles", &console::ProfileFile::profiles), sparse("lastOpened", &console::ProfileFile::lastOpened)};
+
+} // namespace mdash
+
+namespace mdash::console {
+namespace {
+
+Result<ProfileFile> profilesIn(const QString &path)
+{
+    const auto refused = [&path](const QString &why) {
+        return fail(ErrorCode::InvalidInput, ProfileStore::tr("%1 is no file of profiles: %2").arg(path, why));
+    };
+    const auto text = readSmall(path);
+    if (!text)
+        return tl::unexpected(text.error());
+    const auto document = JsonDocument::parse(text->toStdString());
+    if (!document)
+        return refused(document.error().detail);
+    ProfileFile content;
+    DescribedReader reader(DescribedReader::Nul::Refused);
+    reader.read(document->root(), {}, content);
+    if (!reader.problem().isEmpty())
+        return refused(reader.problem());
+    for (Profile &profile : content.profiles) {
+        const auto good = checked(profile);
+        if (!good)
+            return refused(good.error().detail);
+        profile = *good;
+        if (profile.id.isEmpty()) // written by a person
+            profile.id = profile.name;
+    }
+    return content;
+}
+
+/// Without what belongs to one person's machine.
+Profile portable(Profile profile)
+{
+    profile.id.clear();
+    profile.keepsSecret = profile.isWatched = false;
+    return profile;
+}
+
+QString newProfileId()
+{
+    return QUuid::createUuid().toString(QUuid::WithoutBraces);
+}
+
+} // namespace
+
+ProfileStore::ProfileStore(QString folder, QObject *parent) : QObject(parent), m_folder(std::move(folder))
+{
+    if (const auto content = read())
+        m_content = *content;
+    else
+        m_problem = content.error().detail;
+}
+
+QString ProfileStore::file() const
+{
+    return QDir(m_folder).filePath(u"profiles.json"_s);
+}
+
+QString ProfileStore::certificatesFile() const
+{
+    return QDir(m_folder).filePath(u"certificates.json"_s);
+}
+
+Result<ProfileFile> ProfileStore::read() const
+{
+    if (QFile::exists(file()))
+        return profilesIn(file());
+    ProfileFile content;
+    for (const QUrl &node : TrustedCertificates(certificatesFile()).nodes()) {
+        if (auto profile = checked(profileAt(node))) {
+            profile->id = profile->name;
+            content.profiles.push_back(*profile);
+        }
+    }
+    return content;
+}
+
+Result<void> ProfileStore::change(const std::function<Result<void>(ProfileFile &)> &edit)
+{
+    auto content = read();
+    if (!content)
+        return tl::unexpected(content.error());
+    if (const auto edited = edit(*content); !edited)
+        return edited;
+    if (const auto written = writeWhole(file(), jsonOf(*content) + '\n'); !written)
+        return written;
+    m_problem.clear();
+    const bool isOther = content->profiles != m_content.profiles;
+    m_content = *content;
+    if (isOther)
+        Q_EMIT changed();
+    return {};
+}
+
+std::optional<Profile> ProfileStore::withId(const QString &id) const
+{
+    const auto found = std::ranges::find(all(), id, &Profile::id);
+    return found == all().end() ? std::nullopt : std::optional(*found);
+}
+
+Result<Profile> ProfileStore::named(const QString &name) const
+{
+    if (!m_problem.isEmpty())
+        return fail(ErrorCode::InvalidInput, m_problem);
+    QStringList known;
+    for (const Profile &profile : all()) {
+        if (profile.name == name)
+            return profile;
+        known.append(profile.name);
+    }
+    return fail(ErrorCode::NotFound, known.isEmpty() ? tr("The profile is \"%1\", but there are none yet.").arg(name)
+                                                     : tr("The profile is \"%1\", expected one of %2.").arg(name, known.join(u", "_s)));
+}
+
+std::optional<Profile> ProfileStore::having(const QUrl &node) const
+{
+    std::optional<Profile> found;
+    for (const Profile &profile : all()) {
+        if (profile.addresses().contains(node) && (!found || profile.environment == Environment::Production))
+            found = profile;
+    }
+    return found;
+}
+
+std::optional<Profile> ProfileStore::toOpenAtStart() const
+{
+    const auto last = withId(m_content.lastOpened);
+    return last && last->environment != Environment::Production ? last : std::nullopt;
+}
+
+Result<Profile> ProfileStore::put(const Profile &profile)
+{
+    auto good = checked(profile);
+    if (!good)
+        return good;
+    if (good->id.isEmpty())
+        good->id = newProfileId();
+    const auto stored = change([&good](ProfileFile &content) -> Result<void> {
+        std::erase_if(content.profiles, [&good](const Profile &each) { return each.id == good->id; });
+        if (std::ranges::count(content.profiles, good->name, &Profile::name) > 0)
+            return fail(ErrorCode::Conflict, tr("The name is \"%1\", expected one that no other profile has.").arg(good->name));
+        content.profiles.insert(std::ranges::upper_bound(content.profiles, good->name, std::less<>(), &Profile::name), *good);
+        return {};
+    });
+    return stored ? good : tl::unexpected(stored.error());
+}
+
+Result<void> ProfileStore::remove(const QString &id)
+{
+    return change([&id](ProfileFile &content) {
+        std::erase_if(content.profiles, [&id](const Profile &each) { return each.id == id; });
+        return Result<void>();
+    });
+}
+
+Result<void> ProfileStore::noteOpened(const QString &id)
+{
+    return change([&id](ProfileFile &content) {
+        content.lastOpened = id;
+        return Result<void>();
+    });
+}
+
+Result<ProfileStore::Imported> ProfileStore::importFrom(const QString &path)
+{
+    const auto foreign = profilesIn(path);
+    if (!foreign)
+        return tl::unexpected(foreign.error());
+    Imported imported;
+    const auto stored = change([&](ProfileFile &content) {
+        for (const Profile &each : foreign->profiles) {
+            const bool isThere = std::ranges::count(content.profiles, each.name, &Profile::name) > 0;
+            (isThere ? imported.leftOut : imported.added).append(each.name);
+            if (!isThere)
+                content.profiles.emplace_back(portable(each)).id = newProfileId();
+        }
+        return Result<void>();
+    });
+    if (!stored)
+        return tl::unexpected(stored.error());
+    return imported;
+}
+
+Result<void> ProfileStore::exportTo(const QString &path) const
+{
+    ProfileFile content;
+    for (const Profile &profile : all())
+        content.profiles.push_back(portable(profile));
+    return writeWhole(path, jsonOf(content) + '\n');
+}
+
+} // namespace mdash::console
+
+#include "moc_profilestore.cpp"

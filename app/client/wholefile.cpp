@@ -1,0 +1,40 @@
+#include "client/wholefile.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QFileInfo>
+#include <QSaveFile>
+
+namespace mdash::console {
+namespace {
+
+struct WholeFile
+{
+    Q_DECLARE_TR_FUNCTIONS(WholeFile)
+};
+
+} // namespace
+
+Result<void> writeWhole(const QString &path, std::string_view bytes)
+{
+    QDir().mkpath(QFileInfo(path).path());
+    QSaveFile file(path);
+    const auto size = static_cast<qint64>(bytes.size());
+    if (!file.open(QIODevice::WriteOnly) || file.write(bytes.data(), size) != size || !file.commit())
+        return fail(ErrorCode::Internal, WholeFile::tr("%1 cannot be written: %2").arg(path, file.errorString()));
+    return {};
+}
+
+Result<QByteArray> readSmall(const QString &path)
+{
+    constexpr qint64 mostBytes = 1 << 20;
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        return fail(ErrorCode::InvalidInput, WholeFile::tr("%1 cannot be read: %2").arg(path, file.errorString()));
+    QByteArray bytes = file.read(mostBytes + 1);
+    if (bytes.size() > mostBytes)
+        return fail(ErrorCode::TooLarge, WholeFile::tr("%1 is too long, expected at most 1 MiB.").arg(path));
+    return bytes;
+}
+
+} // namespace mdash::console

@@ -1,0 +1,54 @@
+#pragma once
+
+#include "commandline.h"
+#include "models/alarms.h"
+#include "opencluster.h"
+
+namespace mdash::console {
+
+class ClustersWindow;
+class Tray;
+
+/// The windows of one run: the list of clusters, one for each that is open, and the tray.
+class Desk final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// @p folder holds the settings.
+    Desk(Command command, const QString &folder);
+    ~Desk() override;
+
+    /// Opens what the command names; else the cluster that was opened last, unless it is production; else the list. Returns the cluster,
+    /// or null.
+    [[nodiscard]] Result<OpenCluster *> start();
+    /// Ends all sessions; takes at most a second.
+    void signOut();
+
+private:
+    [[nodiscard]] Result<std::optional<Profile>> wantedProfile() const;
+    [[nodiscard]] OpenCluster *find(const QString &id) const;
+    [[nodiscard]] Result<OpenCluster *> add(Profile profile);
+    void present(OpenCluster &cluster);
+    void open(const Profile &profile, const Credentials &typed);
+    void onClosed(OpenCluster &cluster);
+    void end(OpenCluster &cluster);
+    void startWatching();
+    void showTray();
+    void onLooked(const std::vector<Sighting> &sightings);
+    ClustersWindow &showClusters();
+
+    Command m_command;
+    Looks m_looks;
+    ProfileStore m_store;
+    Keychain m_keychain;
+    std::vector<std::unique_ptr<OpenCluster>> m_open, m_ending;
+    Lookout m_lookout;
+    Alarms m_alarms;
+    std::vector<Sighting> m_sightings;
+    std::unique_ptr<ClustersWindow> m_clusters; // made when first needed, as is the tray
+    std::unique_ptr<Tray> m_tray;
+    bool m_hasTray = false;
+};
+
+} // namespace mdash::console

@@ -1,0 +1,21 @@
+#pragma once
+
+#include "api/audit.h"
+#include "models/keyedmodel.h"
+
+namespace mdash::console {
+
+[[nodiscard]] QString auditResultText(const QString &result);
+
+[[nodiscard]] std::vector<Column> auditColumns();
+/// By id.
+[[nodiscard]] std::vector<Row> auditRows(const std::vector<AuditEvent> &events);
+
+/// All that is known of @p event but its before and after, a line for each fact.
+[[nodiscard]] QString auditFacts(const AuditEvent &event);
+
+[[nodiscard]] std::vector<Column> changeColumns();
+/// A row for each value that differs, by its path, such as `panels[2].title`.
+[[nodiscard]] std::vector<Row> changeRows(const AuditEvent &event);
+
+} // namespace mdash::console

@@ -1,0 +1,92 @@
+#include "opencluster.h"
+
+#include "pages/alerting/hapage.h"
+#include "pages/audit/auditlogpage.h"
+#include "pages/dashboards/dashboardspage.h"
+#include "pages/licence/licencepage.h"
+#include "pages/overview/overviewpage.h"
+#include "pages/users/userspage.h"
+#include "shell/connectpanel.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+WriteGuard::Policy policyOf(const Profile &profile)
+{
+    return profile.isReadOnly                               ? WriteGuard::Policy::Never
+           : profile.environment == Environment::Production ? WriteGuard::Policy::Asks
+                                                            : WriteGuard::Policy::Free;
+}
+
+} // namespace
+
+QStringList pageIds()
+{
+    return {u"overview"_s, u"users"_s, u"dashboards"_s, u"alerting/ha"_s, u"licence"_s, u"audit"_s};
+}
+
+OpenCluster::OpenCluster(Profile profile, const std::optional<QSslConfiguration> &tls, ProfileStore &store, Keychain &keychain,
+                         Looks &looks)
+    : m_profile(std::move(profile)), m_store(store), m_keychain(keychain), m_client(store.certificatesFile()),
+      m_guard(m_client, policyOf(m_profile)), m_news(m_client), m_window(m_profile, m_client, m_guard, m_news, m_jobs, looks)
+{
+    m_client.useTls(tls);
+    m_window.add(new OverviewPage(m_client, m_news));
+    m_window.add(new UsersPage(m_client, m_jobs));
+    m_window.add(new DashboardsPage(m_client, m_jobs));
+    m_window.add(new HaPage(m_client, m_news));
+    m_window.add(new LicencePage(m_client, m_jobs));
+    m_window.add(new AuditLogPage(m_client, m_jobs));
+    m_window.go({});
+    connect(&m_window.connectPanel(), &ConnectPanel::entered, this, &OpenCluster::signIn);
+    connect(&m_client, &ClusterClient::signedIn, this, &OpenCluster::remember);
+    connect(&keychain, &Keychain::failed, this, [this](const QString &id, const QString &sentence) {
+        if (id == m_profile.id)
+            m_window.notify(sentence);
+    });
+}
+
+void OpenCluster::start(const Credentials &given)
+{
+    if (!given.secret.isEmpty() || !m_profile.keepsSecret)
+        return m_client.open(m_profile.addresses(), given);
+    m_keychain.read(m_profile.id, this, [this](const Secret &secret) {
+        if (m_client.state().phase == ConnectionState::Phase::Closed) // else somebody typed meanwhile
+            m_client.open(m_profile.addresses(), credentialsOf(m_profile, secret));
+    });
+}
+
+void OpenCluster::signIn(const Credentials &typed)
+{
+    m_typed = typed;
+    if (m_client.state().phase == ConnectionState::Phase::Closed)
+        m_client.open(m_profile.addresses(), typed);
+    else
+        m_client.signIn(typed);
+}
+
+void OpenCluster::remember()
+{
+    const auto typed = std::exchange(m_typed, std::nullopt);
+    const auto before = m_store.withId(m_profile.id);
+    if (!typed || !before || typed->kind == Credentials::Kind::Code)
+        return;
+    if (typed->signsInAgain)
+        m_keychain.write(before->id, typed->secret);
+    else if (before->keepsSecret)
+        m_keychain.forget(before->id);
+    Profile now = *before;
+    now.usesToken = typed->kind == Credentials::Kind::Token;
+    now.user = typed->user;
+    now.keepsSecret = typed->signsInAgain;
+    if (now == *before)
+        return;
+    if (const auto stored = m_store.put(now); !stored)
+        m_window.notify(stored.error().detail);
+}
+
+} // namespace mdash::console
+
+#include "moc_opencluster.cpp"

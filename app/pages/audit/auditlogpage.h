@@ -1,0 +1,49 @@
+#pragma once
+
+#include "models/audittrail.h"
+#include "models/orders.h"
+#include "widgets/page.h"
+
+class QLabel;
+
+namespace mdash::console {
+
+class AuditFilterForm;
+class FilterBar;
+class RowsView;
+
+/// Who changed what, when, where and why, with the before and after of the selected change.
+class AuditLogPage final : public Page
+{
+    Q_OBJECT
+
+public:
+    AuditLogPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
+
+    void refresh() override;
+    /// All that the filter finds, not only what is shown. @p format: `csv` or `json`.
+    void exportTo(const QString &path, const QString &format);
+
+private:
+    void makeActs(FilterBar &bar);
+    QWidget *makeDetails();
+    void applyFilter();
+    void readOlder();
+    void showEvents();
+    void showSelected();
+    void followObject();
+    [[nodiscard]] const AuditEvent *selected() const;
+
+    ClusterClient &m_client;
+    Jobs &m_jobs;
+    AuditTrail m_trail;
+    QString m_query;
+    KeyedModel m_events, m_changes;
+    AuditFilterForm *m_form;
+    Banner *m_problem;
+    RowsView *m_view, *m_changesView;
+    QLabel *m_facts;
+    QAction *m_older = nullptr, *m_follow = nullptr, *m_export = nullptr;
+};
+
+} // namespace mdash::console

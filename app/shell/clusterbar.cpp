@@ -1,0 +1,123 @@
+#include "shell/clusterbar.h"
+
+#include "client/nodeaddress.h"
+#include "models/clusterrows.h"
+#include "models/profilerows.h"
+#include "widgets/colours.h"
+#include "widgets/icons.h"
+#include "widgets/statelabel.h"
+
+#include <QMenu>
+#include <QPainter>
+#include <QToolButton>
+
+#include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+constexpr int stripeHeight = 4;
+
+QString withoutMnemonic(QString text)
+{
+    return text.replace(u'&', u"&&"_s);
+}
+
+} // namespace
+
+ClusterBar::ClusterBar(const Profile &profile, ClusterClient &client, ClusterNews &news, WriteGuard &guard, QWidget *parent)
+    : QToolBar(tr("Cluster"), parent), m_client(client), m_news(news), m_guard(guard),
+      m_colour(profile.colour.isEmpty() && profile.environment == Environment::Production ? u"red"_s : profile.colour),
+      m_health(new StateLabel(this))
+{
+    setObjectName(u"cluster"_s);
+    setMovable(false);
+    setIconSize({18, 18});
+    toggleViewAction()->setVisible(false);
+    QToolButton *cluster = addButton(u"layers"_s, withoutMnemonic(profile.name));
+    QFont strong = font();
+    strong.setWeight(QFont::DemiBold);
+    cluster->setFont(strong);
+    cluster->setToolTip(tr("All clusters"));
+    connect(cluster, &QToolButton::clicked, this, &ClusterBar::clustersWanted);
+    addEnvironment(profile.environment);
+    m_node = addButton(u"server"_s, {});
+    m_node->setPopupMode(QToolButton::InstantPopup);
+    m_node->setMenu(new QMenu(m_node));
+    m_node->setToolTip(tr("Which node answers"));
+    connect(m_node->menu(), &QMenu::aboutToShow, this, &ClusterBar::listNodes);
+    m_health->setContentsMargins(10, 0, 10, 0);
+    addWidget(m_health);
+    auto *space = new QWidget(this);
+    space->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+    space->setMinimumHeight(cluster->sizeHint().height() + 2 * stripeHeight);
+    addWidget(space);
+    if (guard.policy() != WriteGuard::Policy::Free) {
+        m_writing = addButton(guard.policy() == WriteGuard::Policy::Never ? u"eye"_s : u"pencil"_s, {});
+        m_writing->setEnabled(guard.policy() == WriteGuard::Policy::Asks);
+        connect(m_writing, &QToolButton::clicked, this, [this] { m_guard.isOpen() ? m_guard.close() : m_guard.ask(); });
+    }
+    connect(addButton(u"search"_s, tr("Search or run…   Ctrl+K")), &QToolButton::clicked, this, &ClusterBar::searchWanted);
+    connect(&client, &ClusterClient::stateChanged, this, &ClusterBar::follow);
+    connect(&news, &ClusterNews::changed, this, &ClusterBar::follow);
+    connect(&guard, &WriteGuard::changed, this, &ClusterBar::follow);
+    follow();
+}
+
+QToolButton *ClusterBar::addButton(const QString &iconName, const QString &text)
+{
+    auto *button = new QToolButton(this);
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    button->setIcon(icon(iconName));
+    button->setText(text);
+    addWidget(button);
+    return button;
+}
+
+void ClusterBar::addEnvironment(Environment environment)
+{
+    if (environment == Environment::None)
+        return;
+    auto *label = new StateLabel(this);
+    label->setContentsMargins(6, 0, 10, 0);
+    label->say(environment == Environment::Production ? State::Warning : State::Info, environmentText(environment));
+    addWidget(label);
+}
+
+void ClusterBar::listNodes()
+{
+    QMenu *menu = m_node->menu();
+    menu->clear();
+    connect(menu->addAction(tr("Any node that is ready")), &QAction::triggered, this, [this] { m_client.pin({}); });
+    for (const QUrl &node : m_client.nodes())
+        connect(menu->addAction(tr("Only %1").arg(shortAddress(node))), &QAction::triggered, this, [this, node] { m_client.pin(node); });
+}
+
+void ClusterBar::follow()
+{
+    const ConnectionState &state = m_client.state();
+    m_node->setText(state.phase == ConnectionState::Phase::Online ? withoutMnemonic(state.nodeName) : tr("No node"));
+    m_node->setEnabled(state.phase != ConnectionState::Phase::Closed);
+    if (m_writing)
+        m_writing->setText(m_guard.policy() == WriteGuard::Policy::Never ? tr("Read-only")
+                           : m_guard.isOpen()                            ? tr("Close writing")
+                                                                         : tr("Open writing…"));
+    if (!m_news.cluster() || state.phase != ConnectionState::Phase::Online)
+        return m_health->say(State::None, {});
+    const ClusterReport &cluster = *m_news.cluster();
+    const auto ready = std::ranges::count(cluster.nodes, u"ready"_s, &MemberReport::state);
+    m_health->say(stateOfHealth(cluster.health), tr("%1 of %2 up").arg(ready).arg(cluster.nodes.size()));
+}
+
+void ClusterBar::paintEvent(QPaintEvent *event)
+{
+    QToolBar::paintEvent(event);
+    if (!m_colour.isEmpty())
+        QPainter(this).fillRect(0, height() - stripeHeight, width(), stripeHeight, panelColour(palette(), m_colour));
+}
+
+} // namespace mdash::console
+
+#include "moc_clusterbar.cpp"

@@ -1,0 +1,251 @@
+#include "shell/clusterswindow.h"
+
+#include "shell/profileform.h"
+#include "widgets/banner.h"
+#include "widgets/filechoice.h"
+#include "widgets/rowsview.h"
+
+#include <QApplication>
+#include <QBoxLayout>
+#include <QPushButton>
+#include <QShortcut>
+#include <QSplitter>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+ClustersWindow::ClustersWindow(ProfileStore &store, Keychain &keychain)
+    : m_store(store), m_keychain(keychain), m_profiles(profileColumns()), m_steps(stepColumns()), m_alarm(new Banner(this)),
+      m_note(new Banner(this)), m_list(new RowsView(m_profiles, this)), m_stepsView(new RowsView(m_steps, this)),
+      m_form(new ProfileForm(this))
+{
+    setWindowTitle(tr("Clusters – Metrics Dashboard Console"));
+    auto *splitter = new QSplitter(this);
+    splitter->addWidget(makeList());
+    splitter->addWidget(makeEditor());
+    splitter->setChildrenCollapsible(false);
+    splitter->setHandleWidth(12);
+    splitter->setSizes({420, 740});
+    auto *layout = new QVBoxLayout(this);
+    layout->addWidget(m_alarm);
+    layout->addWidget(splitter, 1);
+    resize(1180, 760);
+    connect(new QShortcut(QKeySequence::Quit, this), &QShortcut::activated, this, &QApplication::quit);
+    connect(&store, &ProfileStore::changed, this, &ClustersWindow::list);
+    connect(&keychain, &Keychain::failed, this, [this](const QString &, const QString &sentence) { complain(sentence); });
+    connect(m_list, &RowsView::selectionMoved, this, [this] { edit(m_list->selectedKeys().value(0)); });
+    connect(m_list, &RowsView::activated, this, &ClustersWindow::open);
+    connect(m_form, &ProfileForm::submitted, this, &ClustersWindow::open);
+    connect(m_note, &Banner::acted, this, &ClustersWindow::remove);
+    list();
+    m_list->setCurrentIndex(m_list->rows().index(0, 0));
+    store.all().empty() ? m_form->setFocus() : m_list->setFocus();
+    if (!store.problem().isEmpty())
+        complain(store.problem());
+}
+
+void ClustersWindow::addButton(QBoxLayout &row, const QString &name, const QString &text, std::function<void()> run)
+{
+    auto *button = new QPushButton(text, this);
+    button->setObjectName(name);
+    connect(button, &QPushButton::clicked, this, std::move(run));
+    row.addWidget(button);
+}
+
+QWidget *ClustersWindow::makeList()
+{
+    m_list->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_list->setWideColumn(0);
+    m_list->setAccessibleName(tr("Clusters"));
+    m_list->setEmptyText(tr("Your clusters will be listed here. Name one at the right, or import a file of profiles."));
+    auto *buttons = new QHBoxLayout;
+    addButton(*buttons, u"new"_s, tr("New"), [this] {
+        m_list->clearSelection();
+        m_form->setFocus();
+    });
+    addButton(*buttons, u"remove"_s, tr("Re&move…"), [this] { askToRemove(); });
+    buttons->addStretch();
+    addButton(*buttons, u"import"_s, tr("&Import…"), [this] {
+        chooseFileToRead(this, tr("Import profiles"), tr("Profiles (*.json)"), [this](const QString &path) { importFrom(path); });
+    });
+    addButton(*buttons, u"export"_s, tr("E&xport…"), [this] {
+        chooseFileToWrite(this, tr("Export profiles"), u"clusters.json"_s, [this](const QString &path) { exportTo(path); });
+    });
+    auto *side = new QWidget(this);
+    auto *layout = new QVBoxLayout(side);
+    layout->setContentsMargins({});
+    layout->addWidget(m_list, 1);
+    layout->addLayout(buttons);
+    return side;
+}
+
+QWidget *ClustersWindow::makeEditor()
+{
+    m_stepsView->setWideColumn(3);
+    m_stepsView->setAccessibleName(tr("Steps of the test"));
+    m_stepsView->setEmptyText(tr("A test tries name, connection, TLS, signing in, version and role, one after the other."));
+    auto *buttons = new QHBoxLayout;
+    addButton(*buttons, u"test"_s, tr("&Test"), [this] { test(); });
+    buttons->addStretch();
+    addButton(*buttons, u"save"_s, tr("&Save"), [this] {
+        if (save())
+            m_note->say(State::Ok, tr("Saved."), tr("A window that is open keeps its settings until you close it."));
+    });
+    addButton(*buttons, u"open"_s, tr("Save and &open"), [this] { open(); });
+    auto *side = new QWidget(this);
+    auto *layout = new QVBoxLayout(side);
+    layout->setContentsMargins({});
+    layout->addWidget(m_form);
+    layout->addLayout(buttons);
+    layout->addWidget(m_note);
+    layout->addWidget(m_stepsView, 1);
+    return side;
+}
+
+void ClustersWindow::list()
+{
+    m_profiles.setRows(profileRows(m_store.all(), m_sightings));
+}
+
+void ClustersWindow::showSightings(const std::vector<Sighting> &sightings, const std::vector<Ring> &standing, bool hasTray)
+{
+    m_sightings = sightings;
+    list();
+    QStringList sentences;
+    for (const Ring &ring : standing)
+        sentences.append(tr("%1: %2").arg(ring.title, ring.text));
+    if (!standing.empty())
+        m_alarm->say(standing.front().state, {}, sentences.join(u' '));
+    else if (!sightings.empty() && !hasTray)
+        m_alarm->say(State::Info, tr("This desktop has no tray."),
+                     tr("Clusters are watched while a window is open, and trouble is said here."));
+    else
+        m_alarm->clear();
+}
+
+void ClustersWindow::complain(const QString &sentence)
+{
+    m_note->say(State::Warning, {}, sentence);
+}
+
+void ClustersWindow::edit(const QString &id)
+{
+    const Profile typed = m_form->profile();
+    if (typed.id == id)
+        return;
+    if (typed == m_store.withId(typed.id).value_or(Profile()))
+        m_drafts.remove(typed.id);
+    else
+        m_drafts.insert(typed.id, typed);
+    m_test.reset();
+    m_steps.setRows({});
+    m_note->clear();
+    m_form->setProfile(m_drafts.value(id, m_store.withId(id).value_or(Profile())));
+    if (m_drafts.contains(id))
+        m_note->say(State::Info, {}, tr("What you typed here is not saved yet."));
+}
+
+std::optional<Profile> ClustersWindow::save()
+{
+    const Profile typed = m_form->profile();
+    const auto before = m_store.withId(typed.id);
+    const auto stored = tlsOf(typed).and_then([&](const auto &) { return m_store.put(typed); });
+    if (!stored) {
+        complain(stored.error().detail);
+        return std::nullopt;
+    }
+    if (before && before->keepsSecret && (!stored->keepsSecret || stored->user != before->user || stored->usesToken != before->usesToken))
+        m_keychain.forget(stored->id);
+    m_note->clear();
+    m_drafts.remove(typed.id);
+    m_form->adopt(*stored);
+    m_list->setCurrentIndex(m_list->rows().mapFromSource(m_profiles.find(stored->id)));
+    if (before != *stored)
+        Q_EMIT edited(stored->id);
+    return *stored;
+}
+
+void ClustersWindow::open()
+{
+    const Credentials credentials = m_form->credentials();
+    if (const auto profile = save()) {
+        m_form->setProfile(*profile);
+        Q_EMIT openWanted(*profile, credentials);
+    }
+}
+
+void ClustersWindow::test()
+{
+    const auto profile = checked(m_form->profile());
+    if (!profile)
+        return complain(profile.error().detail);
+    m_test = std::make_unique<QObject>();
+    m_steps.setRows({});
+    m_note->say(State::Info, {}, tr("Testing…"));
+    const Credentials typed = m_form->credentials();
+    const auto stored = m_store.withId(profile->id);
+    if (!typed.secret.isEmpty() || !stored || !stored->keepsSecret)
+        return runTest(*profile, typed);
+    m_keychain.read(profile->id, m_test.get(),
+                    [this, tried = *profile](const Secret &secret) { runTest(tried, credentialsOf(tried, secret)); });
+}
+
+void ClustersWindow::runTest(const Profile &profile, const Credentials &credentials)
+{
+    auto *run = new ConnectionTest(profile, credentials, m_store.certificatesFile(), m_test.get());
+    connect(run, &ConnectionTest::stepped, this, [this, run] {
+        m_steps.setRows(stepRows(run->steps()));
+        m_stepsView->scrollToBottom();
+    });
+    connect(run, &ConnectionTest::ended, this, [this, run] {
+        const auto bad = std::ranges::find(run->steps(), TestStep::Verdict::Bad, &TestStep::verdict);
+        if (bad == run->steps().end())
+            m_note->say(State::Ok, {}, tr("No step failed."));
+        else
+            m_note->say(State::Down, tr("%1 failed.").arg(bad->name),
+                        bad->node.isEmpty() ? bad->text : tr("%1: %2").arg(bad->node, bad->text));
+    });
+    run->start();
+}
+
+void ClustersWindow::askToRemove()
+{
+    if (const auto profile = m_store.withId(m_form->profile().id))
+        m_note->say(State::Warning, {}, tr("Remove the profile %1? The cluster itself stays as it is.").arg(profile->name),
+                    tr("Remove it"));
+}
+
+void ClustersWindow::remove()
+{
+    const auto profile = m_store.withId(m_form->profile().id);
+    if (!profile)
+        return;
+    if (const auto removed = m_store.remove(profile->id); !removed)
+        return complain(removed.error().detail);
+    if (profile->keepsSecret)
+        m_keychain.forget(profile->id);
+    edit(m_list->selectedKeys().value(0));
+    Q_EMIT edited(profile->id);
+}
+
+void ClustersWindow::importFrom(const QString &path)
+{
+    const auto imported = m_store.importFrom(path);
+    if (!imported)
+        return complain(imported.error().detail);
+    const QString leftOut = tr("Left out, since you have profiles of these names: %1").arg(imported->leftOut.join(u", "_s));
+    m_note->say(imported->leftOut.isEmpty() ? State::Ok : State::Info, tr("Imported: %1.").arg(imported->added.size()),
+                imported->leftOut.isEmpty() ? imported->added.join(u", "_s) : leftOut);
+}
+
+void ClustersWindow::exportTo(const QString &path)
+{
+    if (const auto exported = m_store.exportTo(path); !exported)
+        return complain(exported.error().detail);
+    m_note->say(State::Ok, tr("Exported."), tr("%1 holds no password, token or key.").arg(path));
+}
+
+} // namespace mdash::console
+
+#include "moc_clusterswindow.cpp"

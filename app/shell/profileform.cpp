@@ -1,0 +1,141 @@
+#include "shell/profileform.h"
+
+#include "models/profilerows.h"
+#include "widgets/filechoice.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QToolButton>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+ProfileForm::ProfileForm(QWidget *parent)
+    : QWidget(parent), m_layout(new QFormLayout(this)), m_name(addText(u"name"_s, tr("&Name"), u"prod-eu"_s)),
+      m_environment(addChoice(u"environment"_s, tr("&Environment"),
+                              {tr("None"), environmentText(Environment::Test), environmentText(Environment::Production)})),
+      m_colour(addChoice(u"colour"_s, tr("&Colour"), {tr("Default"), tr("Red"), tr("Orange"), tr("Green"), tr("Blue"), tr("Purple")})),
+      m_nodes(addText(u"nodes"_s, tr("No&des"), u"https://node-a:3000  https://node-b:3000"_s)),
+      m_kind(addChoice(u"kind"_s, tr("Sign in &with"), {tr("Password"), tr("Token of a service account")})),
+      m_user(addText(u"user"_s, tr("&User"), {})), m_secret(addText(u"secret"_s, tr("&Password"), {})),
+      m_keeps(addSwitch(u"keeps"_s, tr("&Keep it in the keychain"))),
+      m_authority(addFile(u"authority"_s, tr("&Authority (CA)"), tr("Those of the system"))),
+      m_certificate(addFile(u"certificate"_s, tr("C&lient certificate"), tr("None"))),
+      m_key(addFile(u"key"_s, tr("Its ke&y"), tr("In the certificate's file"))), m_readOnly(addSwitch(u"readOnly"_s, tr("&Read-only"))),
+      m_watched(addSwitch(u"watched"_s, tr("Watc&h it from the tray, and ring when it cannot")))
+{
+    m_layout->setContentsMargins({});
+    m_secret->setEchoMode(QLineEdit::Password);
+    setFocusProxy(m_name);
+    connect(m_kind, &QComboBox::currentIndexChanged, this, &ProfileForm::showKind);
+}
+
+QLineEdit *ProfileForm::addText(const QString &name, const QString &title, const QString &hint)
+{
+    auto *field = new QLineEdit(this);
+    field->setObjectName(name);
+    field->setPlaceholderText(hint);
+    m_layout->addRow(title, field);
+    connect(field, &QLineEdit::returnPressed, this, &ProfileForm::submitted);
+    return field;
+}
+
+QLineEdit *ProfileForm::addFile(const QString &name, const QString &title, const QString &hint)
+{
+    auto *field = new QLineEdit(this);
+    field->setObjectName(name);
+    field->setPlaceholderText(hint);
+    auto *label = new QLabel(title, this);
+    label->setBuddy(field);
+    auto *choose = new QToolButton(this);
+    choose->setText(tr("Choose…"));
+    connect(choose, &QToolButton::clicked, this, [this, field] {
+        chooseFileToRead(this, tr("Choose a file"), tr("PEM files (*.pem *.crt *.cer *.key);;All files (*)"),
+                         [field](const QString &path) { field->setText(path); });
+    });
+    auto *row = new QHBoxLayout;
+    row->addWidget(field);
+    row->addWidget(choose);
+    m_layout->addRow(label, row);
+    return field;
+}
+
+QComboBox *ProfileForm::addChoice(const QString &name, const QString &title, const QStringList &choices)
+{
+    auto *field = new QComboBox(this);
+    field->setObjectName(name);
+    field->addItems(choices);
+    m_layout->addRow(title, field);
+    return field;
+}
+
+QCheckBox *ProfileForm::addSwitch(const QString &name, const QString &text)
+{
+    auto *field = new QCheckBox(text, this);
+    field->setObjectName(name);
+    m_layout->addRow(QString(), field);
+    return field;
+}
+
+void ProfileForm::showKind()
+{
+    const bool usesToken = m_kind->currentIndex() == 1;
+    m_user->setEnabled(!usesToken);
+    if (auto *label = qobject_cast<QLabel *>(m_layout->labelForField(m_secret)))
+        label->setText(usesToken ? tr("Token") : tr("&Password"));
+}
+
+void ProfileForm::setProfile(const Profile &profile)
+{
+    m_secret->setText({}); // unlike clear(), this cannot be undone
+    adopt(profile);
+}
+
+void ProfileForm::adopt(const Profile &profile)
+{
+    m_id = profile.id;
+    m_name->setText(profile.name);
+    m_environment->setCurrentIndex(static_cast<int>(profile.environment));
+    m_colour->setCurrentIndex(static_cast<int>(profileColours().indexOf(profile.colour)) + 1);
+    m_nodes->setText(profile.nodes.join(u"  "_s));
+    m_nodes->setCursorPosition(0);
+    m_kind->setCurrentIndex(profile.usesToken ? 1 : 0);
+    m_user->setText(profile.user);
+    m_secret->setPlaceholderText(profile.keepsSecret ? tr("From the keychain, if it is there") : QString());
+    m_keeps->setChecked(profile.keepsSecret);
+    m_authority->setText(profile.authorityFile);
+    m_certificate->setText(profile.certificateFile);
+    m_key->setText(profile.keyFile);
+    m_readOnly->setChecked(profile.isReadOnly);
+    m_watched->setChecked(profile.isWatched);
+}
+
+Profile ProfileForm::profile() const
+{
+    return {.id = m_id,
+            .name = m_name->text(),
+            .environment = static_cast<Environment>(m_environment->currentIndex()),
+            .colour = profileColours().value(m_colour->currentIndex() - 1),
+            .nodes = m_nodes->text().replace(u',', u' ').simplified().split(u' ', Qt::SkipEmptyParts),
+            .usesToken = m_kind->currentIndex() == 1,
+            .user = m_user->text().trimmed(),
+            .keepsSecret = m_keeps->isChecked(),
+            .authorityFile = m_authority->text().trimmed(),
+            .certificateFile = m_certificate->text().trimmed(),
+            .keyFile = m_key->text().trimmed(),
+            .isReadOnly = m_readOnly->isChecked(),
+            .isWatched = m_watched->isChecked()};
+}
+
+Credentials ProfileForm::credentials() const
+{
+    return credentialsOf(profile(), Secret(m_secret->text().toUtf8()));
+}
+
+} // namespace mdash::console
+
+#include "moc_profileform.cpp"

@@ -1,0 +1,273 @@
+// The console's windows, used as a person does, against real nodes. test_windows.py says where they are, and looks at what they stored.
+#include "client/wholefile.h"
+#include "desk.h"
+#include "pages/audit/auditlogpage.h"
+#include "shell/clusterswindow.h"
+#include "shell/connectpanel.h"
+#include "widgets/banner.h"
+#include "widgets/consolestyle.h"
+#include "widgets/rowsview.h"
+
+#include <QAbstractButton>
+#include <QAbstractItemModelTester>
+#include <QAction>
+#include <QApplication>
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace mdash;
+using namespace mdash::console;
+
+namespace {
+
+using Phase = ConnectionState::Phase;
+
+const QString password = u"a-password-for-tests"_s;
+
+QString nodeUrl()
+{
+    return qEnvironmentVariable("MDASH_NODE");
+}
+
+template<class Part>
+Part &part(const QObject &parent, const std::function<bool(const Part &)> &isIt)
+{
+    for (Part *each : parent.findChildren<Part *>()) {
+        if (isIt(*each))
+            return *each;
+    }
+    qFatal("the window has no such %s", Part::staticMetaObject.className());
+}
+
+template<class Part>
+Part &part(const QObject &parent, const QString &name)
+{
+    return part<Part>(parent, [&name](const Part &each) { return each.objectName() == name || each.accessibleName() == name; });
+}
+
+void press(const QWidget &window, const QString &text)
+{
+    part<QAbstractButton>(window, [&text](const QAbstractButton &each) {
+        return each.isVisible() && each.text().remove(u'&') == text;
+    }).click();
+}
+
+void enter(const QWidget &window, const QString &field, const QString &text)
+{
+    auto &edit = part<QLineEdit>(window, field);
+    edit.setText(text);
+    QTest::keyClick(&edit, Qt::Key_Return);
+}
+
+/// Banners, labels and cells that are seen, a line each.
+QString seenIn(const QWidget &window)
+{
+    QStringList lines;
+    for (const QWidget *each : window.findChildren<QWidget *>()) {
+        if (!each->isVisible())
+            continue;
+        if (const auto *label = qobject_cast<const QLabel *>(each))
+            lines.append(label->text());
+        const auto *view = qobject_cast<const RowsView *>(each);
+        for (int row = 0; view && row < view->model()->rowCount(); ++row) {
+            QString &line = lines.emplace_back();
+            for (int column = 0; column < view->model()->columnCount(); ++column)
+                line += view->model()->index(row, column).data().toString() + u'|';
+        }
+    }
+    return lines.join(u'\n');
+}
+
+#define WAIT_TO_SEE(window, text) QTRY_VERIFY2_WITH_TIMEOUT(seenIn(window).contains(text), qPrintable(seenIn(window)), 15'000)
+
+template<class Window>
+Window &shown()
+{
+    for (QWidget *each : QApplication::topLevelWidgets()) {
+        if (auto *window = qobject_cast<Window *>(each); window && window->isVisible())
+            return *window;
+    }
+    qFatal("no %s is shown", Window::staticMetaObject.className());
+}
+
+void savePictures(QWidget &window, const QString &name)
+{
+    const QString folder = qEnvironmentVariable("MDASH_PICTURES");
+    if (folder.isEmpty())
+        return;
+    for (const auto &[look, word] : {std::pair(Look::Dark, u"dark"_s), std::pair(Look::Light, u"light"_s)}) {
+        QApplication::setPalette(paletteOf(look));
+        QTest::qWait(50);
+        window.grab().save(u"%1/console-%2-%3.png"_s.arg(folder, name, word));
+    }
+}
+
+/// A console that was started with one profile, and the password in a file.
+struct Started
+{
+    explicit Started(Profile profile, const QString &page = {}, const QByteArray &secret = password.toUtf8())
+    {
+        profile.user = u"admin"_s;
+        const auto stored = ProfileStore(folder.path()).put(profile);
+        desk.emplace(Command{.profile = profile.name, .credentials = {.user = profile.user, .secret = Secret(secret)}, .page = page},
+                     folder.path());
+        cluster = stored ? desk->start().value_or(nullptr) : nullptr;
+        if (!cluster)
+            qFatal("the profile was not opened");
+    }
+    ~Started() { desk->signOut(); }
+
+    QTemporaryDir folder;
+    std::optional<Desk> desk;
+    OpenCluster *cluster = nullptr;
+};
+
+} // namespace
+
+class tst_Windows : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        QApplication::setApplicationVersion(u"" MDASH_VERSION ""_s);
+        QApplication::setStyle(new ConsoleStyle);
+    }
+
+    void aProfileIsTestedAndOpened_withoutAKeychain()
+    {
+        const QTemporaryDir folder;
+        Desk desk({}, folder.path());
+        QVERIFY(desk.start() == nullptr);
+        auto &list = shown<ClustersWindow>();
+        const QAbstractItemModelTester profiles(part<RowsView>(list, u"Clusters"_s).model());
+        const QAbstractItemModelTester steps(part<RowsView>(list, u"Steps of the test"_s).model());
+        part<QLineEdit>(list, u"name"_s).setText(u"<b>prod</b> & eu"_s);
+        part<QComboBox>(list, u"environment"_s).setCurrentText(u"Production"_s);
+        part<QLineEdit>(list, u"nodes"_s).setText(qEnvironmentVariable("MDASH_NOBODY") + u' ' + nodeUrl());
+        part<QLineEdit>(list, u"user"_s).setText(u"admin"_s);
+        part<QLineEdit>(list, u"secret"_s).setText(password);
+        part<QAbstractButton>(list, u"keeps"_s).click();
+        press(list, u"Save"_s);
+        press(list, u"Test"_s);
+        WAIT_TO_SEE(list, u"Connection failed."_s);
+        WAIT_TO_SEE(list, u"|Server administrator.|"_s);
+        savePictures(list, u"clusters"_s);
+
+        press(list, u"Save and open"_s);
+        WAIT_TO_SEE(shown<MainWindow>(), u"No keychain found"_s);
+        savePictures(shown<MainWindow>(), u"no-keychain"_s);
+        shown<MainWindow>().close();
+        list.show();
+        press(list, u"Save and open"_s);
+        WAIT_TO_SEE(shown<MainWindow>(), u"1 of 1 up"_s);
+        desk.signOut();
+
+        QVERIFY(!readSmall(folder.filePath(u"profiles.json"_s)).value_or(password.toUtf8()).contains(password.toUtf8()));
+        QVERIFY(Desk({}, folder.path()).start() == nullptr);
+    }
+
+    void anEndedSessionAsksInPlace()
+    {
+        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"users"_s, {});
+        MainWindow &window = console.cluster->window();
+        enter(window.connectPanel(), u"secret"_s, password);
+        WAIT_TO_SEE(window, u"kim|"_s);
+
+        console.cluster->client().send(ApiCall::order("POST", u"/api/login/console/end"_s), this,
+                                       [&window](const Result<ApiAnswer> &) { window.page(u"users"_s)->refresh(); });
+
+        WAIT_TO_SEE(window, u"The session has ended."_s);
+        QVERIFY(seenIn(window).contains(u"kim|"_s));
+        savePictures(window, u"session-ended"_s);
+        enter(window.connectPanel(), u"secret"_s, password);
+        QTRY_COMPARE(console.cluster->client().state().phase, Phase::Online);
+    }
+
+    void productionAsksWhy()
+    {
+        const Started console({.name = u"prod-eu"_s, .environment = Environment::Production, .nodes = {nodeUrl()}}, u"users"_s);
+        MainWindow &window = console.cluster->window();
+        WAIT_TO_SEE(window, u"kim|"_s);
+        auto &users = part<RowsView>(window, u"Users"_s);
+        users.setCurrentIndex(users.rows().index(1, 0));
+
+        press(window, u"Disable"_s);
+        WAIT_TO_SEE(window, u"Your change waits"_s);
+        savePictures(window, u"production-asks"_s);
+        press(window, u"Cancel"_s);
+        WAIT_TO_SEE(window, u"Nothing was changed"_s);
+        press(window, u"Disable"_s);
+        enter(window, u"reason"_s, u"Ticket <b>4711</b>"_s);
+
+        WAIT_TO_SEE(window, u"|Disabled|"_s);
+        savePictures(window, u"production-open"_s);
+        press(window, u"Close writing"_s);
+        QVERIFY(!console.cluster->guard().isOpen());
+    }
+
+    void theNodesGuardProduction()
+    {
+        const Started console({.name = u"prod-eu"_s, .environment = Environment::Production, .nodes = {nodeUrl()}});
+        WAIT_TO_SEE(console.cluster->window(), u"1 of 1 up"_s);
+        std::optional<Result<ApiAnswer>> answer;
+
+        const ApiCall pastTheGuard{.path = u"/api/folders"_s, .method = "POST", .body = R"({"title":"No"})"};
+        console.cluster->client().send(pastTheGuard, this, [&answer](const Result<ApiAnswer> &heard) { answer = heard; });
+
+        QTRY_VERIFY(answer);
+        QVERIFY(!*answer && !console.cluster->guard().isAlone());
+        QCOMPARE(answer->error().messageId, u"session.readOnly"_s);
+    }
+
+    void aRenewedCertificateIsComparedAndAccepted()
+    {
+        const Started console({.name = u"lab"_s, .colour = u"blue"_s, .nodes = {nodeUrl()}});
+        MainWindow &window = console.cluster->window();
+        WAIT_TO_SEE(window, u"Unknown certificate."_s);
+        press(window, u"Trust it"_s);
+        WAIT_TO_SEE(window, u"1 of 1 up"_s);
+
+        QVERIFY(writeWhole(qEnvironmentVariable("MDASH_RENEW"), "now"));
+
+        WAIT_TO_SEE(window, u"Another certificate."_s);
+        QVERIFY2(seenIn(window).contains(u"Issued to: test server (as before)"_s), qPrintable(seenIn(window)));
+        savePictures(window, u"certificate"_s);
+        press(window, u"Trust it"_s);
+        QTRY_COMPARE(console.cluster->client().state().phase, Phase::Online);
+    }
+
+    void theAuditLogIsPagedFilteredAndExported()
+    {
+        const Started console({.name = u"lab"_s, .colour = u"green"_s, .nodes = {nodeUrl()}}, u"audit"_s);
+        MainWindow &window = console.cluster->window();
+        auto &page = part<AuditLogPage>(window, [](const AuditLogPage &) { return true; });
+        auto &events = part<RowsView>(page, u"Audit log"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(events.model()->rowCount(), 100, 15'000);
+        press(page, u"Older ones"_s);
+        QTRY_VERIFY(events.model()->rowCount() > 100);
+        savePictures(window, u"audit"_s);
+
+        enter(page, u"from"_s, u"yesterday"_s);
+        WAIT_TO_SEE(page, u"expected 2026-12-24"_s);
+        part<QLineEdit>(page, u"from"_s).clear();
+        enter(page, u"kind"_s, u"folder"_s);
+        WAIT_TO_SEE(page, u"title|\"Old\"|\"<i>New</i>\"|"_s);
+        press(page, u"All changes of this object"_s);
+        QTRY_COMPARE(events.model()->rowCount(), 2);
+        savePictures(window, u"audit-object"_s);
+
+        const QString file = console.folder.filePath(u"audit.csv"_s);
+        page.exportTo(file, u"csv"_s);
+        QTRY_VERIFY(QFile::exists(file));
+        QCOMPARE(readSmall(file).value_or(QByteArray()).count("/api/folders"), 2);
+    }
+};
+
+QTEST_MAIN(tst_Windows)
+#include "tst_windows.moc"

@@ -1,0 +1,143 @@
+#include "client/writeguard.h"
+
+#include "models/orders.h"
+#include "support/fakeupstream.h"
+
+#include <QTest>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+using namespace mdash;
+using namespace mdash::console;
+
+namespace {
+
+/// A node with write windows, and a guarded client of it.
+struct GuardedNode : test::FakeUpstream
+{
+    explicit GuardedNode(WriteGuard::Policy policy = WriteGuard::Policy::Asks) : guard(client, policy, 300ms)
+    {
+        answer("/readyz", "{}");
+        answer("/api/login/console", R"({"token":"t"})");
+        answer("/api/login/ping", "{}");
+        answer("/api/thing", "{}");
+        answer("/api/user/write-window", R"({"isGuarded":true,"remainingMs":900000})");
+    }
+    bool signIn(Credentials::Kind kind = Credentials::Kind::Password)
+    {
+        client.open(QUrl(QString::fromStdString(url())), {kind, u"ana"_s, Secret("x")});
+        return QTest::qWaitFor([this] { return client.state().phase == ConnectionState::Phase::Online; });
+    }
+    void order()
+    {
+        client.send(ApiCall::order("POST", u"/api/thing"_s), &client, [this](const Result<ApiAnswer> &each) { results.push_back(each); });
+    }
+    [[nodiscard]] int came(const std::string &method, const std::string &path = "/api/user/write-window") const
+    {
+        return static_cast<int>(
+            std::ranges::count_if(seen(), [&](const Seen &each) { return each.method == method && each.path == path; }));
+    }
+
+    std::vector<Result<ApiAnswer>> results;
+    ClusterClient client;
+    WriteGuard guard;
+};
+
+} // namespace
+
+class tst_WriteGuard : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void order_waitsForAReason_andLeavesOnce()
+    {
+        GuardedNode node;
+        QVERIFY(node.signIn());
+        node.order();
+        QTRY_COMPARE(node.came("DELETE"), 1);
+        QVERIFY(node.guard.isAsking());
+
+        node.guard.open(u"  "_s);
+        QCOMPARE(node.guard.problem(), u"The reason has 0 characters, expected 1 to 500."_s);
+        QCOMPARE(node.came("POST", "/api/thing"), 0);
+        node.guard.open(u"ticket 7"_s);
+
+        QTRY_COMPARE(node.results.size(), 1U);
+        QVERIFY(node.results[0] && node.guard.isOpen() && !node.guard.isAlone());
+        QCOMPARE(node.came("POST", "/api/thing"), 1);
+        QCOMPARE(node.came("PUT"), 1);
+    }
+
+    void order_thatANodeRefusesAsksAgain()
+    {
+        GuardedNode node;
+        QVERIFY(node.signIn());
+        node.guard.ask();
+        node.guard.open(u"first"_s);
+        QTRY_VERIFY(node.guard.isOpen());
+        node.answer("/api/thing", R"({"messageId":"session.readOnly"})", 403);
+
+        node.order();
+
+        QTRY_VERIFY(node.guard.isAsking());
+        QVERIFY(!node.guard.isOpen() && node.results.empty());
+        node.answer("/api/thing", "{}");
+        node.guard.open(u"second"_s);
+        QTRY_VERIFY(node.results.size() == 1 && node.results[0]);
+    }
+
+    void decline_endsTheWholeAct()
+    {
+        GuardedNode node;
+        QVERIFY(node.signIn());
+        Jobs jobs;
+        const Order one{u"kim"_s, ApiCall::order("POST", u"/api/thing"_s)};
+        runOrders(node.client, jobs, this, u"Do it"_s, {one, one}, {});
+
+        node.guard.decline();
+
+        QTRY_COMPARE(jobs.running(), 0);
+        QVERIFY(!node.guard.isAsking());
+        QCOMPARE(node.came("POST", "/api/thing"), 0);
+    }
+
+    void guardsAlone_data()
+    {
+        QTest::addColumn<bool>("usesToken");
+        QTest::newRow("older node") << false;
+        QTest::newRow("token") << true;
+    }
+    void guardsAlone()
+    {
+        QFETCH(const bool, usesToken);
+        GuardedNode node;
+        node.answer("/api/user/write-window", "{}", usesToken ? 401 : 404);
+        QVERIFY(node.signIn(usesToken ? Credentials::Kind::Token : Credentials::Kind::Password));
+        QTRY_VERIFY(node.guard.isAlone());
+        node.order();
+        node.guard.open(u"why not"_s);
+        QTRY_VERIFY(node.results.size() == 1 && node.results[0]);
+
+        QTRY_VERIFY(!node.guard.isOpen());
+        node.order();
+        QVERIFY(node.guard.isAsking());
+    }
+
+    void readOnly_refusesOrders_andLetsQuestionsPass()
+    {
+        GuardedNode node(WriteGuard::Policy::Never);
+        QVERIFY(node.signIn());
+        node.guard.open(u"please"_s);
+        node.order();
+        QTRY_COMPARE(node.results.size(), 1U);
+        QCOMPARE(node.results[0].error().code, ErrorCode::Forbidden);
+
+        node.client.send({.path = u"/api/thing"_s, .method = "POST"}, this, [](const Result<ApiAnswer> &) {});
+        QTRY_COMPARE(node.came("POST", "/api/thing") + node.came("DELETE"), 2);
+        QCOMPARE(node.came("PUT"), 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(tst_WriteGuard)
+#include "tst_writeguard.moc"
