@@ -1,0 +1,13 @@
+_metrics_dashboard_console() {
+    local words
+    case $3 in
+    --password-file | --token-file | --code-file | --picture | --profile | --connect | --user | --size | --language) return ;;
+    --page) words="overview users dashboards alerting/ha licence audit" ;;
+    --look) words="light dark contrast" ;;
+    --code) words="-" ;;
+    *) words="--profile --readonly --tray --connect --user --password-file --token-file --code-file --code --page --picture --size
+              --look --language --help --version" ;;
+    esac
+    mapfile -t COMPREPLY < <(compgen -W "$words" -- "$2")
+}
+complete -o default -F _metrics_dashboard_console metrics-dashboard-console
