@@ -43,7 +43,7 @@ def test_production_asks_why_and_the_audit_log_has_the_reason(node, api, tmp_pat
 
 def test_the_audit_log(node, api, tmp_path):
     account = api("POST", "/api/serviceaccounts", json={"name": "many", "role": "Admin"}).json()
-    token = api("POST", f"/api/serviceaccounts/{account['id']}/tokens", json={"name": "one"}).json()["key"]
+    token = api("POST", f"/api/serviceaccounts/{account['id']}/tokens", json={"name": "many"}).json()["key"]
 
     def sign(request):  # spares hashing a password each time
         request.headers["Authorization"] = f"Bearer {token}"
