@@ -36,6 +36,33 @@ def test_a_save_on_one_node_is_read_on_another_at_once(cluster):
     assert stale == 0
 
 
+def test_whatever_changes_a_view_counts_at_the_next_read_on_another_node(cluster):
+    admin, reader = cluster.nodes[0].api(), cluster.nodes[1].api("looker", "of the looker")
+    user = admin("POST", "/api/admin/users", json={"login": "looker", "password": "of the looker"}).json()["id"]
+    team = admin("POST", "/api/teams", json={"name": "Lookers"}).json()["teamId"]
+    for uid in ("inner", "outer"):
+        admin("POST", "/api/folders", json={"uid": uid, "title": uid})
+    admin("POST", "/api/folders/outer/permissions", json={"items": [{"teamId": team, "permission": 4}]})
+    admin("POST", "/api/dashboards/db", json={"dashboard": {"uid": "seen", "title": "Seen"}, "folderUid": "inner"})
+    looker = cluster.nodes[0].api("looker", "of the looker")
+    path = "/api/dashboards/uid/seen"
+
+    for who, method, route, body, member, value in [
+            (looker, "POST", "/api/user/stars/dashboard/uid/seen", None, "isStarred", True),
+            (looker, "DELETE", "/api/user/stars/dashboard/uid/seen", None, "isStarred", None),
+            (admin, "POST", path + "/public-dashboards", {"uid": "link", "isEnabled": True}, "publicDashboardEnabled", True),
+            (admin, "PATCH", path + "/public-dashboards/link", {"isEnabled": False}, "publicDashboardEnabled", None),
+            (admin, "DELETE", path + "/public-dashboards/link", None, "hasPublicDashboard", None),
+            (admin, "PUT", "/api/folders/inner", {"title": "Renamed", "version": 1}, "folderTitle", "Renamed"),
+            (admin, "PATCH", f"/api/org/users/{user}", {"role": "Editor"}, "canEdit", True),
+            (admin, "POST", f"/api/teams/{team}/members", {"userId": user}, "canAdmin", None),
+            (admin, "POST", "/api/folders/inner/move", {"parentUid": "outer"}, "canAdmin", True),
+            (admin, "DELETE", f"/api/teams/{team}/members/{user}", None, "canAdmin", None)]:
+        assert reader("GET", path).ok and reader("GET", path).ok
+        assert who(method, route, json=body).ok, route
+        assert (reader("GET", path).json().get("meta", {}).get(member) or None) == value, route
+
+
 def test_a_watch_tells_the_saves_of_other_nodes_and_goes_on_at_any(cluster):
     first, second, third = (Resources(node.api()) for node in cluster.nodes)
     save = {"dashboard": {"uid": "watched", "title": "Watched"}, "overwrite": True}

@@ -20,21 +20,27 @@ QString tagsJson(const QStringList &tags)
     return QString::fromStdString(text);
 }
 
-DashboardRecord readRecord(const Row &row)
+DashboardRecord readRecordToSave(const Row &row)
 {
     DashboardRecord record;
     record.entry = readDashboard(row);
-    record.isStarred = !row.isNull(10);
-    record.isProvisioned = !row.isNull(11);
-    record.externalId = row.text(11);
-    record.allowsChanges = !record.isProvisioned || row.truth(12);
-    record.hasOwnGrants = row.truth(13);
-    record.hasAlerts = row.truth(18);
+    record.isProvisioned = !row.isNull(10);
+    record.externalId = row.text(10);
+    record.allowsChanges = !record.isProvisioned || row.truth(11);
+    record.hasAlerts = row.truth(12);
+    return record;
+}
+
+DashboardRecord readRecord(const Row &row)
+{
+    DashboardRecord record = readRecordToSave(row);
+    record.isStarred = !row.isNull(13);
+    record.hasOwnGrants = row.truth(14);
+    if (!row.isNull(15))
+        record.folder = FolderEntry{.id = row.id<FolderId>(15), .uid = row.text(16), .parentUid = row.text(17), .title = row.text(18)};
     record.publicUid = row.text(19);
     record.isPublic = !row.isNull(20) && row.truth(20);
-    if (!row.isNull(14)) {
-        record.folder = FolderEntry{.id = row.id<FolderId>(14), .uid = row.text(15), .parentUid = row.text(16), .title = row.text(17)};
-    }
+    record.eventId = row.integer(21);
     return record;
 }
 
@@ -47,11 +53,16 @@ DashboardVersion readVersion(const Row &row)
 const QString entryColumns =
     u"d.id, d.uid, d.folder_uid, d.title, d.tags, d.version, d.created_at, d.updated_at, d.created_by, d.updated_by"_s;
 
+const QString columnsToSave =
+    entryColumns + u", p.external_id, p.allows_changes, (SELECT COUNT(*) FROM dashboard_alert a WHERE a.dashboard_id = d.id)"_s;
+
+const QString selectToSave =
+    u"SELECT %1 FROM dashboard d LEFT JOIN dashboard_provisioning p ON p.dashboard_id = d.id WHERE d.org_id = ?"_s.arg(columnsToSave);
+
 const QString recordSelect =
-    u"SELECT "_s + entryColumns +
-    u", s.user_id, p.external_id, p.allows_changes,"
-    " (SELECT COUNT(*) FROM object_grant g WHERE g.org_id = d.org_id AND g.kind = 'dashboard' AND g.object_id = d.id),"
-    " f.id, f.uid, f.parent_uid, f.title, (SELECT COUNT(*) FROM dashboard_alert a WHERE a.dashboard_id = d.id), l.uid, l.is_enabled"
+    u"SELECT "_s + columnsToSave +
+    u", s.user_id, (SELECT COUNT(*) FROM object_grant g WHERE g.org_id = d.org_id AND g.kind = 'dashboard' AND g.object_id = d.id),"
+    " f.id, f.uid, f.parent_uid, f.title, l.uid, l.is_enabled, (SELECT last_id FROM cluster_event_seq WHERE one = 1)"
     " FROM dashboard d LEFT JOIN public_dashboard l ON l.dashboard_id = d.id"
     " LEFT JOIN folder f ON f.org_id = d.org_id AND f.uid = d.folder_uid"
     " LEFT JOIN star s ON s.user_id = ? AND s.org_id = d.org_id AND s.dashboard_id = d.id"
@@ -73,6 +84,18 @@ Result<std::optional<DashboardRecord>> DashboardsStore::find(OrgId orgId, Dashbo
 {
     static const QString sql = recordSelect + u" AND d.id = ?"_s;
     return m_database.selectOne(sql, {viewer, orgId, id}, readRecord);
+}
+
+Result<std::optional<DashboardRecord>> DashboardsStore::findToSave(OrgId orgId, const QString &uid)
+{
+    static const QString sql = selectToSave + u" AND d.uid = ?"_s;
+    return m_database.selectOne(sql, {orgId, uid}, readRecordToSave);
+}
+
+Result<std::optional<DashboardRecord>> DashboardsStore::findToSave(OrgId orgId, DashboardId id)
+{
+    static const QString sql = selectToSave + u" AND d.id = ?"_s;
+    return m_database.selectOne(sql, {orgId, id}, readRecordToSave);
 }
 
 Result<std::optional<DashboardEntry>> DashboardsStore::findByTitle(OrgId orgId, const QString &folderUid, const QString &title)

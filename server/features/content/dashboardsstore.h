@@ -18,6 +18,7 @@ struct DashboardRecord
     bool hasAlerts = false; // rules were made of `alert` blocks of its panels
     QString publicUid{};
     bool isPublic = false; // and not paused
+    qint64 eventId = 0; // the newest event at that moment
 };
 
 struct DashboardVersion
@@ -38,6 +39,9 @@ public:
 
     [[nodiscard]] Result<std::optional<DashboardRecord>> find(OrgId orgId, const QString &uid, UserId viewer);
     [[nodiscard]] Result<std::optional<DashboardRecord>> find(OrgId orgId, DashboardId id, UserId viewer);
+    /// Only what decides a save: the entry, provisioning and alerts.
+    [[nodiscard]] Result<std::optional<DashboardRecord>> findToSave(OrgId orgId, const QString &uid);
+    [[nodiscard]] Result<std::optional<DashboardRecord>> findToSave(OrgId orgId, DashboardId id);
     /// The oldest one of that title.
     [[nodiscard]] Result<std::optional<DashboardEntry>> findByTitle(OrgId orgId, const QString &folderUid, const QString &title);
     [[nodiscard]] Result<std::vector<DashboardEntry>> inFolder(OrgId orgId, const QString &folderUid);

@@ -33,7 +33,7 @@ DashboardMeta metaOf(const DashboardView &view, const Principal &caller, const Q
     meta.canAdmin = view.right == Right::Admin;
     meta.canStar = caller.isUser();
     meta.slug = slugOf(entry.title);
-    meta.url = dashboardUrl(subUrl, entry.uid, entry.title);
+    meta.url = dashboardUrlOfSlug(subUrl, entry.uid, meta.slug);
     meta.expires = timestamp(0);
     meta.created = timestamp(entry.createdAt);
     meta.updated = timestamp(entry.updatedAt);

@@ -10,6 +10,7 @@ struct DashboardMemory
 {
     DashboardBodies bodies;
     SeenDashboards seen;
+    DashboardBodies answers{8u << 20}; // of GET, by DashboardView::reading in the version's place
 };
 
 } // namespace mdash

@@ -139,9 +139,9 @@ Result<SavedDashboard> DashboardsService::saveLockingLast(const Principal &calle
         const QString folderUid = command.folderUid.value_or(QString());
         std::ignore = m_content.sequence(caller.orgId);
         if (draft.id)
-            std::ignore = m_dashboards.find(caller.orgId, DashboardId{*draft.id}, caller.userId);
+            std::ignore = m_dashboards.findToSave(caller.orgId, DashboardId{*draft.id});
         if (!draft.uid.isEmpty())
-            std::ignore = m_dashboards.find(caller.orgId, draft.uid, caller.userId);
+            std::ignore = m_dashboards.findToSave(caller.orgId, draft.uid);
         std::ignore = m_folders.path(caller.orgId, folderUid);
         std::ignore = m_folders.findByTitle(caller.orgId, folderUid, draft.title);
         if (!command.overwrite || draft.uid.isEmpty())
@@ -181,7 +181,7 @@ Result<SavedDashboard> DashboardsService::saveInTransaction(const Principal &cal
 Result<void> DashboardsService::resolveExisting(const Principal &caller, const SaveDashboard &command, Draft &draft)
 {
     if (draft.id) {
-        auto byId = m_dashboards.find(caller.orgId, DashboardId{*draft.id}, caller.userId);
+        auto byId = m_dashboards.findToSave(caller.orgId, DashboardId{*draft.id});
         if (!byId)
             return tl::unexpected(byId.error());
         if (!*byId && !command.isProvisioning)
@@ -189,7 +189,7 @@ Result<void> DashboardsService::resolveExisting(const Principal &caller, const S
         draft.existing = std::move(*byId);
     }
     if (!draft.uid.isEmpty()) {
-        auto byUid = m_dashboards.find(caller.orgId, draft.uid, caller.userId);
+        auto byUid = m_dashboards.findToSave(caller.orgId, draft.uid);
         if (!byUid)
             return tl::unexpected(byUid.error());
         if (*byUid && draft.existing && draft.existing->entry.id != (*byUid)->entry.id)
@@ -245,7 +245,7 @@ Result<void> DashboardsService::resolveTitle(const Principal &caller, const Save
         return {};
     if (!command.overwrite)
         return dashboardTitleTaken();
-    auto record = m_dashboards.find(caller.orgId, (*other)->id, caller.userId);
+    auto record = m_dashboards.findToSave(caller.orgId, (*other)->id);
     if (!record)
         return tl::unexpected(record.error());
     draft.existing = std::move(*record);

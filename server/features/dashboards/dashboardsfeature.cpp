@@ -56,7 +56,14 @@ void DashboardsNode::follow(EventBus &bus)
     for (const QString &topic : {u"session"_s, u"team"_s, u"org"_s, u"permission"_s, u"folder"_s})
         bus.subscribe(topic, [this](const ReceivedEvent &) { memory.seen.clear(); });
     bus.subscribe(u"dashboard"_s, [this](const ReceivedEvent &event) { memory.seen.forget(event.payload.section(u' ', 0, 0)); });
+    bus.subscribe({}, [this](const ReceivedEvent &event) { memory.seen.noteEvent(event.id); });
     bus.onResync([this] { memory.seen.clear(); });
+}
+
+void DashboardsNode::forget()
+{
+    memory.bodies.clear();
+    memory.seen.distrust();
 }
 
 DashboardsWorker::DashboardsWorker(WorkerBase &worker, Needs needs)
@@ -64,7 +71,7 @@ DashboardsWorker::DashboardsWorker(WorkerBase &worker, Needs needs)
               needs.get<PermissionsWorker>().service, needs.get<DashboardsNode>().memory,
               dashboardSettings(*worker.node.settings, needs.get<QuotasWorker>().service)),
       importer(service),
-      routes(service, importer, chosenHome(needs.get<PreferencesWorker>().service), worker.node.subUrl(), needs.get<DashboardsNode>().home)
+      routes(service, importer, needs.get<DashboardsNode>().memory.answers, chosenHome(needs.get<PreferencesWorker>().service), worker.node.subUrl(), needs.get<DashboardsNode>().home)
 {}
 
 } // namespace mdash

@@ -15,7 +15,7 @@ struct DashboardsNode
     explicit DashboardsNode(NodeBase &node);
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
     void follow(EventBus &bus);
-    void forget() { memory.bodies.clear(); }
+    void forget();
 
     DashboardMemory memory;
     const std::string home; // JSON shown to those who chose none

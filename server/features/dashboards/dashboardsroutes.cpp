@@ -82,8 +82,8 @@ Reply validateDashboardText(const Request &request, const Principal &)
 
 } // namespace
 
-DashboardsRoutes::DashboardsRoutes(DashboardsService &dashboards, DashboardImport &importer, HomeDashboardOf homeOf, QString subUrl, std::string home)
-    : m_dashboards(dashboards), m_import(importer), m_homeOf(std::move(homeOf)), m_subUrl(std::move(subUrl)), m_home(std::move(home))
+DashboardsRoutes::DashboardsRoutes(DashboardsService &dashboards, DashboardImport &importer, DashboardBodies &answers, HomeDashboardOf homeOf, QString subUrl, std::string home)
+    : m_dashboards(dashboards), m_import(importer), m_answers(answers), m_homeOf(std::move(homeOf)), m_subUrl(std::move(subUrl)), m_home(std::move(home))
 {
 }
 
@@ -146,9 +146,19 @@ Result<Response> DashboardsRoutes::save(const Request &request, const Principal 
 
 Result<Response> DashboardsRoutes::read(const Request &request, const Principal &caller)
 {
-    return named(request, caller)
-        .and_then([&](const DashboardView &view) { return dashboardAnswer(view, caller, m_subUrl, wantedApiVersion(request)); })
-        .map([](std::string answer) { return Response::json(std::move(answer)); });
+    const auto view = named(request, caller);
+    if (!view)
+        return tl::unexpected(view.error());
+    const DashboardId id = view->record.entry.id;
+    const bool isAsBefore = view->reading != 0 && request.rawQuery.empty() && !caller.staleFor;
+    if (auto known = isAsBefore ? m_answers.find(id, view->reading) : nullptr)
+        return Response::shared(std::move(known));
+    return dashboardAnswer(*view, caller, m_subUrl, wantedApiVersion(request)).map([&](std::string text) {
+        auto answer = std::make_shared<const std::string>(std::move(text));
+        if (isAsBefore)
+            m_answers.put(id, view->reading, answer);
+        return Response::shared(std::move(answer));
+    });
 }
 
 Result<Response> DashboardsRoutes::remove(const Request &request, const Principal &caller)

@@ -15,7 +15,7 @@ class DashboardsRoutes
 public:
     /// @p subUrl is the path of root_url without its last slash; @p home the JSON of the home dashboard for those who
     /// chose none.
-    DashboardsRoutes(DashboardsService &dashboards, DashboardImport &importer, HomeDashboardOf homeOf, QString subUrl, std::string home);
+    DashboardsRoutes(DashboardsService &dashboards, DashboardImport &importer, DashboardBodies &answers, HomeDashboardOf homeOf, QString subUrl, std::string home);
     void declare(Router &router);
 
 private:
@@ -36,6 +36,7 @@ private:
 
     DashboardsService &m_dashboards;
     DashboardImport &m_import;
+    DashboardBodies &m_answers;
     HomeDashboardOf m_homeOf;
     QString m_subUrl;
     std::string m_home;

@@ -60,15 +60,15 @@ Result<DashboardView> DashboardsService::view(const Principal &caller, std::opti
     if (*right < Right::View)
         return fail(ErrorCode::Forbidden, u"Access denied to this dashboard"_s);
     view.right = *right;
+    return completed(std::move(view));
+}
+
+Result<DashboardView> DashboardsService::completed(DashboardView view)
+{
     auto body = bodyOf(view.record.entry.id, view.record.entry.version);
     if (!body)
         return tl::unexpected(body.error());
     view.body = std::move(*body);
-    return withLogins(std::move(view));
-}
-
-Result<DashboardView> DashboardsService::withLogins(DashboardView view)
-{
     auto creator = m_logins.loginOf(view.record.entry.createdBy);
     auto editor = m_logins.loginOf(view.record.entry.updatedBy);
     if (!creator || !editor)
@@ -78,14 +78,30 @@ Result<DashboardView> DashboardsService::withLogins(DashboardView view)
     return view;
 }
 
-Result<DashboardView> DashboardsService::get(const Principal &caller, const QString &uid)
+/// Whatever changes a view publishes an event, so what the caller saw still holds while the newest event is the same.
+Result<DashboardView> DashboardsService::read(const Principal &caller, const QString &uid)
 {
+    const bool isCommitted = m_database.isSharingReads(); // else this connection may see writes that are undone later
+    if (const auto seen = isCommitted ? m_memory.seen.find(caller, uid) : nullptr; seen && m_memory.seen.mayBeCurrent(*seen, caller)) {
+        const auto newest = newestEventId(m_database);
+        if (!newest)
+            return tl::unexpected(newest.error());
+        if (*newest == seen->view.record.eventId)
+            return completed(seen->view);
+        m_memory.seen.noteEvent(*newest);
+    }
     auto found = m_dashboards.find(caller.orgId, uid, caller.userId).and_then([&](std::optional<DashboardRecord> record) {
         return view(caller, std::move(record));
     });
-    if (found) {
-        m_memory.seen.put(caller.orgId, caller.userId, *found);
-    } else if (caller.staleFor && found.error().code == ErrorCode::Unavailable) {
+    if (found)
+        m_memory.seen.put(caller, *found, isCommitted);
+    return found;
+}
+
+Result<DashboardView> DashboardsService::get(const Principal &caller, const QString &uid)
+{
+    auto found = read(caller, uid);
+    if (!found && caller.staleFor && found.error().code == ErrorCode::Unavailable) {
         if (auto seen = recall(caller, uid))
             return *std::move(seen);
     }
@@ -96,21 +112,28 @@ void DashboardsService::readAhead(const Principal &caller, const QString &uid)
 {
     if (!caller.orgId.isSet())
         return;
-    std::ignore = m_dashboards.find(caller.orgId, uid, caller.userId);
-    if (const auto seen = m_memory.seen.find(caller.orgId, caller.userId, uid)) {
-        std::ignore = m_permissions.rightOn(caller, secured(*seen));
-        for (std::size_t i = 0; seen->folders.size() > 1 && i < seen->folders.size(); ++i)
-            std::ignore = m_folders.find(caller.orgId, seen->folders[i].uid);
+    const auto seen = m_memory.seen.find(caller, uid);
+    if (seen && m_memory.seen.mayBeCurrent(*seen, caller)) {
+        std::ignore = newestEventId(m_database);
+        return;
     }
+    std::ignore = m_dashboards.find(caller.orgId, uid, caller.userId);
+    if (!seen)
+        return;
+    const std::vector<FolderEntry> &folders = seen->view.folders;
+    std::ignore = m_permissions.rightOn(caller, secured(seen->view));
+    for (std::size_t i = 0; folders.size() > 1 && i < folders.size(); ++i)
+        std::ignore = m_folders.find(caller.orgId, folders[i].uid);
 }
 
 std::optional<DashboardView> DashboardsService::recall(const Principal &caller, const QString &uid)
 {
-    auto seen = m_memory.seen.find(caller.orgId, caller.userId, uid);
+    const auto seen = m_memory.seen.find(caller, uid);
     if (!seen)
         return std::nullopt;
-    seen->body = m_memory.bodies.find(seen->record.entry.id, seen->record.entry.version);
-    return seen->body ? seen : std::nullopt;
+    DashboardView view = seen->view;
+    view.body = m_memory.bodies.find(view.record.entry.id, view.record.entry.version);
+    return view.body ? std::optional(std::move(view)) : std::nullopt;
 }
 
 Result<DashboardView> DashboardsService::getById(const Principal &caller, DashboardId id)

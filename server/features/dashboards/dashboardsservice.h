@@ -87,7 +87,9 @@ private:
     Result<std::string> keepingSchemaV2(const Principal &caller, const std::string &classic, bool overwrite);
     struct Draft;
     Result<DashboardView> view(const Principal &caller, std::optional<DashboardRecord> record);
-    Result<DashboardView> withLogins(DashboardView view);
+    /// Adds the body and the authors' logins.
+    Result<DashboardView> completed(DashboardView view);
+    Result<DashboardView> read(const Principal &caller, const QString &uid);
     std::optional<DashboardView> recall(const Principal &caller, const QString &uid);
     Result<DashboardBodies::Body> bodyOf(DashboardId id, int version);
     Result<SavedDashboard> saveInTransaction(const Principal &caller, const SaveDashboard &command, Draft &draft, Transaction &transaction);

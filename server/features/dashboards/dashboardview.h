@@ -14,6 +14,7 @@ struct DashboardView
     Right right = Right::None;
     QString createdBy, updatedBy; // logins; empty if the user is gone
     DashboardBodies::Body body; // the stored JSON with id, uid and version
+    int reading = 0; // equal in the views that one look at the database gave; 0 in those that are not given twice
 };
 
 } // namespace mdash

@@ -362,12 +362,15 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
     save.message = u"Provisioned from a file"_s;
     save.overwrite = true;
     save.isProvisioning = true;
+    save.beforeCommit = [&](Transaction &, const DashboardEntry &entry) {
+        return m_dashboardsStore.setProvisioned(entry.id, provider.name, file.path, file.checksum, provider.allowsUiUpdates);
+    };
     const auto saved = m_dashboards.save(provisioner(provider.orgId), save);
     if (!saved)
         return tl::unexpected(saved.error());
     std::erase_if(known, [&](const auto &each) { return each.id == saved->entry.id; });
     known.push_back({saved->entry.id, saved->entry.uid, file.path, file.checksum});
-    return m_dashboardsStore.setProvisioned(saved->entry.id, provider.name, file.path, file.checksum, provider.allowsUiUpdates);
+    return {};
 }
 
 Result<QString> ProvisioningService::folderFor(const DashboardProvider &provider, const File &file)

@@ -18,6 +18,11 @@ PublicDashboard readPublicRow(const Row &row)
             row.truth(7),   row.truth(8),     row.integer(9), row.integer(10), row.id<UserId>(11), row.id<UserId>(12)};
 }
 
+ClusterEvent publicLinkEvent(qint64 dashboardId)
+{
+    return {u"public_dashboard"_s, QString::number(dashboardId)};
+}
+
 } // namespace
 
 Result<std::vector<PublicDashboard>> PublicDashboardsStore::list(OrgId orgId, const QString &text)
@@ -39,26 +44,27 @@ Result<std::optional<PublicDashboard>> PublicDashboardsStore::findByToken(const 
 
 Result<void> PublicDashboardsStore::insert(const PublicDashboard &shared, const QString &tokenHash, const PublicSwitches &switches)
 {
-    return m_database
-        .execute(u"INSERT INTO public_dashboard (dashboard_id, org_id, uid, token_hash, sealed_token, is_enabled, shows_annotations,"
-                 " selects_time, created_by, updated_by, created_at, updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, SCANNOW, SCANNOW)"_s,
-                 {shared.dashboardId, shared.orgId, shared.uid, tokenHash, shared.sealedToken, switches.isEnabled.value_or(false),
-                  switches.showsAnnotations.value_or(false), switches.selectsTime.value_or(false), shared.createdBy, shared.createdBy})
-        .map([](qint64) {});
+    return m_database.executePublishing(
+        publicLinkEvent(shared.dashboardId),
+        u"INSERT INTO public_dashboard (dashboard_id, org_id, uid, token_hash, sealed_token, is_enabled, shows_annotations,"
+        " selects_time, created_by, updated_by, created_at, updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, SCANNOW, SCANNOW)"_s,
+        {shared.dashboardId, shared.orgId, shared.uid, tokenHash, shared.sealedToken, switches.isEnabled.value_or(false),
+         switches.showsAnnotations.value_or(false), switches.selectsTime.value_or(false), shared.createdBy, shared.createdBy});
 }
 
 Result<void> PublicDashboardsStore::update(qint64 dashboardId, const PublicSwitches &switches, UserId by)
 {
-    return m_database
-        .execute(u"UPDATE public_dashboard SET is_enabled = COALESCE(?, is_enabled), shows_annotations = COALESCE(?, shows_annotations),"
-                 " selects_time = COALESCE(?, selects_time), updated_by = ?, updated_at = DBNOW WHERE dashboard_id = ?"_s,
-                 {switches.isEnabled, switches.showsAnnotations, switches.selectsTime, by, dashboardId})
-        .map([](qint64) {});
+    return m_database.executePublishing(
+        publicLinkEvent(dashboardId),
+        u"UPDATE public_dashboard SET is_enabled = COALESCE(?, is_enabled), shows_annotations = COALESCE(?, shows_annotations),"
+        " selects_time = COALESCE(?, selects_time), updated_by = ?, updated_at = DBNOW WHERE dashboard_id = ?"_s,
+        {switches.isEnabled, switches.showsAnnotations, switches.selectsTime, by, dashboardId});
 }
 
 Result<void> PublicDashboardsStore::remove(qint64 dashboardId)
 {
-    return m_database.execute(u"DELETE FROM public_dashboard WHERE dashboard_id = ?"_s, {dashboardId}).map([](qint64) {});
+    return m_database.executePublishing(publicLinkEvent(dashboardId), u"DELETE FROM public_dashboard WHERE dashboard_id = ?"_s,
+                                        {dashboardId});
 }
 
 } // namespace mdash

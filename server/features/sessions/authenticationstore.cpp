@@ -54,7 +54,7 @@ Result<std::optional<Credentials>> AuthenticationStore::findCredentials(const QS
 
 Result<std::optional<StoredToken>> AuthenticationStore::findToken(const QString &hash)
 {
-    return m_database.selectOne(
+    return m_database.selectShared(
         u"SELECT t.id, t.org_id, t.service_account_id, t.name, t.role, t.expires_at, t.revoked_at, t.last_used_at, DBNOW,"
         " u.id, u.login, u.name, u.is_disabled, m.role, u.last_seen_at FROM api_token t"
         " LEFT JOIN user_account u ON u.id = t.service_account_id"

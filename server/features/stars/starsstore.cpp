@@ -13,17 +13,17 @@ Result<std::vector<QString>> StarsStore::uidsOf(OrgId orgId, UserId userId)
 
 Result<void> StarsStore::add(OrgId orgId, UserId userId, DashboardId dashboardId)
 {
-    return m_database
-        .execute(u"INSERT INTO star (user_id, org_id, dashboard_id, created_at) VALUES (?, ?, ?, DBNOW) {ifabsent user_id}"_s,
-                 {userId, orgId, dashboardId})
-        .map([](qint64) {});
+    return m_database.executePublishing(
+        {u"star"_s, QString::number(dashboardId.value)},
+        u"INSERT INTO star (user_id, org_id, dashboard_id, created_at) VALUES (?, ?, ?, DBNOW) {ifabsent user_id}"_s,
+        {userId, orgId, dashboardId});
 }
 
 Result<void> StarsStore::remove(OrgId orgId, UserId userId, DashboardId dashboardId)
 {
-    return m_database
-        .execute(u"DELETE FROM star WHERE user_id = ? AND org_id = ? AND dashboard_id = ?"_s, {userId, orgId, dashboardId})
-        .map([](qint64) {});
+    return m_database.executePublishing({u"star"_s, QString::number(dashboardId.value)},
+                                        u"DELETE FROM star WHERE user_id = ? AND org_id = ? AND dashboard_id = ?"_s,
+                                        {userId, orgId, dashboardId});
 }
 
 } // namespace mdash

@@ -21,15 +21,9 @@ StoredEvent readEvent(const Row &row)
 
 } // namespace
 
-Result<qint64> EventLog::counter()
-{
-    return m_database.selectOne(u"SELECT last_id FROM cluster_event_seq WHERE one = 1"_s, {}, [](const Row &row) { return row.integer(0); })
-        .map([](const std::optional<qint64> &last) { return last.value_or(0); });
-}
-
 Result<void> EventLog::goToEnd()
 {
-    const auto last = counter();
+    const auto last = newestEventId(m_database);
     if (!last)
         return tl::unexpected(last.error());
     const auto newest = m_database.selectOne(u"SELECT id, nonce, topic, payload, origin FROM cluster_event ORDER BY id DESC LIMIT 1"_s, {}, readEvent);
@@ -51,7 +45,7 @@ Result<EventBatch> EventLog::read()
     if (m_nonce.isEmpty() && !rows->empty()) { // the log was empty: what follows must begin with the next id
         batch.lostPlace = rows->front().event.id != m_last + 1;
     } else if (m_nonce.isEmpty()) {
-        const auto last = counter(); // may be ahead of what was read just before
+        const auto last = newestEventId(m_database); // may be ahead of what was read just before
         if (!last)
             return tl::unexpected(last.error());
         batch.lostPlace = *last < m_last;

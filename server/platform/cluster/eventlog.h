@@ -38,7 +38,6 @@ public:
 
 private:
     Result<void> goToEnd();
-    [[nodiscard]] Result<qint64> counter();
 
     Database &m_database;
     qint64 m_last = -1; // -1: not placed yet

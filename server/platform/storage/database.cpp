@@ -90,6 +90,14 @@ Result<bool> Database::insertIfAbsent(const QString &table, const QStringList &c
     return done.map([](qint64 rows) { return rows > 0; });
 }
 
+Result<void> Database::executePublishing(const ClusterEvent &event, const QString &sql, const SqlValues &values)
+{
+    return transact([&](Transaction &transaction) {
+        transaction.publish(event.topic, event.payload);
+        return defer(sql, values);
+    });
+}
+
 Result<void> Database::run(const QString &sql)
 {
     return d->run(sql);
@@ -136,6 +144,29 @@ Result<void> Database::forEach(const QString &sql, const SqlValues &values, cons
     if (statement.error().isValid())
         return tl::unexpected(d->failed(statement.error(), sql));
     return {};
+}
+
+void Database::shareReadsSince(std::optional<SharedReads::Instant> arrival)
+{
+    d->sharesReadsSince = arrival;
+    if (arrival)
+        d->sharingBegan = std::chrono::steady_clock::now();
+}
+
+bool Database::isSharingReads() const
+{
+    return d->sharesReadsSince && !d->inTransaction;
+}
+
+SharedReads::Answer Database::findShared(const QString &sql, const SqlValues &values) const
+{
+    return isSharingReads() ? d->options.sharedReads->find(sql, values, *d->sharesReadsSince) : nullptr;
+}
+
+void Database::share(const QString &sql, const SqlValues &values, std::any answer)
+{
+    if (isSharingReads() && !d->isNotingReads)
+        d->options.sharedReads->put(sql, values, d->sharingBegan, std::move(answer));
 }
 
 bool Database::waitBeforeRetry(int attempt)

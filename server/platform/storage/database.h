@@ -40,6 +40,8 @@ public:
     Result<qint64> execute(const QString &sql, const SqlValues &values = {});
     /// Inserts a row unless a unique index of @p table is in its way; true if the row is new. Value i belongs to column i.
     Result<bool> insertIfAbsent(const QString &table, const QStringList &columns, const SqlValues &values);
+    /// As execute(), in a transaction of its own that publishes @p event.
+    Result<void> executePublishing(const ClusterEvent &event, const QString &sql, const SqlValues &values);
     /// Runs a statement without parameters once, unprepared: DDL and settings. Tokens are expanded.
     Result<void> run(const QString &sql);
     /// Runs INSERT into a table with an `id {serial}` column; answers the new id.
@@ -77,6 +79,25 @@ public:
         return first;
     }
 
+    /// As selectOne(), for what many requests ask at once: while isSharingReads(), the answer may be that of another connection.
+    /// @p read depends on nothing but the row and @p values.
+    template<class Read>
+    auto selectShared(const QString &sql, const SqlValues &values, Read read) -> decltype(selectOne(sql, values, read))
+    {
+        using Answer = typename decltype(selectOne(sql, values, read))::value_type;
+        const SharedReads::Answer shared = findShared(sql, values);
+        if (const auto *known = std::any_cast<Answer>(shared.get()))
+            return *known;
+        auto own = selectOne(sql, values, read);
+        if (own)
+            share(sql, values, *own);
+        return own;
+    }
+    /// From now on this connection serves somebody who has waited since @p arrival; with nothing, nobody.
+    void shareReadsSince(std::optional<SharedReads::Instant> arrival);
+    /// True from shareReadsSince() to the first write or transaction, whose effect no other connection's answer has.
+    [[nodiscard]] bool isSharingReads() const;
+
     /// Runs @p work in a transaction and commits if it succeeds; rolls back if it fails or throws. Repeats it up to three
     /// times when the database reports a serialisation failure, deadlock or busy file, so @p work has no effects of its
     /// own outside the database. On SQLite it begins IMMEDIATE.
@@ -110,6 +131,8 @@ private:
     explicit Database(std::unique_ptr<Private> d);
     /// True if the last statement failed in a way that a new attempt may cure; waits the back-off of attempt @p attempt.
     bool waitBeforeRetry(int attempt);
+    [[nodiscard]] SharedReads::Answer findShared(const QString &sql, const SqlValues &values) const;
+    void share(const QString &sql, const SqlValues &values, std::any answer);
     std::unique_ptr<Private> d;
 };
 

@@ -2,6 +2,7 @@
 
 #include "base/secret.h"
 #include "platform/storage/databasegate.h"
+#include "platform/storage/sharedreads.h"
 #include "platform/storage/writerqueue.h"
 
 #include <QString>
@@ -32,6 +33,8 @@ struct DatabaseOptions
     std::chrono::milliseconds lockTimeout{5'000};    // waiting for a row, a table or the SQLite file
     /// SQLite: shared by all connections that are opened with copies of these options.
     std::shared_ptr<WriterQueue> writers = std::make_shared<WriterQueue>();
+    /// Likewise shared, see Database::selectShared().
+    std::shared_ptr<SharedReads> sharedReads = std::make_shared<SharedReads>();
     /// What a node's probe knows of the database; lost connections wait for its word. Null: each tries by itself.
     std::shared_ptr<DatabaseGate> gate;
     bool isProbe = false; // waits for nobody

@@ -207,6 +207,8 @@ Result<Database::Private::Running> Database::Private::execute(const QString &sql
     lastFailure = SqlFailure::None;
     if (std::ranges::any_of(values, &SqlValue::hasNul))
         return fail(ErrorCode::InvalidInput, u"text must not contain the character U+0000"_s);
+    if (!sql.startsWith("SELECT"_L1))
+        sharesReadsSince.reset();
     if (auto answered = takeReadAhead(sql, values))
         return *std::move(answered);
     auto mine = waitForTurn(sql);
@@ -230,6 +232,7 @@ Result<Database::Private::Running> Database::Private::execute(const QString &sql
 Result<void> Database::Private::run(const QString &sql)
 {
     readsAhead.clear();
+    sharesReadsSince.reset();
     if (const auto sent = sendDeferred(); !sent)
         return sent;
     lastFailure = SqlFailure::None;

@@ -36,6 +36,8 @@ struct Database::Private
     bool isNotingReads = false; // within Database::readAhead()
     bool isAutocommitOff = false; // MariaDB, to the end of the transaction
     std::list<Queued> deferred, readsAhead; // go before and after the next statement; the reads are all sent, or none
+    std::optional<SharedReads::Instant> sharesReadsSince;
+    SharedReads::Instant sharingBegan; // nothing that is shared was sent before, also not by readAhead()
     Backoff backoff;
     SqlFailure lastFailure = SqlFailure::None;
     QString lastDriverText;

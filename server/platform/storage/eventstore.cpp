@@ -54,6 +54,13 @@ Result<qint64> writeEvents(Database &database, const std::vector<ClusterEvent> &
     return done.and_then([&] { return database.forEach(last, {}, [&](const Row &row) { id = row.integer(0); }); }).map([&] { return id; });
 }
 
+Result<qint64> newestEventId(Database &database)
+{
+    return database
+        .selectShared(u"SELECT last_id FROM cluster_event_seq WHERE one = 1"_s, {}, [](const Row &row) { return row.integer(0); })
+        .map([](const std::optional<qint64> &last) { return last.value_or(0); });
+}
+
 Result<qint64> removeOldEvents(Database &database, qint64 most)
 {
     return database.execute(u"DELETE FROM cluster_event WHERE id IN (SELECT id FROM (SELECT e.id FROM cluster_event e,"

@@ -1,0 +1,39 @@
+#include "platform/storage/sharedreads.h"
+
+#include <QHash>
+
+namespace mdash {
+
+SharedReads::Slot &SharedReads::slotOf(const QString &sql, const SqlValues &values)
+{
+    std::size_t hash = qHash(sql);
+    for (const SqlValue &value : values) {
+        if (const auto *text = std::get_if<QString>(&value.content()))
+            hash = qHash(*text, hash);
+        else if (const auto *number = std::get_if<qint64>(&value.content()))
+            hash = qHash(*number, hash);
+    }
+    return m_slots[hash % m_slots.size()];
+}
+
+SharedReads::Answer SharedReads::find(const QString &sql, const SqlValues &values, Instant since)
+{
+    Slot &slot = slotOf(sql, values);
+    const std::lock_guard lock(slot.mutex);
+    return slot.askedAt > since && slot.sql == sql && slot.values == values ? slot.answer : nullptr;
+}
+
+void SharedReads::put(const QString &sql, const SqlValues &values, Instant askedAt, std::any answer)
+{
+    Answer made = std::make_shared<const std::any>(std::move(answer));
+    Slot &slot = slotOf(sql, values);
+    const std::lock_guard lock(slot.mutex);
+    if (slot.askedAt > askedAt)
+        return;
+    slot.sql = sql;
+    slot.values = values;
+    slot.askedAt = askedAt;
+    slot.answer.swap(made);
+}
+
+} // namespace mdash
