@@ -2,6 +2,7 @@
 #include "base/failpoint.h"
 #include "commandline.h"
 #include "features/alerting/import/alertimportservice.h"
+#include "features/audit/auditstore.h"
 #include "features/secrets/changesecretkey.h"
 #include "features/sessions/makesignincode.h"
 #include "features/users/resetpassword.h"
@@ -141,12 +142,26 @@ mdash::Secret readSecret(const QString &question)
     return mdash::Secret(typed.toUtf8());
 }
 
+/// The command has done its work, so it succeeds without this: the schema may be older than the audit log.
+void audit(const mdash::NodeOptions &options, const QString &command, const QString &kind, const QString &object = {})
+{
+    mdash::AuditEvent event = mdash::localAuditEvent(options.instanceName, u"command-line"_s, command, kind);
+    event.actor = qEnvironmentVariable("SUDO_USER", qEnvironmentVariable("USER", event.actor));
+    event.object = object;
+    const auto written =
+        mdash::openServedDatabase(options).and_then([&](const auto &database) { return mdash::AuditStore(*database).insert(event); });
+    if (!written)
+        QTextStream(stderr) << "metrics-dashboard-server: this is not in the audit log: " << written.error().detail << '\n';
+}
+
 int resetPassword(const mdash::Command &command, const mdash::NodeOptions &options)
 {
     const auto database = mdash::openServedDatabase(options);
     if (!database)
         return reportFatal(database.error());
     const auto login = mdash::resetPassword(**database, command.login, readSecret(u"New password"_s));
+    if (login)
+        audit(options, u"admin reset-password"_s, u"user"_s, *login);
     return login ? print(u"the password of %1 is changed, and the sessions of that user have ended"_s.arg(*login)) : reportFatal(login.error());
 }
 
@@ -156,6 +171,8 @@ int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &opt
     if (!database)
         return reportFatal(database.error());
     const auto code = mdash::makeSignInCode(**database, command.login);
+    if (code)
+        audit(options, u"admin sign-in-code"_s, u"session"_s, command.login);
     return code ? print(QString::fromLatin1(code->reveal())) : reportFatal(code.error());
 }
 
@@ -171,6 +188,7 @@ int changeSecretKey(const mdash::NodeOptions &options)
     });
     if (!changed)
         return reportFatal(changed.error());
+    audit(options, u"admin change-secret-key"_s, u"secret-key"_s);
     return print(isLost ? u"the configured secret key is the cluster's now; passwords of data sources are lost and have to be entered again"_s
                         : u"the configured secret key is the cluster's now; everybody signs in again"_s);
 }
@@ -181,6 +199,8 @@ int importAlerts(const mdash::Command &command, const mdash::NodeOptions &option
         mdash::importAlerts(options, command.orgId, command.files, {{}, command.dataSource, command.folder, command.isDryRun});
     if (!report)
         return reportFatal(report.error());
+    if (!command.isDryRun)
+        audit(options, u"import-alerts"_s, u"alerting"_s);
     print(mdash::importReportText(*report, command.isDryRun));
     return std::ranges::all_of(report->files, &QString::isEmpty, &mdash::AlertImportFileReport::error) ? 0 : 1;
 }

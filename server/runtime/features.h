@@ -11,6 +11,7 @@
 #include "features/alerting/legacy/legacyalertingfeature.h"
 #include "features/alerting/rehearsal/rehearsalfeature.h"
 #include "features/alerting/trial/alerttrialfeature.h"
+#include "features/audit/auditfeature.h"
 #include "features/correlations/correlationsfeature.h"
 #include "features/frontend/frontendfeature.h"
 #include "features/health/healthfeature.h"
@@ -47,10 +48,10 @@ struct NodeFeatureParts final
 struct WorkerFeatureParts final
     : PartList<WorkerBase, NodeFeatureParts, SecretsWorker, QuotasWorker, PeopleWorker, OrganisationsWorker, UsersWorker, TeamsWorker,
                SessionsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker, PermissionsWorker, ServiceAccountsWorker,
-               ContentWorker, FoldersWorker, DashboardsWorker, ContentRightsWorker, AnnotationsWorker, LibraryWorker, SearchWorker,
-               AccessControlWorker, StarsWorker, PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker, QueriesWorker,
-               QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker, ProvisioningWorker,
-               AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker, RehearsalWorker, PanelsWorker, SnapshotsWorker,
+               ContentWorker, FoldersWorker, DashboardsWorker, AuditWorker, ContentRightsWorker, AnnotationsWorker, LibraryWorker,
+               SearchWorker, AccessControlWorker, StarsWorker, PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker,
+               QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker,
+               ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker, RehearsalWorker, PanelsWorker, SnapshotsWorker,
                PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
                ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ResourcesWorker,
                OpenApiWorker, FrontendWorker, SourceReportsWorker>

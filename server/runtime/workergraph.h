@@ -17,6 +17,8 @@ public:
     [[nodiscard]] Authenticator &authenticator() override { return *m_authenticator; }
     [[nodiscard]] Authorizer &authorizer() override { return *m_authorizer; }
     void readAhead(const std::function<void()> &reads) override { m_database->readAhead(reads); }
+    void shareReadsSince(std::optional<SharedReads::Instant> arrival) override { m_database->shareReadsSince(arrival); }
+    [[nodiscard]] Auditor *auditor() override { return &m_parts.get<AuditWorker>().auditor; }
     [[nodiscard]] WorkerFeatureParts &parts() { return m_parts; }
 
 private:

@@ -29,24 +29,15 @@ struct AuditEvent
     std::optional<RawJson> before, after; // the members that differ; absent where there was, or is, no such object, or none is kept
 };
 template<>
-inline constexpr auto members<AuditEvent> = std::tuple{member("id", &AuditEvent::id),
-                                                       member("time", &AuditEvent::time),
-                                                       member("actor", &AuditEvent::actor),
-                                                       member("actorKind", &AuditEvent::actorKind),
-                                                       member("userId", &AuditEvent::userId),
-                                                       member("orgId", &AuditEvent::orgId),
-                                                       member("node", &AuditEvent::node),
-                                                       member("address", &AuditEvent::address),
-                                                       member("action", &AuditEvent::action),
-                                                       member("kind", &AuditEvent::kind),
-                                                       member("object", &AuditEvent::object),
-                                                       member("result", &AuditEvent::result),
-                                                       member("status", &AuditEvent::status),
-                                                       sparse("message", &AuditEvent::message),
-                                                       sparse("reason", &AuditEvent::reason),
-                                                       sparse("traceId", &AuditEvent::traceId),
-                                                       member("before", &AuditEvent::before),
-                                                       member("after", &AuditEvent::after)};
+inline constexpr auto members<AuditEvent> = std::tuple{member("id", &AuditEvent::id),         member("time", &AuditEvent::time),
+                                                       member("actor", &AuditEvent::actor),   member("actorKind", &AuditEvent::actorKind),
+                                                       member("userId", &AuditEvent::userId), member("orgId", &AuditEvent::orgId),
+                                                       member("node", &AuditEvent::node),     member("address", &AuditEvent::address),
+                                                       member("action", &AuditEvent::action), member("kind", &AuditEvent::kind),
+                                                       member("object", &AuditEvent::object), member("result", &AuditEvent::result),
+                                                       member("status", &AuditEvent::status), sparse("message", &AuditEvent::message),
+                                                       sparse("reason", &AuditEvent::reason), sparse("traceId", &AuditEvent::traceId),
+                                                       member("before", &AuditEvent::before), member("after", &AuditEvent::after)};
 
 /// GET /api/audit, newest first.
 struct AuditPage

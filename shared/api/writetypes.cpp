@@ -6,6 +6,7 @@
 #include "api/alertnotifications.h"
 #include "api/alertrehearsal.h"
 #include "api/alertrules.h"
+#include "api/audit.h"
 #include "api/cluster.h"
 #include "api/content.h"
 #include "api/dashboardconversion.h"
@@ -32,6 +33,7 @@ int main(int count, char *arguments[])
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();
+    types.add<AuditPage, WriteWindow, WriteWindowOpening>();
     types.add<SourceHealthReport, SourceUsage>();
     types.add<AlertShardsAnswer, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport>();

@@ -27,6 +27,8 @@ struct Principal
     TokenId tokenId{};   // set when signed in by a token
     /// Set while the database does not answer: the session was checked just before, and what is shown is as old as this.
     std::optional<std::chrono::milliseconds> staleFor{};
+    bool isReadOnly = false; // the session is guarded, and no window for writing is open
+    QString writeReason{}; // of the window that is
 
     [[nodiscard]] bool isSignedIn() const { return kind != Kind::Nobody; }
     /// A person: not anonymous, no token.

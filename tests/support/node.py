@@ -30,6 +30,7 @@ class Node:
             "paths.data": str(self.folder / "data"),
             "paths.provisioning": str(self.folder / "provisioning"),
             "security.admin_password": PASSWORD,
+            "security.password_hashing": "light",
             "security.secret_key": "key-of-the-tests-0123456789abcdef",
             **({"database.url": database_url} if database_url else {}),
             **(settings or {}),

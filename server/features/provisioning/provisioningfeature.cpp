@@ -1,5 +1,6 @@
 #include "features/provisioning/provisioningfeature.h"
 
+#include "features/audit/auditstore.h"
 #include "platform/storage/sqlfailure.h"
 
 #include <QDebug>
@@ -85,6 +86,10 @@ ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Needs needs)
           [&prints = needs.get<ProvisioningNode>().prints](const QString &hash) { return prints.print(provisioningFilesName(), hash); },
           needs.get<ProvisioningNode>().hash),
       routes(turn)
-{}
+{
+    turn.onApplied = [&database = worker.database, node = worker.node.name()] {
+        return AuditStore(database).insertWithCommit(localAuditEvent(node, u"provisioning"_s, u"apply the files"_s, u"provisioning"_s));
+    };
+}
 
 } // namespace mdash

@@ -99,7 +99,9 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
     if (!*hasSources || !*hasDashboards || !*hasOthers)
         return Outcome::Applied;
     return m_database
-        .transact([&](Transaction &) { return m_leases.guard(m_database, lease).and_then([&] { return m_store.record(wanted); }); })
+        .transact([&](Transaction &) {
+            return m_leases.guard(m_database, lease).and_then([&] { return m_store.record(wanted); }).and_then(onApplied);
+        })
         .map([] { return Outcome::Applied; });
 }
 

@@ -61,6 +61,9 @@ public:
     using Print = std::function<QString(const QString &hash)>;
     ProvisioningTurn(Database &database, ProvisioningService &provisioning, Leases &leases, QString nodeId, Print print, ProvisioningHash &hash);
 
+    /// Called in the transaction that notes a set of files as applied.
+    std::function<Result<void>()> onApplied = [] { return Result<void>(); };
+
     enum class Outcome {
         Applied,  // by this node, now or before, or by another one
         Outvoted, // most nodes have other files, or no set has most

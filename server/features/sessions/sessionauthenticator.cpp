@@ -151,6 +151,8 @@ Authentication SessionAuthenticator::bySession(const SessionCheck &check)
         return failed(*check.refusal);
     Authentication answer = signedIn(check.identity, Principal::Kind::User, check.now);
     answer.principal.sessionId = check.id;
+    answer.principal.isReadOnly = check.isReadOnly;
+    answer.principal.writeReason = check.writeReason;
     return answer;
 }
 

@@ -33,6 +33,8 @@ SessionCheck servedTo(const StoredSession &session)
     check.id = session.id;
     check.identity = session.identity;
     check.now = session.state.now;
+    check.isReadOnly = session.writesUntil && *session.writesUntil <= session.state.now;
+    check.writeReason = check.isReadOnly ? QString() : session.writeReason;
     return check;
 }
 

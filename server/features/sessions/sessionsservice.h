@@ -39,6 +39,8 @@ struct SessionCheck
     std::optional<Error> refusal;     // Unauthenticated, or Unavailable when the database failed
     bool clearsCookie = false;
     bool isStale = false; // repeat the request with the jar's present value
+    bool isReadOnly = false; // as in Principal
+    QString writeReason;
     bool isRemembered = false; // refused since the database does not answer, but this node had just checked the session
 };
 

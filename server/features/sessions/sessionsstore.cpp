@@ -10,7 +10,7 @@ namespace {
 
 const QString findSession =
     u"SELECT s.id, s.n, s.created_at, s.rotated_at, s.first_seen_at, s.revoked_at, DBNOW,"
-    " u.id, u.login, u.name, u.email, u.is_admin, u.is_disabled, u.org_id, u.last_seen_at, m.role"
+    " u.id, u.login, u.name, u.email, u.is_admin, u.is_disabled, u.org_id, u.last_seen_at, m.role, s.writes_until, s.write_reason"
     " FROM user_session s LEFT JOIN user_account u ON u.id = s.user_id"
     " LEFT JOIN org_user m ON m.user_id = s.user_id AND m.org_id = CASE WHEN ? > 0 THEN ? ELSE u.org_id END"
     " WHERE s.sid_hash = ?"_s;
@@ -30,6 +30,8 @@ StoredSession readSession(const Row &row, OrgId wantedOrg)
     identity.role = row.isNull(15) ? OrgRole::None : parseRole(row.text(15)).value_or(OrgRole::None);
     session.state.now = row.integer(6);
     session.state.userIsGoneOrDisabled = !identity.userId.isSet() || identity.isDisabled;
+    session.writesUntil = row.optionalInteger(16);
+    session.writeReason = row.text(17);
     return session;
 }
 
@@ -37,7 +39,8 @@ StoredSession readSession(const Row &row, OrgId wantedOrg)
 
 Result<std::optional<StoredSession>> SessionsStore::find(const QString &sidHash, OrgId wantedOrg)
 {
-    return m_database.selectOne(findSession, {wantedOrg, wantedOrg, sidHash}, [&](const Row &row) { return readSession(row, wantedOrg); });
+    return m_database.selectShared(findSession, {wantedOrg, wantedOrg, sidHash},
+                                   [&](const Row &row) { return readSession(row, wantedOrg); });
 }
 
 Result<SessionId> SessionsStore::insert(UserId userId, const QString &sidHash, const QString &clientIp, const QString &userAgent, qint64 n)

@@ -12,6 +12,8 @@ struct StoredSession
     SessionId id;
     SessionState state;
     Identity identity;
+    std::optional<qint64> writesUntil{}; // ms; only a guarded session has it
+    QString writeReason{};
 };
 
 /// A session as lists show it.

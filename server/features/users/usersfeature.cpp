@@ -14,6 +14,11 @@ quint64 memoryOfMachine()
     return pages > 0 && size > 0 ? static_cast<quint64>(pages) * static_cast<quint64>(size) : 0;
 }
 
+Argon2Cost hashingCost(const Settings &settings)
+{
+    return settings.text(u"security"_s, u"password_hashing"_s) == "light"_L1 ? Argon2Cost() : Argon2Cost::forMemory(memoryOfMachine());
+}
+
 NewUserPolicy newUserPolicy(const Settings &settings)
 {
     return {settings.boolean(u"users"_s, u"auto_assign_org"_s), OrgId{settings.integer(u"users"_s, u"auto_assign_org_id"_s)},
@@ -29,7 +34,7 @@ FirstStart::Options firstStartOptions(const Settings &settings)
 } // namespace
 
 UsersNode::UsersNode(NodeBase &node)
-    : hasher(Argon2Cost::forMemory(memoryOfMachine())), newUsers(newUserPolicy(*node.settings)),
+    : hasher(hashingCost(*node.settings)), newUsers(newUserPolicy(*node.settings)),
       firstStart(hasher, firstStartOptions(*node.settings), [&node](const QString &login, const QString &password) {
           node.tellOperator(u"sign in as %1 with the password %2 (shown this once)"_s.arg(login, password));
       })

@@ -85,7 +85,7 @@ bool copes(const Route &route, const Authentication &who)
 }
 
 /// Runs @p handler; what it throws is a mistake of ours, which ends this request only.
-Reply guarded(const Handler &handler, const Request &request, const Principal &caller)
+Reply guarded(const auto &handler, const Request &request, const Principal &caller)
 {
     try {
         return handler(request, caller);
@@ -186,14 +186,25 @@ Result<Reply> Dispatcher::reply(HandlerContext &context, const Job &job, Authent
         return fail(ErrorCode::Forbidden, u"origin not allowed"_s, u"origin.notAllowed"_s);
     }
     const Principal caller = std::move(who.principal);
-    if (auto error = refusal(context, route, caller))
-        return tl::unexpected(std::move(*error));
-    return guarded(route.handler, job.request, caller);
+    const Handler ifAllowed = [&](const Request &request, const Principal &) -> Reply {
+        if (auto error = refusal(context, route, caller))
+            return tl::unexpected(std::move(*error));
+        return guarded(route.handler, request, caller);
+    };
+    Auditor *const auditor = context.auditor();
+    return guarded(
+        [&](const Request &request, const Principal &) {
+            return auditor ? auditor->serve(route, request, caller, ifAllowed) : ifAllowed(request, caller);
+        },
+        job.request, caller);
 }
 
 void Dispatcher::serve(Worker &worker, const std::shared_ptr<Job> &job) const
 {
     chooseOrganisationByNamespace(job->request);
+    auto &context = worker.graph<HandlerContext>();
+    context.shareReadsSince(job->arrival);
+    const auto endSharing = qScopeGuard([&] { context.shareReadsSince(std::nullopt); });
     authenticate(worker, job, MostWaits);
 }
 

@@ -27,9 +27,10 @@ struct Job
     Request request;
     std::optional<std::size_t> route; // index in the router; none: nothing matches
     std::shared_ptr<ReplySink> reply;
+    std::chrono::steady_clock::time_point arrival = std::chrono::steady_clock::now(); // all of the request was there by then
 };
 
-/// Takes a request through authentication, the cross-site check and the route's access rule to its handler, on a worker.
+/// Takes a request through authentication, the cross-site check, the audit and the route's access rule to its handler, on a worker.
 /// Immutable, so all workers share one.
 class Dispatcher
 {

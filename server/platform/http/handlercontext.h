@@ -1,5 +1,6 @@
 #pragma once
 
+#include "platform/http/auditor.h"
 #include "platform/http/authenticator.h"
 #include "platform/http/router.h"
 
@@ -15,6 +16,10 @@ public:
     [[nodiscard]] virtual Authorizer &authorizer() = 0;
     /// As Database::readAhead().
     virtual void readAhead(const std::function<void()> &) {}
+    /// As Database::shareReadsSince().
+    virtual void shareReadsSince(std::optional<std::chrono::steady_clock::time_point>) {}
+    /// Null if writes are not recorded.
+    [[nodiscard]] virtual Auditor *auditor() { return nullptr; }
 };
 
 } // namespace mdash

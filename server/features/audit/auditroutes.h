@@ -1,0 +1,25 @@
+#pragma once
+
+#include "features/audit/auditstore.h"
+#include "platform/http/router.h"
+
+namespace mdash {
+
+class Worker;
+
+/// Reading the audit log; no route changes it.
+class AuditRoutes
+{
+public:
+    AuditRoutes(Database &database, Worker &worker) : m_store(database), m_worker(worker) {}
+    void declare(Router &router);
+
+private:
+    [[nodiscard]] Result<Response> list(const Request &request, const Principal &caller);
+    [[nodiscard]] Result<Response> download(const Request &request, const Principal &caller);
+
+    AuditStore m_store;
+    Worker &m_worker;
+};
+
+} // namespace mdash

@@ -1,0 +1,269 @@
+#include "features/audit/requestauditor.h"
+
+#include "base/utf8.h"
+#include "features/audit/auditedobjects.h"
+#include "features/audit/statedifference.h"
+#include "platform/http/httpmetrics.h"
+#include "platform/http/takeuntil.h"
+#include "platform/work/workers.h"
+
+#include <QLoggingCategory>
+#include <QScopedValueRollback>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+Q_LOGGING_CATEGORY(lcAuditLog, "mdash.auditlog")
+
+/// A request that writes, until it has its answer.
+struct RequestAuditor::Write
+{
+    enum class Recorded { Ahead, WithItsCommit, Afterwards };
+
+    const AuditedObject &object;
+    Recorded recorded;
+    Principal caller;
+    decltype(Request::params) params;
+    AuditEvent event;
+    std::optional<QString> signsInAs{}; // what was typed
+    std::optional<JsonDocument> before{};
+};
+
+namespace {
+
+QString actorKindOf(const Principal &caller)
+{
+    switch (caller.kind) {
+    case Principal::Kind::User: return u"user"_s;
+    case Principal::Kind::ServiceAccount: return u"service-account"_s;
+    case Principal::Kind::ApiKey: return u"api-key"_s;
+    case Principal::Kind::Anonymous:
+    case Principal::Kind::Nobody: break;
+    }
+    return u"anonymous"_s;
+}
+
+bool isStranger(const Principal &caller)
+{
+    return !caller.isSignedIn() || caller.kind == Principal::Kind::Anonymous;
+}
+
+/// Else a guarded session could neither open its window nor end.
+bool isOpenToGuardedSessions(const Route &route)
+{
+    constexpr std::string_view patterns[] = {"/api/user/write-window", "/api/login/console", "/api/login/console/end", "/login", "/logout"};
+    return std::ranges::find(patterns, route.pattern) != std::end(patterns);
+}
+
+/// The first of @p keys for which @p valueOf has something.
+QString firstOfKeys(std::string_view keys, const auto &valueOf)
+{
+    QString value;
+    while (value.isEmpty() && !keys.empty())
+        value = valueOf(takeUntil(keys, ' '));
+    return value;
+}
+
+QString keyIn(const JsonValue &object, std::string_view keys)
+{
+    return firstOfKeys(keys, [&](std::string_view key) {
+        for (const JsonValue &holder : {object, object["result"], object["metadata"]}) {
+            if (const JsonValue value = holder[key]; value.exists())
+                return value.isNumber() ? QString::number(value.integer()) : value.text();
+        }
+        return QString();
+    });
+}
+
+std::optional<JsonDocument> jsonOfAnswer(const Response &answer)
+{
+    const auto *text = std::get_if<std::string>(&answer.body);
+    auto document = JsonDocument::parse(text && answer.status < 300 ? std::string_view(*text) : std::string_view());
+    return document ? std::optional(*std::move(document)) : std::nullopt;
+}
+
+JsonValue rootOfState(const std::optional<JsonDocument> &state)
+{
+    return state ? state->root() : JsonValue();
+}
+
+AuditEvent auditEventOf(const Route &route, const Request &request, const Principal &caller, const QString &node)
+{
+    const AuditedObject &object = auditedObjectOf(route);
+    const bool hasSecret = route.pattern.find("/:code") != std::string::npos;
+    return {.actor = caller.login.isEmpty() ? caller.name : caller.login,
+            .actorKind = actorKindOf(caller),
+            .userId = caller.userId.value,
+            .orgId = caller.orgId.value,
+            .node = node,
+            .address = fromUtf8(request.clientAddress),
+            .action = fromUtf8(methodName(route.method)).toUpper() + u' ' + fromUtf8(hasSecret ? route.pattern : request.path) +
+                      (request.query("dryRun") ? u"?dryRun"_s : QString()),
+            .kind = fromUtf8(object.kind),
+            .object = firstOfKeys(object.keys, [&](std::string_view key) { return request.param(key); }),
+            .reason = caller.writeReason,
+            .traceId = fromUtf8(request.traceId)};
+}
+
+std::optional<QString> loginTypedIn(const Route &route, const Request &request)
+{
+    if (route.pattern != "/login" && route.pattern != "/api/login/console")
+        return std::nullopt;
+    return request.json().map([](const JsonDocument &body) { return body.root().member("user").text(); }).value_or(QString());
+}
+
+/// The versions hold the rest.
+void describeSave(AuditEvent &event, const DashboardEntry &dashboard)
+{
+    event.object = dashboard.uid;
+    if (dashboard.version > 1)
+        event.before = RawJson{R"({"version":)" + std::to_string(dashboard.version - 1) + '}'};
+    event.after = RawJson{jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("version", dashboard.version).member("title", dashboard.title);
+        json.member("folderUid", dashboard.folderUid).endObject();
+    })};
+}
+
+} // namespace
+
+Reply RequestAuditor::serve(const Route &route, const Request &request, const Principal &caller, const Handler &answer)
+{
+    if (!isAuditedRoute(route) || (route.pattern == "/logout" && isStranger(caller)))
+        return answer(request, caller);
+    using enum Write::Recorded;
+    const auto recorded = isStranger(caller) || route.access.kind == Access::Kind::Public ? Afterwards
+                          : route.pattern == "/api/dashboards/db"                         ? WithItsCommit
+                                                                                          : Ahead;
+    const auto write = std::make_shared<Write>(Write{auditedObjectOf(route), recorded, caller, request.params,
+                                                     auditEventOf(route, request, caller, m_node), loginTypedIn(route, request)});
+    if (const auto begun = begin(*write); !begun)
+        return tl::unexpected(begun.error());
+    if (write->object.keepsBody && !request.body.empty() && recorded == Ahead) {
+        if (const auto body = request.json())
+            write->event.after = stateApartFrom(body->root(), {});
+    }
+    const QScopedValueRollback current(m_current, write.get());
+    Reply reply = caller.isReadOnly && !isOpenToGuardedSessions(route)
+                      ? fail(ErrorCode::Forbidden, u"This session is read-only: open writing with a reason first"_s, u"session.readOnly"_s)
+                      : answer(request, caller);
+    if (const auto *ready = std::get_if<Result<Response>>(&reply)) {
+        end(*write, *ready);
+        return reply;
+    }
+    return continueOn(m_worker, std::get<QFuture<Result<Response>>>(reply), [this, write](const Result<Response> &result) {
+        end(*write, result);
+        return result;
+    });
+}
+
+Result<void> RequestAuditor::saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &)
+{
+    if (m_current && m_current->recorded != Write::Recorded::WithItsCommit && m_current->object.kind == "dashboard") {
+        describeSave(m_current->event, dashboard);
+        return {};
+    }
+    AuditEvent event = m_current ? m_current->event : localAuditEvent(m_node, u"provisioning"_s, u"save from a file"_s, {});
+    event.kind = u"dashboard"_s;
+    event.orgId = caller.orgId.value;
+    event.status = 200;
+    describeSave(event, dashboard);
+    return m_store.insertWithCommit(event);
+}
+
+Result<void> RequestAuditor::begin(Write &write)
+{
+    if (write.recorded != Write::Recorded::Ahead)
+        return {};
+    return m_store.insert(write.event).map([&](qint64 id) {
+        write.event.id = id;
+        write.before = stateOf(write);
+    });
+}
+
+/// Strangers must not be able to fill the database.
+bool RequestAuditor::needsEvent(const Write &write)
+{
+    constexpr int mostWrongPasswords = 30; // a minute
+    const int status = write.event.status;
+    if (write.recorded == Write::Recorded::WithItsCommit)
+        return status >= 400 && status != 503;
+    if (write.recorded == Write::Recorded::Ahead || status < 400)
+        return true;
+    if (!write.signsInAs || status != 401)
+        return false;
+    if (const TimePoint now = m_clock.now(); std::chrono::abs(now - m_minuteBegan) >= std::chrono::minutes(1)) {
+        m_minuteBegan = now;
+        m_wrongPasswords = 0;
+    }
+    return ++m_wrongPasswords <= mostWrongPasswords;
+}
+
+/// The write is made or refused by now, so its answer stands whether or not this can be written.
+void RequestAuditor::end(Write &write, const Result<Response> &answer)
+{
+    AuditEvent &event = write.event;
+    event.status = answer ? answer->status : httpStatus(answer.error().code);
+    if (!needsEvent(write))
+        return;
+    if (event.status < 400)
+        describeOutcome(write, *answer);
+    else
+        event.before = event.after = std::nullopt;
+    if (!answer && answer.error().code != ErrorCode::Internal)
+        event.message = answer.error().detail;
+    if (write.signsInAs)
+        nameWhoSignsIn(event, *write.signsInAs);
+    if (const auto written = event.id > 0 ? m_store.complete(event) : m_store.insert(event).map([](qint64) {}); !written)
+        qCWarning(lcAuditLog) << "a result is not in the audit log"
+                           << "action" << event.action << "actor" << event.actor << "status" << event.status << "error"
+                           << written.error().detail;
+}
+
+void RequestAuditor::describeOutcome(Write &write, const Response &answer)
+{
+    AuditEvent &event = write.event;
+    if (event.object.isEmpty() && !write.object.keys.empty())
+        event.object = keyIn(rootOfState(jsonOfAnswer(answer)), write.object.keys);
+    if (write.object.shownAt.empty() || write.recorded != Write::Recorded::Ahead)
+        return;
+    const auto state = stateOf(write);
+    const JsonValue before = rootOfState(write.before), after = rootOfState(state);
+    event.before = stateApartFrom(before, after);
+    event.after = stateApartFrom(after, before);
+    std::string_view keys = write.object.keys;
+    if (const QString own = keyIn(after.exists() ? after : before, takeUntil(keys, ' ')); !own.isEmpty())
+        event.object = own;
+}
+
+/// A name of nobody is not kept: it may be a password in the wrong field.
+void RequestAuditor::nameWhoSignsIn(AuditEvent &event, const QString &typed)
+{
+    const auto user = m_users.findByIdentifier(typed).value_or(std::nullopt);
+    event.actor = user ? user->login : QString();
+    event.actorKind = user ? u"user"_s : u"anonymous"_s;
+    event.userId = user ? user->id.value : 0;
+    event.orgId = 0;
+}
+
+/// The route is found by its pattern, so that no key can lead to another one.
+std::optional<JsonDocument> RequestAuditor::stateOf(const Write &write) const
+{
+    const std::string_view pattern = write.object.shownAt;
+    const auto match = pattern.empty() ? std::nullopt : m_router->match(Method::Get, pattern);
+    if (!match)
+        return std::nullopt;
+    Request question{.path = std::string(pattern), .params = write.params};
+    for (const auto &[name, ignored] : match->params) {
+        if (!question.param(name).isEmpty())
+            continue;
+        if (write.event.object.isEmpty())
+            return std::nullopt;
+        question.params.emplace_back(name, write.event.object.toStdString());
+    }
+    const Reply reply = m_router->at(match->index).handler(question, write.caller);
+    const auto *ready = std::get_if<Result<Response>>(&reply);
+    return ready && *ready ? jsonOfAnswer(**ready) : std::nullopt;
+}
+
+} // namespace mdash

@@ -1,0 +1,92 @@
+#include "features/audit/statedifference.h"
+
+#include "base/asciitext.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <unordered_map>
+#include <unordered_set>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t largestAuditState = 32u << 10;
+
+/// Routes do not answer with secrets; this is for links that grant access, and what people put into free fields.
+bool namesSecret(std::string_view key)
+{
+    const std::string name = lowered(key);
+    constexpr std::string_view words[] = {"password", "secret", "token", "apikey", "api_key", "authorization"};
+    return std::ranges::any_of(words, [&](std::string_view word) { return name.find(word) != std::string::npos; });
+}
+
+QString withoutCredentials(QString text)
+{
+    static const QRegularExpression userInfo(u"://[^/@\\s]*@"_s);
+    return text.replace(userInfo, u"://[hidden]@"_s);
+}
+
+void writeApart(JsonWriter &json, const JsonValue &state, const JsonValue &other);
+
+void writeMembersApart(JsonWriter &json, const JsonValue &state, const JsonValue &other)
+{
+    std::unordered_map<std::string_view, JsonValue> others;
+    for (const auto &[key, value] : other.members())
+        others[key] = value;
+    json.beginObject();
+    for (const auto &[key, value] : state.members()) {
+        const JsonValue theirs = others[key];
+        if (theirs.exists() && theirs.json() == value.json())
+            continue;
+        json.key(key);
+        if (!value.string().empty() && namesSecret(key))
+            json.value("[hidden]");
+        else
+            writeApart(json, value, theirs);
+    }
+    json.endObject();
+}
+
+void writeElementsApart(JsonWriter &json, const JsonValue &state, const JsonValue &other)
+{
+    std::unordered_set<std::string> others;
+    for (const JsonValue &element : other.elements())
+        others.insert(element.json());
+    json.beginArray();
+    for (const JsonValue &element : state.elements()) {
+        if (!others.contains(element.json()))
+            writeApart(json, element, {});
+    }
+    json.endArray();
+}
+
+void writeApart(JsonWriter &json, const JsonValue &state, const JsonValue &other)
+{
+    if (state.isObject())
+        writeMembersApart(json, state, other);
+    else if (state.isArray())
+        writeElementsApart(json, state, other);
+    else if (state.isString())
+        json.value(withoutCredentials(state.text()));
+    else
+        json.raw(state.json());
+}
+
+} // namespace
+
+std::optional<RawJson> stateApartFrom(const JsonValue &state, const JsonValue &other)
+{
+    if (!state.exists())
+        return std::nullopt;
+    std::string text;
+    JsonWriter json(text);
+    writeApart(json, state, other);
+    if (text.size() > largestAuditState)
+        return RawJson{R"({"omitted":")" + std::to_string(text.size()) + R"( bytes: at most 32 KiB are kept"})"};
+    return RawJson{std::move(text)};
+}
+
+} // namespace mdash

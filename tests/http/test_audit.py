@@ -1,0 +1,190 @@
+"""The audit log says who changed what, and a guarded session writes only while its window is open."""
+import csv
+import io
+import json
+
+import pytest
+import requests
+from node import PASSWORD
+
+
+@pytest.fixture(scope="module")
+def node(module_node):
+    return module_node(instance_name="node-a")
+
+
+@pytest.fixture(scope="module")
+def admin(node):
+    return node.api()
+
+
+def events(admin, **wanted):
+    answer = admin("GET", "/api/audit", params=wanted)
+    assert answer.status_code == 200, answer.text
+    return answer.json()["events"]
+
+
+def newest(admin):
+    return events(admin, limit=1)[0]
+
+
+def session_of(node, user="admin", password=PASSWORD):
+    token = requests.post(node.url + "/api/login/console", json={"user": user, "password": password}, timeout=30).json()["token"]
+    headers = {"Authorization": f"Bearer {token}"}
+    return lambda method, path, **options: requests.request(method, node.url + path, headers=headers, timeout=30, **options)
+
+
+def test_an_objects_life_is_told_with_what_differed(admin):
+    admin("POST", "/api/folders", json={"uid": "life", "title": "Born"})
+    admin("PUT", "/api/folders/life", json={"title": "Renamed", "version": 1})
+    admin("DELETE", "/api/folders/life")
+
+    deleted, renamed, made = events(admin, kind="folder", object="life")
+    assert "before" not in made and made["after"]["title"] == "Born"
+    assert (renamed["before"]["title"], renamed["after"]["title"]) == ("Born", "Renamed") and "uid" not in renamed["after"]
+    assert deleted["before"]["uid"] == "life" and "after" not in deleted
+    assert {key: renamed[key] for key in ("actor", "actorKind", "orgId", "node", "address", "action", "result", "status")} == {
+        "actor": "admin", "actorKind": "user", "orgId": 1, "node": "node-a", "address": "127.0.0.1",
+        "action": "PUT /api/folders/life", "result": "ok", "status": 200}
+
+
+def test_a_save_names_its_versions_by_whichever_route(admin):
+    save = {"dashboard": {"uid": "saved", "title": "Saved"}, "overwrite": True}
+    admin("POST", "/api/dashboards/db", json=save)
+    admin("POST", "/api/dashboards/import", json=save)
+    admin("POST", "/api/dashboards/uid/saved/restore", json={"version": 1})
+    told = events(admin, kind="dashboard", object="saved")
+    assert [(one.get("before"), one["after"]["version"]) for one in told] == [({"version": 2}, 3), ({"version": 1}, 2), (None, 1)]
+
+    assert admin("POST", "/api/dashboards/db", json={**save, "overwrite": False}).status_code == 412
+    assert (newest(admin)["result"], newest(admin)["status"]) == ("failed", 412)
+
+
+def test_a_source_has_one_key_and_its_secrets_stay_out(admin):
+    source = {"uid": "keyed", "name": "Keyed", "type": "prometheus", "access": "proxy", "url": "http://127.0.0.1:9",
+              "jsonData": {"apiToken": "first-secret"}, "secureJsonData": {"basicAuthPassword": "second-secret"}}
+    number = admin("POST", "/api/datasources", json=source).json()["id"]
+    admin("PUT", f"/api/datasources/{number}", json={**source, "jsonData": {"link": "http://me:third-secret@127.0.0.1:9"}})
+    admin("DELETE", "/api/datasources/name/Keyed")
+    told = events(admin, kind="data-source", object="keyed")
+    assert [one["result"] for one in told] == ["ok"] * 3
+    assert told[1]["after"]["jsonData"] == {"link": "http://[hidden]@127.0.0.1:9"}
+    assert "-secret" not in json.dumps(told)
+
+
+def test_links_passwords_and_tokens_stay_out(admin):
+    admin("POST", "/api/dashboards/db", json={"dashboard": {"uid": "public", "title": "Public"}})
+    link = admin("POST", "/api/dashboards/uid/public/public-dashboards", json={"isEnabled": True}).json()["accessToken"]
+    snapshot = admin("POST", "/api/snapshots", json={"dashboard": {"title": "Shot"}}).json()
+    admin("GET", f"/api/snapshots-delete/{snapshot['deleteKey']}")
+    account = admin("POST", "/api/serviceaccounts", json={"name": "robot", "role": "Admin"}).json()["id"]
+    token = admin("POST", f"/api/serviceaccounts/{account}/tokens", json={"name": "first"}).json()["key"]
+    admin("POST", "/api/admin/users", json={"login": "secretive", "password": "of the secretive one"})
+
+    told = events(admin, limit=6)
+    assert [one["kind"] for one in told] == ["user", "service-account", "service-account", "snapshot", "snapshot", "public-dashboard"]
+    assert told[0]["after"]["login"] == "secretive"
+    assert not [secret for secret in (link, snapshot["key"], snapshot["deleteKey"], token, "of the secretive") if secret in json.dumps(told)]
+
+
+def test_who_is_refused_is_told_and_reads_no_log(node, admin):
+    admin("POST", "/api/admin/users", json={"login": "viewer", "password": "of the viewer"})
+    viewer = node.api("viewer", "of the viewer")
+    assert viewer("POST", "/api/teams", json={"name": "Mine"}).status_code == 403
+    (refused,) = events(admin, actor="viewer", result="failed")
+    assert (refused["action"], refused["status"]) == ("POST /api/teams", 403) and "teams:create" in refused["message"]
+    assert [viewer("GET", path).status_code for path in ("/api/audit", "/api/audit/export")] == [403, 403]
+
+
+def test_questions_and_strangers_leave_nothing(node, admin):
+    before = newest(admin)
+    admin("POST", "/api/dashboards/validate", json={"dashboard": "{}"})
+    admin("POST", "/api/ds/query", json={"queries": []})
+    admin("POST", "/api/no-such-route")
+    requests.post(node.url + "/api/folders", json={"title": "Of a stranger"}, timeout=30)
+    requests.get(node.url + "/logout", allow_redirects=False, timeout=30)
+    assert newest(admin) == before
+
+
+def test_a_sign_in_is_told_but_not_a_name_of_nobody(node, admin):
+    for user, password in (("admin", PASSWORD), ("admin@localhost", "wrong"), ("a password by mistake", "wrong")):
+        requests.post(node.url + "/login", json={"user": user, "password": password}, timeout=30)
+    assert [(one["actor"], one["result"]) for one in events(admin, kind="session", limit=3)] == [("", "failed"), ("admin", "failed"), ("admin", "ok")]
+
+
+def test_no_name_keeps_a_write_from_being_recorded(admin):
+    for name in ("é🚀" * 400, "a%00b"):
+        status = admin("DELETE", f"/api/folders/{name}").status_code
+        assert status < 500 and (status == 400 or newest(admin)["status"] == status)
+
+
+def test_every_route_that_writes_has_a_kind(node, admin):
+    """With the values `0` and no body; a session that may not write harms nothing."""
+    guarded, first = session_of(node), newest(admin)["id"]
+    guarded("DELETE", "/api/user/write-window")
+    for route in admin("GET", "/api/routes").json():
+        if route["method"] != "GET" and "login" not in route["path"] and "write-window" not in route["path"]:
+            guarded(route["method"], "/".join("0" if part[:1] in (":", "*") else part for part in route["path"].split("/")))
+    told = [one for one in events(admin, limit=1000) if one["id"] > first]
+    assert len(told) > 150 and [one["action"] for one in told if one["kind"] == "other"] == []
+
+
+def test_the_log_is_paged_filtered_and_exported_whole(admin):
+    begin = newest(admin)
+    for number in range(520):
+        admin("POST", "/api/dashboards/db", json={"dashboard": {"uid": "often", "title": f"Often {number}"}, "overwrite": True})
+    first = admin("GET", "/api/audit", params={"object": "often", "limit": 500}).json()
+    rest = admin("GET", "/api/audit", params={"object": "often", "next": first["next"]}).json()
+    assert [one["after"]["version"] for one in first["events"] + rest["events"]] == list(range(520, 0, -1)) and rest["next"] == 0
+    assert events(admin, object="often", to=begin["time"] - 1) == [] and events(admin, object="often", **{"from": begin["time"]})
+    assert admin("GET", "/api/audit/export", params={"object": "often"}).json() == first["events"] + rest["events"]
+    assert admin("GET", "/api/audit/export", params={"object": "nothing"}).json() == []
+    assert len(admin("GET", "/api/audit/export", params={"object": "often", "format": "csv"}).text.splitlines()) == 521
+
+
+def test_a_name_stays_text_in_a_spreadsheet(admin):
+    admin("DELETE", '/api/folders/=SUM(1,"2")')
+    text = admin("GET", "/api/audit/export", params={"format": "csv", "kind": "folder"}).content.decode("utf-8-sig")
+    assert next(csv.DictReader(io.StringIO(text)))["object"] == '\'=SUM(1,"2")'
+
+
+@pytest.mark.parametrize("query, sentence", [
+    ("?from=yesterday", 'from: expected a whole number from 0, got "yesterday"'),
+    ("?result=good", 'result: expected ok, failed or unknown, got "good"'),
+    ("/export?format=xls", 'format: expected csv or json, got "xls"')])
+def test_a_wrong_filter_is_named(admin, query, sentence):
+    answer = admin("GET", "/api/audit" + query)
+    assert (answer.status_code, answer.json()["error"]) == (400, sentence)
+
+
+def test_files_and_commands_are_told_too(make_node):
+    node = make_node()
+    folder = node.folder / "provisioning" / "dashboards"
+    folder.mkdir(parents=True)
+    (folder / "all.yaml").write_text(f"apiVersion: 1\nproviders: [{{name: all, options: {{path: '{folder}'}}}}]")
+    (folder / "one.json").write_text('{"uid": "filed", "title": "Filed"}')
+    node.start()
+    assert node.run("admin", "reset-password", stdin="another password\n").returncode == 0
+    told = events(node.api("admin", "another password"))
+    assert [(one["actorKind"], one["kind"], one["object"]) for one in told] == [
+        ("command-line", "user", "admin"), ("provisioning", "provisioning", ""), ("provisioning", "dashboard", "filed")]
+
+
+def test_a_guarded_session_writes_only_with_a_reason(node, admin):
+    session = session_of(node)
+    assert session("GET", "/api/user/write-window").json() == {"isGuarded": False, "remainingMs": 0}
+    assert session("DELETE", "/api/user/write-window").json() == {"isGuarded": True, "remainingMs": 0}
+    refused = session("POST", "/api/teams", json={"name": "Guarded"})
+    assert (refused.status_code, refused.json()["messageId"]) == (403, "session.readOnly")
+    assert session("POST", "/api/dashboards/db", json={"dashboard": {"title": "Guarded"}}).status_code == 403
+    assert session("POST", "/api/dashboards/validate", json={"dashboard": '{"title": "Asked"}'}).status_code == 200
+    assert session("PUT", "/api/user/write-window", json={"reason": " "}).json()["error"] == "reason: expected 1 to 500 characters, got 0"
+
+    assert 890_000 < session("PUT", "/api/user/write-window", json={"reason": "INC-7"}).json()["remainingMs"] <= 900_000
+    assert session("POST", "/api/teams", json={"name": "Guarded"}).status_code == 200
+    assert newest(admin)["reason"] == "INC-7"
+
+    session("DELETE", "/api/user/write-window")
+    assert session("POST", "/api/teams", json={"name": "Closed"}).status_code == 403
+    assert session("POST", "/api/login/console/end").status_code == 200
+    assert admin("DELETE", "/api/user/write-window").json()["messageId"] == "session.needed"

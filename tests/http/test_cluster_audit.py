@@ -1,0 +1,43 @@
+"""All nodes keep one audit log, and hold a session to one window."""
+import pytest
+from cluster import Cluster
+from ports import wait_until
+
+
+@pytest.fixture(scope="module")
+def cluster(database_server):
+    with Cluster(database_server, 2, None) as one:
+        yield one
+
+
+def test_a_window_opened_on_one_node_ends_on_the_other_by_the_databases_clock(cluster):
+    first, second = cluster.nodes
+    person = cluster.person()
+    person.url = first.url
+    person.request("PUT", "/api/user/write-window", json={"reason": "INC-8"})
+    person.url = second.url
+    assert person.request("POST", "/api/folders", json={"title": "In time"}).status == 200
+    cluster.sql("UPDATE user_session SET writes_until = writes_until - 900000")
+    assert person.request("POST", "/api/folders", json={"title": "Too late"}).status == 403
+
+    told = first.api()("GET", "/api/audit?kind=folder").json()["events"]
+    assert [(one["node"], one["result"], one.get("reason")) for one in told] == [(second.name, "failed", None), (second.name, "ok", "INC-8")]
+
+
+def test_a_write_that_cannot_be_recorded_is_not_made(cluster):
+    admin = cluster.nodes[0].api()
+    cluster.sql("ALTER TABLE audit_event ADD CONSTRAINT none_of_these CHECK (object_key <> 'unrecorded' AND object_kind <> 'team')")
+    assert admin("POST", "/api/teams", json={"name": "Unrecorded"}).status_code == 500
+    assert admin("POST", "/api/dashboards/db", json={"dashboard": {"uid": "unrecorded", "title": "Unrecorded"}}).status_code == 500
+    cluster.sql("ALTER TABLE audit_event DROP CONSTRAINT none_of_these")
+    assert admin("GET", "/api/teams/search").json()["totalCount"] == 0
+    assert admin("GET", "/api/dashboards/uid/unrecorded").status_code == 404
+
+
+def test_events_go_when_they_are_older_than_the_retention(cluster):
+    admin = cluster.nodes[0].api()
+    for uid, days in (("old", 91), ("young", 89)):
+        admin("POST", "/api/playlists", json={"uid": uid, "name": uid, "interval": "5m"})
+        cluster.sql(f"UPDATE audit_event SET created_at = created_at - {days * 86_400_000} WHERE object_key = '{uid}'")
+    assert admin("POST", "/api/cluster/jobs/audit-log/run").ok
+    wait_until(lambda: [one["object"] for one in admin("GET", "/api/audit?kind=playlist").json()["events"]] == ["young"], 30, "the old one gone")
