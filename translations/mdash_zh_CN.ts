@@ -5,3539 +5,3539 @@
     <name></name>
     <message id="app.name">
         <source>Metrics Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Metrics Dashboard</translation>
     </message>
     <message id="app.documentTitle">
         <source>%1 – Metrics Dashboard</source>
         <extracomment>%1: name of the page, in the browser&apos;s tab</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 – Metrics Dashboard</translation>
     </message>
     <message id="app.needsScript">
         <source>This page needs JavaScript. Allow it for this address and load the page again.</source>
-        <translation type="unfinished"></translation>
+        <translation>此页面需要 JavaScript。请允许此地址运行 JavaScript，然后重新加载页面。</translation>
     </message>
     <message id="app.pageReady">
         <source>%1 ready</source>
         <extracomment>spoken when a page can be used; %1: its name</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 已就绪</translation>
     </message>
     <message id="app.skip">
         <source>Skip to content</source>
-        <translation type="unfinished"></translation>
+        <translation>跳到正文</translation>
     </message>
     <message id="nav.main">
         <source>Main</source>
-        <translation type="unfinished"></translation>
+        <translation>主导航</translation>
     </message>
     <message id="nav.home">
         <source>Home</source>
-        <translation type="unfinished"></translation>
+        <translation>首页</translation>
     </message>
     <message id="nav.dashboards">
         <source>Dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板</translation>
     </message>
     <message id="nav.explore">
         <source>Explore</source>
-        <translation type="unfinished"></translation>
+        <translation>探索</translation>
     </message>
     <message id="nav.alerting">
         <source>Alerting</source>
-        <translation type="unfinished"></translation>
+        <translation>告警</translation>
     </message>
     <message id="status.thisNode">
         <source>This node</source>
         <extracomment>stands where a node&apos;s name would, when the node has none</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>本节点</translation>
     </message>
     <message id="status.noAnswer">
         <source>does not answer</source>
-        <translation type="unfinished"></translation>
+        <translation>无响应</translation>
     </message>
     <message id="status.ms">
         <source>%1 ms</source>
         <extracomment>%1: milliseconds</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 ms</translation>
     </message>
     <message id="theme.system">
         <source>System</source>
-        <translation type="unfinished"></translation>
+        <translation>跟随系统</translation>
     </message>
     <message id="theme.light">
         <source>Light</source>
-        <translation type="unfinished"></translation>
+        <translation>浅色</translation>
     </message>
     <message id="theme.dark">
         <source>Dark</source>
-        <translation type="unfinished"></translation>
+        <translation>深色</translation>
     </message>
     <message id="theme.contrast">
         <source>High contrast</source>
-        <translation type="unfinished"></translation>
+        <translation>高对比度</translation>
     </message>
     <message id="theme.now">
         <source>Theme: %1</source>
         <extracomment>spoken; %1: name of the theme</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>主题：%1</translation>
     </message>
     <message id="notFound.title">
         <source>No such page</source>
-        <translation type="unfinished"></translation>
+        <translation>页面不存在</translation>
     </message>
     <message id="notFound.sentence">
         <source>Nothing is at %1. It may have been moved or deleted.</source>
         <extracomment>%1: path of the address</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 下没有内容，可能已被移动或删除。</translation>
     </message>
     <message id="notFound.home">
         <source>Go home</source>
-        <translation type="unfinished"></translation>
+        <translation>返回首页</translation>
     </message>
     <message id="nav.menu">
         <source>Menu</source>
-        <translation type="unfinished"></translation>
+        <translation>菜单</translation>
     </message>
     <message id="nav.datasources">
         <source>Data sources</source>
-        <translation type="unfinished"></translation>
+        <translation>数据源</translation>
     </message>
     <message id="theme.menu">
         <source>Theme</source>
-        <translation type="unfinished"></translation>
+        <translation>主题</translation>
     </message>
     <message id="account.menu">
         <source>Account</source>
-        <translation type="unfinished"></translation>
+        <translation>账号</translation>
     </message>
     <message id="account.signedInAs">
         <source>Signed in as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>当前登录：%1</translation>
     </message>
     <message id="account.preferences">
         <source>Preferences</source>
-        <translation type="unfinished"></translation>
+        <translation>偏好设置</translation>
     </message>
     <message id="account.password">
         <source>Password</source>
-        <translation type="unfinished"></translation>
+        <translation>密码</translation>
     </message>
     <message id="account.sessions">
         <source>Sessions</source>
-        <translation type="unfinished"></translation>
+        <translation>会话</translation>
     </message>
     <message id="account.signOut">
         <source>Sign out</source>
-        <translation type="unfinished"></translation>
+        <translation>退出登录</translation>
     </message>
     <message id="connection.word">
         <source>No answer.</source>
-        <translation type="unfinished"></translation>
+        <translation>无响应。</translation>
     </message>
     <message id="connection.sentence">
         <source>The node has gone away or the network is cut. What you see stays, and the page goes on by itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点已离线或网络已中断。当前内容会保留，页面会自动恢复。</translation>
     </message>
     <message id="connection.busyWord">
         <source>Waiting.</source>
-        <translation type="unfinished"></translation>
+        <translation>等待中。</translation>
     </message>
     <message id="connection.busy">
         <source>The node cannot reach its database. What you see stays, and the page goes on by itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点无法连接数据库。当前内容会保留，页面会自动恢复。</translation>
     </message>
     <message id="connection.try">
         <source>Try now</source>
-        <translation type="unfinished"></translation>
+        <translation>立即重试</translation>
     </message>
     <message id="connection.oldWord">
         <source>Old data.</source>
         <extracomment>first word of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>数据已过时。</translation>
     </message>
     <message id="connection.old">
         <source>The database does not answer. Dashboards are shown as they were at %1; saving waits until it is back.</source>
         <extracomment>%1: a date with its time of the day</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>数据库无响应。仪表板显示的是 %1 时的版本；数据库恢复后才能保存。</translation>
     </message>
     <message id="connection.back">
         <source>%1 answers again</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已恢复响应</translation>
     </message>
     <message id="state.up">
         <source>Up</source>
-        <translation type="unfinished"></translation>
+        <translation>在线</translation>
     </message>
     <message id="state.down">
         <source>Down</source>
-        <translation type="unfinished"></translation>
+        <translation>离线</translation>
     </message>
     <message id="cluster.title">
         <source>Cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>集群</translation>
     </message>
     <message id="cluster.titleOf">
         <source>Cluster %1</source>
-        <translation type="unfinished"></translation>
+        <translation>集群 %1</translation>
     </message>
     <message id="cluster.open">
         <source>Open</source>
-        <translation type="unfinished"></translation>
+        <translation>打开</translation>
     </message>
     <message id="cluster.nodes">
         <source>Nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>节点</translation>
     </message>
     <message id="cluster.upOf">
         <source>%1 of %2 nodes up</source>
-        <translation type="unfinished"></translation>
+        <translation>%1/%2 个节点在线</translation>
     </message>
     <message id="cluster.youAreHere">
         <source>Answering node</source>
-        <translation type="unfinished"></translation>
+        <translation>当前响应节点</translation>
     </message>
     <message id="cluster.sources">
         <source>Data sources</source>
-        <translation type="unfinished"></translation>
+        <translation>数据源</translation>
     </message>
     <message id="cluster.version">
         <source>Version</source>
-        <translation type="unfinished"></translation>
+        <translation>版本</translation>
     </message>
     <message id="palette.open">
         <source>Search or jump to</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索或跳转</translation>
     </message>
     <message id="palette.hint">
         <source>Search or jump to…</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索或跳转…</translation>
     </message>
     <message id="palette.results">
         <source>Results</source>
-        <translation type="unfinished"></translation>
+        <translation>结果</translation>
     </message>
     <message id="palette.acts">
         <source>Actions</source>
-        <translation type="unfinished"></translation>
+        <translation>操作</translation>
     </message>
     <message id="palette.places">
         <source>Places</source>
-        <translation type="unfinished"></translation>
+        <translation>页面</translation>
     </message>
     <message id="palette.dashboards">
         <source>Dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板</translation>
     </message>
     <message id="palette.folders">
         <source>Folders</source>
-        <translation type="unfinished"></translation>
+        <translation>文件夹</translation>
     </message>
     <message id="palette.recent">
         <source>Recent</source>
-        <translation type="unfinished"></translation>
+        <translation>最近访问</translation>
     </message>
     <message id="palette.starred">
         <source>Starred</source>
-        <translation type="unfinished"></translation>
+        <translation>已收藏</translation>
     </message>
     <message id="palette.nothing">
         <source>Nothing has these letters.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有匹配项。</translation>
     </message>
     <message id="palette.found" numerus="yes">
         <source>%n results</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 个结果</numerusform>
         </translation>
         <extra-one>%n result</extra-one>
         <extra-other>%n results</extra-other>
     </message>
     <message id="palette.theme">
         <source>Theme: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>主题：%1</translation>
     </message>
     <message id="palette.compact">
         <source>Make lists compact</source>
-        <translation type="unfinished"></translation>
+        <translation>使用紧凑列表</translation>
     </message>
     <message id="palette.comfortable">
         <source>Make lists comfortable</source>
-        <translation type="unfinished"></translation>
+        <translation>使用宽松列表</translation>
     </message>
     <message id="help.title">
         <source>Keyboard</source>
-        <translation type="unfinished"></translation>
+        <translation>快捷键</translation>
     </message>
     <message id="help.open">
         <source>Show the keys</source>
-        <translation type="unfinished"></translation>
+        <translation>显示快捷键</translation>
     </message>
     <message id="help.everywhere">
         <source>Everywhere</source>
-        <translation type="unfinished"></translation>
+        <translation>全局</translation>
     </message>
     <message id="help.acts">
         <source>Search actions</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索操作</translation>
     </message>
     <message id="help.goHome">
         <source>Go home</source>
-        <translation type="unfinished"></translation>
+        <translation>前往首页</translation>
     </message>
     <message id="help.goDashboards">
         <source>Go to dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>前往仪表板</translation>
     </message>
     <message id="help.goExplore">
         <source>Go to explore</source>
-        <translation type="unfinished"></translation>
+        <translation>前往探索</translation>
     </message>
     <message id="help.goAlerting">
         <source>Go to alerting</source>
-        <translation type="unfinished"></translation>
+        <translation>前往告警</translation>
     </message>
     <message id="help.goProfile">
         <source>Go to preferences</source>
-        <translation type="unfinished"></translation>
+        <translation>前往偏好设置</translation>
     </message>
     <message id="help.theme">
         <source>Change between light and dark</source>
-        <translation type="unfinished"></translation>
+        <translation>切换浅色与深色</translation>
     </message>
     <message id="help.singleKeys">
         <source>Use keys without Ctrl or Alt</source>
-        <translation type="unfinished"></translation>
+        <translation>启用不带 Ctrl 或 Alt 的快捷键</translation>
     </message>
     <message id="choice.search">
         <source>Type to search</source>
-        <translation type="unfinished"></translation>
+        <translation>输入以搜索</translation>
     </message>
     <message id="choice.only">
         <source>Only this</source>
-        <translation type="unfinished"></translation>
+        <translation>仅选此项</translation>
     </message>
     <message id="choice.nothing">
         <source>Nothing has these letters.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有匹配项。</translation>
     </message>
     <message id="choice.more" numerus="yes">
         <source>%n more, type to narrow</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>还有 %n 项，输入以缩小范围</numerusform>
         </translation>
         <extra-one>%n more, type to narrow</extra-one>
         <extra-other>%n more, type to narrow</extra-other>
     </message>
     <message id="choice.count" numerus="yes">
         <source>%n selected</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>已选 %n 项</numerusform>
         </translation>
         <extra-one>%n selected</extra-one>
         <extra-other>%n selected</extra-other>
     </message>
     <message id="choice.done">
         <source>Done</source>
-        <translation type="unfinished"></translation>
+        <translation>完成</translation>
     </message>
     <message id="dialog.close">
         <source>Close</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭</translation>
     </message>
     <message id="dialog.cancel">
         <source>Cancel</source>
-        <translation type="unfinished"></translation>
+        <translation>取消</translation>
     </message>
     <message id="dialog.typeFirst">
         <source>Type “%1” to go on</source>
-        <translation type="unfinished"></translation>
+        <translation>输入“%1”以继续</translation>
     </message>
     <message id="toast.close">
         <source>Close message</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭消息</translation>
     </message>
     <message id="field.show">
         <source>Show password</source>
-        <translation type="unfinished"></translation>
+        <translation>显示密码</translation>
     </message>
     <message id="field.hide">
         <source>Hide password</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏密码</translation>
     </message>
     <message id="field.missing">
         <source>Something is expected here.</source>
-        <translation type="unfinished"></translation>
+        <translation>此项不能为空。</translation>
     </message>
     <message id="states.loading">
         <source>Loading</source>
-        <translation type="unfinished"></translation>
+        <translation>正在加载</translation>
     </message>
     <message id="states.retry">
         <source>Retry</source>
-        <translation type="unfinished"></translation>
+        <translation>重试</translation>
     </message>
     <message id="states.details">
         <source>Details</source>
-        <translation type="unfinished"></translation>
+        <translation>详情</translation>
     </message>
     <message id="states.answer">
         <source>Answer</source>
-        <translation type="unfinished"></translation>
+        <translation>响应</translation>
     </message>
     <message id="states.requestId">
         <source>Request</source>
-        <translation type="unfinished"></translation>
+        <translation>请求</translation>
     </message>
     <message id="table.name">
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>名称</translation>
     </message>
     <message id="table.folder">
         <source>Folder</source>
-        <translation type="unfinished"></translation>
+        <translation>文件夹</translation>
     </message>
     <message id="table.tags">
         <source>Tags</source>
-        <translation type="unfinished"></translation>
+        <translation>标记</translation>
     </message>
     <message id="table.select">
         <source>Select %1</source>
-        <translation type="unfinished"></translation>
+        <translation>选择 %1</translation>
     </message>
     <message id="table.selectAll">
         <source>Select all</source>
-        <translation type="unfinished"></translation>
+        <translation>全选</translation>
     </message>
     <message id="tags.more">
         <source>+ %1</source>
-        <translation type="unfinished"></translation>
+        <translation>+ %1</translation>
     </message>
     <message id="tree.open">
         <source>Open</source>
-        <translation type="unfinished"></translation>
+        <translation>展开</translation>
     </message>
     <message id="tree.close">
         <source>Close</source>
-        <translation type="unfinished"></translation>
+        <translation>折叠</translation>
     </message>
     <message id="star.add">
         <source>Star %1</source>
-        <translation type="unfinished"></translation>
+        <translation>收藏 %1</translation>
     </message>
     <message id="star.remove">
         <source>Remove the star of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>取消收藏 %1</translation>
     </message>
     <message id="error.unreachable">
         <source>No node answers</source>
-        <translation type="unfinished"></translation>
+        <translation>没有节点响应</translation>
     </message>
     <message id="error.unreachableDo">
         <source>The node has gone away or the network is cut. Retry in a moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点已离线或网络已中断。请稍后重试。</translation>
     </message>
     <message id="error.busy">
         <source>The node cannot serve this now</source>
-        <translation type="unfinished"></translation>
+        <translation>节点暂时无法处理此请求</translation>
     </message>
     <message id="error.busyDo">
         <source>Its database or a server behind it does not answer. Retry in a moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>其数据库或后端服务器无响应。请稍后重试。</translation>
     </message>
     <message id="error.signedOut">
         <source>You are signed out</source>
-        <translation type="unfinished"></translation>
+        <translation>您已退出登录</translation>
     </message>
     <message id="error.signedOutDo">
         <source>Sign in again to go on.</source>
-        <translation type="unfinished"></translation>
+        <translation>请重新登录以继续。</translation>
     </message>
     <message id="error.forbidden">
         <source>You may not see this</source>
-        <translation type="unfinished"></translation>
+        <translation>您无权查看此内容</translation>
     </message>
     <message id="error.forbiddenDo">
         <source>Your role has no right to it. An administrator can grant it.</source>
-        <translation type="unfinished"></translation>
+        <translation>您的角色没有相应权限，可请管理员授予。</translation>
     </message>
     <message id="error.missing">
         <source>This does not exist</source>
-        <translation type="unfinished"></translation>
+        <translation>此内容不存在</translation>
     </message>
     <message id="error.missingDo">
         <source>It may have been moved or deleted.</source>
-        <translation type="unfinished"></translation>
+        <translation>可能已被移动或删除。</translation>
     </message>
     <message id="error.conflict">
         <source>Somebody else changed this</source>
-        <translation type="unfinished"></translation>
+        <translation>其他人已更改此内容</translation>
     </message>
     <message id="error.throttled">
         <source>Too many requests</source>
-        <translation type="unfinished"></translation>
+        <translation>请求过多</translation>
     </message>
     <message id="error.throttledFor">
         <source>Wait %1 s, then retry.</source>
-        <translation type="unfinished"></translation>
+        <translation>请等待 %1 秒后重试。</translation>
     </message>
     <message id="error.throttledDo">
         <source>Wait a moment, then retry.</source>
-        <translation type="unfinished"></translation>
+        <translation>请稍后重试。</translation>
     </message>
     <message id="error.refused">
         <source>The node refused this</source>
-        <translation type="unfinished"></translation>
+        <translation>节点拒绝了此请求</translation>
     </message>
     <message id="error.otherAddress">
         <source>It takes changes only from its own address, not from %1. Open the address of [server] root_url, or name this one in [security] csrf_trusted_origins.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点只接受来自自身地址的更改，不接受来自 %1 的更改。请打开 [server] root_url 中的地址，或将当前地址加入 [security] csrf_trusted_origins。</translation>
     </message>
     <message id="error.malformed">
         <source>The answer was not understood</source>
-        <translation type="unfinished"></translation>
+        <translation>无法解析响应</translation>
     </message>
     <message id="error.malformedDo">
         <source>The node may be of another release than this page. Load the page again.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点与此页面的版本可能不同。请重新加载页面。</translation>
     </message>
     <message id="error.broken">
         <source>Something failed in the node</source>
-        <translation type="unfinished"></translation>
+        <translation>节点内部出错</translation>
     </message>
     <message id="error.brokenDo">
         <source>Retry. If it stays, give the request number below to an administrator.</source>
-        <translation type="unfinished"></translation>
+        <translation>请重试。如果问题仍然存在，请将下方的请求编号提供给管理员。</translation>
     </message>
     <message id="connection.label">
         <source>Connection</source>
-        <translation type="unfinished"></translation>
+        <translation>连接</translation>
     </message>
     <message id="toast.label">
         <source>Messages</source>
-        <translation type="unfinished"></translation>
+        <translation>消息</translation>
     </message>
     <message id="status.waits">
         <source>waits for its database</source>
-        <translation type="unfinished"></translation>
+        <translation>正在等待数据库</translation>
     </message>
     <message id="import.notPermitted">
         <source>Importing needs the role Editor. An administrator can grant it.</source>
-        <translation type="unfinished"></translation>
+        <translation>导入需要“编辑者”角色，可请管理员授予。</translation>
     </message>
     <message id="datasources.notPermitted">
         <source>Adding data sources needs the role Admin. An administrator can grant it.</source>
-        <translation type="unfinished"></translation>
+        <translation>添加数据源需要“管理员”角色，可请管理员授予。</translation>
     </message>
     <message id="account.switchOrganisation">
         <source>Switch organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>切换组织</translation>
     </message>
     <message id="role.viewer">
         <source>Viewer</source>
-        <translation type="unfinished"></translation>
+        <translation>查看者</translation>
     </message>
     <message id="role.editor">
         <source>Editor</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑者</translation>
     </message>
     <message id="role.admin">
         <source>Admin</source>
-        <translation type="unfinished"></translation>
+        <translation>管理员</translation>
     </message>
     <message id="role.none">
         <source>No role</source>
-        <translation type="unfinished"></translation>
+        <translation>无角色</translation>
     </message>
     <message id="admin.role">
         <source>Role</source>
-        <translation type="unfinished"></translation>
+        <translation>角色</translation>
     </message>
     <message id="admin.roleHelp">
         <source>Viewers look, editors also make dashboards and alerts, admins also keep people and data sources.</source>
-        <translation type="unfinished"></translation>
+        <translation>查看者只能查看；编辑者还可以创建仪表板和告警；管理员还可以管理人员和数据源。</translation>
     </message>
     <message id="admin.never">
         <source>Never</source>
-        <translation type="unfinished"></translation>
+        <translation>从未</translation>
     </message>
     <message id="admin.login">
         <source>User name</source>
-        <translation type="unfinished"></translation>
+        <translation>用户名</translation>
     </message>
     <message id="admin.disabled">
         <source>Disabled</source>
-        <translation type="unfinished"></translation>
+        <translation>已禁用</translation>
     </message>
     <message id="admin.email">
         <source>E-mail</source>
-        <translation type="unfinished"></translation>
+        <translation>邮箱</translation>
     </message>
     <message id="admin.copied">
         <source>Copied</source>
-        <translation type="unfinished"></translation>
+        <translation>已复制</translation>
     </message>
     <message id="admin.copyLink">
         <source>Copy link</source>
-        <translation type="unfinished"></translation>
+        <translation>复制链接</translation>
     </message>
     <message id="admin.tokens">
         <source>Tokens</source>
-        <translation type="unfinished"></translation>
+        <translation>令牌</translation>
     </message>
     <message id="uses.rules">
         <source>Alert rules</source>
-        <translation type="unfinished"></translation>
+        <translation>告警规则</translation>
     </message>
     <message id="uses.folderPermissions">
         <source>Permissions on folders</source>
-        <translation type="unfinished"></translation>
+        <translation>文件夹权限</translation>
     </message>
     <message id="uses.dashboardPermissions">
         <source>Permissions on dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板权限</translation>
     </message>
     <message id="uses.rulesInside">
         <source>Alert rules, which then tell nobody any more</source>
-        <translation type="unfinished"></translation>
+        <translation>告警规则（此后不再通知任何人）</translation>
     </message>
     <message id="uses.homes">
         <source>Home dashboard of</source>
-        <translation type="unfinished"></translation>
+        <translation>将其用作首页仪表板的有</translation>
     </message>
     <message id="uses.counted">
         <source>%1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：%2</translation>
     </message>
     <message id="uses.more">
         <source>%1: %2 and %3 more</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：%2 及另外 %3 项</translation>
     </message>
     <message id="admin.removed">
         <source>Removed %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已移除 %1</translation>
     </message>
     <message id="admin.removeTitle">
         <source>Remove “%1”?</source>
-        <translation type="unfinished"></translation>
+        <translation>移除“%1”？</translation>
     </message>
     <message id="admin.remove">
         <source>Remove</source>
-        <translation type="unfinished"></translation>
+        <translation>移除</translation>
     </message>
     <message id="admin.notChosen">
         <source>%1: nothing is chosen.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：尚未选择。</translation>
     </message>
     <message id="permission.edit">
         <source>Edit</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑</translation>
     </message>
     <message id="permission.member">
         <source>Member</source>
-        <translation type="unfinished"></translation>
+        <translation>成员</translation>
     </message>
     <message id="permission.view">
         <source>View</source>
-        <translation type="unfinished"></translation>
+        <translation>查看</translation>
     </message>
     <message id="permission.of">
         <source>Permission, %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的权限</translation>
     </message>
     <message id="permission.leaveEffect">
         <source>What the team is permitted no longer holds for this member.</source>
-        <translation type="unfinished"></translation>
+        <translation>该成员将不再拥有此团队的权限。</translation>
     </message>
     <message id="permission.removeEffect">
         <source>This entry ends at once. What other entries permit stays.</source>
-        <translation type="unfinished"></translation>
+        <translation>此条目立即失效，其他条目授予的权限不受影响。</translation>
     </message>
     <message id="permission.level">
         <source>Permission</source>
-        <translation type="unfinished"></translation>
+        <translation>权限</translation>
     </message>
     <message id="permission.for">
         <source>For</source>
-        <translation type="unfinished"></translation>
+        <translation>授予对象</translation>
     </message>
     <message id="admin.linkEnds">
         <source>Its link stops working, for everybody who has it.</source>
-        <translation type="unfinished"></translation>
+        <translation>其链接将对所有持有者失效。</translation>
     </message>
     <message id="admin.mailed">
         <source>Sent</source>
-        <translation type="unfinished"></translation>
+        <translation>已发送</translation>
     </message>
     <message id="admin.invitedBy">
         <source>Invited by</source>
-        <translation type="unfinished"></translation>
+        <translation>邀请人</translation>
     </message>
     <message id="admin.created">
         <source>Created</source>
-        <translation type="unfinished"></translation>
+        <translation>创建时间</translation>
     </message>
     <message id="admin.invitationsAbout">
         <source>An invitation is a link by which somebody makes an account and joins this organisation.</source>
-        <translation type="unfinished"></translation>
+        <translation>邀请是一个链接，对方可通过它创建账号并加入本组织。</translation>
     </message>
     <message id="admin.invitationSent">
         <source>Sent an invitation to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已向 %1 发送邀请</translation>
     </message>
     <message id="admin.invited">
         <source>Invited %1. Copy the link and pass it on.</source>
-        <translation type="unfinished"></translation>
+        <translation>已邀请 %1。请复制链接并转交对方。</translation>
     </message>
     <message id="admin.inviteTitle">
         <source>Invite to this organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>邀请加入本组织</translation>
     </message>
     <message id="admin.joined">
         <source>%1 has an account and is a member now</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已有账号，现已成为成员</translation>
     </message>
     <message id="admin.emailOrLogin">
         <source>E-mail or user name</source>
-        <translation type="unfinished"></translation>
+        <translation>邮箱或用户名</translation>
     </message>
     <message id="admin.inviteHelp">
         <source>Who has an account already becomes a member at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>已有账号的人会立即成为成员。</translation>
     </message>
     <message id="admin.sendMail">
         <source>Send the link by e-mail</source>
-        <translation type="unfinished"></translation>
+        <translation>通过邮件发送链接</translation>
     </message>
     <message id="admin.noMail">
         <source>This server sends no e-mail: you get a link to pass on.</source>
-        <translation type="unfinished"></translation>
+        <translation>此服务器不发送邮件：您会得到一个链接，请自行转交。</translation>
     </message>
     <message id="admin.access">
         <source>Access</source>
-        <translation type="unfinished"></translation>
+        <translation>访问权限</translation>
     </message>
     <message id="admin.addMember">
         <source>Add member</source>
-        <translation type="unfinished"></translation>
+        <translation>添加成员</translation>
     </message>
     <message id="admin.user">
         <source>User</source>
-        <translation type="unfinished"></translation>
+        <translation>用户</translation>
     </message>
     <message id="why.of">
         <source>What may %1 do, and why?</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 能做什么，依据是什么？</translation>
     </message>
     <message id="admin.ownRoleTitle">
         <source>Change your own role?</source>
-        <translation type="unfinished"></translation>
+        <translation>更改自己的角色？</translation>
     </message>
     <message id="admin.ownRoleEffect">
         <source>Only an administrator can change it back.</source>
-        <translation type="unfinished"></translation>
+        <translation>只有管理员才能改回。</translation>
     </message>
     <message id="admin.ownRole">
         <source>Change my role</source>
-        <translation type="unfinished"></translation>
+        <translation>更改我的角色</translation>
     </message>
     <message id="admin.roleOf">
         <source>Role, %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的角色</translation>
     </message>
     <message id="admin.removeMemberEffect">
         <source>The user leaves this organisation and its teams, and loses all permissions in it. The account stays.</source>
-        <translation type="unfinished"></translation>
+        <translation>该用户将退出本组织及其团队，并失去在其中的所有权限。账号会保留。</translation>
     </message>
     <message id="admin.add">
         <source>Add</source>
-        <translation type="unfinished"></translation>
+        <translation>添加</translation>
     </message>
     <message id="admin.current">
         <source>Current</source>
-        <translation type="unfinished"></translation>
+        <translation>当前</translation>
     </message>
     <message id="admin.id">
         <source>Id</source>
-        <translation type="unfinished"></translation>
+        <translation>ID</translation>
     </message>
     <message id="admin.organisationAbout">
         <source>It has dashboards, data sources and alerts of its own, which no other sees. You become its admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>组织拥有独立的仪表板、数据源和告警，其他组织不可见。您将成为其管理员。</translation>
     </message>
     <message id="admin.deleteOrganisationEffect">
         <source>Everything in it is deleted, for everybody. The accounts of people stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>其中的所有内容都将被删除，对所有人生效。人员的账号会保留。</translation>
     </message>
     <message id="admin.leaveFirst">
         <source>Switch to another organisation first.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先切换到其他组织。</translation>
     </message>
     <message id="admin.defaults">
         <source>Preferences of members who have none of their own</source>
-        <translation type="unfinished"></translation>
+        <translation>成员未自行设置时使用的偏好设置</translation>
     </message>
     <message id="nav.admin">
         <source>Administration</source>
-        <translation type="unfinished"></translation>
+        <translation>管理</translation>
     </message>
     <message id="permission.title">
         <source>Permissions</source>
-        <translation type="unfinished"></translation>
+        <translation>权限</translation>
     </message>
     <message id="permission.keepers">
         <source>Who keeps it</source>
-        <translation type="unfinished"></translation>
+        <translation>管理者</translation>
     </message>
     <message id="permission.inherited">
         <source>From a folder above</source>
-        <translation type="unfinished"></translation>
+        <translation>继承自上级文件夹</translation>
     </message>
     <message id="permission.add">
         <source>Add permission</source>
-        <translation type="unfinished"></translation>
+        <translation>添加权限</translation>
     </message>
     <message id="permission.rule">
         <source>The strongest entry counts. What a folder permits holds for everything in it. Changes hold at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>以权限最高的条目为准。文件夹的权限适用于其中的所有内容。更改立即生效。</translation>
     </message>
     <message id="why.title">
         <source>Who may do what, and why</source>
-        <translation type="unfinished"></translation>
+        <translation>谁能做什么及其依据</translation>
     </message>
     <message id="admin.members">
         <source>Members</source>
-        <translation type="unfinished"></translation>
+        <translation>成员</translation>
     </message>
     <message id="admin.invitations">
         <source>Invitations</source>
-        <translation type="unfinished"></translation>
+        <translation>邀请</translation>
     </message>
     <message id="admin.invite">
         <source>Invite</source>
-        <translation type="unfinished"></translation>
+        <translation>邀请</translation>
     </message>
     <message id="admin.teams">
         <source>Teams</source>
-        <translation type="unfinished"></translation>
+        <translation>团队</translation>
     </message>
     <message id="admin.newTeam">
         <source>New team</source>
-        <translation type="unfinished"></translation>
+        <translation>新建团队</translation>
     </message>
     <message id="admin.accounts">
         <source>Service accounts</source>
-        <translation type="unfinished"></translation>
+        <translation>服务账号</translation>
     </message>
     <message id="admin.newAccount">
         <source>New service account</source>
-        <translation type="unfinished"></translation>
+        <translation>新建服务账号</translation>
     </message>
     <message id="admin.thisOrganisation">
         <source>This organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>本组织</translation>
     </message>
     <message id="admin.users">
         <source>All users</source>
-        <translation type="unfinished"></translation>
+        <translation>所有用户</translation>
     </message>
     <message id="admin.newUser">
         <source>New user</source>
-        <translation type="unfinished"></translation>
+        <translation>新建用户</translation>
     </message>
     <message id="admin.organisations">
         <source>Organisations</source>
-        <translation type="unfinished"></translation>
+        <translation>组织</translation>
     </message>
     <message id="admin.newOrganisation">
         <source>New organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>新建组织</translation>
     </message>
     <message id="admin.apiDocs">
         <source>HTTP API</source>
-        <translation type="unfinished"></translation>
+        <translation>HTTP API</translation>
     </message>
     <message id="collections.browse">
         <source>Browse</source>
-        <translation type="unfinished"></translation>
+        <translation>浏览</translation>
     </message>
     <message id="collections.playlists">
         <source>Playlists</source>
-        <translation type="unfinished"></translation>
+        <translation>播放列表</translation>
     </message>
     <message id="collections.newPlaylist">
         <source>New playlist</source>
-        <translation type="unfinished"></translation>
+        <translation>新建播放列表</translation>
     </message>
     <message id="collections.library">
         <source>Library panels</source>
-        <translation type="unfinished"></translation>
+        <translation>库面板</translation>
     </message>
     <message id="collections.newPanel">
         <source>New library panel</source>
-        <translation type="unfinished"></translation>
+        <translation>新建库面板</translation>
     </message>
     <message id="collections.snapshots">
         <source>Snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>快照</translation>
     </message>
     <message id="collections.public">
         <source>Public dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>公开仪表板</translation>
     </message>
     <message id="admin.accountsAbout">
         <source>A program signs in with a token of a service account, not with the password of a person.</source>
-        <translation type="unfinished"></translation>
+        <translation>程序使用服务账号的令牌登录，而不是使用个人密码。</translation>
     </message>
     <message id="admin.deleteAccountEffect">
         <source>Programs that use its tokens are refused from now on.</source>
-        <translation type="unfinished"></translation>
+        <translation>使用其令牌的程序将从此被拒绝访问。</translation>
     </message>
     <message id="admin.account">
         <source>Service account</source>
-        <translation type="unfinished"></translation>
+        <translation>服务账号</translation>
     </message>
     <message id="admin.accountDisabled">
         <source>Disabled: its tokens are refused</source>
-        <translation type="unfinished"></translation>
+        <translation>已禁用：其令牌会被拒绝</translation>
     </message>
     <message id="admin.teamsAbout">
         <source>A team gets permissions on folders and dashboards for all its members at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>通过团队可一次为所有成员授予文件夹和仪表板的权限。</translation>
     </message>
     <message id="admin.deleteTeamEffect">
         <source>Its members lose what the team was permitted. Their accounts stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>其成员将失去此团队的权限，账号会保留。</translation>
     </message>
     <message id="admin.team">
         <source>Team</source>
-        <translation type="unfinished"></translation>
+        <translation>团队</translation>
     </message>
     <message id="admin.tokenUsed">
         <source>It was last used %1. Programs that have it are refused from now on.</source>
-        <translation type="unfinished"></translation>
+        <translation>上次使用：%1。持有它的程序将从此被拒绝访问。</translation>
     </message>
     <message id="admin.tokenUnused">
         <source>It was never used.</source>
-        <translation type="unfinished"></translation>
+        <translation>从未使用过。</translation>
     </message>
     <message id="admin.revoked">
         <source>Revoked</source>
-        <translation type="unfinished"></translation>
+        <translation>已吊销</translation>
     </message>
     <message id="admin.expired">
         <source>Expired</source>
-        <translation type="unfinished"></translation>
+        <translation>已过期</translation>
     </message>
     <message id="admin.lastUsed">
         <source>Last used</source>
-        <translation type="unfinished"></translation>
+        <translation>上次使用</translation>
     </message>
     <message id="admin.expires">
         <source>Expires</source>
-        <translation type="unfinished"></translation>
+        <translation>过期时间</translation>
     </message>
     <message id="admin.newToken">
         <source>New token</source>
-        <translation type="unfinished"></translation>
+        <translation>新建令牌</translation>
     </message>
     <message id="admin.days">
         <source>Days until it expires</source>
-        <translation type="unfinished"></translation>
+        <translation>有效天数</translation>
     </message>
     <message id="admin.daysHelp">
         <source>Empty: it never does.</source>
-        <translation type="unfinished"></translation>
+        <translation>留空表示永不过期。</translation>
     </message>
     <message id="admin.yourToken">
         <source>Your new token</source>
-        <translation type="unfinished"></translation>
+        <translation>您的新令牌</translation>
     </message>
     <message id="admin.tokenOnce">
         <source>Copy it now: it is shown this once.</source>
-        <translation type="unfinished"></translation>
+        <translation>请立即复制：仅显示这一次。</translation>
     </message>
     <message id="admin.copy">
         <source>Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>复制</translation>
     </message>
     <message id="admin.demote">
         <source>End server administration</source>
-        <translation type="unfinished"></translation>
+        <translation>取消服务器管理员身份</translation>
     </message>
     <message id="admin.promote">
         <source>Make server administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>设为服务器管理员</translation>
     </message>
     <message id="admin.promoteEffect">
         <source>Server administrators keep all users and organisations, and the cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器管理员可管理所有用户、组织以及集群。</translation>
     </message>
     <message id="admin.disableEffect">
         <source>All sessions end, and nobody can sign in with this account. Its roles and permissions stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>所有会话都将结束，任何人都无法再用此账号登录。其角色和权限会保留。</translation>
     </message>
     <message id="admin.disable">
         <source>Disable</source>
-        <translation type="unfinished"></translation>
+        <translation>禁用</translation>
     </message>
     <message id="admin.deleteUserEffect">
         <source>The account goes with its memberships, permissions and stars. Dashboards that it made stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>账号及其成员身份、权限和收藏都将被删除。其创建的仪表板会保留。</translation>
     </message>
     <message id="admin.enable">
         <source>Enable</source>
-        <translation type="unfinished"></translation>
+        <translation>启用</translation>
     </message>
     <message id="admin.passwordHelp">
         <source>The sessions of this user end.</source>
-        <translation type="unfinished"></translation>
+        <translation>该用户的会话将结束。</translation>
     </message>
     <message id="admin.join">
         <source>Add to an organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>添加到组织</translation>
     </message>
     <message id="admin.serverAdmin">
         <source>Server administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器管理员</translation>
     </message>
     <message id="admin.yes">
         <source>Yes</source>
-        <translation type="unfinished"></translation>
+        <translation>是</translation>
     </message>
     <message id="admin.create">
         <source>Create</source>
-        <translation type="unfinished"></translation>
+        <translation>创建</translation>
     </message>
     <message id="admin.viewersSwitch">
         <source>Viewers need no right to query</source>
-        <translation type="unfinished"></translation>
+        <translation>查看者无需查询权限</translation>
     </message>
     <message id="admin.viewersHelp">
         <source>On: viewers see their dashboards as before, and cannot send data sources queries of their own. Programs that query with a viewer&apos;s token then need the role Editor.</source>
-        <translation type="unfinished"></translation>
+        <translation>开启后：查看者照常查看仪表板，但不能自行向数据源发送查询。使用查看者令牌查询的程序届时需要“编辑者”角色。</translation>
     </message>
     <message id="why.person">
         <source>Check a user</source>
-        <translation type="unfinished"></translation>
+        <translation>检查用户</translation>
     </message>
     <message id="why.thing">
         <source>Folder or dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>文件夹或仪表板</translation>
     </message>
     <message id="why.admin">
         <source>%1 may view, edit and delete it, and give permissions on it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 可以查看、编辑和删除它，并可为其授权。</translation>
     </message>
     <message id="why.edit">
         <source>%1 may view, edit and delete it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 可以查看、编辑和删除它。</translation>
     </message>
     <message id="why.view">
         <source>%1 may view it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 可以查看它。</translation>
     </message>
     <message id="why.none">
         <source>%1 cannot see it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 无法查看它。</translation>
     </message>
     <message id="why.team">
         <source>%1, as a member of the team “%2”</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：因为是团队“%2”的成员</translation>
     </message>
     <message id="why.personal">
         <source>%1, given to this account</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：直接授予此账号</translation>
     </message>
     <message id="why.roleAdmin">
         <source>%1, as every admin of the organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：组织的所有管理员均有此权限</translation>
     </message>
     <message id="why.lowerRole">
         <source>%1, by the role %2, which the role %3 includes</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：来自角色“%2”，该角色包含在角色“%3”中</translation>
     </message>
     <message id="why.default">
         <source>%1, by the default of the role %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：来自角色“%2”的默认权限</translation>
     </message>
     <message id="why.role">
         <source>%1, given to the role %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：授予角色“%2”</translation>
     </message>
     <message id="why.disabled">
         <source>The account is disabled, so none of its permissions holds.</source>
-        <translation type="unfinished"></translation>
+        <translation>此账号已禁用，其所有权限均不生效。</translation>
     </message>
     <message id="why.noEntry">
         <source>No entry here or on a folder above names this account, one of its teams, or its role (%1).</source>
-        <translation type="unfinished"></translation>
+        <translation>此处及上级文件夹中均没有针对此账号、其团队或其角色（%1）的条目。</translation>
     </message>
     <message id="why.folder">
         <source>on the folder “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>在文件夹“%1”上</translation>
     </message>
     <message id="why.serverAdmin">
         <source>A server administrator can take any role.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器管理员可以担任任何角色。</translation>
     </message>
     <message id="why.queries">
         <source>Apart from that, this account may send queries of its own to every data source.</source>
-        <translation type="unfinished"></translation>
+        <translation>此外，此账号可以自行向所有数据源发送查询。</translation>
     </message>
     <message id="collections.openFolder">
         <source>Open folder</source>
-        <translation type="unfinished"></translation>
+        <translation>打开文件夹</translation>
     </message>
     <message id="browse.deleteEffectFolder">
         <source>Everything in it is deleted with it, for everybody.</source>
-        <translation type="unfinished"></translation>
+        <translation>其中的所有内容将一并删除，对所有人生效。</translation>
     </message>
     <message id="source.hostExpected">
         <source>Expected a host and a port, like localhost:5432.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为主机和端口，例如 localhost:5432。</translation>
     </message>
     <message id="source.countExpected">
         <source>Expected a whole number above 0.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为大于 0 的整数。</translation>
     </message>
     <message id="source.unset">
         <source>Not set</source>
-        <translation type="unfinished"></translation>
+        <translation>未设置</translation>
     </message>
     <message id="source.host">
         <source>Host and port</source>
-        <translation type="unfinished"></translation>
+        <translation>主机和端口</translation>
     </message>
     <message id="source.settings">
         <source>Settings</source>
-        <translation type="unfinished"></translation>
+        <translation>设置</translation>
     </message>
     <message id="source.timeout">
         <source>Timeout in seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>超时（秒）</translation>
     </message>
     <message id="source.step">
         <source>Smallest interval</source>
-        <translation type="unfinished"></translation>
+        <translation>最小间隔</translation>
     </message>
     <message id="source.rowLimit">
         <source>Most rows of an answer</source>
-        <translation type="unfinished"></translation>
+        <translation>单次响应的最大行数</translation>
     </message>
     <message id="source.connections">
         <source>Most connections of a node</source>
-        <translation type="unfinished"></translation>
+        <translation>每个节点的最大连接数</translation>
     </message>
     <message id="source.allowWrites">
         <source>Let queries change data</source>
-        <translation type="unfinished"></translation>
+        <translation>允许查询修改数据</translation>
     </message>
     <message id="source.allowWritesHelp">
         <source>Off: each query runs read-only. Give the database user no more rights than everybody who may query should have.</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭时，所有查询均以只读方式运行。数据库用户的权限不应超出每个有权查询的人应有的权限。</translation>
     </message>
     <message id="source.sslmode">
         <source>TLS mode</source>
-        <translation type="unfinished"></translation>
+        <translation>TLS 模式</translation>
     </message>
     <message id="source.timescale">
         <source>It has TimescaleDB</source>
-        <translation type="unfinished"></translation>
+        <translation>已安装 TimescaleDB</translation>
     </message>
     <message id="source.timezone">
         <source>Time zone of the session</source>
-        <translation type="unfinished"></translation>
+        <translation>会话时区</translation>
     </message>
     <message id="source.index">
         <source>Index</source>
-        <translation type="unfinished"></translation>
+        <translation>索引</translation>
     </message>
     <message id="source.indexHelp">
         <source>A name such as logs-*, or with a period below such as [logs-]YYYY.MM.DD.</source>
-        <translation type="unfinished"></translation>
+        <translation>名称，例如 logs-*；若在下方选择了周期，则形如 [logs-]YYYY.MM.DD。</translation>
     </message>
     <message id="source.period">
         <source>Period of an index</source>
-        <translation type="unfinished"></translation>
+        <translation>索引周期</translation>
     </message>
     <message id="source.timeField">
         <source>Time field</source>
-        <translation type="unfinished"></translation>
+        <translation>时间字段</translation>
     </message>
     <message id="source.messageField">
         <source>Field of a log line&apos;s text</source>
-        <translation type="unfinished"></translation>
+        <translation>日志内容字段</translation>
     </message>
     <message id="source.levelField">
         <source>Field of a log line&apos;s level</source>
-        <translation type="unfinished"></translation>
+        <translation>日志级别字段</translation>
     </message>
     <message id="source.sql">
         <source>Tables and series by SQL</source>
-        <translation type="unfinished"></translation>
+        <translation>通过 SQL 查询表和序列</translation>
     </message>
     <message id="source.graphite">
         <source>Series by paths and functions</source>
-        <translation type="unfinished"></translation>
+        <translation>通过路径和函数查询序列</translation>
     </message>
     <message id="source.search">
         <source>Logs and aggregations of documents</source>
-        <translation type="unfinished"></translation>
+        <translation>日志与文档聚合</translation>
     </message>
     <message id="source.reaches">
         <source>Reaches it</source>
-        <translation type="unfinished"></translation>
+        <translation>可连通</translation>
     </message>
     <message id="source.silent">
         <source>Did not say</source>
-        <translation type="unfinished"></translation>
+        <translation>未回复</translation>
     </message>
     <message id="source.cannotReach">
         <source>Cannot use it</source>
-        <translation type="unfinished"></translation>
+        <translation>无法使用</translation>
     </message>
     <message id="source.node">
         <source>Node</source>
-        <translation type="unfinished"></translation>
+        <translation>节点</translation>
     </message>
     <message id="source.fromNodes">
         <source>From each node</source>
-        <translation type="unfinished"></translation>
+        <translation>各节点的结果</translation>
     </message>
     <message id="collections.hidden" numerus="yes">
         <source>%n dashboards that you may not see</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 个您无权查看的仪表板</numerusform>
         </translation>
         <extra-one>%n dashboard that you may not see</extra-one>
         <extra-other>%n dashboards that you may not see</extra-other>
     </message>
     <message id="collections.panel">
         <source>Library panel</source>
-        <translation type="unfinished"></translation>
+        <translation>库面板</translation>
     </message>
     <message id="collections.saveFor" numerus="yes">
         <source>Save for %n dashboards</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>保存并应用到 %n 个仪表板</numerusform>
         </translation>
         <extra-one>Save for %n dashboard</extra-one>
         <extra-other>Save for %n dashboards</extra-other>
     </message>
     <message id="collections.model">
         <source>Panel as JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>面板的 JSON</translation>
     </message>
     <message id="collections.unused">
         <source>No dashboard uses it.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有仪表板使用它。</translation>
     </message>
     <message id="collections.usedBy">
         <source>Used by</source>
-        <translation type="unfinished"></translation>
+        <translation>使用方</translation>
     </message>
     <message id="collections.dashboards" numerus="yes">
         <source>%n dashboards</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 个仪表板</numerusform>
         </translation>
         <extra-one>%n dashboard</extra-one>
         <extra-other>%n dashboards</extra-other>
     </message>
     <message id="collections.libraryAbout">
         <source>A library panel is kept once and shown in many dashboards.</source>
-        <translation type="unfinished"></translation>
+        <translation>库面板只保存一份，可在多个仪表板中显示。</translation>
     </message>
     <message id="collections.inUse">
         <source>“%1” is in use</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”正在使用中</translation>
     </message>
     <message id="collections.inUseDo">
         <source>It can be deleted when no dashboard shows it any more.</source>
-        <translation type="unfinished"></translation>
+        <translation>不再有仪表板使用它时才能删除。</translation>
     </message>
     <message id="collections.noItems">
         <source>A playlist needs a dashboard or a tag.</source>
-        <translation type="unfinished"></translation>
+        <translation>播放列表至少需要一个仪表板或标记。</translation>
     </message>
     <message id="collections.addDashboard">
         <source>Add a dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>添加仪表板</translation>
     </message>
     <message id="collections.addTag">
         <source>Add all dashboards with a tag</source>
-        <translation type="unfinished"></translation>
+        <translation>添加带某个标记的所有仪表板</translation>
     </message>
     <message id="collections.tagged">
         <source>All with the tag “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>所有带标记“%1”的仪表板</translation>
     </message>
     <message id="collections.numbered">
         <source>Dashboard number %1</source>
-        <translation type="unfinished"></translation>
+        <translation>编号为 %1 的仪表板</translation>
     </message>
     <message id="collections.gone">
         <source>%1 (deleted, or not for you to see)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（已删除，或您无权查看）</translation>
     </message>
     <message id="collections.up">
         <source>Up</source>
-        <translation type="unfinished"></translation>
+        <translation>上移</translation>
     </message>
     <message id="collections.down">
         <source>Down</source>
-        <translation type="unfinished"></translation>
+        <translation>下移</translation>
     </message>
     <message id="collections.play">
         <source>Play</source>
-        <translation type="unfinished"></translation>
+        <translation>播放</translation>
     </message>
     <message id="collections.kiosk">
         <source>Kiosk</source>
-        <translation type="unfinished"></translation>
+        <translation>大屏模式</translation>
     </message>
     <message id="collections.deletePlaylistEffect">
         <source>Screens can no longer play it. Its dashboards stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>各屏幕将无法再播放它。其中的仪表板会保留。</translation>
     </message>
     <message id="collections.interval">
         <source>Time for each dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>每个仪表板的停留时间</translation>
     </message>
     <message id="collections.playlistsAbout">
         <source>A playlist shows dashboards in turn, as on a screen at the wall.</source>
-        <translation type="unfinished"></translation>
+        <translation>播放列表会轮流显示仪表板，适用于监控大屏等场景。</translation>
     </message>
     <message id="account.switch">
         <source>Switch to</source>
-        <translation type="unfinished"></translation>
+        <translation>切换到</translation>
     </message>
     <message id="account.memberships">
         <source>Organisations and teams</source>
-        <translation type="unfinished"></translation>
+        <translation>组织和团队</translation>
     </message>
     <message id="account.profile">
         <source>Profile</source>
-        <translation type="unfinished"></translation>
+        <translation>个人资料</translation>
     </message>
     <message id="account.changeProfile">
         <source>Change profile</source>
-        <translation type="unfinished"></translation>
+        <translation>修改个人资料</translation>
     </message>
     <message id="sessions.endAll">
         <source>Sign out everywhere…</source>
-        <translation type="unfinished"></translation>
+        <translation>在所有设备上退出登录…</translation>
     </message>
     <message id="sessions.none">
         <source>Signed in nowhere.</source>
-        <translation type="unfinished"></translation>
+        <translation>未在任何设备上登录。</translation>
     </message>
     <message id="collections.snapshotsAbout">
         <source>A snapshot keeps what a dashboard showed, for everybody who has its link. Make one with Share on a dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>快照保留仪表板当时显示的内容，持有链接的人都可查看。可通过仪表板上的“分享”创建。</translation>
     </message>
     <message id="collections.revokeEffect">
         <source>Its public link stops working for good. The dashboard stays.</source>
-        <translation type="unfinished"></translation>
+        <translation>其公开链接将永久失效。仪表板会保留。</translation>
     </message>
     <message id="collections.dashboard">
         <source>Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板</translation>
     </message>
     <message id="collections.paused">
         <source>Paused</source>
-        <translation type="unfinished"></translation>
+        <translation>已暂停</translation>
     </message>
     <message id="collections.publish">
         <source>Make a dashboard public</source>
-        <translation type="unfinished"></translation>
+        <translation>公开一个仪表板</translation>
     </message>
     <message id="collections.publicAbout">
         <source>Everybody who has the link of a public dashboard sees its live data, without signing in.</source>
-        <translation type="unfinished"></translation>
+        <translation>持有公开仪表板链接的人无需登录即可查看其实时数据。</translation>
     </message>
     <message id="collections.enabled">
         <source>The link works</source>
-        <translation type="unfinished"></translation>
+        <translation>启用链接</translation>
     </message>
     <message id="collections.timeSelection">
         <source>Visitors choose the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>访客可选择时间范围</translation>
     </message>
     <message id="collections.annotations">
         <source>Visitors see annotations</source>
-        <translation type="unfinished"></translation>
+        <translation>访客可查看标注</translation>
     </message>
     <message id="admin.saved">
         <source>Saved</source>
-        <translation type="unfinished"></translation>
+        <translation>已保存</translation>
     </message>
     <message id="paged.search">
         <source>Search: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索：%1</translation>
     </message>
     <message id="paged.none">
         <source>None yet</source>
-        <translation type="unfinished"></translation>
+        <translation>暂无</translation>
     </message>
     <message id="paged.range">
         <source>%1–%2 of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>第 %1–%2 项，共 %3 项</translation>
     </message>
     <message id="paged.rows">
         <source>%1–%2</source>
-        <translation type="unfinished"></translation>
+        <translation>第 %1–%2 项</translation>
     </message>
     <message id="paged.previous">
         <source>Previous</source>
-        <translation type="unfinished"></translation>
+        <translation>上一页</translation>
     </message>
     <message id="paged.first">
         <source>This is the first page.</source>
-        <translation type="unfinished"></translation>
+        <translation>已是第一页。</translation>
     </message>
     <message id="paged.next">
         <source>Next</source>
-        <translation type="unfinished"></translation>
+        <translation>下一页</translation>
     </message>
     <message id="paged.last">
         <source>This is the last page.</source>
-        <translation type="unfinished"></translation>
+        <translation>已是最后一页。</translation>
     </message>
     <message id="uses.others">
         <source>Others</source>
-        <translation type="unfinished"></translation>
+        <translation>其他</translation>
     </message>
     <message id="uses.unsearched">
         <source>there may be more than could be listed</source>
-        <translation type="unfinished"></translation>
+        <translation>可能还有未能列出的项</translation>
     </message>
     <message id="alerting.rules">
         <source>Rules</source>
-        <translation type="unfinished"></translation>
+        <translation>规则</translation>
     </message>
     <message id="alerting.notifications">
         <source>Notifications</source>
-        <translation type="unfinished"></translation>
+        <translation>通知</translation>
     </message>
     <message id="alerting.silences">
         <source>Silences</source>
-        <translation type="unfinished"></translation>
+        <translation>静默</translation>
     </message>
     <message id="alerting.notPermitted">
         <source>Alerts are for people who are signed in.</source>
-        <translation type="unfinished"></translation>
+        <translation>登录后才能查看告警。</translation>
     </message>
     <message id="alerting.show">
         <source>Show</source>
-        <translation type="unfinished"></translation>
+        <translation>显示</translation>
     </message>
     <message id="alerting.all">
         <source>All</source>
-        <translation type="unfinished"></translation>
+        <translation>全部</translation>
     </message>
     <message id="alerting.showAll">
         <source>Show all</source>
-        <translation type="unfinished"></translation>
+        <translation>显示全部</translation>
     </message>
     <message id="alerting.firing">
         <source>Firing</source>
-        <translation type="unfinished"></translation>
+        <translation>告警中</translation>
     </message>
     <message id="alerting.pending">
         <source>Pending</source>
-        <translation type="unfinished"></translation>
+        <translation>待触发</translation>
     </message>
     <message id="alerting.normal">
         <source>Normal</source>
-        <translation type="unfinished"></translation>
+        <translation>正常</translation>
     </message>
     <message id="alerting.recovering">
         <source>Recovering</source>
-        <translation type="unfinished"></translation>
+        <translation>恢复中</translation>
     </message>
     <message id="alerting.paused">
         <source>Paused</source>
-        <translation type="unfinished"></translation>
+        <translation>已暂停</translation>
     </message>
     <message id="alerting.noData">
         <source>No data</source>
-        <translation type="unfinished"></translation>
+        <translation>无数据</translation>
     </message>
     <message id="alerting.error">
         <source>Error</source>
-        <translation type="unfinished"></translation>
+        <translation>错误</translation>
     </message>
     <message id="alerting.healthy">
         <source>Works</source>
         <extracomment>whether a rule&apos;s queries work</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>正常</translation>
     </message>
     <message id="alerting.failing">
         <source>Fails</source>
-        <translation type="unfinished"></translation>
+        <translation>失败</translation>
     </message>
     <message id="alerting.notYet">
         <source>Not evaluated yet</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未评估</translation>
     </message>
     <message id="alerting.searchRules">
         <source>Search rules</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索规则</translation>
     </message>
     <message id="alerting.state">
         <source>State</source>
-        <translation type="unfinished"></translation>
+        <translation>状态</translation>
     </message>
     <message id="alerting.rule">
         <source>Rule</source>
-        <translation type="unfinished"></translation>
+        <translation>规则</translation>
     </message>
     <message id="alerting.group">
         <source>Group</source>
-        <translation type="unfinished"></translation>
+        <translation>分组</translation>
     </message>
     <message id="alerting.instances">
         <source>Instances</source>
         <extracomment>label sets that a rule found</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>实例</translation>
     </message>
     <message id="alerting.instance">
         <source>Instance</source>
-        <translation type="unfinished"></translation>
+        <translation>实例</translation>
     </message>
     <message id="alerting.evaluated">
         <source>Last evaluation</source>
-        <translation type="unfinished"></translation>
+        <translation>上次评估</translation>
     </message>
     <message id="alerting.health">
         <source>Evaluation</source>
         <extracomment>column: whether it works</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>评估状况</translation>
     </message>
     <message id="alerting.noRules">
         <source>No alert rules</source>
-        <translation type="unfinished"></translation>
+        <translation>没有告警规则</translation>
     </message>
     <message id="alerting.noRuleFits">
         <source>No rule fits the search</source>
-        <translation type="unfinished"></translation>
+        <translation>没有符合搜索条件的规则</translation>
     </message>
     <message id="alerting.ruleGone">
         <source>No such rule</source>
-        <translation type="unfinished"></translation>
+        <translation>规则不存在</translation>
     </message>
     <message id="alerting.ruleGoneDo">
         <source>It was deleted, or you may not see its folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>它已被删除，或您无权查看其文件夹。</translation>
     </message>
     <message id="alerting.failsWord">
         <source>The evaluation fails.</source>
         <extracomment>first words of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>评估失败。</translation>
     </message>
     <message id="alerting.evaluatedEvery">
         <source>Evaluated every</source>
-        <translation type="unfinished"></translation>
+        <translation>评估间隔</translation>
     </message>
     <message id="alerting.firesAfter">
         <source>Fires after</source>
-        <translation type="unfinished"></translation>
+        <translation>触发前持续时间</translation>
     </message>
     <message id="alerting.labels">
         <source>Labels</source>
-        <translation type="unfinished"></translation>
+        <translation>标签</translation>
     </message>
     <message id="alerting.runbook">
         <source>What to do</source>
         <extracomment>link of a rule</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>处理手册</translation>
     </message>
     <message id="alerting.value">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>值</translation>
     </message>
     <message id="alerting.since">
         <source>Since</source>
-        <translation type="unfinished"></translation>
+        <translation>开始于</translation>
     </message>
     <message id="alerting.noInstances">
         <source>Nothing was found at the last evaluation.</source>
-        <translation type="unfinished"></translation>
+        <translation>上次评估未发现任何实例。</translation>
     </message>
     <message id="alerting.moreInstances" numerus="yes">
         <source>and %n more instances</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>及另外 %n 个实例</numerusform>
         </translation>
         <extra-one>and %n more instance</extra-one>
         <extra-other>and %n more instances</extra-other>
     </message>
     <message id="alerting.silenceRule">
         <source>Silence this rule…</source>
-        <translation type="unfinished"></translation>
+        <translation>静默此规则…</translation>
     </message>
     <message id="alerting.searchMessages">
         <source>Search notifications</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索通知</translation>
     </message>
     <message id="alerting.sent">
         <source>Sent</source>
-        <translation type="unfinished"></translation>
+        <translation>已发送</translation>
     </message>
     <message id="alerting.open">
         <source>Under way</source>
-        <translation type="unfinished"></translation>
+        <translation>进行中</translation>
     </message>
     <message id="alerting.problems">
         <source>Problems</source>
-        <translation type="unfinished"></translation>
+        <translation>有问题</translation>
     </message>
     <message id="alerting.noMessages">
         <source>Nobody was told anything yet</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未发出任何通知</translation>
     </message>
     <message id="alerting.noMessagesDo">
         <source>Once an alert fires, a row here says who was told, by which node, and why.</source>
-        <translation type="unfinished"></translation>
+        <translation>告警触发后，这里会列出通知了谁、由哪个节点发送以及原因。</translation>
     </message>
     <message id="alerting.noMessageFits">
         <source>No notification fits the search</source>
-        <translation type="unfinished"></translation>
+        <translation>没有符合搜索条件的通知</translation>
     </message>
     <message id="alerting.older">
         <source>Older notifications</source>
-        <translation type="unfinished"></translation>
+        <translation>更早的通知</translation>
     </message>
     <message id="alerting.decided">
         <source>Decided</source>
-        <translation type="unfinished"></translation>
+        <translation>决定时间</translation>
     </message>
     <message id="alerting.about">
         <source>About</source>
-        <translation type="unfinished"></translation>
+        <translation>涉及</translation>
     </message>
     <message id="alerting.message">
         <source>Notification</source>
-        <translation type="unfinished"></translation>
+        <translation>通知</translation>
     </message>
     <message id="alerting.kind">
         <source>Kind</source>
-        <translation type="unfinished"></translation>
+        <translation>类型</translation>
     </message>
     <message id="alerting.receiver">
         <source>Receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>接收方</translation>
     </message>
     <message id="alerting.sentBy">
         <source>Sent by</source>
         <extracomment>column: name of a node</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>发送节点</translation>
     </message>
     <message id="alerting.tries">
         <source>Tries</source>
-        <translation type="unfinished"></translation>
+        <translation>尝试次数</translation>
     </message>
     <message id="alerting.result">
         <source>Result</source>
-        <translation type="unfinished"></translation>
+        <translation>结果</translation>
     </message>
     <message id="alerting.note">
         <source>Note</source>
-        <translation type="unfinished"></translation>
+        <translation>说明</translation>
     </message>
     <message id="alerting.resolved">
         <source>Resolved</source>
-        <translation type="unfinished"></translation>
+        <translation>已恢复</translation>
     </message>
     <message id="alerting.repeat">
         <source>Repeat</source>
         <extracomment>a message that says once more what still fires</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>重复提醒</translation>
     </message>
     <message id="alerting.test">
         <source>Test</source>
-        <translation type="unfinished"></translation>
+        <translation>测试</translation>
     </message>
     <message id="alerting.waiting">
         <source>Waits</source>
-        <translation type="unfinished"></translation>
+        <translation>等待中</translation>
     </message>
     <message id="alerting.sending">
         <source>Is sent</source>
-        <translation type="unfinished"></translation>
+        <translation>发送中</translation>
     </message>
     <message id="alerting.unsure">
         <source>Unknown</source>
         <extracomment>nobody knows whether the message arrived</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>未知</translation>
     </message>
     <message id="alerting.notDelivered">
         <source>Not delivered</source>
-        <translation type="unfinished"></translation>
+        <translation>未送达</translation>
     </message>
     <message id="alerting.replaced">
         <source>Replaced</source>
         <extracomment>by a newer message</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>已被取代</translation>
     </message>
     <message id="alerting.maybeTwice">
         <source>Maybe twice</source>
-        <translation type="unfinished"></translation>
+        <translation>可能重复</translation>
     </message>
     <message id="alerting.untold">
         <source>Not told, and why</source>
-        <translation type="unfinished"></translation>
+        <translation>未通知的告警及原因</translation>
     </message>
     <message id="alerting.untoldAbout">
         <source>what the last look at each group decided</source>
-        <translation type="unfinished"></translation>
+        <translation>各分组上次检查的结论</translation>
     </message>
     <message id="alerting.whyNot">
         <source>Why not</source>
-        <translation type="unfinished"></translation>
+        <translation>未通知原因</translation>
     </message>
     <message id="alerting.nextLook">
         <source>Next look</source>
-        <translation type="unfinished"></translation>
+        <translation>下次检查</translation>
     </message>
     <message id="alerting.untoldSilences">
         <source>What is silenced stands under</source>
-        <translation type="unfinished"></translation>
+        <translation>被静默的告警见</translation>
     </message>
     <message id="alerting.why">
         <source>Why</source>
-        <translation type="unfinished"></translation>
+        <translation>原因</translation>
     </message>
     <message id="alerting.triesOf">
         <source>Who tried what</source>
-        <translation type="unfinished"></translation>
+        <translation>各节点的尝试记录</translation>
     </message>
     <message id="alerting.noTries">
         <source>No node has tried to send it yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>尚无节点尝试发送。</translation>
     </message>
     <message id="alerting.delivered">
         <source>Delivered</source>
-        <translation type="unfinished"></translation>
+        <translation>已送达</translation>
     </message>
     <message id="alerting.tryFailed">
         <source>Failed</source>
-        <translation type="unfinished"></translation>
+        <translation>失败</translation>
     </message>
     <message id="alerting.rejected">
         <source>Refused by the receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>被接收方拒绝</translation>
     </message>
     <message id="alerting.noAnswer">
         <source>No answer</source>
-        <translation type="unfinished"></translation>
+        <translation>无响应</translation>
     </message>
     <message id="alerting.nodeLost">
         <source>The node was gone before it said what happened</source>
-        <translation type="unfinished"></translation>
+        <translation>节点在报告结果之前已失联</translation>
     </message>
     <message id="alerting.settled">
         <source>Settled by a person</source>
-        <translation type="unfinished"></translation>
+        <translation>已人工处理</translation>
     </message>
     <message id="alerting.within">
         <source>within %1</source>
         <extracomment>%1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>用时 %1</translation>
     </message>
     <message id="alerting.unsureAbout">
         <source>It may have arrived; the node that sent it could not tell.</source>
-        <translation type="unfinished"></translation>
+        <translation>可能已送达，但发送节点无法确定。</translation>
     </message>
     <message id="alerting.itArrived">
         <source>It arrived</source>
-        <translation type="unfinished"></translation>
+        <translation>确认已送达</translation>
     </message>
     <message id="alerting.sendAgain">
         <source>Send it again</source>
-        <translation type="unfinished"></translation>
+        <translation>重新发送</translation>
     </message>
     <message id="alerting.settledSent">
         <source>Noted as sent</source>
-        <translation type="unfinished"></translation>
+        <translation>已记为已发送</translation>
     </message>
     <message id="alerting.settledResend">
         <source>It will be sent again</source>
-        <translation type="unfinished"></translation>
+        <translation>将重新发送</translation>
     </message>
     <message id="alerting.firingResolved">
         <source>%1 firing, %2 resolved</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 条告警中，%2 条已恢复</translation>
     </message>
     <message id="alerting.key">
         <source>Key</source>
         <extracomment>name of a message that stays the same when it is repeated</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>唯一键</translation>
     </message>
     <message id="alerting.payload">
         <source>What the receiver got</source>
-        <translation type="unfinished"></translation>
+        <translation>接收方收到的内容</translation>
     </message>
     <message id="alerting.endsItself">
         <source>Ends by itself</source>
-        <translation type="unfinished"></translation>
+        <translation>自动结束</translation>
     </message>
     <message id="alerting.heldNow">
         <source>Silenced now</source>
-        <translation type="unfinished"></translation>
+        <translation>当前已静默</translation>
     </message>
     <message id="alerting.acknowledged">
         <source>Acknowledged</source>
-        <translation type="unfinished"></translation>
+        <translation>已认领</translation>
     </message>
     <message id="alerting.active">
         <source>Holds</source>
         <extracomment>a silence that is in force</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>生效中</translation>
     </message>
     <message id="alerting.begins">
         <source>Begins later</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未开始</translation>
     </message>
     <message id="alerting.ended">
         <source>Ended</source>
-        <translation type="unfinished"></translation>
+        <translation>已结束</translation>
     </message>
     <message id="alerting.alerts">
         <source>Alerts</source>
-        <translation type="unfinished"></translation>
+        <translation>告警</translation>
     </message>
     <message id="alerting.comment">
         <source>Reason</source>
-        <translation type="unfinished"></translation>
+        <translation>原因</translation>
     </message>
     <message id="alerting.from">
         <source>From</source>
-        <translation type="unfinished"></translation>
+        <translation>开始</translation>
     </message>
     <message id="alerting.until">
         <source>Until</source>
-        <translation type="unfinished"></translation>
+        <translation>结束</translation>
     </message>
     <message id="alerting.change">
         <source>Change</source>
-        <translation type="unfinished"></translation>
+        <translation>修改</translation>
     </message>
     <message id="alerting.end">
         <source>End</source>
-        <translation type="unfinished"></translation>
+        <translation>结束</translation>
     </message>
     <message id="alerting.endTitle">
         <source>End the silence?</source>
-        <translation type="unfinished"></translation>
+        <translation>结束此静默？</translation>
     </message>
     <message id="alerting.endEffect">
         <source>Alerts with %1 are told again from the next look at their groups on.</source>
         <extracomment>%1: conditions such as team=&quot;core&quot;</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>从所在分组的下次检查起，匹配 %1 的告警将重新发出通知。</translation>
     </message>
     <message id="alerting.endDone">
         <source>The silence has ended</source>
-        <translation type="unfinished"></translation>
+        <translation>静默已结束</translation>
     </message>
     <message id="alerting.newSilence">
         <source>New silence</source>
-        <translation type="unfinished"></translation>
+        <translation>新建静默</translation>
     </message>
     <message id="alerting.changeSilence">
         <source>Change the silence</source>
-        <translation type="unfinished"></translation>
+        <translation>修改静默</translation>
     </message>
     <message id="alerting.noSilences">
         <source>Nothing is silenced</source>
-        <translation type="unfinished"></translation>
+        <translation>没有静默</translation>
     </message>
     <message id="alerting.noSilencesDo">
         <source>A silence keeps alerts from being told for a while, on all nodes. They go on firing.</source>
-        <translation type="unfinished"></translation>
+        <translation>静默可在一段时间内阻止告警发出通知，对所有节点生效。告警本身仍保持触发。</translation>
     </message>
     <message id="alerting.silence">
         <source>Silence</source>
         <extracomment>button that makes a silence</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>静默</translation>
     </message>
     <message id="alerting.save">
         <source>Save</source>
-        <translation type="unfinished"></translation>
+        <translation>保存</translation>
     </message>
     <message id="alerting.silenceWhich">
         <source>Alerts with all of these labels</source>
-        <translation type="unfinished"></translation>
+        <translation>同时具有以下标签的告警</translation>
     </message>
     <message id="alerting.label">
         <source>Label</source>
-        <translation type="unfinished"></translation>
+        <translation>标签</translation>
     </message>
     <message id="alerting.operator">
         <source>Is</source>
         <extracomment>column between a label and its value: =, !=, =~, !~</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>运算符</translation>
     </message>
     <message id="alerting.addMatcher">
         <source>Another label</source>
-        <translation type="unfinished"></translation>
+        <translation>添加标签</translation>
     </message>
     <message id="alerting.removeMatcher">
         <source>Remove this label</source>
-        <translation type="unfinished"></translation>
+        <translation>移除此标签</translation>
     </message>
     <message id="alerting.matcherMissing">
         <source>A silence needs a label at least.</source>
-        <translation type="unfinished"></translation>
+        <translation>静默至少需要一个标签。</translation>
     </message>
     <message id="alerting.matcherTooWide">
         <source>These labels fit every alert. Name one that only those have that you mean.</source>
-        <translation type="unfinished"></translation>
+        <translation>这些标签会匹配所有告警。请指定一个只有目标告警才有的标签。</translation>
     </message>
     <message id="alerting.commentMissing">
         <source>Say why, so that others know whether it may end.</source>
-        <translation type="unfinished"></translation>
+        <translation>请说明原因，以便他人判断能否结束此静默。</translation>
     </message>
     <message id="alerting.commentHelp">
         <source>Others see it with your name.</source>
-        <translation type="unfinished"></translation>
+        <translation>他人会看到原因和您的名字。</translation>
     </message>
     <message id="alerting.howLong">
         <source>For</source>
-        <translation type="unfinished"></translation>
+        <translation>时长</translation>
     </message>
     <message id="alerting.asItIs">
         <source>Until it was to end anyway</source>
-        <translation type="unfinished"></translation>
+        <translation>保持原定结束时间</translation>
     </message>
     <message id="alerting.endsAt">
         <source>Ends %1</source>
         <extracomment>%1: date and time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>结束于 %1</translation>
     </message>
     <message id="alerting.affects" numerus="yes">
         <source>Silences %n alerts that fire now.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>将静默 %n 条正在触发的告警。</numerusform>
         </translation>
         <extra-one>Silences %n alert that fires now.</extra-one>
         <extra-other>Silences %n alerts that fire now.</extra-other>
     </message>
     <message id="alerting.affectsLater">
         <source>The alerts that it silences show here.</source>
-        <translation type="unfinished"></translation>
+        <translation>将被静默的告警会显示在这里。</translation>
     </message>
     <message id="alerting.silenceMade">
         <source>Silenced</source>
-        <translation type="unfinished"></translation>
+        <translation>已静默</translation>
     </message>
     <message id="alerting.silenceChanged">
         <source>The silence was changed</source>
-        <translation type="unfinished"></translation>
+        <translation>静默已修改</translation>
     </message>
     <message id="alerting.nothingToWatch">
         <source>This panel has no query that a rule could watch.</source>
-        <translation type="unfinished"></translation>
+        <translation>此面板没有可供规则监控的查询。</translation>
     </message>
     <message id="alerting.newFromPanel">
         <source>New alert rule</source>
-        <translation type="unfinished"></translation>
+        <translation>新建告警规则</translation>
     </message>
     <message id="alerting.export">
         <source>Export</source>
-        <translation type="unfinished"></translation>
+        <translation>导出</translation>
     </message>
     <message id="alerting.asOfTitle">
         <source>Alerting as of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 时的告警状况</translation>
     </message>
     <message id="alerting.truncatedWord">
         <source>This is not all.</source>
-        <translation type="unfinished"></translation>
+        <translation>结果不完整。</translation>
     </message>
     <message id="alerting.truncated">
         <source>There was more than one answer holds. The page of a rule explains its alerts.</source>
-        <translation type="unfinished"></translation>
+        <translation>内容超出了单次响应的上限。可在规则页面查看其告警的说明。</translation>
     </message>
     <message id="alerting.noSilenceThen">
         <source>Nothing was silenced.</source>
-        <translation type="unfinished"></translation>
+        <translation>当时没有静默。</translation>
     </message>
     <message id="alerting.noMessageThen">
         <source>Nobody was told anything.</source>
-        <translation type="unfinished"></translation>
+        <translation>当时未发出任何通知。</translation>
     </message>
     <message id="alerting.policyVersion">
         <source>Policies, version %1</source>
-        <translation type="unfinished"></translation>
+        <translation>策略（版本 %1）</translation>
     </message>
     <message id="alerting.editNamed">
         <source>Edit “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑“%1”</translation>
     </message>
     <message id="alerting.unsaved">
         <source>Not saved yet</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未保存</translation>
     </message>
     <message id="alerting.shortForm">
         <source>Short form</source>
-        <translation type="unfinished"></translation>
+        <translation>简易表单</translation>
     </message>
     <message id="alerting.tooLong">
         <source>The short form has one query and one threshold.</source>
-        <translation type="unfinished"></translation>
+        <translation>简易表单只支持一个查询和一个阈值。</translation>
     </message>
     <message id="alerting.longForm">
         <source>Long form</source>
-        <translation type="unfinished"></translation>
+        <translation>完整表单</translation>
     </message>
     <message id="alerting.conflictWord">
         <source>%1 saved this rule meanwhile.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 在此期间保存了此规则。</translation>
     </message>
     <message id="alerting.somebody">
         <source>Somebody</source>
-        <translation type="unfinished"></translation>
+        <translation>其他人</translation>
     </message>
     <message id="alerting.overwrite">
         <source>Save mine over it</source>
-        <translation type="unfinished"></translation>
+        <translation>用我的版本覆盖</translation>
     </message>
     <message id="alerting.conflict">
         <source>What you typed is still here. Their version stays in the history.</source>
-        <translation type="unfinished"></translation>
+        <translation>您输入的内容仍在。对方的版本会保留在历史记录中。</translation>
     </message>
     <message id="alerting.upperEnd">
         <source>Upper end</source>
-        <translation type="unfinished"></translation>
+        <translation>上限</translation>
     </message>
     <message id="alerting.firesWhen">
         <source>Fires when it</source>
-        <translation type="unfinished"></translation>
+        <translation>触发条件</translation>
     </message>
     <message id="alerting.ownRecovery">
         <source>Recover at another value, so that it does not flap</source>
-        <translation type="unfinished"></translation>
+        <translation>使用单独的恢复值，避免告警抖动</translation>
     </message>
     <message id="alerting.recoversWhen">
         <source>Recovers when it</source>
-        <translation type="unfinished"></translation>
+        <translation>恢复条件</translation>
     </message>
     <message id="alerting.recoveryValue">
         <source>Recovery value</source>
-        <translation type="unfinished"></translation>
+        <translation>恢复值</translation>
     </message>
     <message id="alerting.take">
         <source>Take</source>
-        <translation type="unfinished"></translation>
+        <translation>取值方式</translation>
     </message>
     <message id="alerting.input">
         <source>Input</source>
-        <translation type="unfinished"></translation>
+        <translation>输入</translation>
     </message>
     <message id="alerting.inputMissing">
         <source>Expected a query or an expression of this rule</source>
-        <translation type="unfinished"></translation>
+        <translation>应为此规则的某个查询或表达式</translation>
     </message>
     <message id="alerting.gaps">
         <source>Gaps</source>
-        <translation type="unfinished"></translation>
+        <translation>缺失值</translation>
     </message>
     <message id="alerting.classicAbout">
         <source>One alert for all series</source>
-        <translation type="unfinished"></translation>
+        <translation>所有序列合为一条告警</translation>
     </message>
     <message id="alerting.addCondition">
         <source>Add condition</source>
-        <translation type="unfinished"></translation>
+        <translation>添加条件</translation>
     </message>
     <message id="alerting.join">
         <source>Joined by</source>
-        <translation type="unfinished"></translation>
+        <translation>组合方式</translation>
     </message>
     <message id="alerting.formula">
         <source>Formula</source>
-        <translation type="unfinished"></translation>
+        <translation>公式</translation>
     </message>
     <message id="alerting.formulaHelp">
         <source>Such as $A / $B &gt; 0.05. Series are paired by their labels.</source>
-        <translation type="unfinished"></translation>
+        <translation>例如 $A / $B &gt; 0.05。序列按标签配对。</translation>
     </message>
     <message id="alerting.asJson">
         <source>As JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON 形式</translation>
     </message>
     <message id="alerting.summaryHelp">
         <source>{{ $labels.instance }} and {{ $values.B }} are replaced for each alert.</source>
-        <translation type="unfinished"></translation>
+        <translation>{{ $labels.instance }} 和 {{ $values.B }} 会替换为每条告警的实际值。</translation>
     </message>
     <message id="alerting.runbookAddress">
         <source>Address of the runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>处理手册地址</translation>
     </message>
     <message id="alerting.annotations">
         <source>Other annotations</source>
-        <translation type="unfinished"></translation>
+        <translation>其他注解</translation>
     </message>
     <message id="alerting.annotation">
         <source>Annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>注解</translation>
     </message>
     <message id="alerting.addAnnotation">
         <source>Add annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>添加注解</translation>
     </message>
     <message id="alerting.none">
         <source>None</source>
-        <translation type="unfinished"></translation>
+        <translation>无</translation>
     </message>
     <message id="alerting.panel">
         <source>Panel</source>
-        <translation type="unfinished"></translation>
+        <translation>面板</translation>
     </message>
     <message id="alerting.nobody">
         <source>Nobody</source>
-        <translation type="unfinished"></translation>
+        <translation>无人</translation>
     </message>
     <message id="alerting.preview">
         <source>Preview</source>
-        <translation type="unfinished"></translation>
+        <translation>预览</translation>
     </message>
     <message id="alerting.wouldFire">
         <source>The condition holds for %1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 个实例中有 %1 个满足条件</translation>
     </message>
     <message id="alerting.whoIsTold">
         <source>Who would be told</source>
-        <translation type="unfinished"></translation>
+        <translation>将通知谁</translation>
     </message>
     <message id="alerting.ofFirst">
         <source>of the first %1 alerts</source>
-        <translation type="unfinished"></translation>
+        <translation>基于前 %1 条告警</translation>
     </message>
     <message id="alerting.queryNamed">
         <source>Query %1</source>
-        <translation type="unfinished"></translation>
+        <translation>查询 %1</translation>
     </message>
     <message id="alerting.chartLater">
         <source>The query shows here as you type</source>
-        <translation type="unfinished"></translation>
+        <translation>输入时，查询结果会显示在这里</translation>
     </message>
     <message id="alerting.randomWalk">
         <source>Random walk</source>
-        <translation type="unfinished"></translation>
+        <translation>随机游走</translation>
     </message>
     <message id="alerting.givenValues">
         <source>Given values</source>
-        <translation type="unfinished"></translation>
+        <translation>指定值</translation>
     </message>
     <message id="alerting.asksFor">
         <source>Asks for</source>
-        <translation type="unfinished"></translation>
+        <translation>查询内容</translation>
     </message>
     <message id="alerting.instant">
         <source>The newest value</source>
-        <translation type="unfinished"></translation>
+        <translation>最新值</translation>
     </message>
     <message id="alerting.range">
         <source>A range of time</source>
-        <translation type="unfinished"></translation>
+        <translation>一段时间范围</translation>
     </message>
     <message id="alerting.leavesOut">
         <source>Leaves out the last</source>
-        <translation type="unfinished"></translation>
+        <translation>排除最近</translation>
     </message>
     <message id="alerting.scenario">
         <source>Scenario</source>
-        <translation type="unfinished"></translation>
+        <translation>场景</translation>
     </message>
     <message id="alerting.values">
         <source>Values</source>
-        <translation type="unfinished"></translation>
+        <translation>值</translation>
     </message>
     <message id="alerting.moreSettings">
         <source>More settings</source>
-        <translation type="unfinished"></translation>
+        <translation>更多设置</translation>
     </message>
     <message id="alerting.alertName">
         <source>Its alerts are called %1, as in the file that it came from (alert_name in YAML).</source>
-        <translation type="unfinished"></translation>
+        <translation>其告警名为 %1，与来源文件一致（YAML 中的 alert_name）。</translation>
     </message>
     <message id="alerting.addPoint">
         <source>Add contact point</source>
-        <translation type="unfinished"></translation>
+        <translation>添加联络点</translation>
     </message>
     <message id="alerting.name">
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>名称</translation>
     </message>
     <message id="alerting.folderAndLabels">
         <source>Folder and labels</source>
-        <translation type="unfinished"></translation>
+        <translation>文件夹和标签</translation>
     </message>
     <message id="alerting.messageText">
         <source>Message</source>
-        <translation type="unfinished"></translation>
+        <translation>消息</translation>
     </message>
     <message id="alerting.alertRule">
         <source>Alert rule</source>
-        <translation type="unfinished"></translation>
+        <translation>告警规则</translation>
     </message>
     <message id="alerting.recordingRule">
         <source>Recording rule</source>
-        <translation type="unfinished"></translation>
+        <translation>记录规则</translation>
     </message>
     <message id="alerting.writtenTo">
         <source>Written to</source>
-        <translation type="unfinished"></translation>
+        <translation>写入到</translation>
     </message>
     <message id="alerting.default">
         <source>Default</source>
-        <translation type="unfinished"></translation>
+        <translation>默认</translation>
     </message>
     <message id="alerting.folderHelp">
         <source>Who may see or edit the folder may see or edit the rule.</source>
-        <translation type="unfinished"></translation>
+        <translation>有权查看或编辑文件夹的人，也有权查看或编辑此规则。</translation>
     </message>
     <message id="alerting.folderMissing">
         <source>Expected a folder</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择文件夹</translation>
     </message>
     <message id="alerting.newFolder">
         <source>New folder</source>
-        <translation type="unfinished"></translation>
+        <translation>新建文件夹</translation>
     </message>
     <message id="alerting.firesAfterHelp">
         <source>Until then it is pending.</source>
-        <translation type="unfinished"></translation>
+        <translation>在此之前处于待触发状态。</translation>
     </message>
     <message id="alerting.intervalSharedWord">
         <source>This changes the whole group.</source>
-        <translation type="unfinished"></translation>
+        <translation>这会更改整个分组。</translation>
     </message>
     <message id="alerting.intervalShared">
         <source>Its other rules are evaluated every %1 so far.</source>
-        <translation type="unfinished"></translation>
+        <translation>组内其他规则目前每 %1 评估一次。</translation>
     </message>
     <message id="alerting.keepLast">
         <source>The state before</source>
-        <translation type="unfinished"></translation>
+        <translation>保持之前的状态</translation>
     </message>
     <message id="alerting.missingSeries">
         <source>Evaluations until a missing series resolves</source>
-        <translation type="unfinished"></translation>
+        <translation>序列消失后经几次评估视为恢复</translation>
     </message>
     <message id="alerting.onNoData">
         <source>State without data</source>
-        <translation type="unfinished"></translation>
+        <translation>无数据时的状态</translation>
     </message>
     <message id="alerting.onError">
         <source>State when the query fails</source>
-        <translation type="unfinished"></translation>
+        <translation>查询失败时的状态</translation>
     </message>
     <message id="alerting.copyOf">
         <source>%1 (copy)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（副本）</translation>
     </message>
     <message id="alerting.provisionedRule">
         <source>This rule is provisioned: change it where it comes from.</source>
-        <translation type="unfinished"></translation>
+        <translation>此规则是预配的，请在其来源处修改。</translation>
     </message>
     <message id="alerting.queryMissing">
         <source>Expected a query</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入查询</translation>
     </message>
     <message id="alerting.removeNamed">
         <source>Remove %1</source>
-        <translation type="unfinished"></translation>
+        <translation>移除 %1</translation>
     </message>
     <message id="alerting.addQuery">
         <source>Add query</source>
-        <translation type="unfinished"></translation>
+        <translation>添加查询</translation>
     </message>
     <message id="alerting.addExpression">
         <source>Add expression</source>
-        <translation type="unfinished"></translation>
+        <translation>添加表达式</translation>
     </message>
     <message id="alerting.recorded">
         <source>What is recorded</source>
-        <translation type="unfinished"></translation>
+        <translation>记录的内容</translation>
     </message>
     <message id="alerting.condition">
         <source>Condition</source>
-        <translation type="unfinished"></translation>
+        <translation>条件</translation>
     </message>
     <message id="alerting.conditionHelp">
         <source>An alert fires for each of its series that is not 0.</source>
-        <translation type="unfinished"></translation>
+        <translation>其中每个不为 0 的序列都会触发一条告警。</translation>
     </message>
     <message id="alerting.reduce">
         <source>Reduce</source>
-        <translation type="unfinished"></translation>
+        <translation>归约</translation>
     </message>
     <message id="alerting.math">
         <source>Maths</source>
-        <translation type="unfinished"></translation>
+        <translation>数学运算</translation>
     </message>
     <message id="alerting.threshold">
         <source>Threshold</source>
-        <translation type="unfinished"></translation>
+        <translation>阈值</translation>
     </message>
     <message id="alerting.resample">
         <source>Resample</source>
-        <translation type="unfinished"></translation>
+        <translation>重采样</translation>
     </message>
     <message id="alerting.classic">
         <source>Classic conditions</source>
-        <translation type="unfinished"></translation>
+        <translation>经典条件</translation>
     </message>
     <message id="alerting.last">
         <source>Last value</source>
-        <translation type="unfinished"></translation>
+        <translation>最新值</translation>
     </message>
     <message id="alerting.min">
         <source>Minimum</source>
-        <translation type="unfinished"></translation>
+        <translation>最小值</translation>
     </message>
     <message id="alerting.max">
         <source>Maximum</source>
-        <translation type="unfinished"></translation>
+        <translation>最大值</translation>
     </message>
     <message id="alerting.sum">
         <source>Sum</source>
-        <translation type="unfinished"></translation>
+        <translation>总和</translation>
     </message>
     <message id="alerting.mean">
         <source>Mean</source>
-        <translation type="unfinished"></translation>
+        <translation>平均值</translation>
     </message>
     <message id="alerting.median">
         <source>Median</source>
-        <translation type="unfinished"></translation>
+        <translation>中位数</translation>
     </message>
     <message id="alerting.count">
         <source>Count</source>
-        <translation type="unfinished"></translation>
+        <translation>计数</translation>
     </message>
     <message id="alerting.countValues">
         <source>Count without gaps</source>
-        <translation type="unfinished"></translation>
+        <translation>非空计数</translation>
     </message>
     <message id="alerting.diff">
         <source>Difference</source>
-        <translation type="unfinished"></translation>
+        <translation>差值</translation>
     </message>
     <message id="alerting.diffAbs">
         <source>Absolute difference</source>
-        <translation type="unfinished"></translation>
+        <translation>绝对差值</translation>
     </message>
     <message id="alerting.percentDiff">
         <source>Difference in percent</source>
-        <translation type="unfinished"></translation>
+        <translation>百分比差值</translation>
     </message>
     <message id="alerting.percentDiffAbs">
         <source>Absolute difference in percent</source>
-        <translation type="unfinished"></translation>
+        <translation>绝对百分比差值</translation>
     </message>
     <message id="alerting.leaveEmpty">
         <source>Stay empty</source>
-        <translation type="unfinished"></translation>
+        <translation>保持为空</translation>
     </message>
     <message id="alerting.pad">
         <source>Get the value before</source>
-        <translation type="unfinished"></translation>
+        <translation>用前一个值填充</translation>
     </message>
     <message id="alerting.backfill">
         <source>Get the value after</source>
-        <translation type="unfinished"></translation>
+        <translation>用后一个值填充</translation>
     </message>
     <message id="alerting.strict">
         <source>Spoil the result</source>
-        <translation type="unfinished"></translation>
+        <translation>使结果无效</translation>
     </message>
     <message id="alerting.dropGaps">
         <source>Are left out</source>
-        <translation type="unfinished"></translation>
+        <translation>丢弃</translation>
     </message>
     <message id="alerting.replaceGaps">
         <source>Are replaced</source>
-        <translation type="unfinished"></translation>
+        <translation>替换</translation>
     </message>
     <message id="alerting.above">
         <source>is above</source>
-        <translation type="unfinished"></translation>
+        <translation>大于</translation>
     </message>
     <message id="alerting.below">
         <source>is below</source>
-        <translation type="unfinished"></translation>
+        <translation>小于</translation>
     </message>
     <message id="alerting.inRange">
         <source>is between</source>
-        <translation type="unfinished"></translation>
+        <translation>在区间内</translation>
     </message>
     <message id="alerting.outOfRange">
         <source>is outside</source>
-        <translation type="unfinished"></translation>
+        <translation>在区间外</translation>
     </message>
     <message id="alerting.atLeast">
         <source>is at least</source>
-        <translation type="unfinished"></translation>
+        <translation>大于等于</translation>
     </message>
     <message id="alerting.atMost">
         <source>is at most</source>
-        <translation type="unfinished"></translation>
+        <translation>小于等于</translation>
     </message>
     <message id="alerting.equals">
         <source>equals</source>
-        <translation type="unfinished"></translation>
+        <translation>等于</translation>
     </message>
     <message id="alerting.differs">
         <source>is not</source>
-        <translation type="unfinished"></translation>
+        <translation>不等于</translation>
     </message>
     <message id="alerting.inRangeOrOn">
         <source>is between or on</source>
-        <translation type="unfinished"></translation>
+        <translation>在区间内（含边界）</translation>
     </message>
     <message id="alerting.outOfRangeOrOn">
         <source>is outside or on</source>
-        <translation type="unfinished"></translation>
+        <translation>在区间外（含边界）</translation>
     </message>
     <message id="alerting.noValue">
         <source>has no value</source>
-        <translation type="unfinished"></translation>
+        <translation>没有值</translation>
     </message>
     <message id="alerting.and">
         <source>and</source>
-        <translation type="unfinished"></translation>
+        <translation>且</translation>
     </message>
     <message id="alerting.or">
         <source>or</source>
-        <translation type="unfinished"></translation>
+        <translation>或</translation>
     </message>
     <message id="alerting.reduced">
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 的%1</translation>
     </message>
     <message id="alerting.resampled">
         <source>%1 of %2 for each %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 每 %3 的%1</translation>
     </message>
     <message id="alerting.untilRecovered">
         <source>%1, until %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1，直到 %2</translation>
     </message>
     <message id="alerting.expectedIn">
         <source>Expected %1 in %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 应为 %1</translation>
     </message>
     <message id="alerting.asYaml">
         <source>The rule as YAML</source>
-        <translation type="unfinished"></translation>
+        <translation>规则的 YAML</translation>
     </message>
     <message id="alerting.choose">
         <source>Choose…</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择…</translation>
     </message>
     <message id="alerting.numberExpected">
         <source>Expected a number like 0.95</source>
-        <translation type="unfinished"></translation>
+        <translation>应为数字，例如 0.95</translation>
     </message>
     <message id="alerting.durationExpected">
         <source>Expected a duration like 30s, 5m or 1h</source>
-        <translation type="unfinished"></translation>
+        <translation>应为时长，例如 30s、5m 或 1h</translation>
     </message>
     <message id="alerting.labelsExpected">
         <source>Expected labels like team=core, with commas between them</source>
-        <translation type="unfinished"></translation>
+        <translation>应为标签，例如 team=core，多个标签用英文逗号分隔</translation>
     </message>
     <message id="alerting.jsonExpected">
         <source>Expected JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>应为 JSON</translation>
     </message>
     <message id="alerting.at">
         <source>At</source>
-        <translation type="unfinished"></translation>
+        <translation>时间</translation>
     </message>
     <message id="alerting.atExamples">
         <source>now, 03:12, now-2h</source>
-        <translation type="unfinished"></translation>
+        <translation>now、03:12、now-2h</translation>
     </message>
     <message id="alerting.momentExpected">
         <source>Expected a time like 03:12, now-2h or 2026-01-31 03:12</source>
-        <translation type="unfinished"></translation>
+        <translation>应为时间，例如 03:12、now-2h 或 2026-01-31 03:12</translation>
     </message>
     <message id="alerting.nameMissing">
         <source>Expected a name</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入名称</translation>
     </message>
     <message id="alerting.addLabel">
         <source>Add label</source>
-        <translation type="unfinished"></translation>
+        <translation>添加标签</translation>
     </message>
     <message id="alerting.nameTaken">
         <source>This name is taken</source>
-        <translation type="unfinished"></translation>
+        <translation>此名称已被占用</translation>
     </message>
     <message id="alerting.remove">
         <source>Remove</source>
-        <translation type="unfinished"></translation>
+        <translation>移除</translation>
     </message>
     <message id="alerting.deleteTitle">
         <source>Delete “%1”?</source>
-        <translation type="unfinished"></translation>
+        <translation>删除“%1”？</translation>
     </message>
     <message id="alerting.delete">
         <source>Delete</source>
-        <translation type="unfinished"></translation>
+        <translation>删除</translation>
     </message>
     <message id="alerting.discardTitle">
         <source>Discard your changes?</source>
-        <translation type="unfinished"></translation>
+        <translation>放弃更改？</translation>
     </message>
     <message id="alerting.discardEffect">
         <source>They have not been saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>这些更改尚未保存。</translation>
     </message>
     <message id="alerting.discard">
         <source>Discard</source>
-        <translation type="unfinished"></translation>
+        <translation>放弃</translation>
     </message>
     <message id="alerting.onlyOfRule">
         <source>Only the notifications of one rule.</source>
-        <translation type="unfinished"></translation>
+        <translation>仅显示一条规则的通知。</translation>
     </message>
     <message id="alerting.onlyResult">
         <source>Only notifications with the result “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>仅显示结果为“%1”的通知。</translation>
     </message>
     <message id="alerting.inPlaceOf">
         <source>in place of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>代替 %1</translation>
     </message>
     <message id="alerting.contactPoints">
         <source>Contact points</source>
-        <translation type="unfinished"></translation>
+        <translation>联络点</translation>
     </message>
     <message id="alerting.policies">
         <source>Policies</source>
-        <translation type="unfinished"></translation>
+        <translation>策略</translation>
     </message>
     <message id="alerting.templates">
         <source>Templates</source>
-        <translation type="unfinished"></translation>
+        <translation>模板</translation>
     </message>
     <message id="alerting.asOf">
         <source>As of</source>
-        <translation type="unfinished"></translation>
+        <translation>回溯</translation>
     </message>
     <message id="alerting.import">
         <source>Import</source>
-        <translation type="unfinished"></translation>
+        <translation>导入</translation>
     </message>
     <message id="alerting.trial">
         <source>Trial</source>
-        <translation type="unfinished"></translation>
+        <translation>试运行</translation>
     </message>
     <message id="alerting.byFile">
         <source>Provisioned by a file</source>
-        <translation type="unfinished"></translation>
+        <translation>由文件预配</translation>
     </message>
     <message id="alerting.byApi">
         <source>Provisioned by the API</source>
-        <translation type="unfinished"></translation>
+        <translation>由 API 预配</translation>
     </message>
     <message id="alerting.byDashboard">
         <source>Part of a dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>属于仪表板</translation>
     </message>
     <message id="alerting.provisioned">
         <source>Provisioned</source>
-        <translation type="unfinished"></translation>
+        <translation>已预配</translation>
     </message>
     <message id="alerting.showMore">
         <source>Show more (%n left)</source>
-        <translation type="unfinished"></translation>
+        <translation>显示更多（还有 %n 项）</translation>
         <extra-one>Show more (%n left)</extra-one>
         <extra-other>Show more (%n left)</extra-other>
     </message>
     <message id="alerting.rehearse">
         <source>Rehearse</source>
-        <translation type="unfinished"></translation>
+        <translation>演练</translation>
     </message>
     <message id="alerting.rehearsal">
         <source>Rehearsal</source>
-        <translation type="unfinished"></translation>
+        <translation>演练</translation>
     </message>
     <message id="alerting.rehearsalAbout">
         <source>Your edit, run over the past. Nothing is saved or sent.</source>
-        <translation type="unfinished"></translation>
+        <translation>用历史数据试跑您的修改，不会保存或发送任何内容。</translation>
     </message>
     <message id="alerting.lookBack">
         <source>Looks back</source>
-        <translation type="unfinished"></translation>
+        <translation>回看时长</translation>
     </message>
     <message id="alerting.wouldSend">
         <source>%n messages with your edit,</source>
-        <translation type="unfinished"></translation>
+        <translation>修改后有 %n 条消息，</translation>
         <extra-one>%n message with your edit,</extra-one>
         <extra-other>%n messages with your edit,</extra-other>
     </message>
     <message id="alerting.withoutEdit">
         <source>%1 without it.</source>
-        <translation type="unfinished"></translation>
+        <translation>修改前有 %1 条。</translation>
     </message>
     <message id="alerting.onlyDifferent">
         <source>Only what differs</source>
-        <translation type="unfinished"></translation>
+        <translation>仅显示差异</translation>
     </message>
     <message id="alerting.before">
         <source>Before</source>
-        <translation type="unfinished"></translation>
+        <translation>修改前</translation>
     </message>
     <message id="alerting.dropped">
         <source>Dropped</source>
-        <translation type="unfinished"></translation>
+        <translation>不再发送</translation>
     </message>
     <message id="alerting.after">
         <source>After</source>
-        <translation type="unfinished"></translation>
+        <translation>修改后</translation>
     </message>
     <message id="alerting.added">
         <source>New</source>
-        <translation type="unfinished"></translation>
+        <translation>新增</translation>
     </message>
     <message id="alerting.configConflict">
         <source>Somebody changed this meanwhile. What you typed is still here; saving again replaces their change.</source>
-        <translation type="unfinished"></translation>
+        <translation>其他人在此期间做了更改。您输入的内容仍在；再次保存将覆盖对方的更改。</translation>
     </message>
     <message id="alerting.searchPoints">
         <source>Search contact points</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索联络点</translation>
     </message>
     <message id="alerting.newPoint">
         <source>New contact point</source>
-        <translation type="unfinished"></translation>
+        <translation>新建联络点</translation>
     </message>
     <message id="alerting.noPointFits">
         <source>No contact point fits the search</source>
-        <translation type="unfinished"></translation>
+        <translation>没有符合搜索条件的联络点</translation>
     </message>
     <message id="alerting.noIntegrations">
         <source>Without an integration it tells nobody.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有集成，因此不会通知任何人。</translation>
     </message>
     <message id="alerting.usedBy">
         <source>Used by</source>
-        <translation type="unfinished"></translation>
+        <translation>使用方</translation>
     </message>
     <message id="alerting.unused">
         <source>Not used</source>
-        <translation type="unfinished"></translation>
+        <translation>未使用</translation>
     </message>
     <message id="alerting.policyCount">
         <source>%n policies</source>
-        <translation type="unfinished"></translation>
+        <translation>%n 条策略</translation>
         <extra-one>%n policy</extra-one>
         <extra-other>%n policies</extra-other>
     </message>
     <message id="alerting.ruleCount">
         <source>%n rules</source>
-        <translation type="unfinished"></translation>
+        <translation>%n 条规则</translation>
         <extra-one>%n rule</extra-one>
         <extra-other>%n rules</extra-other>
     </message>
     <message id="alerting.asFallback">
         <source>%1, as its fallback</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（用作其备用）</translation>
     </message>
     <message id="alerting.sendsNothing">
         <source>Stored only: it sends nothing</source>
-        <translation type="unfinished"></translation>
+        <translation>仅保存，不发送任何消息</translation>
     </message>
     <message id="alerting.lastDelivery">
         <source>Last delivery</source>
-        <translation type="unfinished"></translation>
+        <translation>上次投递</translation>
     </message>
     <message id="alerting.fallsBackTo">
         <source>After %1, %2 is told in its place.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 后改为通知 %2。</translation>
     </message>
     <message id="alerting.fallsBack">
         <source>After %1, the next one is told in its place.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 后改为通知下一个集成。</translation>
     </message>
     <message id="alerting.deleteEffect">
         <source>This holds on all nodes at once and cannot be undone.</source>
-        <translation type="unfinished"></translation>
+        <translation>此操作立即在所有节点上生效，且无法撤销。</translation>
     </message>
     <message id="alerting.inUse">
         <source>It is in use.</source>
-        <translation type="unfinished"></translation>
+        <translation>正在使用中。</translation>
     </message>
     <message id="alerting.groupBy">
         <source>Group by</source>
-        <translation type="unfinished"></translation>
+        <translation>分组依据</translation>
     </message>
     <message id="alerting.groupByHelp">
         <source>Alerts that agree in these labels share a message. Three dots stand for all labels.</source>
-        <translation type="unfinished"></translation>
+        <translation>这些标签相同的告警会合并为一条消息。三个英文句点表示所有标签。</translation>
     </message>
     <message id="alerting.groupWait">
         <source>Group wait</source>
-        <translation type="unfinished"></translation>
+        <translation>分组等待</translation>
     </message>
     <message id="alerting.groupWaitHelp">
         <source>Before the first message</source>
-        <translation type="unfinished"></translation>
+        <translation>发送第一条消息之前</translation>
     </message>
     <message id="alerting.groupInterval">
         <source>Group interval</source>
-        <translation type="unfinished"></translation>
+        <translation>分组间隔</translation>
     </message>
     <message id="alerting.groupIntervalHelp">
         <source>Between messages about changes</source>
-        <translation type="unfinished"></translation>
+        <translation>两条变更消息之间</translation>
     </message>
     <message id="alerting.repeatInterval">
         <source>Repeat interval</source>
-        <translation type="unfinished"></translation>
+        <translation>重复间隔</translation>
     </message>
     <message id="alerting.repeatIntervalHelp">
         <source>Between reminders</source>
-        <translation type="unfinished"></translation>
+        <translation>两次提醒之间</translation>
     </message>
     <message id="alerting.mutedDuring">
         <source>Muted during</source>
-        <translation type="unfinished"></translation>
+        <translation>屏蔽时间</translation>
     </message>
     <message id="alerting.activeDuring">
         <source>Active only during</source>
-        <translation type="unfinished"></translation>
+        <translation>生效时间</translation>
     </message>
     <message id="alerting.rootPolicy">
         <source>Default policy</source>
-        <translation type="unfinished"></translation>
+        <translation>默认策略</translation>
     </message>
     <message id="alerting.policyNumbered">
         <source>Policy %1</source>
-        <translation type="unfinished"></translation>
+        <translation>策略 %1</translation>
     </message>
     <message id="alerting.ownSettings">
         <source>The rule’s own settings</source>
-        <translation type="unfinished"></translation>
+        <translation>规则自身的设置</translation>
     </message>
     <message id="alerting.inhibitions">
         <source>Inhibit rules</source>
-        <translation type="unfinished"></translation>
+        <translation>抑制规则</translation>
     </message>
     <message id="alerting.newInhibition">
         <source>New inhibit rule</source>
-        <translation type="unfinished"></translation>
+        <translation>新建抑制规则</translation>
     </message>
     <message id="alerting.noInhibitions">
         <source>An inhibit rule holds back some alerts while another one fires.</source>
-        <translation type="unfinished"></translation>
+        <translation>抑制规则可在某条告警触发期间抑制其他一些告警。</translation>
     </message>
     <message id="alerting.whileFiring">
         <source>While this fires</source>
-        <translation type="unfinished"></translation>
+        <translation>当此告警触发时</translation>
     </message>
     <message id="alerting.holdBack">
         <source>Hold back</source>
-        <translation type="unfinished"></translation>
+        <translation>抑制这些告警</translation>
     </message>
     <message id="alerting.equalIn">
         <source>If equal in</source>
-        <translation type="unfinished"></translation>
+        <translation>须相同的标签</translation>
     </message>
     <message id="alerting.sourceMissing">
         <source>Name a label of the alert that holds back the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>请指定起抑制作用的告警的一个标签。</translation>
     </message>
     <message id="alerting.inhibition">
         <source>Inhibit rule</source>
-        <translation type="unfinished"></translation>
+        <translation>抑制规则</translation>
     </message>
     <message id="alerting.integrations">
         <source>Integrations</source>
-        <translation type="unfinished"></translation>
+        <translation>集成</translation>
     </message>
     <message id="alerting.addIntegration">
         <source>Add integration</source>
-        <translation type="unfinished"></translation>
+        <translation>添加集成</translation>
     </message>
     <message id="alerting.type">
         <source>Type</source>
-        <translation type="unfinished"></translation>
+        <translation>类型</translation>
     </message>
     <message id="alerting.sendTest">
         <source>Send a test</source>
-        <translation type="unfinished"></translation>
+        <translation>发送测试消息</translation>
     </message>
     <message id="alerting.testAccepted">
         <source>The test was accepted</source>
-        <translation type="unfinished"></translation>
+        <translation>测试消息已被接收</translation>
     </message>
     <message id="alerting.deliveryAndFallback">
         <source>Delivery and fallback</source>
-        <translation type="unfinished"></translation>
+        <translation>投递与备用</translation>
     </message>
     <message id="alerting.tellResolved">
         <source>Tell when alerts resolve</source>
-        <translation type="unfinished"></translation>
+        <translation>告警恢复时通知</translation>
     </message>
     <message id="alerting.atLeastOnce">
         <source>Send again when nobody knows whether it arrived</source>
-        <translation type="unfinished"></translation>
+        <translation>无法确定是否送达时重新发送</translation>
     </message>
     <message id="alerting.mayRepeat">
         <source>%1 cannot recognise a second copy, and would show both.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 无法识别重复的消息，两条都会显示。</translation>
     </message>
     <message id="alerting.fallbackAfter">
         <source>Fall back after</source>
-        <translation type="unfinished"></translation>
+        <translation>启用备用前等待</translation>
     </message>
     <message id="alerting.fallbackHelp">
         <source>Such as 5m. The fallback is told only of what this one has not accepted by then.</source>
-        <translation type="unfinished"></translation>
+        <translation>例如 5m。只有届时仍未被此集成接收的消息才会发给备用。</translation>
     </message>
     <message id="alerting.fallbackTo">
         <source>Fall back to</source>
-        <translation type="unfinished"></translation>
+        <translation>备用目标</translation>
     </message>
     <message id="alerting.nextIntegration">
         <source>The next integration</source>
-        <translation type="unfinished"></translation>
+        <translation>下一个集成</translation>
     </message>
     <message id="alerting.secretStored">
         <source>Stored, and not shown</source>
-        <translation type="unfinished"></translation>
+        <translation>已保存，不予显示</translation>
     </message>
     <message id="alerting.clearSecret">
         <source>Clear</source>
-        <translation type="unfinished"></translation>
+        <translation>清除</translation>
     </message>
     <message id="alerting.policiesAbout">
         <source>An alert follows the first policy that fits it, as deep as it can.</source>
-        <translation type="unfinished"></translation>
+        <translation>告警会进入第一条匹配的策略，并逐级匹配到最深一层。</translation>
     </message>
     <message id="alerting.whoTakes">
         <source>Who takes this alert?</source>
-        <translation type="unfinished"></translation>
+        <translation>谁会收到这条告警？</translation>
     </message>
     <message id="alerting.itsLabels">
         <source>Its labels</source>
-        <translation type="unfinished"></translation>
+        <translation>告警的标签</translation>
     </message>
     <message id="alerting.moveUp">
         <source>Move up</source>
-        <translation type="unfinished"></translation>
+        <translation>上移</translation>
     </message>
     <message id="alerting.moveDown">
         <source>Move down</source>
-        <translation type="unfinished"></translation>
+        <translation>下移</translation>
     </message>
     <message id="alerting.addPolicy">
         <source>Add policy</source>
-        <translation type="unfinished"></translation>
+        <translation>添加策略</translation>
     </message>
     <message id="alerting.apply">
         <source>Apply</source>
-        <translation type="unfinished"></translation>
+        <translation>应用</translation>
     </message>
     <message id="alerting.asAbove">
         <source>As above: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>同上级：%1</translation>
     </message>
     <message id="alerting.continue">
         <source>Continue with the policies after this one</source>
-        <translation type="unfinished"></translation>
+        <translation>继续匹配后续策略</translation>
     </message>
     <message id="alerting.allAlerts">
         <source>All alerts</source>
-        <translation type="unfinished"></translation>
+        <translation>所有告警</translation>
     </message>
     <message id="alerting.continues">
         <source>Continues</source>
-        <translation type="unfinished"></translation>
+        <translation>继续匹配</translation>
     </message>
     <message id="alerting.takesIt">
         <source>Takes this alert</source>
-        <translation type="unfinished"></translation>
+        <translation>接收此告警</translation>
     </message>
     <message id="alerting.templatesAbout">
         <source>A contact point uses what is defined here as {{ template &quot;name&quot; . }}.</source>
-        <translation type="unfinished"></translation>
+        <translation>联络点可通过 {{ template &quot;name&quot; . }} 使用这里定义的内容。</translation>
     </message>
     <message id="alerting.newTemplate">
         <source>New template</source>
-        <translation type="unfinished"></translation>
+        <translation>新建模板</translation>
     </message>
     <message id="alerting.noTemplates">
         <source>No templates</source>
-        <translation type="unfinished"></translation>
+        <translation>没有模板</translation>
     </message>
     <message id="alerting.noTemplatesDo">
         <source>Messages have the built-in text.</source>
-        <translation type="unfinished"></translation>
+        <translation>消息使用内置文本。</translation>
     </message>
     <message id="alerting.template">
         <source>Template</source>
-        <translation type="unfinished"></translation>
+        <translation>模板</translation>
     </message>
     <message id="alerting.templatePreview">
         <source>Preview, with an example alert</source>
-        <translation type="unfinished"></translation>
+        <translation>预览（使用示例告警）</translation>
     </message>
     <message id="alerting.always">
         <source>Always</source>
-        <translation type="unfinished"></translation>
+        <translation>始终</translation>
     </message>
     <message id="alerting.timings">
         <source>Timings</source>
-        <translation type="unfinished"></translation>
+        <translation>时间表</translation>
     </message>
     <message id="alerting.newTiming">
         <source>New timing</source>
-        <translation type="unfinished"></translation>
+        <translation>新建时间表</translation>
     </message>
     <message id="alerting.noTimings">
         <source>A timing names times, such as weekends, during which a policy is muted or active.</source>
-        <translation type="unfinished"></translation>
+        <translation>时间表用于指定策略被屏蔽或生效的时间，例如周末。</translation>
     </message>
     <message id="alerting.when">
         <source>When</source>
-        <translation type="unfinished"></translation>
+        <translation>时间</translation>
     </message>
     <message id="alerting.periods">
         <source>During any of these; an empty field fits always</source>
-        <translation type="unfinished"></translation>
+        <translation>在以下任一时段内；字段留空表示不限</translation>
     </message>
     <message id="alerting.addPeriod">
         <source>Add period</source>
-        <translation type="unfinished"></translation>
+        <translation>添加时段</translation>
     </message>
     <message id="alerting.times">
         <source>Times of day</source>
-        <translation type="unfinished"></translation>
+        <translation>每日时间</translation>
     </message>
     <message id="alerting.timesExpected">
         <source>Expected times like 09:00-17:00</source>
-        <translation type="unfinished"></translation>
+        <translation>应为时间段，例如 09:00-17:00</translation>
     </message>
     <message id="alerting.weekdays">
         <source>Weekdays</source>
-        <translation type="unfinished"></translation>
+        <translation>星期</translation>
     </message>
     <message id="alerting.zone">
         <source>Time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>时区</translation>
     </message>
     <message id="alerting.days">
         <source>Days of the month</source>
-        <translation type="unfinished"></translation>
+        <translation>每月日期</translation>
     </message>
     <message id="alerting.months">
         <source>Months</source>
-        <translation type="unfinished"></translation>
+        <translation>月份</translation>
     </message>
     <message id="alerting.years">
         <source>Years</source>
-        <translation type="unfinished"></translation>
+        <translation>年份</translation>
     </message>
     <message id="alerting.purgeEffect">
         <source>The rule and its versions cannot be brought back.</source>
-        <translation type="unfinished"></translation>
+        <translation>此规则及其各版本将无法找回。</translation>
     </message>
     <message id="alerting.deleted">
         <source>Deleted</source>
-        <translation type="unfinished"></translation>
+        <translation>已删除</translation>
     </message>
     <message id="alerting.binAbout">
         <source>Deleted rules are kept for 30 days.</source>
-        <translation type="unfinished"></translation>
+        <translation>删除的规则会保留 30 天。</translation>
     </message>
     <message id="alerting.binEmpty">
         <source>The bin is empty.</source>
-        <translation type="unfinished"></translation>
+        <translation>回收站是空的。</translation>
     </message>
     <message id="alerting.restore">
         <source>Restore</source>
-        <translation type="unfinished"></translation>
+        <translation>还原</translation>
     </message>
     <message id="alerting.purge">
         <source>Delete for good</source>
-        <translation type="unfinished"></translation>
+        <translation>永久删除</translation>
     </message>
     <message id="alerting.restoreTitle">
         <source>Restore “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>还原“%1”</translation>
     </message>
     <message id="alerting.whereItWas">
         <source>Where it was</source>
-        <translation type="unfinished"></translation>
+        <translation>原位置</translation>
     </message>
     <message id="alerting.rulesChanged">
         <source>%n rules were changed</source>
-        <translation type="unfinished"></translation>
+        <translation>已更改 %n 条规则</translation>
         <extra-one>%n rule was changed</extra-one>
         <extra-other>%n rules were changed</extra-other>
     </message>
     <message id="alerting.rulesChosen">
         <source>%n rules selected</source>
-        <translation type="unfinished"></translation>
+        <translation>已选 %n 条规则</translation>
         <extra-one>%n rule selected</extra-one>
         <extra-other>%n rules selected</extra-other>
     </message>
     <message id="alerting.selectAll">
         <source>Select all %1</source>
-        <translation type="unfinished"></translation>
+        <translation>选择全部 %1 条</translation>
     </message>
     <message id="alerting.pause">
         <source>Pause</source>
-        <translation type="unfinished"></translation>
+        <translation>暂停</translation>
     </message>
     <message id="alerting.resume">
         <source>Resume</source>
-        <translation type="unfinished"></translation>
+        <translation>继续</translation>
     </message>
     <message id="alerting.editMany">
         <source>Edit…</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑…</translation>
     </message>
     <message id="alerting.selectNone">
         <source>Select none</source>
-        <translation type="unfinished"></translation>
+        <translation>取消选择</translation>
     </message>
     <message id="alerting.editRules">
         <source>Edit %n rules</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑 %n 条规则</translation>
         <extra-one>Edit %n rule</extra-one>
         <extra-other>Edit %n rules</extra-other>
     </message>
     <message id="alerting.setLabels">
         <source>Set labels</source>
-        <translation type="unfinished"></translation>
+        <translation>设置标签</translation>
     </message>
     <message id="alerting.removeLabels">
         <source>Remove labels</source>
-        <translation type="unfinished"></translation>
+        <translation>移除标签</translation>
     </message>
     <message id="alerting.replaceSource">
         <source>Replace the data source</source>
-        <translation type="unfinished"></translation>
+        <translation>替换数据源</translation>
     </message>
     <message id="alerting.any">
         <source>Any</source>
-        <translation type="unfinished"></translation>
+        <translation>任意</translation>
     </message>
     <message id="alerting.replaceWith">
         <source>With</source>
-        <translation type="unfinished"></translation>
+        <translation>替换为</translation>
     </message>
     <message id="alerting.unchanged">
         <source>Leave as it is</source>
-        <translation type="unfinished"></translation>
+        <translation>保持不变</translation>
     </message>
     <message id="alerting.byPolicies">
         <source>As the policies say</source>
-        <translation type="unfinished"></translation>
+        <translation>按策略决定</translation>
     </message>
     <message id="alerting.wouldChange">
         <source>This changes %n rules.</source>
-        <translation type="unfinished"></translation>
+        <translation>这将更改 %n 条规则。</translation>
         <extra-one>This changes %n rule.</extra-one>
         <extra-other>This changes %n rules.</extra-other>
     </message>
     <message id="alerting.queryAndCondition">
         <source>Query and condition</source>
-        <translation type="unfinished"></translation>
+        <translation>查询和条件</translation>
     </message>
     <message id="alerting.keepsFiring">
         <source>Keeps firing for</source>
-        <translation type="unfinished"></translation>
+        <translation>保持触发时长</translation>
     </message>
     <message id="alerting.metric">
         <source>Metric</source>
-        <translation type="unfinished"></translation>
+        <translation>指标</translation>
     </message>
     <message id="alerting.openPanel">
         <source>Open the panel</source>
-        <translation type="unfinished"></translation>
+        <translation>打开面板</translation>
     </message>
     <message id="alerting.summary">
         <source>Summary</source>
-        <translation type="unfinished"></translation>
+        <translation>摘要</translation>
     </message>
     <message id="alerting.description">
         <source>Description</source>
-        <translation type="unfinished"></translation>
+        <translation>描述</translation>
     </message>
     <message id="alerting.bin">
         <source>Bin</source>
-        <translation type="unfinished"></translation>
+        <translation>回收站</translation>
     </message>
     <message id="alerting.newRule">
         <source>New rule</source>
-        <translation type="unfinished"></translation>
+        <translation>新建规则</translation>
     </message>
     <message id="alerting.rulesAbout">
         <source>A rule watches a query, and somebody is told when its condition holds.</source>
-        <translation type="unfinished"></translation>
+        <translation>规则监控一个查询，并在满足条件时通知相关人员。</translation>
     </message>
     <message id="alerting.folder">
         <source>Folder</source>
-        <translation type="unfinished"></translation>
+        <translation>文件夹</translation>
     </message>
     <message id="alerting.dashboard">
         <source>Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板</translation>
     </message>
     <message id="alerting.contactPoint">
         <source>Contact point</source>
-        <translation type="unfinished"></translation>
+        <translation>联络点</translation>
     </message>
     <message id="alerting.noMorePages">
         <source>There are no more rules this way.</source>
-        <translation type="unfinished"></translation>
+        <translation>此方向没有更多规则了。</translation>
     </message>
     <message id="alerting.pageOf">
         <source>%1 to %2 of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>第 %1–%2 条，共 %3 条</translation>
     </message>
     <message id="alerting.previous">
         <source>Previous</source>
-        <translation type="unfinished"></translation>
+        <translation>上一页</translation>
     </message>
     <message id="alerting.next">
         <source>Next</source>
-        <translation type="unfinished"></translation>
+        <translation>下一页</translation>
     </message>
     <message id="alerting.every">
         <source>Every</source>
-        <translation type="unfinished"></translation>
+        <translation>间隔</translation>
     </message>
     <message id="alerting.duplicate">
         <source>Duplicate</source>
-        <translation type="unfinished"></translation>
+        <translation>创建副本</translation>
     </message>
     <message id="alerting.deleteRuleEffect">
         <source>Its alerts resolve. It stays in the bin for 30 days.</source>
-        <translation type="unfinished"></translation>
+        <translation>其告警将变为已恢复。规则会在回收站中保留 30 天。</translation>
     </message>
     <message id="alerting.inBin">
         <source>The rule is in the bin</source>
-        <translation type="unfinished"></translation>
+        <translation>规则已移入回收站</translation>
     </message>
     <message id="alerting.saved">
         <source>Saved</source>
-        <translation type="unfinished"></translation>
+        <translation>已保存</translation>
     </message>
     <message id="alerting.edit">
         <source>Edit</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑</translation>
     </message>
     <message id="alerting.history">
         <source>History</source>
-        <translation type="unfinished"></translation>
+        <translation>历史记录</translation>
     </message>
     <message id="alerting.transitions">
         <source>%n changes of state</source>
-        <translation type="unfinished"></translation>
+        <translation>%n 次状态变化</translation>
         <extra-one>%n change of state</extra-one>
         <extra-other>%n changes of state</extra-other>
     </message>
     <message id="alerting.newestTransitions">
         <source>The newest %1 changes of state</source>
-        <translation type="unfinished"></translation>
+        <translation>最近 %1 次状态变化</translation>
     </message>
     <message id="alerting.noTransitions">
         <source>Nothing changed in this time.</source>
-        <translation type="unfinished"></translation>
+        <translation>这段时间内没有变化。</translation>
     </message>
     <message id="alerting.explain">
         <source>Explain</source>
-        <translation type="unfinished"></translation>
+        <translation>查看原因</translation>
     </message>
     <message id="alerting.restoreVersion">
         <source>Restore version %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>还原到版本 %1？</translation>
     </message>
     <message id="alerting.restoreEffect">
         <source>It is saved as a new version and holds on all nodes at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>它将保存为新版本，并立即在所有节点上生效。</translation>
     </message>
     <message id="alerting.versions">
         <source>Versions</source>
-        <translation type="unfinished"></translation>
+        <translation>版本</translation>
     </message>
     <message id="alerting.noVersions">
         <source>No earlier version is kept.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有保留更早的版本。</translation>
     </message>
     <message id="alerting.version">
         <source>Version</source>
-        <translation type="unfinished"></translation>
+        <translation>版本</translation>
     </message>
     <message id="alerting.changes">
         <source>Changes</source>
-        <translation type="unfinished"></translation>
+        <translation>更改</translation>
     </message>
     <message id="alerting.current">
         <source>Current</source>
-        <translation type="unfinished"></translation>
+        <translation>当前</translation>
     </message>
     <message id="alerting.otherLength">
         <source>Another length</source>
-        <translation type="unfinished"></translation>
+        <translation>其他时长</translation>
     </message>
     <message id="alerting.length">
         <source>Length</source>
-        <translation type="unfinished"></translation>
+        <translation>时长</translation>
     </message>
     <message id="alerting.taken">
         <source>What was taken over</source>
-        <translation type="unfinished"></translation>
+        <translation>已导入的内容</translation>
     </message>
     <message id="alerting.importMore">
         <source>Import more</source>
-        <translation type="unfinished"></translation>
+        <translation>继续导入</translation>
     </message>
     <message id="alerting.fromFiles">
         <source>From files</source>
-        <translation type="unfinished"></translation>
+        <translation>从文件导入</translation>
     </message>
     <message id="alerting.importAbout">
         <source>What is imported runs and sends at once. A trial compares first, and sends nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>导入的内容会立即运行并发送消息。试运行则先做比对，不发送任何消息。</translation>
     </message>
     <message id="alerting.fromDashboards">
         <source>From dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>从仪表板导入</translation>
     </message>
     <message id="alerting.legacyAbout">
         <source>Alerts within the panels of dashboards run as they are. As rules of their own they are edited here, and no longer follow their panels.</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板面板中的告警会照常运行。转为独立规则后可在这里编辑，且不再随面板变化。</translation>
     </message>
     <message id="alerting.legacyImport">
         <source>Make them rules</source>
-        <translation type="unfinished"></translation>
+        <translation>转为规则</translation>
     </message>
     <message id="alerting.rulesMade">
         <source>%n rules were made</source>
-        <translation type="unfinished"></translation>
+        <translation>已创建 %n 条规则</translation>
         <extra-one>%n rule was made</extra-one>
         <extra-other>%n rules were made</extra-other>
     </message>
     <message id="alerting.recordingRules">
         <source>Recording rules</source>
-        <translation type="unfinished"></translation>
+        <translation>记录规则</translation>
     </message>
     <message id="alerting.noteCount">
         <source>%n notes</source>
-        <translation type="unfinished"></translation>
+        <translation>%n 条说明</translation>
         <extra-one>%n note</extra-one>
         <extra-other>%n notes</extra-other>
     </message>
     <message id="alerting.whole">
         <source>Complete</source>
-        <translation type="unfinished"></translation>
+        <translation>完整</translation>
     </message>
     <message id="alerting.trialTitle">
         <source>Try it beside your old system</source>
-        <translation type="unfinished"></translation>
+        <translation>与旧系统并行试运行</translation>
     </message>
     <message id="alerting.trialAbout">
         <source>It gets the same alerts, sends nothing, and compares what it would have sent with what the old system did send.</source>
-        <translation type="unfinished"></translation>
+        <translation>试运行接收同样的告警但不发送消息，并将本应发送的消息与旧系统实际发送的消息比对。</translation>
     </message>
     <message id="alerting.startTrial">
         <source>Start the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>开始试运行</translation>
     </message>
     <message id="alerting.compared">
         <source>Messages since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 以来的消息</translation>
     </message>
     <message id="alerting.paired">
         <source>The same in both</source>
-        <translation type="unfinished"></translation>
+        <translation>两边一致</translation>
     </message>
     <message id="alerting.awaited">
         <source>Waiting for their twin</source>
-        <translation type="unfinished"></translation>
+        <translation>等待对应消息</translation>
     </message>
     <message id="alerting.onlyOurs">
         <source>Only here</source>
-        <translation type="unfinished"></translation>
+        <translation>仅本系统有</translation>
     </message>
     <message id="alerting.onlyTheirs">
         <source>Only in the old system</source>
-        <translation type="unfinished"></translation>
+        <translation>仅旧系统有</translation>
     </message>
     <message id="alerting.endRealEffect">
         <source>What it brought stays and goes on sending. The comparison is deleted.</source>
-        <translation type="unfinished"></translation>
+        <translation>导入的内容会保留并继续发送消息。比对结果将被删除。</translation>
     </message>
     <message id="alerting.endTrialEffect">
         <source>What it brought is removed, and the comparison with it.</source>
-        <translation type="unfinished"></translation>
+        <translation>导入的内容及比对结果都将被移除。</translation>
     </message>
     <message id="alerting.endTrial">
         <source>End the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>结束试运行</translation>
     </message>
     <message id="alerting.revert">
         <source>Take it back</source>
-        <translation type="unfinished"></translation>
+        <translation>退回试运行</translation>
     </message>
     <message id="alerting.promote">
         <source>Make it real</source>
-        <translation type="unfinished"></translation>
+        <translation>正式启用</translation>
     </message>
     <message id="alerting.realWord">
         <source>It is real.</source>
-        <translation type="unfinished"></translation>
+        <translation>已正式启用。</translation>
     </message>
     <message id="alerting.runningWord">
         <source>The trial runs.</source>
-        <translation type="unfinished"></translation>
+        <translation>正在试运行。</translation>
     </message>
     <message id="alerting.real">
         <source>Messages are sent from here.</source>
-        <translation type="unfinished"></translation>
+        <translation>消息由本系统发送。</translation>
     </message>
     <message id="alerting.running">
         <source>Messages are decided and withheld.</source>
-        <translation type="unfinished"></translation>
+        <translation>消息照常生成，但不会发出。</translation>
     </message>
     <message id="alerting.wiring">
         <source>Add this to the old system</source>
-        <translation type="unfinished"></translation>
+        <translation>将以下内容添加到旧系统</translation>
     </message>
     <message id="alerting.wiringAbout">
         <source>Copy it now: the token in it is shown only once.</source>
-        <translation type="unfinished"></translation>
+        <translation>请立即复制：其中的令牌仅显示一次。</translation>
     </message>
     <message id="alerting.copy">
         <source>Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>复制</translation>
     </message>
     <message id="alerting.copied">
         <source>Copied</source>
-        <translation type="unfinished"></translation>
+        <translation>已复制</translation>
     </message>
     <message id="alerting.noDifference">
         <source>None so far.</source>
-        <translation type="unfinished"></translation>
+        <translation>目前没有。</translation>
     </message>
     <message id="alerting.unreadable">
         <source>%1 cannot be read.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法读取 %1。</translation>
     </message>
     <message id="alerting.files">
         <source>Files</source>
-        <translation type="unfinished"></translation>
+        <translation>文件</translation>
     </message>
     <message id="alerting.filesHelp">
         <source>Prometheus rule files, alertmanager.yml with its templates, or an exported configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Prometheus 规则文件、alertmanager.yml 及其模板，或导出的配置</translation>
     </message>
     <message id="alerting.pasted">
         <source>Or the text of one</source>
-        <translation type="unfinished"></translation>
+        <translation>或粘贴文件内容</translation>
     </message>
     <message id="alerting.filesMissing">
         <source>Choose a file first.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先选择文件。</translation>
     </message>
     <message id="alerting.wouldTake">
         <source>What would be taken over</source>
-        <translation type="unfinished"></translation>
+        <translation>将导入的内容</translation>
     </message>
     <message id="alerting.reportLater">
         <source>Files are checked as you add them. Nothing changes by that.</source>
-        <translation type="unfinished"></translation>
+        <translation>添加文件后会立即检查，检查不会更改任何内容。</translation>
     </message>
     <message id="alerting.undeliveredWord">
         <source>Not everybody was told.</source>
-        <translation type="unfinished"></translation>
+        <translation>部分通知未送达。</translation>
     </message>
     <message id="alerting.undelivered">
         <source>Messages to %1 need a look.</source>
-        <translation type="unfinished"></translation>
+        <translation>发给 %1 的消息需要检查。</translation>
     </message>
     <message id="alerting.whoWasTold">
         <source>Who was told, and why</source>
-        <translation type="unfinished"></translation>
+        <translation>通知了谁及原因</translation>
     </message>
     <message id="alerting.allMessages">
         <source>All its notifications</source>
-        <translation type="unfinished"></translation>
+        <translation>它的所有通知</translation>
     </message>
     <message id="alerting.nothingFired">
         <source>No alert is pending or firing at this moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>此刻没有待触发或告警中的告警。</translation>
     </message>
     <message id="alerting.acknowledge">
         <source>Acknowledge</source>
-        <translation type="unfinished"></translation>
+        <translation>认领</translation>
     </message>
     <message id="alerting.told">
         <source>Told</source>
-        <translation type="unfinished"></translation>
+        <translation>已通知</translation>
     </message>
     <message id="alerting.notTold">
         <source>Not told</source>
-        <translation type="unfinished"></translation>
+        <translation>未通知</translation>
     </message>
     <message id="alerting.acknowledgeTitle">
         <source>Acknowledge the alert</source>
-        <translation type="unfinished"></translation>
+        <translation>认领告警</translation>
     </message>
     <message id="alerting.acknowledgeAbout">
         <source>Nobody is told again until it resolves or gets worse.</source>
-        <translation type="unfinished"></translation>
+        <translation>在告警恢复或恶化之前，不再通知任何人。</translation>
     </message>
     <message id="alerting.worseBy">
         <source>Ends when worse by (%)</source>
-        <translation type="unfinished"></translation>
+        <translation>恶化多少后结束（%）</translation>
     </message>
     <message id="alerting.idleFor">
         <source>Ends when gone for (min)</source>
-        <translation type="unfinished"></translation>
+        <translation>消失多久后结束（分钟）</translation>
     </message>
     <message id="alerting.recording">
         <source>Recording</source>
-        <translation type="unfinished"></translation>
+        <translation>记录中</translation>
     </message>
     <message id="alerting.withheld">
         <source>Withheld</source>
-        <translation type="unfinished"></translation>
+        <translation>未发出</translation>
     </message>
     <message id="alerting.noAlertFits">
         <source>No alert fits the filter</source>
-        <translation type="unfinished"></translation>
+        <translation>没有符合筛选条件的告警</translation>
     </message>
     <message id="alerting.andMore">
         <source>and %n more</source>
-        <translation type="unfinished"></translation>
+        <translation>及另外 %n 项</translation>
         <extra-one>and %n more</extra-one>
         <extra-other>and %n more</extra-other>
     </message>
     <message id="apidocs.title">
         <source>HTTP API</source>
-        <translation type="unfinished"></translation>
+        <translation>HTTP API</translation>
     </message>
     <message id="apidocs.download">
         <source>Download OpenAPI</source>
-        <translation type="unfinished"></translation>
+        <translation>下载 OpenAPI</translation>
     </message>
     <message id="apidocs.credentials">
         <source>Programs send the token of a service account in the header Authorization: Bearer TOKEN.</source>
-        <translation type="unfinished"></translation>
+        <translation>程序通过请求头 Authorization: Bearer TOKEN 发送服务账号的令牌。</translation>
     </message>
     <message id="apidocs.search">
         <source>Find a route</source>
-        <translation type="unfinished"></translation>
+        <translation>查找路由</translation>
     </message>
     <message id="apidocs.none">
         <source>No route has these words.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有包含这些词的路由。</translation>
     </message>
     <message id="apidocs.who">
         <source>Who may ask</source>
-        <translation type="unfinished"></translation>
+        <translation>谁可以调用</translation>
     </message>
     <message id="apidocs.query">
         <source>Query parameters</source>
-        <translation type="unfinished"></translation>
+        <translation>查询参数</translation>
     </message>
     <message id="apidocs.body">
         <source>Request body</source>
-        <translation type="unfinished"></translation>
+        <translation>请求体</translation>
     </message>
     <message id="apidocs.answer">
         <source>Answer %1</source>
         <extracomment>%1: an HTTP status</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>响应 %1</translation>
     </message>
     <message id="apidocs.otherwise">
         <source>Other answers</source>
-        <translation type="unfinished"></translation>
+        <translation>其他响应</translation>
     </message>
     <message id="apidocs.noBody">
         <source>No body</source>
-        <translation type="unfinished"></translation>
+        <translation>无正文</translation>
     </message>
     <message id="cluster.here">
         <source>You are here</source>
-        <translation type="unfinished"></translation>
+        <translation>当前所在</translation>
     </message>
     <message id="cluster.notPermitted">
         <source>The cluster page is for server administrators.</source>
-        <translation type="unfinished"></translation>
+        <translation>集群页面仅限服务器管理员访问。</translation>
     </message>
     <message id="cluster.pause">
         <source>Pause</source>
-        <translation type="unfinished"></translation>
+        <translation>暂停</translation>
     </message>
     <message id="cluster.resumeLive">
         <source>Go on</source>
-        <translation type="unfinished"></translation>
+        <translation>继续</translation>
     </message>
     <message id="cluster.liveAge">
         <source>live, %1 s old</source>
         <extracomment>%1: seconds since the page heard of the cluster</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>实时，%1 秒前更新</translation>
     </message>
     <message id="cluster.pausedAge">
         <source>paused, %1 s old</source>
-        <translation type="unfinished"></translation>
+        <translation>已暂停，%1 秒前更新</translation>
     </message>
     <message id="cluster.oldWord">
         <source>Old data.</source>
         <extracomment>first word of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>数据已过时。</translation>
     </message>
     <message id="cluster.old">
         <source>%1. What stands below is from before; the page asks again by itself.</source>
         <extracomment>%1: why, such as &quot;No node answers&quot;</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1。下方是之前的数据；页面会自动重试。</translation>
     </message>
     <message id="cluster.healthUp">
         <source>Up.</source>
         <extracomment>first word of the banner about the cluster&apos;s health</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>正常。</translation>
     </message>
     <message id="cluster.healthDegraded">
         <source>Degraded.</source>
-        <translation type="unfinished"></translation>
+        <translation>已降级。</translation>
     </message>
     <message id="cluster.healthDown">
         <source>Down.</source>
-        <translation type="unfinished"></translation>
+        <translation>不可用。</translation>
     </message>
     <message id="cluster.topology">
         <source>Nodes and their database</source>
-        <translation type="unfinished"></translation>
+        <translation>节点及其数据库</translation>
     </message>
     <message id="cluster.latency">
         <source>answers %2 in %1 ms</source>
         <extracomment>%1: milliseconds, %2: name of the node that asked</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>响应 %2 用时 %1 ms</translation>
     </message>
     <message id="cluster.databaseSince">
         <source>without a break for %1</source>
         <extracomment>how long the database has answered without a break; %1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>已连续可用 %1</translation>
     </message>
     <message id="cluster.leases" numerus="yes">
         <source>%n leases held</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>持有 %n 个租约</numerusform>
         </translation>
         <extra-one>%n lease held</extra-one>
         <extra-other>%n leases held</extra-other>
@@ -3545,6737 +3545,6737 @@
     <message id="cluster.upGone">
         <source>%1 up, %2 gone</source>
         <extracomment>%1, %2: numbers of nodes</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 个在线，%2 个失联</translation>
     </message>
     <message id="cluster.findings">
         <source>Findings</source>
-        <translation type="unfinished"></translation>
+        <translation>诊断结果</translation>
     </message>
     <message id="cluster.noFindings">
         <source>Nothing is wrong with the set-up of the cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>集群配置没有问题。</translation>
     </message>
     <message id="cluster.severe">
         <source>Severe: </source>
         <extracomment>spoken before a finding</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>严重：</translation>
     </message>
     <message id="cluster.mild">
         <source>Mild: </source>
         <extracomment>spoken before a finding</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>轻微：</translation>
     </message>
     <message id="cluster.sinceFor">
         <source>for %1</source>
         <extracomment>%1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>已持续 %1</translation>
     </message>
     <message id="cluster.jobs">
         <source>Jobs</source>
-        <translation type="unfinished"></translation>
+        <translation>任务</translation>
     </message>
     <message id="cluster.noJobs">
         <source>No job has been registered yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未注册任何任务。</translation>
     </message>
     <message id="cluster.events">
         <source>Events</source>
-        <translation type="unfinished"></translation>
+        <translation>事件</translation>
     </message>
     <message id="cluster.allEvents">
         <source>All</source>
-        <translation type="unfinished"></translation>
+        <translation>全部</translation>
     </message>
     <message id="cluster.fewEvents">
         <source>Fewer</source>
-        <translation type="unfinished"></translation>
+        <translation>收起</translation>
     </message>
     <message id="cluster.noEvents">
         <source>Nothing has happened yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>尚无事件。</translation>
     </message>
     <message id="cluster.history">
         <source>History</source>
-        <translation type="unfinished"></translation>
+        <translation>历史记录</translation>
     </message>
     <message id="cluster.lastHour">
         <source>1 hour</source>
-        <translation type="unfinished"></translation>
+        <translation>1 小时</translation>
     </message>
     <message id="cluster.lastSixHours">
         <source>6 hours</source>
-        <translation type="unfinished"></translation>
+        <translation>6 小时</translation>
     </message>
     <message id="cluster.lastDay">
         <source>24 hours</source>
-        <translation type="unfinished"></translation>
+        <translation>24 小时</translation>
     </message>
     <message id="cluster.latencyP95">
         <source>Latency, p95</source>
-        <translation type="unfinished"></translation>
+        <translation>延迟（p95）</translation>
     </message>
     <message id="cluster.memory">
         <source>Memory</source>
-        <translation type="unfinished"></translation>
+        <translation>内存</translation>
     </message>
     <message id="node.node">
         <source>Node</source>
-        <translation type="unfinished"></translation>
+        <translation>节点</translation>
     </message>
     <message id="node.state">
         <source>State</source>
-        <translation type="unfinished"></translation>
+        <translation>状态</translation>
     </message>
     <message id="node.ready">
         <source>Ready</source>
-        <translation type="unfinished"></translation>
+        <translation>就绪</translation>
     </message>
     <message id="node.starting">
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>启动中</translation>
     </message>
     <message id="node.draining">
         <source>Draining</source>
-        <translation type="unfinished"></translation>
+        <translation>排空中</translation>
     </message>
     <message id="node.gone">
         <source>Gone</source>
-        <translation type="unfinished"></translation>
+        <translation>失联</translation>
     </message>
     <message id="node.heartbeat">
         <source>heartbeat %1 ago</source>
         <extracomment>%1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>上次心跳在 %1 前</translation>
     </message>
     <message id="node.heartbeatShort">
         <source>Heartbeat</source>
         <extracomment>column: how long ago the last heartbeat was</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>心跳</translation>
     </message>
     <message id="node.silentFor">
         <source>no heartbeat for %1</source>
         <extracomment>%1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>已有 %1 无心跳</translation>
     </message>
     <message id="node.lastHeard">
         <source>Last heard of %1.</source>
         <extracomment>%1: a moment</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>最后一次联系：%1。</translation>
     </message>
     <message id="node.waitsFor">
         <source>Not ready: %1</source>
         <extracomment>%1: why a node does not serve, in the server&apos;s words</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>未就绪：%1</translation>
     </message>
     <message id="node.requests">
         <source>Requests</source>
-        <translation type="unfinished"></translation>
+        <translation>请求</translation>
     </message>
     <message id="node.requestsPerSecond">
         <source>Requests/s</source>
-        <translation type="unfinished"></translation>
+        <translation>请求数/秒</translation>
     </message>
     <message id="node.cpu">
         <source>CPU</source>
-        <translation type="unfinished"></translation>
+        <translation>CPU</translation>
     </message>
     <message id="node.cpuPercent">
         <source>CPU, %</source>
-        <translation type="unfinished"></translation>
+        <translation>CPU（%）</translation>
     </message>
     <message id="node.memory">
         <source>Memory, MB</source>
-        <translation type="unfinished"></translation>
+        <translation>内存（MB）</translation>
     </message>
     <message id="node.sessions">
         <source>Sessions</source>
-        <translation type="unfinished"></translation>
+        <translation>会话</translation>
     </message>
     <message id="node.leases">
         <source>Leases</source>
-        <translation type="unfinished"></translation>
+        <translation>租约</translation>
     </message>
     <message id="node.clock">
         <source>Clock, ms</source>
         <extracomment>how far a node&apos;s clock is from the database&apos;s</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>时钟偏差（ms）</translation>
     </message>
     <message id="node.upFor">
         <source>Up for</source>
         <extracomment>how long the node has been running</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>运行时长</translation>
     </message>
     <message id="node.acts">
         <source>Actions</source>
-        <translation type="unfinished"></translation>
+        <translation>操作</translation>
     </message>
     <message id="node.actsOf">
         <source>Actions for %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的操作</translation>
     </message>
     <message id="node.settings">
         <source>Configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>配置</translation>
     </message>
     <message id="node.drainAsk">
         <source>Drain…</source>
-        <translation type="unfinished"></translation>
+        <translation>排空…</translation>
     </message>
     <message id="node.drainTitle">
         <source>Drain %1</source>
-        <translation type="unfinished"></translation>
+        <translation>排空 %1</translation>
     </message>
     <message id="node.drainEffect">
         <source>It finishes what it does, gives its leases to other nodes and takes no new requests. It keeps running until it is resumed or stopped.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点会完成手头的工作，把租约移交给其他节点，并且不再接受新请求。它会保持运行，直到恢复服务或被停止。</translation>
     </message>
     <message id="node.drainLast">
         <source>It is the last node that serves: nobody can use the cluster until a node is resumed or started.</source>
-        <translation type="unfinished"></translation>
+        <translation>这是最后一个提供服务的节点：在有节点恢复服务或启动之前，任何人都无法使用集群。</translation>
     </message>
     <message id="node.drain">
         <source>Drain</source>
-        <translation type="unfinished"></translation>
+        <translation>排空</translation>
     </message>
     <message id="node.drainAsked">
         <source>%1 has been asked to drain</source>
-        <translation type="unfinished"></translation>
+        <translation>已要求 %1 排空</translation>
     </message>
     <message id="node.resumeAsk">
         <source>Resume…</source>
-        <translation type="unfinished"></translation>
+        <translation>恢复服务…</translation>
     </message>
     <message id="node.resumeTitle">
         <source>Resume %1</source>
-        <translation type="unfinished"></translation>
+        <translation>让 %1 恢复服务</translation>
     </message>
     <message id="node.resumeEffect">
         <source>It takes requests and leases again.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点将重新接受请求和租约。</translation>
     </message>
     <message id="node.resume">
         <source>Resume</source>
-        <translation type="unfinished"></translation>
+        <translation>恢复服务</translation>
     </message>
     <message id="node.resumeAsked">
         <source>%1 has been asked to resume</source>
-        <translation type="unfinished"></translation>
+        <translation>已要求 %1 恢复服务</translation>
     </message>
     <message id="setting.of">
         <source>Configuration of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的配置</translation>
     </message>
     <message id="setting.key">
         <source>Setting</source>
-        <translation type="unfinished"></translation>
+        <translation>设置项</translation>
     </message>
     <message id="setting.value">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>值</translation>
     </message>
     <message id="setting.origin">
         <source>Origin</source>
         <extracomment>where a value comes from: a file, the environment, the default</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>来源</translation>
     </message>
     <message id="setting.others">
         <source>Other nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>其他节点</translation>
     </message>
     <message id="setting.differs">
         <source>Differs</source>
-        <translation type="unfinished"></translation>
+        <translation>不一致</translation>
     </message>
     <message id="setting.same">
         <source>the same</source>
-        <translation type="unfinished"></translation>
+        <translation>一致</translation>
     </message>
     <message id="setting.search">
         <source>Search settings</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索设置项</translation>
     </message>
     <message id="setting.onlyDiffering">
         <source>Only what differs from other nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>仅显示与其他节点不一致的项</translation>
     </message>
     <message id="setting.allSame">
         <source>Every node has the same settings</source>
-        <translation type="unfinished"></translation>
+        <translation>所有节点的设置都一致</translation>
     </message>
     <message id="job.job">
         <source>Job</source>
-        <translation type="unfinished"></translation>
+        <translation>任务</translation>
     </message>
     <message id="job.running">
         <source>Running</source>
-        <translation type="unfinished"></translation>
+        <translation>运行中</translation>
     </message>
     <message id="job.never">
         <source>Never ran</source>
-        <translation type="unfinished"></translation>
+        <translation>从未运行</translation>
     </message>
     <message id="job.done">
         <source>Done</source>
-        <translation type="unfinished"></translation>
+        <translation>已完成</translation>
     </message>
     <message id="job.failed">
         <source>Failed</source>
-        <translation type="unfinished"></translation>
+        <translation>失败</translation>
     </message>
     <message id="job.runningOn">
         <source>for %1 on %2</source>
         <extracomment>%1: a length of time, %2: a node</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>已在 %2 上运行 %1</translation>
     </message>
     <message id="job.last">
         <source>%1 ago on %2, took %3</source>
         <extracomment>%1: a length of time, %2: a node, %3: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 前在 %2 上运行，用时 %3</translation>
     </message>
     <message id="job.due">
         <source>Next</source>
         <extracomment>column: when a job runs next</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>下次运行</translation>
     </message>
     <message id="job.dueNow">
         <source>now</source>
-        <translation type="unfinished"></translation>
+        <translation>现在</translation>
     </message>
     <message id="job.dueIn">
         <source>in %1</source>
         <extracomment>%1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 后</translation>
     </message>
     <message id="job.run">
         <source>Run now</source>
-        <translation type="unfinished"></translation>
+        <translation>立即运行</translation>
     </message>
     <message id="job.runNamed">
         <source>Run now: %1</source>
         <extracomment>spoken name of the button; %1: a job</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>立即运行：%1</translation>
     </message>
     <message id="job.asked">
         <source>%1 has been started</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已启动</translation>
     </message>
     <message id="job.runsAlready">
         <source>%1 is running already.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已在运行。</translation>
     </message>
     <message id="server.cluster.event.node-joined">
         <source>%1 started (%2).</source>
         <extracomment>%1: a node, %2: its version</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 已启动（%2）。</translation>
     </message>
     <message id="server.cluster.event.node-restarted">
         <source>%1 started again (%2); it had ended without a word.</source>
         <extracomment>%1: a node, %2: its version</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 已重新启动（%2）；此前它意外退出。</translation>
     </message>
     <message id="server.cluster.event.node-left">
         <source>%1 ended.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已停止。</translation>
     </message>
     <message id="server.cluster.event.node-lost">
         <source>%1 has not been heard of for 15 s.</source>
-        <translation type="unfinished"></translation>
+        <translation>已有 15 秒未收到 %1 的心跳。</translation>
     </message>
     <message id="server.cluster.event.node-returned">
         <source>%1 is back after a silence.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 失联后已重新上线。</translation>
     </message>
     <message id="server.cluster.event.node-id-copied">
         <source>%1 had the identity of a node that runs elsewhere, and got a new one.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 与别处运行的一个节点标识相同，已获得新标识。</translation>
     </message>
     <message id="server.cluster.event.licence-installed">
         <source>%1 installed a licence for %2.</source>
         <extracomment>%1: a user, or a node and its setting, %2: the customer of the licence</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 安装了授予 %2 的许可证。</translation>
     </message>
     <message id="server.cluster.event.licence-removed">
         <source>%1 removed the licence.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 移除了许可证。</translation>
     </message>
     <message id="server.cluster.event.drain-ordered">
         <source>%2 had %1 drained.</source>
         <extracomment>%1: a node, %2: who ordered it</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%2 要求 %1 排空。</translation>
     </message>
     <message id="server.cluster.event.resume-ordered">
         <source>%2 had %1 serve again.</source>
         <extracomment>%1: a node, %2: who ordered it</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%2 要求 %1 恢复服务。</translation>
     </message>
     <message id="server.cluster.event.lease-taken-over">
         <source>%1 took over %2.</source>
         <extracomment>%1: a node, %2: what it does now</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 接管了 %2。</translation>
     </message>
     <message id="server.cluster.event.schema-made">
         <source>%1 made the tables of release %2.</source>
         <extracomment>%1: a node, %2: number of a release</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 创建了版本 %2 的数据表。</translation>
     </message>
     <message id="server.cluster.event.schema-migrated">
         <source>%1 migrated the schema from release %2 to %3.</source>
         <extracomment>%1: a node, %2 and %3: numbers of releases</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 将数据库结构从版本 %2 迁移到了 %3。</translation>
     </message>
     <message id="server.cluster.event.schema-contracted">
         <source>%1 removes from the schema what releases before %2 need.</source>
         <extracomment>%1: a node, %2: number of a release</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 正从数据库结构中移除 %2 之前的版本所需的内容。</translation>
     </message>
     <message id="server.cluster.event.session-replayed">
         <source>A session of %1 was ended: an old token of it came from %2, so somebody may have copied the cookie.</source>
         <extracomment>%1: who was signed in, %2: an address</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 的一个会话已被终止：收到了来自 %2 的该会话的旧令牌，Cookie 可能已被他人复制。</translation>
     </message>
     <message id="dash.ready">
         <source>Dashboard ready, %1</source>
         <extracomment>%1: counts of panels and errors; spoken when the page can be used</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>仪表板已就绪，%1</translation>
     </message>
     <message id="dash.panels">
         <source>%n panels</source>
-        <translation type="unfinished"></translation>
+        <translation>%n 个面板</translation>
         <extra-one>%n panel</extra-one>
         <extra-other>%n panels</extra-other>
     </message>
     <message id="dash.errors">
         <source>%n errors</source>
-        <translation type="unfinished"></translation>
+        <translation>%n 个错误</translation>
         <extra-one>%n error</extra-one>
         <extra-other>%n errors</extra-other>
     </message>
     <message id="dash.panelsErrors">
         <source>%1, %2</source>
         <extracomment>%1: count of panels, %2: count of errors</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1，%2</translation>
     </message>
     <message id="dash.age">
         <source>Data %1 s old</source>
         <extracomment>%1: seconds</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 秒前的数据</translation>
     </message>
     <message id="dash.more">
         <source>More</source>
         <extracomment>name of the menu with further acts</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>更多</translation>
     </message>
     <message id="dash.links">
         <source>Links of this dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>此仪表板的链接</translation>
     </message>
     <message id="dash.keys">
         <source>Keyboard shortcuts</source>
-        <translation type="unfinished"></translation>
+        <translation>快捷键</translation>
     </message>
     <message id="dash.kiosk">
         <source>Kiosk mode</source>
-        <translation type="unfinished"></translation>
+        <translation>大屏模式</translation>
     </message>
     <message id="dash.kioskFull">
         <source>Panels only</source>
-        <translation type="unfinished"></translation>
+        <translation>仅显示面板</translation>
     </message>
     <message id="dash.bottomBar">
         <source>Time and refresh</source>
         <extracomment>name of the bar at the foot of a phone&apos;s screen</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>时间和刷新</translation>
     </message>
     <message id="dash.empty">
         <source>This dashboard has no panels</source>
-        <translation type="unfinished"></translation>
+        <translation>此仪表板没有面板</translation>
     </message>
     <message id="dash.emptyDo">
         <source>Panels that are added to it stand here.</source>
-        <translation type="unfinished"></translation>
+        <translation>添加的面板会显示在这里。</translation>
     </message>
     <message id="dash.noPanel">
         <source>This dashboard has no such panel</source>
-        <translation type="unfinished"></translation>
+        <translation>此仪表板中没有该面板</translation>
     </message>
     <message id="dash.toList">
         <source>All dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>所有仪表板</translation>
     </message>
     <message id="dash.asSaved">
         <source>Open it as it was saved</source>
         <extracomment>opens a dashboard without the range and the values that its address asked for</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>按保存时的状态打开</translation>
     </message>
     <message id="row.untitled">
         <source>Row</source>
         <extracomment>a row of panels without a title</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>行</translation>
     </message>
     <message id="row.panels">
         <source>%n panels</source>
-        <translation type="unfinished"></translation>
+        <translation>%n 个面板</translation>
         <extra-one>%n panel</extra-one>
         <extra-other>%n panels</extra-other>
     </message>
     <message id="notice.error">
         <source>Error.</source>
         <extracomment>word before the sentence of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>错误。</translation>
     </message>
     <message id="notice.warning">
         <source>Warning.</source>
         <extracomment>word before the sentence of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>警告。</translation>
     </message>
     <message id="notice.info">
         <source>Note.</source>
         <extracomment>word before the sentence of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>提示。</translation>
     </message>
     <message id="notice.old">
         <source>Old copy.</source>
         <extracomment>word before the sentence of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>旧副本。</translation>
     </message>
     <message id="notice.oldSince">
         <source>The database does not answer. The dashboard is shown as it was at %1.</source>
         <extracomment>%1: date and time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>数据库无响应。仪表板显示的是 %1 时的版本。</translation>
     </message>
     <message id="notice.somebody">
         <source>somebody</source>
         <extracomment>who saved or deleted the dashboard, where no name is known</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>其他人</translation>
     </message>
     <message id="notice.changedBy">
         <source>Changed by %1.</source>
         <extracomment>banner; %1: name of who saved the dashboard that is open</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>已被 %1 更改。</translation>
     </message>
     <message id="notice.reload">
         <source>Reload</source>
         <extracomment>button in that banner: shows the dashboard as it is now</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>重新加载</translation>
     </message>
     <message id="notice.deletedBy">
         <source>Deleted by %1.</source>
         <extracomment>banner; %1: name of who deleted the dashboard that is open</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>已被 %1 删除。</translation>
     </message>
     <message id="notice.deleted">
         <source>The page keeps what it shows.</source>
-        <translation type="unfinished"></translation>
+        <translation>页面会保留当前显示的内容。</translation>
     </message>
     <message id="notice.more">
         <source>%n more</source>
-        <translation type="unfinished"></translation>
+        <translation>还有 %n 条</translation>
         <extra-one>%n more</extra-one>
         <extra-other>%n more</extra-other>
     </message>
     <message id="panel.noData">
         <source>No data in this range</source>
-        <translation type="unfinished"></translation>
+        <translation>此范围内没有数据</translation>
     </message>
     <message id="panel.failed">
         <source>The data could not be fetched.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法获取数据。</translation>
     </message>
     <message id="panel.failedTitle">
         <source>No data was fetched</source>
-        <translation type="unfinished"></translation>
+        <translation>未获取到数据</translation>
     </message>
     <message id="panel.queryFailed">
         <source>Query %1 was not answered</source>
         <extracomment>%1: letter of the query</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>查询 %1 未返回结果</translation>
     </message>
     <message id="panel.unanswered">
         <source>The node gave no answer for this panel. Retry, or load the page again.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点未返回此面板的结果。请重试或重新加载页面。</translation>
     </message>
     <message id="panel.retry">
         <source>Retry</source>
-        <translation type="unfinished"></translation>
+        <translation>重试</translation>
     </message>
     <message id="panel.details">
         <source>Details</source>
-        <translation type="unfinished"></translation>
+        <translation>详情</translation>
     </message>
     <message id="panel.old">
         <source>%1 s old</source>
         <extracomment>%1: seconds</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 秒前</translation>
     </message>
     <message id="list.none">
         <source>No dashboards found.</source>
         <extracomment>panel that lists dashboards</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>未找到仪表板。</translation>
     </message>
     <message id="list.noAnnotations">
         <source>No annotations in this range</source>
         <extracomment>panel that lists annotations</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>此范围内没有标注</translation>
     </message>
     <message id="panel.unsupported">
         <source>panels cannot be drawn here.</source>
         <extracomment>follows the name of a panel type</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>面板无法在此绘制。</translation>
     </message>
     <message id="panel.notDrawn">
         <source>Not drawn</source>
-        <translation type="unfinished"></translation>
+        <translation>未绘制</translation>
     </message>
     <message id="menu.of">
         <source>Menu of %1</source>
         <extracomment>%1: title of a panel</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 的菜单</translation>
     </message>
     <message id="menu.view">
         <source>View</source>
-        <translation type="unfinished"></translation>
+        <translation>查看</translation>
     </message>
     <message id="menu.back">
         <source>Back to the dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>返回仪表板</translation>
     </message>
     <message id="menu.inspect">
         <source>Inspect data</source>
-        <translation type="unfinished"></translation>
+        <translation>检查数据</translation>
     </message>
     <message id="menu.asTable">
         <source>Show as table</source>
-        <translation type="unfinished"></translation>
+        <translation>以表格显示</translation>
     </message>
     <message id="menu.asDrawing">
         <source>Show as drawn</source>
         <extracomment>the panel as it is usually drawn</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>以图形显示</translation>
     </message>
     <message id="menu.copyLink">
         <source>Copy link</source>
-        <translation type="unfinished"></translation>
+        <translation>复制链接</translation>
     </message>
     <message id="menu.csv">
         <source>Download CSV</source>
-        <translation type="unfinished"></translation>
+        <translation>下载 CSV</translation>
     </message>
     <message id="menu.picture">
         <source>Download PNG</source>
-        <translation type="unfinished"></translation>
+        <translation>下载 PNG</translation>
     </message>
     <message id="menu.noPicture">
         <source>This browser cannot make a picture of this panel.</source>
-        <translation type="unfinished"></translation>
+        <translation>此浏览器无法为该面板生成图片。</translation>
     </message>
     <message id="panelType.timeseries">
         <source>Time series</source>
-        <translation type="unfinished"></translation>
+        <translation>时间序列</translation>
     </message>
     <message id="panelType.stat">
         <source>Stat</source>
-        <translation type="unfinished"></translation>
+        <translation>统计值</translation>
     </message>
     <message id="panelType.gauge">
         <source>Gauge</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表</translation>
     </message>
     <message id="panelType.bargauge">
         <source>Bar gauge</source>
-        <translation type="unfinished"></translation>
+        <translation>条形仪表</translation>
     </message>
     <message id="panelType.table">
         <source>Table</source>
-        <translation type="unfinished"></translation>
+        <translation>表格</translation>
     </message>
     <message id="panelType.text">
         <source>Text</source>
-        <translation type="unfinished"></translation>
+        <translation>文本</translation>
     </message>
     <message id="panelType.piechart">
         <source>Pie chart</source>
-        <translation type="unfinished"></translation>
+        <translation>饼图</translation>
     </message>
     <message id="panelType.barchart">
         <source>Bar chart</source>
-        <translation type="unfinished"></translation>
+        <translation>柱状图</translation>
     </message>
     <message id="panelType.histogram">
         <source>Histogram</source>
-        <translation type="unfinished"></translation>
+        <translation>直方图</translation>
     </message>
     <message id="panelType.heatmap">
         <source>Heatmap</source>
-        <translation type="unfinished"></translation>
+        <translation>热力图</translation>
     </message>
     <message id="panelType.stateTimeline">
         <source>State timeline</source>
-        <translation type="unfinished"></translation>
+        <translation>状态时间线</translation>
     </message>
     <message id="panelType.statusHistory">
         <source>Status history</source>
-        <translation type="unfinished"></translation>
+        <translation>状态历史</translation>
     </message>
     <message id="panelType.logs">
         <source>Logs</source>
-        <translation type="unfinished"></translation>
+        <translation>日志</translation>
     </message>
     <message id="panelType.nodeGraph">
         <source>Node graph</source>
-        <translation type="unfinished"></translation>
+        <translation>节点图</translation>
     </message>
     <message id="panelType.geomap">
         <source>Map</source>
-        <translation type="unfinished"></translation>
+        <translation>地图</translation>
     </message>
     <message id="panelType.canvas">
         <source>Canvas</source>
-        <translation type="unfinished"></translation>
+        <translation>画布</translation>
     </message>
     <message id="panelType.dashlist">
         <source>Dashboard list</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板列表</translation>
     </message>
     <message id="panelType.alertlist">
         <source>Alert list</source>
-        <translation type="unfinished"></translation>
+        <translation>告警列表</translation>
     </message>
     <message id="panelType.annolist">
         <source>Annotation list</source>
-        <translation type="unfinished"></translation>
+        <translation>标注列表</translation>
     </message>
     <message id="panelType.news">
         <source>News</source>
-        <translation type="unfinished"></translation>
+        <translation>新闻</translation>
     </message>
     <message id="panelType.trend">
         <source>Trend</source>
-        <translation type="unfinished"></translation>
+        <translation>趋势图</translation>
     </message>
     <message id="panelType.xychart">
         <source>XY chart</source>
-        <translation type="unfinished"></translation>
+        <translation>XY 图</translation>
     </message>
     <message id="panelType.candlestick">
         <source>Candlestick</source>
-        <translation type="unfinished"></translation>
+        <translation>K 线图</translation>
     </message>
     <message id="panelType.traces">
         <source>Traces</source>
-        <translation type="unfinished"></translation>
+        <translation>链路追踪</translation>
     </message>
     <message id="panelType.flamegraph">
         <source>Flame graph</source>
-        <translation type="unfinished"></translation>
+        <translation>火焰图</translation>
     </message>
     <message id="chart.role">
         <source>chart</source>
         <extracomment>spoken kind of a chart that has the focus</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>图表</translation>
     </message>
     <message id="chart.spoken">
         <source>%1, %2: %3</source>
         <extracomment>%1: series, %2: time, %3: value; spoken as the cursor moves</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1，%2：%3</translation>
     </message>
     <message id="chart.summary">
         <source>%n series from %1 to %2.</source>
         <extracomment>%1 and %2: first and last moment of the chart</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%n 个序列，从 %1 到 %2。</translation>
         <extra-one>%n series from %1 to %2.</extra-one>
         <extra-other>%n series from %1 to %2.</extra-other>
     </message>
     <message id="chart.seriesSummary">
         <source>%1: last %2, from %3 to %4.</source>
         <extracomment>%1: series, %2: last, %3: least, %4: greatest value</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1：最新值 %2，范围 %3 到 %4。</translation>
     </message>
     <message id="chart.summaryMore">
         <source>%n more series.</source>
-        <translation type="unfinished"></translation>
+        <translation>另有 %n 个序列。</translation>
         <extra-one>%n more series.</extra-one>
         <extra-other>%n more series.</extra-other>
     </message>
     <message id="heatmap.summary">
         <source>Heatmap of %1 columns and %2 rows, values from %3 to %4.</source>
         <extracomment>%1: columns, %2: rows, %3 and %4: least and greatest value</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>热力图，%1 列 %2 行，值从 %3 到 %4。</translation>
     </message>
     <message id="spans.summary">
         <source>%n lanes. Last states: %1</source>
         <extracomment>%1: the last state of each of the first lanes</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%n 条泳道。最新状态：%1</translation>
         <extra-one>%n lane. Last states: %1</extra-one>
         <extra-other>%n lanes. Last states: %1</extra-other>
     </message>
     <message id="bars.of">
         <source>%1, %2 categories, %3 series</source>
         <extracomment>%1: title, %2: count of categories, %3: count of series</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1，%2 个类别，%3 个序列</translation>
     </message>
     <message id="legend.of">
         <source>Legend of %1</source>
         <extracomment>%1: title of a panel</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 的图例</translation>
     </message>
     <message id="legend.name">
         <source>Name</source>
         <extracomment>heading of the column with the names of series</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>名称</translation>
     </message>
     <message id="legend.off">
         <source>switched off</source>
         <extracomment>a series that has been switched off</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>已隐藏</translation>
     </message>
     <message id="legend.search">
         <source>Search series</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索序列</translation>
     </message>
     <message id="legend.more">
         <source>%n more series, search to find them</source>
-        <translation type="unfinished"></translation>
+        <translation>另有 %n 个序列，可通过搜索查找</translation>
         <extra-one>%n more series, search to find it</extra-one>
         <extra-other>%n more series, search to find them</extra-other>
     </message>
     <message id="tip.count">
         <source>%1 of %2</source>
         <extracomment>%1 of %2 series are listed</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1/%2</translation>
     </message>
     <message id="tip.more">
         <source>%n more</source>
-        <translation type="unfinished"></translation>
+        <translation>还有 %n 项</translation>
         <extra-one>%n more</extra-one>
         <extra-other>%n more</extra-other>
     </message>
     <message id="table.of">
         <source>Table of %1</source>
         <extracomment>%1: title of a panel</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 的表格</translation>
     </message>
     <message id="table.filter">
         <source>Filter %1</source>
         <extracomment>%1: name of a column</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>筛选 %1</translation>
     </message>
     <message id="table.filterShort">
         <source>Filter</source>
         <extracomment>placeholder of a filter field</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>筛选</translation>
     </message>
     <message id="table.cut">
         <source>%1 of %2 rows</source>
         <extracomment>%1 of %2 rows</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 行，共 %2 行</translation>
     </message>
     <message id="table.before">
         <source>Previous</source>
-        <translation type="unfinished"></translation>
+        <translation>上一页</translation>
     </message>
     <message id="table.next">
         <source>Next</source>
-        <translation type="unfinished"></translation>
+        <translation>下一页</translation>
     </message>
     <message id="table.page">
         <source>Page %1 of %2</source>
         <extracomment>%1 of %2</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>第 %1 页，共 %2 页</translation>
     </message>
     <message id="logs.detail">
         <source>Detail</source>
-        <translation type="unfinished"></translation>
+        <translation>详情</translation>
     </message>
     <message id="logs.more">
         <source>%n more lines</source>
-        <translation type="unfinished"></translation>
+        <translation>还有 %n 行</translation>
         <extra-one>%n more line</extra-one>
         <extra-other>%n more lines</extra-other>
     </message>
     <message id="time.range">
         <source>Time range</source>
-        <translation type="unfinished"></translation>
+        <translation>时间范围</translation>
     </message>
     <message id="time.from">
         <source>From</source>
-        <translation type="unfinished"></translation>
+        <translation>开始</translation>
     </message>
     <message id="time.to">
         <source>To</source>
-        <translation type="unfinished"></translation>
+        <translation>结束</translation>
     </message>
     <message id="time.apply">
         <source>Apply</source>
-        <translation type="unfinished"></translation>
+        <translation>应用</translation>
     </message>
     <message id="time.copy">
         <source>Copy time range</source>
-        <translation type="unfinished"></translation>
+        <translation>复制时间范围</translation>
     </message>
     <message id="time.paste">
         <source>Paste time range</source>
-        <translation type="unfinished"></translation>
+        <translation>粘贴时间范围</translation>
     </message>
     <message id="time.nothingToPaste">
         <source>The clipboard holds no time range.</source>
-        <translation type="unfinished"></translation>
+        <translation>剪贴板中没有时间范围。</translation>
     </message>
     <message id="time.recent">
         <source>Recent</source>
-        <translation type="unfinished"></translation>
+        <translation>最近使用</translation>
     </message>
     <message id="time.quick">
         <source>Quick ranges</source>
-        <translation type="unfinished"></translation>
+        <translation>快捷范围</translation>
     </message>
     <message id="time.searchQuick">
         <source>Search quick ranges</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索快捷范围</translation>
     </message>
     <message id="time.zone">
         <source>Time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>时区</translation>
     </message>
     <message id="time.zoomOut">
         <source>Zoom out</source>
-        <translation type="unfinished"></translation>
+        <translation>缩小</translation>
     </message>
     <message id="time.expectedFrom">
         <source>Expected a time like now-6h, now/d or 2026-11-24 10:00</source>
-        <translation type="unfinished"></translation>
+        <translation>应为时间，例如 now-6h、now/d 或 2026-11-24 10:00</translation>
     </message>
     <message id="time.expectedTo">
         <source>Expected a time like now, now/d or 2026-11-24 11:00</source>
-        <translation type="unfinished"></translation>
+        <translation>应为时间，例如 now、now/d 或 2026-11-24 11:00</translation>
     </message>
     <message id="time.expectedOrder">
         <source>Expected a time after the beginning</source>
-        <translation type="unfinished"></translation>
+        <translation>应晚于开始时间</translation>
     </message>
     <message id="time.expectedZone">
         <source>Expected a zone like Europe/Berlin or utc</source>
-        <translation type="unfinished"></translation>
+        <translation>应为时区，例如 Europe/Berlin 或 utc</translation>
     </message>
     <message id="time.lastSeconds">
         <source>Last %n seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>最近 %n 秒</translation>
         <extra-one>Last %n second</extra-one>
         <extra-other>Last %n seconds</extra-other>
     </message>
     <message id="time.lastMinutes">
         <source>Last %n minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>最近 %n 分钟</translation>
         <extra-one>Last %n minute</extra-one>
         <extra-other>Last %n minutes</extra-other>
     </message>
     <message id="time.lastHours">
         <source>Last %n hours</source>
-        <translation type="unfinished"></translation>
+        <translation>最近 %n 小时</translation>
         <extra-one>Last %n hour</extra-one>
         <extra-other>Last %n hours</extra-other>
     </message>
     <message id="time.lastDays">
         <source>Last %n days</source>
-        <translation type="unfinished"></translation>
+        <translation>最近 %n 天</translation>
         <extra-one>Last %n day</extra-one>
         <extra-other>Last %n days</extra-other>
     </message>
     <message id="time.lastWeeks">
         <source>Last %n weeks</source>
-        <translation type="unfinished"></translation>
+        <translation>最近 %n 周</translation>
         <extra-one>Last %n week</extra-one>
         <extra-other>Last %n weeks</extra-other>
     </message>
     <message id="time.lastMonths">
         <source>Last %n months</source>
-        <translation type="unfinished"></translation>
+        <translation>最近 %n 个月</translation>
         <extra-one>Last %n month</extra-one>
         <extra-other>Last %n months</extra-other>
     </message>
     <message id="time.lastYears">
         <source>Last %n years</source>
-        <translation type="unfinished"></translation>
+        <translation>最近 %n 年</translation>
         <extra-one>Last %n year</extra-one>
         <extra-other>Last %n years</extra-other>
     </message>
     <message id="time.yesterday">
         <source>Yesterday</source>
-        <translation type="unfinished"></translation>
+        <translation>昨天</translation>
     </message>
     <message id="time.beforeYesterday">
         <source>Day before yesterday</source>
-        <translation type="unfinished"></translation>
+        <translation>前天</translation>
     </message>
     <message id="time.weekAgo">
         <source>This day last week</source>
-        <translation type="unfinished"></translation>
+        <translation>上周的今天</translation>
     </message>
     <message id="time.lastWeek">
         <source>Previous week</source>
-        <translation type="unfinished"></translation>
+        <translation>上周</translation>
     </message>
     <message id="time.lastMonth">
         <source>Previous month</source>
-        <translation type="unfinished"></translation>
+        <translation>上个月</translation>
     </message>
     <message id="time.lastYear">
         <source>Previous year</source>
-        <translation type="unfinished"></translation>
+        <translation>去年</translation>
     </message>
     <message id="time.today">
         <source>Today</source>
-        <translation type="unfinished"></translation>
+        <translation>今天</translation>
     </message>
     <message id="time.todaySoFar">
         <source>Today so far</source>
-        <translation type="unfinished"></translation>
+        <translation>今天至今</translation>
     </message>
     <message id="time.thisWeek">
         <source>This week</source>
-        <translation type="unfinished"></translation>
+        <translation>本周</translation>
     </message>
     <message id="time.weekSoFar">
         <source>This week so far</source>
-        <translation type="unfinished"></translation>
+        <translation>本周至今</translation>
     </message>
     <message id="time.thisMonth">
         <source>This month</source>
-        <translation type="unfinished"></translation>
+        <translation>本月</translation>
     </message>
     <message id="time.monthSoFar">
         <source>This month so far</source>
-        <translation type="unfinished"></translation>
+        <translation>本月至今</translation>
     </message>
     <message id="time.thisYear">
         <source>This year</source>
-        <translation type="unfinished"></translation>
+        <translation>今年</translation>
     </message>
     <message id="time.yearSoFar">
         <source>This year so far</source>
-        <translation type="unfinished"></translation>
+        <translation>今年至今</translation>
     </message>
     <message id="refresh.now">
         <source>Refresh</source>
-        <translation type="unfinished"></translation>
+        <translation>刷新</translation>
     </message>
     <message id="refresh.every">
         <source>Refresh period</source>
-        <translation type="unfinished"></translation>
+        <translation>刷新间隔</translation>
     </message>
     <message id="refresh.everyNow">
         <source>Refresh period: %1</source>
         <extracomment>%1: period, such as 10s, or Off</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>刷新间隔：%1</translation>
     </message>
     <message id="refresh.off">
         <source>Off</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭</translation>
     </message>
     <message id="refresh.offShort">
         <source>Off</source>
         <extracomment>on the button, when nothing is refreshed by itself</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>关</translation>
     </message>
     <message id="variable.bar">
         <source>Variables</source>
-        <translation type="unfinished"></translation>
+        <translation>变量</translation>
     </message>
     <message id="variable.all">
         <source>All</source>
-        <translation type="unfinished"></translation>
+        <translation>全部</translation>
     </message>
     <message id="variable.none">
         <source>None</source>
         <extracomment>a variable without a value</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>无</translation>
     </message>
     <message id="filter.add">
         <source>Add filter</source>
-        <translation type="unfinished"></translation>
+        <translation>添加筛选条件</translation>
     </message>
     <message id="filter.change">
         <source>Change filter %1</source>
         <extracomment>%1: the filter, such as job = api</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>修改筛选条件 %1</translation>
     </message>
     <message id="filter.remove">
         <source>Remove filter %1</source>
         <extracomment>%1: the filter, such as job = api</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>移除筛选条件 %1</translation>
     </message>
     <message id="filter.label">
         <source>Label</source>
         <extracomment>the name of a label of the data, such as job</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>标签</translation>
     </message>
     <message id="filter.comparison">
         <source>Comparison</source>
         <extracomment>how a label is compared with a value</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>比较方式</translation>
     </message>
     <message id="filter.equals">
         <source>equals</source>
-        <translation type="unfinished"></translation>
+        <translation>等于</translation>
     </message>
     <message id="filter.differs">
         <source>differs from</source>
-        <translation type="unfinished"></translation>
+        <translation>不等于</translation>
     </message>
     <message id="filter.matches">
         <source>matches</source>
         <extracomment>a regular expression</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>匹配</translation>
     </message>
     <message id="filter.notMatches">
         <source>does not match</source>
         <extracomment>a regular expression</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>不匹配</translation>
     </message>
     <message id="filter.value">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>值</translation>
     </message>
     <message id="filter.expectedLabel">
         <source>Expected the name of a label, such as job</source>
-        <translation type="unfinished"></translation>
+        <translation>应为标签名，例如 job</translation>
     </message>
     <message id="filter.noList">
         <source>The data source did not list what there is. A typed name works too.</source>
-        <translation type="unfinished"></translation>
+        <translation>数据源未列出可选项。也可以直接输入名称。</translation>
     </message>
     <message id="filter.apply">
         <source>Apply</source>
-        <translation type="unfinished"></translation>
+        <translation>应用</translation>
     </message>
     <message id="share.open">
         <source>Share</source>
-        <translation type="unfinished"></translation>
+        <translation>分享</translation>
     </message>
     <message id="share.title">
         <source>Share this dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>分享此仪表板</translation>
     </message>
     <message id="share.link">
         <source>Link</source>
-        <translation type="unfinished"></translation>
+        <translation>链接</translation>
     </message>
     <message id="share.locked">
         <source>Keep the range as it is now</source>
-        <translation type="unfinished"></translation>
+        <translation>锁定当前时间范围</translation>
     </message>
     <message id="share.theme">
         <source>Theme</source>
-        <translation type="unfinished"></translation>
+        <translation>主题</translation>
     </message>
     <message id="share.themeTheirs">
         <source>As the reader has chosen</source>
-        <translation type="unfinished"></translation>
+        <translation>跟随访问者的选择</translation>
     </message>
     <message id="share.copy">
         <source>Copy link</source>
-        <translation type="unfinished"></translation>
+        <translation>复制链接</translation>
     </message>
     <message id="share.cancel">
         <source>Cancel</source>
-        <translation type="unfinished"></translation>
+        <translation>取消</translation>
     </message>
     <message id="share.copied">
         <source>The link is in the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>链接已复制到剪贴板。</translation>
     </message>
     <message id="share.notCopied">
         <source>The browser does not let this page write to the clipboard. Copy this:</source>
-        <translation type="unfinished"></translation>
+        <translation>浏览器不允许此页面写入剪贴板。请复制以下内容：</translation>
     </message>
     <message id="share.pasteHere">
         <source>The browser does not let this page read the clipboard. Paste here:</source>
-        <translation type="unfinished"></translation>
+        <translation>浏览器不允许此页面读取剪贴板。请粘贴到这里：</translation>
     </message>
     <message id="dash.export">
         <source>Export as JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>导出为 JSON</translation>
     </message>
     <message id="menu.nothingToExplore">
         <source>This panel gave no query that Explore can ask.</source>
-        <translation type="unfinished"></translation>
+        <translation>此面板没有可在“探索”中运行的查询。</translation>
     </message>
     <message id="inspect.title">
         <source>Data of %1</source>
         <extracomment>%1: title of a panel</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 的数据</translation>
     </message>
     <message id="inspect.queries">
         <source>Queries</source>
-        <translation type="unfinished"></translation>
+        <translation>查询</translation>
     </message>
     <message id="inspect.facts">
         <source>%1, %2 ms, %3 points</source>
         <extracomment>%1: data source, %2: milliseconds, %3: count of points</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1，%2 ms，%3 个数据点</translation>
     </message>
     <message id="keys.time">
         <source>Time range</source>
-        <translation type="unfinished"></translation>
+        <translation>时间范围</translation>
     </message>
     <message id="keys.dashboard">
         <source>Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板</translation>
     </message>
     <message id="keys.panel">
         <source>Panel with the focus or under the pointer</source>
-        <translation type="unfinished"></translation>
+        <translation>获得焦点或指针所指的面板</translation>
     </message>
     <message id="keys.zoomIn">
         <source>Zoom in</source>
-        <translation type="unfinished"></translation>
+        <translation>放大</translation>
     </message>
     <message id="keys.earlier">
         <source>Earlier</source>
-        <translation type="unfinished"></translation>
+        <translation>向前移动</translation>
     </message>
     <message id="keys.later">
         <source>Later</source>
-        <translation type="unfinished"></translation>
+        <translation>向后移动</translation>
     </message>
     <message id="keys.absolute">
         <source>Make the range absolute</source>
-        <translation type="unfinished"></translation>
+        <translation>转为绝对时间范围</translation>
     </message>
     <message id="keys.leave">
         <source>Leave the full view or kiosk mode</source>
-        <translation type="unfinished"></translation>
+        <translation>退出全屏视图或大屏模式</translation>
     </message>
     <message id="keys.noPanel">
         <source>Point at a panel first, or move the focus into one.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先将指针或焦点移到某个面板上。</translation>
     </message>
     <message id="keys.sharing">
         <source>Crosshair: alone, shared, with tooltips</source>
-        <translation type="unfinished"></translation>
+        <translation>十字线：独立、共享、连同提示框共享</translation>
     </message>
     <message id="keys.openRows">
         <source>Open all rows</source>
-        <translation type="unfinished"></translation>
+        <translation>展开所有行</translation>
     </message>
     <message id="keys.closeRows">
         <source>Close all rows</source>
-        <translation type="unfinished"></translation>
+        <translation>折叠所有行</translation>
     </message>
     <message id="keys.sharingOff">
         <source>Crosshair not shared</source>
-        <translation type="unfinished"></translation>
+        <translation>不共享十字线</translation>
     </message>
     <message id="keys.sharingCross">
         <source>Crosshair shared</source>
-        <translation type="unfinished"></translation>
+        <translation>已共享十字线</translation>
     </message>
     <message id="keys.sharingTips">
         <source>Tooltips shared</source>
-        <translation type="unfinished"></translation>
+        <translation>已共享提示框</translation>
     </message>
     <message id="sources.word">
         <source>Other data sources.</source>
-        <translation type="unfinished"></translation>
+        <translation>使用了其他数据源。</translation>
     </message>
     <message id="sources.shownFrom">
         <source>“%1” is not here; its data is shown from “%2”.</source>
-        <translation type="unfinished"></translation>
+        <translation>这里没有“%1”，改为显示“%2”的数据。</translation>
     </message>
     <message id="sources.severalFit">
         <source>“%1” is not here. Which data source is meant? Somebody who may edit the dashboard can choose.</source>
-        <translation type="unfinished"></translation>
+        <translation>这里没有“%1”。应使用哪个数据源？有权编辑此仪表板的人可以选择。</translation>
     </message>
     <message id="sources.noneFits">
         <source>“%1” is not here, nor any other data source of the kind %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>这里没有“%1”，也没有其他 %2 类型的数据源。</translation>
     </message>
     <message id="sources.unnamed">
         <source>default</source>
         <extracomment>in the place of a name, where a dashboard means the default data source</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>默认</translation>
     </message>
     <message id="sources.choose">
         <source>Choose data sources</source>
-        <translation type="unfinished"></translation>
+        <translation>选择数据源</translation>
     </message>
     <message id="sources.insteadOf">
         <source>Instead of “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>代替“%1”</translation>
     </message>
     <message id="sources.effect">
         <source>This holds for all panels and for everybody, also for later versions of the dashboard. Its JSON stays as it is.</source>
-        <translation type="unfinished"></translation>
+        <translation>此选择对所有面板和所有人生效，也适用于仪表板的后续版本。其 JSON 保持不变。</translation>
     </message>
     <message id="sources.keep">
         <source>Use these</source>
-        <translation type="unfinished"></translation>
+        <translation>使用这些数据源</translation>
     </message>
     <message id="edit.addPanel">
         <source>Add panel</source>
-        <translation type="unfinished"></translation>
+        <translation>添加面板</translation>
     </message>
     <message id="edit.newPanel">
         <source>New panel</source>
-        <translation type="unfinished"></translation>
+        <translation>新面板</translation>
     </message>
     <message id="edit.nothingCopied">
         <source>No panel has been copied.</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未复制任何面板。</translation>
     </message>
     <message id="edit.duplicateNamed">
         <source>Duplicate “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>创建“%1”的副本</translation>
     </message>
     <message id="edit.removeNamed">
         <source>Remove “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>移除“%1”</translation>
     </message>
     <message id="edit.removedSaid">
         <source>“%1” is removed. Ctrl+Z brings it back.</source>
-        <translation type="unfinished"></translation>
+        <translation>已移除“%1”。按 Ctrl+Z 可撤销。</translation>
     </message>
     <message id="edit.resizeNamed">
         <source>Resize “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>调整“%1”的大小</translation>
     </message>
     <message id="edit.moveNamed">
         <source>Move “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>移动“%1”</translation>
     </message>
     <message id="edit.toV2">
         <source>Change to schema v2</source>
-        <translation type="unfinished"></translation>
+        <translation>改用 Schema v2</translation>
     </message>
     <message id="edit.toV2Effect">
         <source>Tabs, the automatic grid, rules that show a part and variables of a section exist in schema v2 only. The dashboard will be saved in that form, without members that it has no place for; tools that know only the classic form get a simplified view.</source>
-        <translation type="unfinished"></translation>
+        <translation>选项卡、自动网格、显示规则和分区变量仅在 Schema v2 中可用。仪表板将以该格式保存，该格式无法容纳的属性会被丢弃；只支持经典格式的工具将得到简化的视图。</translation>
     </message>
     <message id="edit.tabNumber">
         <source>Tab %1</source>
-        <translation type="unfinished"></translation>
+        <translation>选项卡 %1</translation>
     </message>
     <message id="edit.rowNumber">
         <source>Row %1</source>
-        <translation type="unfinished"></translation>
+        <translation>行 %1</translation>
     </message>
     <message id="edit.addTab">
         <source>Add tab</source>
-        <translation type="unfinished"></translation>
+        <translation>添加选项卡</translation>
     </message>
     <message id="edit.addRow">
         <source>Add row</source>
-        <translation type="unfinished"></translation>
+        <translation>添加行</translation>
     </message>
     <message id="edit.copied">
         <source>“%1” is copied. Paste it while editing any dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>已复制“%1”。编辑任意仪表板时均可粘贴。</translation>
     </message>
     <message id="edit.placeOf">
         <source>%1: column %2, line %3, %4 wide, %5 high</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：第 %2 列，第 %3 行，宽 %4，高 %5</translation>
     </message>
     <message id="edit.panel">
         <source>Panel</source>
-        <translation type="unfinished"></translation>
+        <translation>面板</translation>
     </message>
     <message id="edit.tab">
         <source>Tab</source>
-        <translation type="unfinished"></translation>
+        <translation>选项卡</translation>
     </message>
     <message id="edit.row">
         <source>Row</source>
-        <translation type="unfinished"></translation>
+        <translation>行</translation>
     </message>
     <message id="edit.variable">
         <source>Variable</source>
-        <translation type="unfinished"></translation>
+        <translation>变量</translation>
     </message>
     <message id="edit.annotation">
         <source>Annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>标注</translation>
     </message>
     <message id="edit.link">
         <source>Link</source>
-        <translation type="unfinished"></translation>
+        <translation>链接</translation>
     </message>
     <message id="edit.settings">
         <source>Settings</source>
-        <translation type="unfinished"></translation>
+        <translation>设置</translation>
     </message>
     <message id="edit.place">
         <source>place</source>
-        <translation type="unfinished"></translation>
+        <translation>位置</translation>
     </message>
     <message id="edit.panelNumber">
         <source>Panel %1</source>
-        <translation type="unfinished"></translation>
+        <translation>面板 %1</translation>
     </message>
     <message id="edit.dashboard">
         <source>Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板</translation>
     </message>
     <message id="edit.schemaMissing">
         <source>%1 is missing: expected %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>缺少 %1：应为%2。</translation>
     </message>
     <message id="edit.schemaWrong">
         <source>%1 is %2: expected %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的值是 %2：应为%3。</translation>
     </message>
     <message id="edit.schemaText">
         <source>text</source>
-        <translation type="unfinished"></translation>
+        <translation>文本</translation>
     </message>
     <message id="edit.schemaWord">
         <source>text that is not empty</source>
-        <translation type="unfinished"></translation>
+        <translation>非空文本</translation>
     </message>
     <message id="edit.schemaFlag">
         <source>true or false</source>
-        <translation type="unfinished"></translation>
+        <translation>布尔值 true 或 false</translation>
     </message>
     <message id="edit.schemaNumber">
         <source>a number</source>
-        <translation type="unfinished"></translation>
+        <translation>数字</translation>
     </message>
     <message id="edit.schemaBetween">
         <source>a number from %1 to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>介于 %1 和 %2 之间的数字</translation>
     </message>
     <message id="edit.schemaOneOf">
         <source>one of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>下列值之一：%1</translation>
     </message>
     <message id="edit.schemaList">
         <source>a list</source>
-        <translation type="unfinished"></translation>
+        <translation>列表</translation>
     </message>
     <message id="edit.schemaEntry">
         <source>an entry</source>
-        <translation type="unfinished"></translation>
+        <translation>条目</translation>
     </message>
     <message id="edit.schemaObject">
         <source>an object</source>
-        <translation type="unfinished"></translation>
+        <translation>对象</translation>
     </message>
     <message id="edit.schemaTwice">
         <source>%1 is %2 more than once: expected each to have its own.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的值 %2 出现了多次：应各不相同。</translation>
     </message>
     <message id="edit.schemaDeep">
         <source>The JSON is nested deeper than %1 levels.</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON 嵌套超过 %1 层。</translation>
     </message>
     <message id="edit.schemaElement">
         <source>the panel that the layout names</source>
-        <translation type="unfinished"></translation>
+        <translation>布局所引用的面板</translation>
     </message>
     <message id="edit.takeDraft">
         <source>Continue the draft</source>
-        <translation type="unfinished"></translation>
+        <translation>继续编辑草稿</translation>
     </message>
     <message id="edit.undone">
         <source>Undone: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已撤销：%1</translation>
     </message>
     <message id="edit.redone">
         <source>Redone: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已重做：%1</translation>
     </message>
     <message id="edit.pasteKey">
         <source>Paste panel</source>
-        <translation type="unfinished"></translation>
+        <translation>粘贴面板</translation>
     </message>
     <message id="edit.held">
         <source>Held. Arrows move, Shift with arrows resizes, Enter puts down, Esc cancels.</source>
-        <translation type="unfinished"></translation>
+        <translation>已抓取。方向键移动，Shift 加方向键调整大小，Enter 放下，Esc 取消。</translation>
     </message>
     <message id="edit.putDown">
         <source>Put down.</source>
-        <translation type="unfinished"></translation>
+        <translation>已放下。</translation>
     </message>
     <message id="edit.putBack">
         <source>Put back.</source>
-        <translation type="unfinished"></translation>
+        <translation>已放回原处。</translation>
     </message>
     <message id="edit.autoSized">
         <source>The automatic grid sets the size of its panels.</source>
-        <translation type="unfinished"></translation>
+        <translation>自动网格中的面板大小由网格决定。</translation>
     </message>
     <message id="edit.heldAt">
         <source>Column %1, line %2, %3 wide, %4 high</source>
-        <translation type="unfinished"></translation>
+        <translation>第 %1 列，第 %2 行，宽 %3，高 %4</translation>
     </message>
     <message id="edit.move">
         <source>Move</source>
-        <translation type="unfinished"></translation>
+        <translation>移动</translation>
     </message>
     <message id="edit.section">
         <source>Row or tab</source>
-        <translation type="unfinished"></translation>
+        <translation>行或选项卡</translation>
     </message>
     <message id="edit.edit">
         <source>Edit</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑</translation>
     </message>
     <message id="edit.duplicate">
         <source>Duplicate</source>
-        <translation type="unfinished"></translation>
+        <translation>创建副本</translation>
     </message>
     <message id="edit.copy">
         <source>Copy panel</source>
-        <translation type="unfinished"></translation>
+        <translation>复制面板</translation>
     </message>
     <message id="edit.moveTo">
         <source>Move to a row or tab…</source>
-        <translation type="unfinished"></translation>
+        <translation>移到行或选项卡…</translation>
     </message>
     <message id="edit.rules">
         <source>Show or hide by a rule</source>
-        <translation type="unfinished"></translation>
+        <translation>按规则显示或隐藏</translation>
     </message>
     <message id="edit.unlink">
         <source>Unlink from the library</source>
-        <translation type="unfinished"></translation>
+        <translation>取消与库的关联</translation>
     </message>
     <message id="edit.toLibrary">
         <source>Make a library panel…</source>
-        <translation type="unfinished"></translation>
+        <translation>转为库面板…</translation>
     </message>
     <message id="edit.remove">
         <source>Remove</source>
-        <translation type="unfinished"></translation>
+        <translation>移除</translation>
     </message>
     <message id="edit.fromQuestion">
         <source>From a question…</source>
-        <translation type="unfinished"></translation>
+        <translation>通过提问…</translation>
     </message>
     <message id="edit.fromLibrary">
         <source>Library panel…</source>
-        <translation type="unfinished"></translation>
+        <translation>库面板…</translation>
     </message>
     <message id="edit.paste">
         <source>Copied panel</source>
-        <translation type="unfinished"></translation>
+        <translation>已复制的面板</translation>
     </message>
     <message id="edit.rowInside">
         <source>Add a row inside</source>
-        <translation type="unfinished"></translation>
+        <translation>在其中添加行</translation>
     </message>
     <message id="edit.tabInside">
         <source>Add a tab inside</source>
-        <translation type="unfinished"></translation>
+        <translation>在其中添加选项卡</translation>
     </message>
     <message id="edit.sectionSettings">
         <source>Title and settings</source>
-        <translation type="unfinished"></translation>
+        <translation>标题和设置</translation>
     </message>
     <message id="edit.moveLeft">
         <source>Move left</source>
-        <translation type="unfinished"></translation>
+        <translation>左移</translation>
     </message>
     <message id="edit.moveUp">
         <source>Move up</source>
-        <translation type="unfinished"></translation>
+        <translation>上移</translation>
     </message>
     <message id="edit.moveRight">
         <source>Move right</source>
-        <translation type="unfinished"></translation>
+        <translation>右移</translation>
     </message>
     <message id="edit.moveDown">
         <source>Move down</source>
-        <translation type="unfinished"></translation>
+        <translation>下移</translation>
     </message>
     <message id="edit.copyOf">
         <source>%1 (copy)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（副本）</translation>
     </message>
     <message id="edit.dissolve">
         <source>Remove, keep its panels</source>
-        <translation type="unfinished"></translation>
+        <translation>移除但保留其面板</translation>
     </message>
     <message id="edit.removeAll">
         <source>Remove with its panels</source>
-        <translation type="unfinished"></translation>
+        <translation>连同面板一起移除</translation>
     </message>
     <message id="edit.untitled">
         <source>Untitled</source>
-        <translation type="unfinished"></translation>
+        <translation>未命名</translation>
     </message>
     <message id="edit.sectionMenu">
         <source>Change “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>修改“%1”</translation>
     </message>
     <message id="edit.hideHeader">
         <source>Header hidden</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏标题栏</translation>
     </message>
     <message id="edit.collapse">
         <source>Closed at first</source>
-        <translation type="unfinished"></translation>
+        <translation>默认折叠</translation>
     </message>
     <message id="edit.repeats">
         <source>Repeats by %1</source>
-        <translation type="unfinished"></translation>
+        <translation>按 %1 重复</translation>
     </message>
     <message id="edit.hasRule">
         <source>Shown by a rule</source>
-        <translation type="unfinished"></translation>
+        <translation>按规则显示</translation>
     </message>
     <message id="edit.grip">
         <source>Move or resize “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>移动“%1”或调整其大小</translation>
     </message>
     <message id="edit.editNamed">
         <source>Edit “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑“%1”</translation>
     </message>
     <message id="edit.libraryPanel">
         <source>Library panel</source>
-        <translation type="unfinished"></translation>
+        <translation>库面板</translation>
     </message>
     <message id="edit.discardTitle">
         <source>Discard the draft</source>
-        <translation type="unfinished"></translation>
+        <translation>放弃草稿</translation>
     </message>
     <message id="edit.discardEffect">
         <source>All changes since the last save are lost.</source>
-        <translation type="unfinished"></translation>
+        <translation>上次保存后的所有更改都将丢失。</translation>
     </message>
     <message id="edit.undo">
         <source>Undo</source>
-        <translation type="unfinished"></translation>
+        <translation>撤销</translation>
     </message>
     <message id="edit.redo">
         <source>Redo</source>
-        <translation type="unfinished"></translation>
+        <translation>重做</translation>
     </message>
     <message id="edit.editing">
         <source>Editing</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑中</translation>
     </message>
     <message id="edit.close">
         <source>Close editor</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭编辑器</translation>
     </message>
     <message id="edit.back">
         <source>Back to the panels</source>
-        <translation type="unfinished"></translation>
+        <translation>返回面板</translation>
     </message>
     <message id="edit.undoNamed">
         <source>Undo: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>撤销：%1</translation>
     </message>
     <message id="edit.noUndo">
         <source>Nothing to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>没有可撤销的操作</translation>
     </message>
     <message id="edit.redoNamed">
         <source>Redo: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>重做：%1</translation>
     </message>
     <message id="edit.noRedo">
         <source>Nothing to redo</source>
-        <translation type="unfinished"></translation>
+        <translation>没有可重做的操作</translation>
     </message>
     <message id="edit.draftFailed">
         <source>Draft, which this browser cannot keep</source>
-        <translation type="unfinished"></translation>
+        <translation>草稿（此浏览器无法保留）</translation>
     </message>
     <message id="edit.draft">
         <source>Draft, kept in this browser</source>
-        <translation type="unfinished"></translation>
+        <translation>草稿（保留在此浏览器中）</translation>
     </message>
     <message id="edit.saveDots">
         <source>Save…</source>
-        <translation type="unfinished"></translation>
+        <translation>保存…</translation>
     </message>
     <message id="edit.makeLibraryPanel">
         <source>Make a library panel</source>
-        <translation type="unfinished"></translation>
+        <translation>转为库面板</translation>
     </message>
     <message id="edit.addToLibrary">
         <source>Add to the library</source>
-        <translation type="unfinished"></translation>
+        <translation>添加到库</translation>
     </message>
     <message id="edit.name">
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>名称</translation>
     </message>
     <message id="edit.libraryEffect">
         <source>It is in the library at once. A change to it shows on every dashboard that uses it.</source>
-        <translation type="unfinished"></translation>
+        <translation>它会立即加入库中。对它的更改会体现在所有使用它的仪表板上。</translation>
     </message>
     <message id="edit.kind">
         <source>Kind</source>
-        <translation type="unfinished"></translation>
+        <translation>类型</translation>
     </message>
     <message id="edit.add">
         <source>Add</source>
-        <translation type="unfinished"></translation>
+        <translation>添加</translation>
     </message>
     <message id="edit.addNamed">
         <source>Add “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>添加“%1”</translation>
     </message>
     <message id="edit.addLibraryPanel">
         <source>Add a library panel</source>
-        <translation type="unfinished"></translation>
+        <translation>添加库面板</translation>
     </message>
     <message id="edit.search">
         <source>Search</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索</translation>
     </message>
     <message id="edit.shownOf">
         <source>%1 of %2 are shown.</source>
-        <translation type="unfinished"></translation>
+        <translation>显示 %1 个，共 %2 个。</translation>
     </message>
     <message id="edit.libraryNone">
         <source>No library panel was found. The menu of a panel makes one.</source>
-        <translation type="unfinished"></translation>
+        <translation>未找到库面板。可通过面板的菜单创建。</translation>
     </message>
     <message id="edit.libraryClash">
         <source>Somebody else changed %2 of the library panel “%1”. Undo that change, or unlink the panel to keep yours.</source>
-        <translation type="unfinished"></translation>
+        <translation>其他人更改了库面板“%1”的 %2。请撤销该项更改，或取消面板与库的关联以保留您的更改。</translation>
     </message>
     <message id="edit.otherDraft">
         <source>Unsaved draft of %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>有一份 %1 的未保存草稿。</translation>
     </message>
     <message id="edit.otherDraftFrom">
         <source>It is from another tab, or from one that was closed.</source>
-        <translation type="unfinished"></translation>
+        <translation>它来自另一个标签页或已关闭的标签页。</translation>
     </message>
     <message id="edit.willMerge">
         <source>Saving shows those changes and merges them with yours.</source>
-        <translation type="unfinished"></translation>
+        <translation>保存时会显示这些更改，并与您的更改合并。</translation>
     </message>
     <message id="edit.lockedWord">
         <source>Not saved here.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法在此保存。</translation>
     </message>
     <message id="edit.provisionedWord">
         <source>Provisioned.</source>
-        <translation type="unfinished"></translation>
+        <translation>已预配。</translation>
     </message>
     <message id="edit.provisioned">
         <source>The next change of the file %1 replaces what is saved here.</source>
-        <translation type="unfinished"></translation>
+        <translation>文件 %1 下次变更时，会覆盖在此保存的内容。</translation>
     </message>
     <message id="edit.twiceWord">
         <source>A panel stands in several places.</source>
-        <translation type="unfinished"></translation>
+        <translation>同一面板出现在多个位置。</translation>
     </message>
     <message id="edit.twice">
         <source>Saving gives each place a copy of its own.</source>
-        <translation type="unfinished"></translation>
+        <translation>保存后，每个位置都会有独立的副本。</translation>
     </message>
     <message id="edit.upgradedWord">
         <source>Older form.</source>
-        <translation type="unfinished"></translation>
+        <translation>旧格式。</translation>
     </message>
     <message id="edit.upgraded">
         <source>Its panels lack ids or places on the grid. Saving writes the whole dashboard in today’s classic form.</source>
-        <translation type="unfinished"></translation>
+        <translation>其面板缺少 ID 或网格位置。保存时会以现行的经典格式写入整个仪表板。</translation>
     </message>
     <message id="edit.libraryWord">
         <source>Library panel “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>库面板“%1”。</translation>
     </message>
     <message id="edit.libraryUsers" numerus="yes">
         <source>Saving changes it wherever it is used: on %n dashboards so far.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>保存后，所有使用它的地方都会改变：目前有 %n 个仪表板。</numerusform>
         </translation>
         <extra-one>Saving changes it wherever it is used: on %n dashboard so far.</extra-one>
         <extra-other>Saving changes it wherever it is used: on %n dashboards so far.</extra-other>
     </message>
     <message id="edit.lockedRight">
         <source>You may not change this dashboard. You can save a copy.</source>
-        <translation type="unfinished"></translation>
+        <translation>您无权更改此仪表板，但可以保存副本。</translation>
     </message>
     <message id="edit.lockedFile">
         <source>This dashboard is provisioned from the file %1. Download the JSON to replace that file, or save a copy.</source>
-        <translation type="unfinished"></translation>
+        <translation>此仪表板由文件 %1 预配。请下载 JSON 来替换该文件，或保存副本。</translation>
     </message>
     <message id="edit.lockedTool">
         <source>This dashboard is managed by %1. Download the JSON to change it there, or save a copy.</source>
-        <translation type="unfinished"></translation>
+        <translation>此仪表板由 %1 管理。请下载 JSON 并在那里修改，或保存副本。</translation>
     </message>
     <message id="edit.tooLarge">
         <source>Too large to arrange here</source>
-        <translation type="unfinished"></translation>
+        <translation>内容过多，无法在此排列</translation>
     </message>
     <message id="edit.tooLargeDo">
         <source>The grid takes %1 panels, rows and tabs; this dashboard has %2. Edit a panel from its menu on the dashboard, or change the JSON in the settings.</source>
-        <translation type="unfinished"></translation>
+        <translation>网格最多容纳 %1 个面板、行和选项卡，而此仪表板有 %2 个。请在仪表板上通过面板菜单编辑面板，或在设置中修改 JSON。</translation>
     </message>
     <message id="edit.makeEditable">
         <source>Make editable</source>
-        <translation type="unfinished"></translation>
+        <translation>设为可编辑</translation>
     </message>
     <message id="edit.readOnly">
         <source>This dashboard is marked as read-only</source>
-        <translation type="unfinished"></translation>
+        <translation>此仪表板已设为只读</translation>
     </message>
     <message id="edit.notPermitted">
         <source>Changing this dashboard takes the right to edit it.</source>
-        <translation type="unfinished"></translation>
+        <translation>更改此仪表板需要其编辑权限。</translation>
     </message>
     <message id="edit.questionTitle">
         <source>Add panels from a question</source>
-        <translation type="unfinished"></translation>
+        <translation>通过提问添加面板</translation>
     </message>
     <message id="edit.noMetric" numerus="yes">
         <source>None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>数据源的 %n 个指标中没有与“%1”匹配的。请减少关键词，或使用指标名称中的词。</numerusform>
         </translation>
         <extra-one>The source has %n metric, and it does not fit “%1”.</extra-one>
         <extra-other>None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name.</extra-other>
     </message>
     <message id="edit.noneTicked">
         <source>Ask a question, and tick at least one panel.</source>
-        <translation type="unfinished"></translation>
+        <translation>请提问，并至少勾选一个面板。</translation>
     </message>
     <message id="edit.question">
         <source>Question</source>
-        <translation type="unfinished"></translation>
+        <translation>问题</translation>
     </message>
     <message id="edit.questionHelp">
         <source>In English, such as “CPU by host”, “p99 latency by route” or “top 5 memory by pod”.</source>
-        <translation type="unfinished"></translation>
+        <translation>请使用英语，例如“CPU by host”“p99 latency by route”或“top 5 memory by pod”。</translation>
     </message>
     <message id="edit.suggested">
         <source>Panels</source>
-        <translation type="unfinished"></translation>
+        <translation>面板</translation>
     </message>
     <message id="edit.noLabel">
         <source>It has no label for “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>它没有与“%1”对应的标签。</translation>
     </message>
     <message id="edit.cpuBusy">
         <source>CPU busy</source>
-        <translation type="unfinished"></translation>
+        <translation>CPU 使用率</translation>
     </message>
     <message id="edit.cpuCores">
         <source>CPU cores used</source>
-        <translation type="unfinished"></translation>
+        <translation>已用 CPU 核数</translation>
     </message>
     <message id="edit.memoryUsed">
         <source>Memory used</source>
-        <translation type="unfinished"></translation>
+        <translation>已用内存</translation>
     </message>
     <message id="edit.diskUsed">
         <source>Disk space used</source>
-        <translation type="unfinished"></translation>
+        <translation>已用磁盘空间</translation>
     </message>
     <message id="edit.received">
         <source>Network received</source>
-        <translation type="unfinished"></translation>
+        <translation>网络接收</translation>
     </message>
     <message id="edit.sent">
         <source>Network sent</source>
-        <translation type="unfinished"></translation>
+        <translation>网络发送</translation>
     </message>
     <message id="edit.targetsUp">
         <source>Targets up</source>
-        <translation type="unfinished"></translation>
+        <translation>在线目标</translation>
     </message>
     <message id="edit.titleBy">
         <source>%1 by %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（按 %2）</translation>
     </message>
     <message id="edit.added">
         <source>Added</source>
-        <translation type="unfinished"></translation>
+        <translation>已添加</translation>
     </message>
     <message id="edit.removed">
         <source>Removed</source>
-        <translation type="unfinished"></translation>
+        <translation>已移除</translation>
     </message>
     <message id="edit.changed">
         <source>Changed</source>
-        <translation type="unfinished"></translation>
+        <translation>已更改</translation>
     </message>
     <message id="edit.moved">
         <source>Moved</source>
-        <translation type="unfinished"></translation>
+        <translation>已移动</translation>
     </message>
     <message id="edit.noDifference">
         <source>Nothing differs.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有差异。</translation>
     </message>
     <message id="edit.bothChanged">
         <source>Both changed %1</source>
-        <translation type="unfinished"></translation>
+        <translation>双方都更改了 %1</translation>
     </message>
     <message id="edit.mine">
         <source>Keep mine</source>
-        <translation type="unfinished"></translation>
+        <translation>保留我的</translation>
     </message>
     <message id="edit.theirs">
         <source>Take the saved one</source>
-        <translation type="unfinished"></translation>
+        <translation>采用已保存的</translation>
     </message>
     <message id="edit.discard">
         <source>Discard</source>
-        <translation type="unfinished"></translation>
+        <translation>放弃</translation>
     </message>
     <message id="edit.savedCopy">
         <source>Saved as “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>已另存为“%1”。</translation>
     </message>
     <message id="edit.copyTitle">
         <source>Save as a new dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>另存为新仪表板</translation>
     </message>
     <message id="edit.title">
         <source>Title</source>
-        <translation type="unfinished"></translation>
+        <translation>标题</translation>
     </message>
     <message id="edit.copyLibrary">
         <source>Changes to library panels stay in the draft of this dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>对库面板的更改会留在此仪表板的草稿中。</translation>
     </message>
     <message id="edit.libraryUnsaved">
         <source>The dashboard is saved, the library panel “%1” is not. %2</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板已保存，但库面板“%1”未保存。%2</translation>
     </message>
     <message id="edit.takeSaved">
         <source>Take over what was saved</source>
-        <translation type="unfinished"></translation>
+        <translation>采用已保存的内容</translation>
     </message>
     <message id="edit.download">
         <source>Download JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>下载 JSON</translation>
     </message>
     <message id="edit.saveAs">
         <source>Save as…</source>
-        <translation type="unfinished"></translation>
+        <translation>另存为…</translation>
     </message>
     <message id="edit.youSaved">
         <source>You saved version %1 elsewhere.</source>
-        <translation type="unfinished"></translation>
+        <translation>您在别处保存了版本 %1。</translation>
     </message>
     <message id="edit.theySaved">
         <source>%1 saved version %2 meanwhile.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 在此期间保存了版本 %2。</translation>
     </message>
     <message id="edit.choose" numerus="yes">
         <source>Both changed %n things: choose what holds. The rest is merged.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>有 %n 处双方都做了更改，请选择保留哪一方。其余更改会自动合并。</numerusform>
         </translation>
         <extra-one>Both changed %n thing: choose what holds. The rest is merged.</extra-one>
         <extra-other>Both changed %n things: choose what holds. The rest is merged.</extra-other>
     </message>
     <message id="edit.mergedWell">
         <source>The changes of both are kept.</source>
-        <translation type="unfinished"></translation>
+        <translation>双方的更改都会保留。</translation>
     </message>
     <message id="edit.theirChanges">
         <source>Saved meanwhile</source>
-        <translation type="unfinished"></translation>
+        <translation>在此期间保存的更改</translation>
     </message>
     <message id="edit.saveTitle">
         <source>Save dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>保存仪表板</translation>
     </message>
     <message id="edit.mergeAndSave">
         <source>Merge and save</source>
-        <translation type="unfinished"></translation>
+        <translation>合并并保存</translation>
     </message>
     <message id="edit.save">
         <source>Save</source>
-        <translation type="unfinished"></translation>
+        <translation>保存</translation>
     </message>
     <message id="edit.saved">
         <source>Saved as version %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>已保存为版本 %1。</translation>
     </message>
     <message id="edit.message">
         <source>Message</source>
-        <translation type="unfinished"></translation>
+        <translation>说明</translation>
     </message>
     <message id="edit.messageHint">
         <source>What changed, and why</source>
-        <translation type="unfinished"></translation>
+        <translation>更改内容及原因</translation>
     </message>
     <message id="edit.keepView">
         <source>Open with the time range and the variables that are chosen now</source>
-        <translation type="unfinished"></translation>
+        <translation>打开时使用当前选择的时间范围和变量</translation>
     </message>
     <message id="edit.otherForm">
         <source>Another form.</source>
-        <translation type="unfinished"></translation>
+        <translation>格式将改变。</translation>
     </message>
     <message id="edit.savedAsV2">
         <source>The dashboard is saved as schema v2 from now on.</source>
-        <translation type="unfinished"></translation>
+        <translation>此后仪表板将以 Schema v2 格式保存。</translation>
     </message>
     <message id="edit.savedAsClassic">
         <source>The dashboard is saved in the classic form from now on.</source>
-        <translation type="unfinished"></translation>
+        <translation>此后仪表板将以经典格式保存。</translation>
     </message>
     <message id="edit.myChanges">
         <source>What this save changes</source>
-        <translation type="unfinished"></translation>
+        <translation>本次保存的更改</translation>
     </message>
     <message id="edit.gone">
         <source>This dashboard has been deleted. Your draft can be saved as a new one.</source>
-        <translation type="unfinished"></translation>
+        <translation>此仪表板已被删除。您的草稿可另存为新仪表板。</translation>
     </message>
     <message id="edit.colour">
         <source>Colour</source>
-        <translation type="unfinished"></translation>
+        <translation>颜色</translation>
     </message>
     <message id="edit.enabled">
         <source>Enabled</source>
-        <translation type="unfinished"></translation>
+        <translation>启用</translation>
     </message>
     <message id="edit.storedHere">
         <source>Annotations stored here</source>
-        <translation type="unfinished"></translation>
+        <translation>本系统存储的标注</translation>
     </message>
     <message id="edit.which">
         <source>Which ones</source>
-        <translation type="unfinished"></translation>
+        <translation>范围</translation>
     </message>
     <message id="edit.ofDashboard">
         <source>Those of this dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>此仪表板的标注</translation>
     </message>
     <message id="edit.withTags">
         <source>Those with tags</source>
-        <translation type="unfinished"></translation>
+        <translation>带指定标记的标注</translation>
     </message>
     <message id="edit.limit">
         <source>At most</source>
-        <translation type="unfinished"></translation>
+        <translation>数量上限</translation>
     </message>
     <message id="edit.tags">
         <source>Tags</source>
-        <translation type="unfinished"></translation>
+        <translation>标记</translation>
     </message>
     <message id="edit.matchAny">
         <source>One of the tags is enough</source>
-        <translation type="unfinished"></translation>
+        <translation>匹配任一标记即可</translation>
     </message>
     <message id="edit.text">
         <source>Text</source>
-        <translation type="unfinished"></translation>
+        <translation>文本</translation>
     </message>
     <message id="edit.tagKeys">
         <source>Labels as tags</source>
-        <translation type="unfinished"></translation>
+        <translation>用作标记的标签</translation>
     </message>
     <message id="edit.onPanels">
         <source>Only on these panels</source>
-        <translation type="unfinished"></translation>
+        <translation>仅在这些面板上显示</translation>
     </message>
     <message id="edit.exceptPanels">
         <source>On all but these instead</source>
-        <translation type="unfinished"></translation>
+        <translation>改为排除这些面板</translation>
     </message>
     <message id="edit.editAnnotations">
         <source>Edit annotations</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑标注</translation>
     </message>
     <message id="edit.addAnnotation">
         <source>Add annotation query</source>
-        <translation type="unfinished"></translation>
+        <translation>添加标注查询</translation>
     </message>
     <message id="edit.standard">
         <source>Standard</source>
-        <translation type="unfinished"></translation>
+        <translation>标准</translation>
     </message>
     <message id="edit.inPixels">
         <source>In pixels</source>
-        <translation type="unfinished"></translation>
+        <translation>按像素</translation>
     </message>
     <message id="edit.fillScreen">
         <source>Fill the screen</source>
-        <translation type="unfinished"></translation>
+        <translation>填满屏幕</translation>
     </message>
     <message id="edit.columns">
         <source>Columns at most</source>
-        <translation type="unfinished"></translation>
+        <translation>最大列数</translation>
     </message>
     <message id="edit.columnWidth">
         <source>Least width</source>
-        <translation type="unfinished"></translation>
+        <translation>最小宽度</translation>
     </message>
     <message id="edit.narrow">
         <source>Narrow</source>
-        <translation type="unfinished"></translation>
+        <translation>窄</translation>
     </message>
     <message id="edit.wide">
         <source>Wide</source>
-        <translation type="unfinished"></translation>
+        <translation>宽</translation>
     </message>
     <message id="edit.widthPixels">
         <source>Width in pixels</source>
-        <translation type="unfinished"></translation>
+        <translation>宽度（像素）</translation>
     </message>
     <message id="edit.rowHeight">
         <source>Height</source>
-        <translation type="unfinished"></translation>
+        <translation>高度</translation>
     </message>
     <message id="edit.short">
         <source>Short</source>
-        <translation type="unfinished"></translation>
+        <translation>矮</translation>
     </message>
     <message id="edit.tall">
         <source>Tall</source>
-        <translation type="unfinished"></translation>
+        <translation>高</translation>
     </message>
     <message id="edit.heightPixels">
         <source>Height in pixels</source>
-        <translation type="unfinished"></translation>
+        <translation>高度（像素）</translation>
     </message>
     <message id="edit.editLayout">
         <source>Edit layout</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑布局</translation>
     </message>
     <message id="edit.classicWord">
         <source>Classic dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>经典仪表板。</translation>
     </message>
     <message id="edit.classicLacks">
         <source>Tabs, the automatic grid, rules that show a part and variables of a section need schema v2.</source>
-        <translation type="unfinished"></translation>
+        <translation>选项卡、自动网格、显示规则和分区变量需要 Schema v2。</translation>
     </message>
     <message id="edit.grid">
         <source>Grid of 24 columns</source>
-        <translation type="unfinished"></translation>
+        <translation>24 列网格</translation>
     </message>
     <message id="edit.autoGrid">
         <source>Automatic grid</source>
-        <translation type="unfinished"></translation>
+        <translation>自动网格</translation>
     </message>
     <message id="edit.rows">
         <source>Rows</source>
-        <translation type="unfinished"></translation>
+        <translation>行</translation>
     </message>
     <message id="edit.tabs">
         <source>Tabs</source>
-        <translation type="unfinished"></translation>
+        <translation>选项卡</translation>
     </message>
     <message id="edit.arrangedIn">
         <source>Arranged in</source>
-        <translation type="unfinished"></translation>
+        <translation>排列方式</translation>
     </message>
     <message id="edit.flattens">
         <source>A grid takes all panels; the rows or tabs go, with their rules and variables.</source>
-        <translation type="unfinished"></translation>
+        <translation>所有面板将放入一个网格；行或选项卡连同其规则和变量将被移除。</translation>
     </message>
     <message id="edit.onVariable">
         <source>A variable</source>
-        <translation type="unfinished"></translation>
+        <translation>变量</translation>
     </message>
     <message id="edit.onRange">
         <source>The time range</source>
-        <translation type="unfinished"></translation>
+        <translation>时间范围</translation>
     </message>
     <message id="edit.onData">
         <source>The panel’s data</source>
-        <translation type="unfinished"></translation>
+        <translation>面板的数据</translation>
     </message>
     <message id="edit.dependsOn">
         <source>Depends on</source>
-        <translation type="unfinished"></translation>
+        <translation>取决于</translation>
     </message>
     <message id="edit.comparison">
         <source>Comparison</source>
-        <translation type="unfinished"></translation>
+        <translation>比较方式</translation>
     </message>
     <message id="edit.equals">
         <source>is</source>
-        <translation type="unfinished"></translation>
+        <translation>等于</translation>
     </message>
     <message id="edit.notEquals">
         <source>is not</source>
-        <translation type="unfinished"></translation>
+        <translation>不等于</translation>
     </message>
     <message id="edit.matches">
         <source>matches</source>
-        <translation type="unfinished"></translation>
+        <translation>匹配</translation>
     </message>
     <message id="edit.notMatches">
         <source>does not match</source>
-        <translation type="unfinished"></translation>
+        <translation>不匹配</translation>
     </message>
     <message id="edit.hasData">
         <source>There is data</source>
-        <translation type="unfinished"></translation>
+        <translation>有数据</translation>
     </message>
     <message id="edit.shorterThan">
         <source>Shorter than</source>
-        <translation type="unfinished"></translation>
+        <translation>短于</translation>
     </message>
     <message id="edit.conditions">
         <source>Conditions</source>
-        <translation type="unfinished"></translation>
+        <translation>条件</translation>
     </message>
     <message id="edit.addCondition">
         <source>Add condition</source>
-        <translation type="unfinished"></translation>
+        <translation>添加条件</translation>
     </message>
     <message id="edit.then">
         <source>Then</source>
-        <translation type="unfinished"></translation>
+        <translation>则</translation>
     </message>
     <message id="edit.showIt">
         <source>Show it</source>
-        <translation type="unfinished"></translation>
+        <translation>显示</translation>
     </message>
     <message id="edit.hideIt">
         <source>Hide it</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏</translation>
     </message>
     <message id="edit.when">
         <source>When</source>
-        <translation type="unfinished"></translation>
+        <translation>当</translation>
     </message>
     <message id="edit.allHold">
         <source>All conditions hold</source>
-        <translation type="unfinished"></translation>
+        <translation>满足所有条件</translation>
     </message>
     <message id="edit.oneHolds">
         <source>One condition holds</source>
-        <translation type="unfinished"></translation>
+        <translation>满足任一条件</translation>
     </message>
     <message id="edit.fixedWord">
         <source>Fixed place.</source>
-        <translation type="unfinished"></translation>
+        <translation>位置固定。</translation>
     </message>
     <message id="edit.useAutoGrid">
         <source>Use an automatic grid</source>
-        <translation type="unfinished"></translation>
+        <translation>使用自动网格</translation>
     </message>
     <message id="edit.rulesNeedAuto">
         <source>A single panel comes and goes only in an automatic grid. Whole rows and tabs can have rules in any layout.</source>
-        <translation type="unfinished"></translation>
+        <translation>只有在自动网格中才能按规则显示或隐藏单个面板。整行和选项卡在任何布局中都可设置规则。</translation>
     </message>
     <message id="edit.rulesOf">
         <source>When “%1” is shown</source>
-        <translation type="unfinished"></translation>
+        <translation>何时显示“%1”</translation>
     </message>
     <message id="edit.noSection">
         <source>This row or tab is no longer there.</source>
-        <translation type="unfinished"></translation>
+        <translation>此行或选项卡已不存在。</translation>
     </message>
     <message id="edit.repeat">
         <source>Repeat for each value of</source>
-        <translation type="unfinished"></translation>
+        <translation>按此变量的每个值重复</translation>
     </message>
     <message id="edit.noRepeat">
         <source>No variable</source>
-        <translation type="unfinished"></translation>
+        <translation>不使用变量</translation>
     </message>
     <message id="edit.ownVariables">
         <source>Variables that hold only here</source>
-        <translation type="unfinished"></translation>
+        <translation>仅在此处有效的变量</translation>
     </message>
     <message id="edit.cursor">
         <source>Charts share</source>
-        <translation type="unfinished"></translation>
+        <translation>图表间共享</translation>
     </message>
     <message id="edit.cursorOff">
         <source>Nothing</source>
-        <translation type="unfinished"></translation>
+        <translation>不共享</translation>
     </message>
     <message id="edit.cursorLine">
         <source>The crosshair</source>
-        <translation type="unfinished"></translation>
+        <translation>十字线</translation>
     </message>
     <message id="edit.cursorTips">
         <source>Crosshair and tooltip</source>
-        <translation type="unfinished"></translation>
+        <translation>十字线和提示框</translation>
     </message>
     <message id="edit.editable">
         <source>Editable</source>
-        <translation type="unfinished"></translation>
+        <translation>可编辑</translation>
     </message>
     <message id="edit.zone">
         <source>Time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>时区</translation>
     </message>
     <message id="edit.readers">
         <source>The reader’s</source>
-        <translation type="unfinished"></translation>
+        <translation>跟随访问者</translation>
     </message>
     <message id="edit.browsers">
         <source>The browser’s</source>
-        <translation type="unfinished"></translation>
+        <translation>跟随浏览器</translation>
     </message>
     <message id="edit.weekStart">
         <source>First day of the week</source>
-        <translation type="unfinished"></translation>
+        <translation>每周第一天</translation>
     </message>
     <message id="edit.monday">
         <source>Monday</source>
-        <translation type="unfinished"></translation>
+        <translation>星期一</translation>
     </message>
     <message id="edit.saturday">
         <source>Saturday</source>
-        <translation type="unfinished"></translation>
+        <translation>星期六</translation>
     </message>
     <message id="edit.sunday">
         <source>Sunday</source>
-        <translation type="unfinished"></translation>
+        <translation>星期日</translation>
     </message>
     <message id="edit.fiscal">
         <source>First month of the fiscal year</source>
-        <translation type="unfinished"></translation>
+        <translation>财年起始月份</translation>
     </message>
     <message id="edit.refreshChoices">
         <source>Refresh periods to choose from</source>
-        <translation type="unfinished"></translation>
+        <translation>可选的刷新间隔</translation>
     </message>
     <message id="edit.hidePicker">
         <source>Hide the time picker</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏时间选择器</translation>
     </message>
     <message id="edit.editSettings">
         <source>Edit settings</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑设置</translation>
     </message>
     <message id="edit.momentExpected">
         <source>Expected a time such as now-6h or 2026-01-31 08:00.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为时间，例如 now-6h 或 2026-01-31 08:00。</translation>
     </message>
     <message id="edit.periodExpected">
         <source>Expected a period such as 30s or 5m, or nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为时长，例如 30s 或 5m，也可留空。</translation>
     </message>
     <message id="edit.time">
         <source>Time</source>
-        <translation type="unfinished"></translation>
+        <translation>时间</translation>
     </message>
     <message id="edit.refresh">
         <source>Refresh every</source>
-        <translation type="unfinished"></translation>
+        <translation>刷新间隔</translation>
     </message>
     <message id="edit.nowDelay">
         <source>Leave out the last</source>
-        <translation type="unfinished"></translation>
+        <translation>排除最近</translation>
     </message>
     <message id="edit.noJson">
         <source>This is not JSON: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>这不是 JSON：%1</translation>
     </message>
     <message id="edit.editJson">
         <source>Edit JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑 JSON</translation>
     </message>
     <message id="edit.jsonV2">
         <source>Schema v2. What passes the check is in the draft at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>Schema v2。通过检查的内容会立即写入草稿。</translation>
     </message>
     <message id="edit.jsonClassic">
         <source>Classic schema. What passes the check is in the draft at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>经典格式。通过检查的内容会立即写入草稿。</translation>
     </message>
     <message id="edit.jsonLabel">
         <source>JSON of the dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板的 JSON</translation>
     </message>
     <message id="edit.problems" numerus="yes">
         <source>Not in the draft: %n problems</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>未写入草稿：有 %n 个问题</numerusform>
         </translation>
         <extra-one>Not in the draft: %n problem</extra-one>
         <extra-other>Not in the draft: %n problems</extra-other>
     </message>
     <message id="edit.leadsTo">
         <source>Leads to</source>
-        <translation type="unfinished"></translation>
+        <translation>指向</translation>
     </message>
     <message id="edit.anAddress">
         <source>An address</source>
-        <translation type="unfinished"></translation>
+        <translation>地址</translation>
     </message>
     <message id="edit.taggedDashboards">
         <source>Dashboards with tags</source>
-        <translation type="unfinished"></translation>
+        <translation>带指定标记的仪表板</translation>
     </message>
     <message id="edit.address">
         <source>Address</source>
-        <translation type="unfinished"></translation>
+        <translation>地址</translation>
     </message>
     <message id="edit.tooltip">
         <source>Tooltip</source>
-        <translation type="unfinished"></translation>
+        <translation>提示框</translation>
     </message>
     <message id="edit.asMenu">
         <source>As a menu</source>
-        <translation type="unfinished"></translation>
+        <translation>显示为菜单</translation>
     </message>
     <message id="edit.keepTime">
         <source>With the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>带上时间范围</translation>
     </message>
     <message id="edit.includeVars">
         <source>With the variables</source>
-        <translation type="unfinished"></translation>
+        <translation>带上变量</translation>
     </message>
     <message id="edit.newTab">
         <source>In a new tab</source>
-        <translation type="unfinished"></translation>
+        <translation>在新标签页中打开</translation>
     </message>
     <message id="edit.editLinks">
         <source>Edit links</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑链接</translation>
     </message>
     <message id="edit.addLink">
         <source>Add link</source>
-        <translation type="unfinished"></translation>
+        <translation>添加链接</translation>
     </message>
     <message id="edit.general">
         <source>General</source>
-        <translation type="unfinished"></translation>
+        <translation>常规</translation>
     </message>
     <message id="edit.variables">
         <source>Variables</source>
-        <translation type="unfinished"></translation>
+        <translation>变量</translation>
     </message>
     <message id="edit.annotations">
         <source>Annotations</source>
-        <translation type="unfinished"></translation>
+        <translation>标注</translation>
     </message>
     <message id="edit.links">
         <source>Links</source>
-        <translation type="unfinished"></translation>
+        <translation>链接</translation>
     </message>
     <message id="edit.permissions">
         <source>Permissions</source>
-        <translation type="unfinished"></translation>
+        <translation>权限</translation>
     </message>
     <message id="edit.json">
         <source>JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON</translation>
     </message>
     <message id="edit.label">
         <source>Label</source>
-        <translation type="unfinished"></translation>
+        <translation>显示名称</translation>
     </message>
     <message id="edit.display">
         <source>Shown</source>
-        <translation type="unfinished"></translation>
+        <translation>显示方式</translation>
     </message>
     <message id="edit.withLabel">
         <source>With its label</source>
-        <translation type="unfinished"></translation>
+        <translation>带显示名称</translation>
     </message>
     <message id="edit.withoutLabel">
         <source>Without a label</source>
-        <translation type="unfinished"></translation>
+        <translation>不带显示名称</translation>
     </message>
     <message id="edit.notShown">
         <source>Not at all</source>
-        <translation type="unfinished"></translation>
+        <translation>不显示</translation>
     </message>
     <message id="edit.description">
         <source>Description</source>
-        <translation type="unfinished"></translation>
+        <translation>描述</translation>
     </message>
     <message id="edit.multi">
         <source>Several values at once</source>
-        <translation type="unfinished"></translation>
+        <translation>允许多选</translation>
     </message>
     <message id="edit.includeAll">
         <source>Offer “All”</source>
-        <translation type="unfinished"></translation>
+        <translation>提供“全部”选项</translation>
     </message>
     <message id="edit.allValue">
         <source>Value of “All”</source>
-        <translation type="unfinished"></translation>
+        <translation>“全部”的值</translation>
     </message>
     <message id="edit.regex">
         <source>Keep what matches</source>
-        <translation type="unfinished"></translation>
+        <translation>仅保留匹配项</translation>
     </message>
     <message id="edit.sort">
         <source>Order</source>
-        <translation type="unfinished"></translation>
+        <translation>排序</translation>
     </message>
     <message id="edit.sortNone">
         <source>As they come</source>
-        <translation type="unfinished"></translation>
+        <translation>保持原顺序</translation>
     </message>
     <message id="edit.sortAz">
         <source>A to Z</source>
-        <translation type="unfinished"></translation>
+        <translation>A 到 Z</translation>
     </message>
     <message id="edit.sortZa">
         <source>Z to A</source>
-        <translation type="unfinished"></translation>
+        <translation>Z 到 A</translation>
     </message>
     <message id="edit.sortUp">
         <source>Numbers, rising</source>
-        <translation type="unfinished"></translation>
+        <translation>数字升序</translation>
     </message>
     <message id="edit.sortDown">
         <source>Numbers, falling</source>
-        <translation type="unfinished"></translation>
+        <translation>数字降序</translation>
     </message>
     <message id="edit.sortAzCase">
         <source>A to Z, whatever the case</source>
-        <translation type="unfinished"></translation>
+        <translation>A 到 Z，不区分大小写</translation>
     </message>
     <message id="edit.sortZaCase">
         <source>Z to A, whatever the case</source>
-        <translation type="unfinished"></translation>
+        <translation>Z 到 A，不区分大小写</translation>
     </message>
     <message id="edit.sortNatural">
         <source>Natural, rising</source>
-        <translation type="unfinished"></translation>
+        <translation>自然升序</translation>
     </message>
     <message id="edit.sortNaturalDown">
         <source>Natural, falling</source>
-        <translation type="unfinished"></translation>
+        <translation>自然降序</translation>
     </message>
     <message id="edit.query">
         <source>Query</source>
-        <translation type="unfinished"></translation>
+        <translation>查询</translation>
     </message>
     <message id="edit.values">
         <source>Values, separated by commas</source>
-        <translation type="unfinished"></translation>
+        <translation>值（用英文逗号分隔）</translation>
     </message>
     <message id="edit.kindQuery">
         <source>Values of a query</source>
-        <translation type="unfinished"></translation>
+        <translation>查询的值</translation>
     </message>
     <message id="edit.kindCustom">
         <source>List of values</source>
-        <translation type="unfinished"></translation>
+        <translation>值列表</translation>
     </message>
     <message id="edit.kindText">
         <source>Text box</source>
-        <translation type="unfinished"></translation>
+        <translation>文本框</translation>
     </message>
     <message id="edit.value">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>值</translation>
     </message>
     <message id="edit.kindConstant">
         <source>Constant</source>
-        <translation type="unfinished"></translation>
+        <translation>常量</translation>
     </message>
     <message id="edit.kindSource">
         <source>Data source</source>
-        <translation type="unfinished"></translation>
+        <translation>数据源</translation>
     </message>
     <message id="edit.sourceType">
         <source>Type of source</source>
-        <translation type="unfinished"></translation>
+        <translation>数据源类型</translation>
     </message>
     <message id="edit.kindInterval">
         <source>Interval</source>
-        <translation type="unfinished"></translation>
+        <translation>间隔</translation>
     </message>
     <message id="edit.auto">
         <source>Offer “auto”</source>
-        <translation type="unfinished"></translation>
+        <translation>提供“auto”选项</translation>
     </message>
     <message id="edit.autoCount">
         <source>Steps in the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>时间范围内的步数</translation>
     </message>
     <message id="edit.autoMin">
         <source>Shortest step</source>
-        <translation type="unfinished"></translation>
+        <translation>最小步长</translation>
     </message>
     <message id="edit.kindFilters">
         <source>Label filters</source>
-        <translation type="unfinished"></translation>
+        <translation>标签筛选</translation>
     </message>
     <message id="edit.kindGroupBy">
         <source>Group by</source>
-        <translation type="unfinished"></translation>
+        <translation>分组依据</translation>
     </message>
     <message id="edit.kindSwitch">
         <source>Switch</source>
-        <translation type="unfinished"></translation>
+        <translation>开关</translation>
     </message>
     <message id="edit.whenOn">
         <source>Value when on</source>
-        <translation type="unfinished"></translation>
+        <translation>开启时的值</translation>
     </message>
     <message id="edit.whenOff">
         <source>Value when off</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭时的值</translation>
     </message>
     <message id="edit.preview" numerus="yes">
         <source>Preview: %n values</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>预览：%n 个值</numerusform>
         </translation>
         <extra-one>Preview: %n value</extra-one>
         <extra-other>Preview: %n values</extra-other>
     </message>
     <message id="edit.nameExpected">
         <source>Expected letters, digits and _, with no digit or __ in front.</source>
-        <translation type="unfinished"></translation>
+        <translation>应由英文字母、数字和 _ 组成，且不能以数字或 __ 开头。</translation>
     </message>
     <message id="edit.nameTaken">
         <source>Another variable has this name.</source>
-        <translation type="unfinished"></translation>
+        <translation>已有同名变量。</translation>
     </message>
     <message id="edit.nameHelp">
         <source>Written as %1. Its uses follow a new name.</source>
-        <translation type="unfinished"></translation>
+        <translation>引用方式为 %1。重命名后，各处引用会随之更新。</translation>
     </message>
     <message id="edit.rename">
         <source>Rename “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>重命名“%1”</translation>
     </message>
     <message id="edit.layout">
         <source>Layout</source>
-        <translation type="unfinished"></translation>
+        <translation>布局</translation>
     </message>
     <message id="edit.usedBy" numerus="yes">
         <source>%n parts use it: %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>有 %n 处使用它：%1</numerusform>
         </translation>
         <extra-one>%n part uses it: %1</extra-one>
         <extra-other>%n parts use it: %1</extra-other>
     </message>
     <message id="edit.editVariables">
         <source>Edit variables</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑变量</translation>
     </message>
     <message id="edit.addVariable">
         <source>Add variable</source>
-        <translation type="unfinished"></translation>
+        <translation>添加变量</translation>
     </message>
     <message id="edit.restoreNumber">
         <source>Restore version %1</source>
-        <translation type="unfinished"></translation>
+        <translation>还原到版本 %1</translation>
     </message>
     <message id="edit.restoreOverDraft">
         <source>It is saved at once as a new version, and takes the place of your unsaved changes. Undo brings those back.</source>
-        <translation type="unfinished"></translation>
+        <translation>它将立即保存为新版本，并取代您未保存的更改。可通过撤销找回这些更改。</translation>
     </message>
     <message id="edit.restoreEffect">
         <source>It is saved at once as a new version. The versions in between stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>它将立即保存为新版本。中间的各版本会保留。</translation>
     </message>
     <message id="edit.restore">
         <source>Restore</source>
-        <translation type="unfinished"></translation>
+        <translation>还原</translation>
     </message>
     <message id="edit.compareTitle">
         <source>Compare versions</source>
-        <translation type="unfinished"></translation>
+        <translation>比较版本</translation>
     </message>
     <message id="edit.from">
         <source>From</source>
-        <translation type="unfinished"></translation>
+        <translation>从</translation>
     </message>
     <message id="edit.to">
         <source>To</source>
-        <translation type="unfinished"></translation>
+        <translation>到</translation>
     </message>
     <message id="edit.between">
         <source>From version %1 to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>从版本 %1 到 %2</translation>
     </message>
     <message id="edit.compare">
         <source>Compare</source>
-        <translation type="unfinished"></translation>
+        <translation>比较</translation>
     </message>
     <message id="edit.compareNumber">
         <source>Compare version %1</source>
-        <translation type="unfinished"></translation>
+        <translation>比较版本 %1</translation>
     </message>
     <message id="edit.version">
         <source>Version</source>
-        <translation type="unfinished"></translation>
+        <translation>版本</translation>
     </message>
     <message id="edit.savedAt">
         <source>Saved</source>
-        <translation type="unfinished"></translation>
+        <translation>保存时间</translation>
     </message>
     <message id="edit.savedBy">
         <source>By</source>
-        <translation type="unfinished"></translation>
+        <translation>保存人</translation>
     </message>
     <message id="edit.versions">
         <source>Versions</source>
-        <translation type="unfinished"></translation>
+        <translation>版本</translation>
     </message>
     <message id="edit.older">
         <source>Show older ones</source>
-        <translation type="unfinished"></translation>
+        <translation>显示更早的版本</translation>
     </message>
     <message id="edit.startWith">
         <source>Begin with</source>
-        <translation type="unfinished"></translation>
+        <translation>创建方式</translation>
     </message>
     <message id="edit.startEmpty">
         <source>An empty dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>空白仪表板</translation>
     </message>
     <message id="edit.startEmptyAbout">
         <source>You add the panels in the editor.</source>
-        <translation type="unfinished"></translation>
+        <translation>在编辑器中自行添加面板。</translation>
     </message>
     <message id="edit.startQuestion">
         <source>A question</source>
-        <translation type="unfinished"></translation>
+        <translation>提问</translation>
     </message>
     <message id="edit.startQuestionAbout">
         <source>Panels are made of the metrics that your source has.</source>
-        <translation type="unfinished"></translation>
+        <translation>根据数据源现有的指标生成面板。</translation>
     </message>
     <message id="edit.startHost">
         <source>Linux host</source>
-        <translation type="unfinished"></translation>
+        <translation>Linux 主机</translation>
     </message>
     <message id="edit.startHostAbout">
         <source>Template for a Prometheus that scrapes node exporters.</source>
-        <translation type="unfinished"></translation>
+        <translation>适用于抓取 node exporter 的 Prometheus 的模板。</translation>
     </message>
     <message id="edit.startPrometheus">
         <source>Prometheus server</source>
-        <translation type="unfinished"></translation>
+        <translation>Prometheus 服务器</translation>
     </message>
     <message id="edit.startPrometheusAbout">
         <source>Template for a Prometheus that scrapes itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>适用于抓取自身指标的 Prometheus 的模板。</translation>
     </message>
     <message id="edit.startCluster">
         <source>Nodes of this cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>本集群的节点</translation>
     </message>
     <message id="edit.startClusterAbout">
         <source>Template that needs no data source.</source>
-        <translation type="unfinished"></translation>
+        <translation>无需数据源的模板。</translation>
     </message>
     <message id="edit.timeField">
         <source>Field of the time</source>
-        <translation type="unfinished"></translation>
+        <translation>时间字段</translation>
     </message>
     <message id="edit.endField">
         <source>Field of the end</source>
-        <translation type="unfinished"></translation>
+        <translation>结束时间字段</translation>
     </message>
     <message id="edit.textField">
         <source>Field of the text</source>
-        <translation type="unfinished"></translation>
+        <translation>文本字段</translation>
     </message>
     <message id="edit.tagsField">
         <source>Field of the tags</source>
-        <translation type="unfinished"></translation>
+        <translation>标记字段</translation>
     </message>
     <message id="edit.notInLinks">
         <source>Leave it out of links</source>
-        <translation type="unfinished"></translation>
+        <translation>不写入链接</translation>
     </message>
     <message id="edit.fixedValues">
         <source>Fixed values</source>
-        <translation type="unfinished"></translation>
+        <translation>固定值</translation>
     </message>
     <message id="edit.addValue">
         <source>Add value</source>
-        <translation type="unfinished"></translation>
+        <translation>添加值</translation>
     </message>
     <message id="edit.fixedStand">
         <source>Fixed values stand</source>
-        <translation type="unfinished"></translation>
+        <translation>固定值的位置</translation>
     </message>
     <message id="edit.first">
         <source>First</source>
-        <translation type="unfinished"></translation>
+        <translation>最前</translation>
     </message>
     <message id="edit.last">
         <source>Last</source>
-        <translation type="unfinished"></translation>
+        <translation>最后</translation>
     </message>
     <message id="edit.sortedIn">
         <source>In order among the others</source>
-        <translation type="unfinished"></translation>
+        <translation>与其他值一起排序</translation>
     </message>
     <message id="edit.writtenAs">
         <source>Written as</source>
-        <translation type="unfinished"></translation>
+        <translation>书写格式</translation>
     </message>
     <message id="edit.rangeChoices">
         <source>Time ranges to choose from</source>
-        <translation type="unfinished"></translation>
+        <translation>可选的时间范围</translation>
     </message>
     <message id="edit.addRange">
         <source>Add time range</source>
-        <translation type="unfinished"></translation>
+        <translation>添加时间范围</translation>
     </message>
     <message id="login.documentTitle">
         <source>Sign in – Metrics Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>登录 – Metrics Dashboard</translation>
     </message>
     <message id="login.title">
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>登录</translation>
     </message>
     <message id="login.titleOf">
         <source>Sign in to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>登录 %1</translation>
     </message>
     <message id="login.user">
         <source>User name or e-mail</source>
-        <translation type="unfinished"></translation>
+        <translation>用户名或邮箱</translation>
     </message>
     <message id="login.password">
         <source>Password</source>
-        <translation type="unfinished"></translation>
+        <translation>密码</translation>
     </message>
     <message id="login.submit">
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>登录</translation>
     </message>
     <message id="login.userMissing">
         <source>Type your user name or e-mail address.</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入用户名或邮箱地址。</translation>
     </message>
     <message id="login.passwordMissing">
         <source>Type your password.</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入密码。</translation>
     </message>
     <message id="login.notSignedIn">
         <source>Not signed in.</source>
-        <translation type="unfinished"></translation>
+        <translation>登录失败。</translation>
     </message>
     <message id="login.codeUsed">
         <source>This sign-in link does not work any more. Sign in with your password, or make another link.</source>
-        <translation type="unfinished"></translation>
+        <translation>此登录链接已失效。请使用密码登录，或重新生成链接。</translation>
     </message>
     <message id="login.wrong">
         <source>User name and password do not fit together.</source>
-        <translation type="unfinished"></translation>
+        <translation>用户名或密码错误。</translation>
     </message>
     <message id="login.disabled">
         <source>Signing in with a password is switched off here.</source>
-        <translation type="unfinished"></translation>
+        <translation>此处已禁用密码登录。</translation>
     </message>
     <message id="login.throttled">
         <source>Too many tries. Wait a moment, then try again.</source>
-        <translation type="unfinished"></translation>
+        <translation>尝试次数过多。请稍后重试。</translation>
     </message>
     <message id="login.throttledFor">
         <source>Too many tries. Wait %1 s, then try again.</source>
-        <translation type="unfinished"></translation>
+        <translation>尝试次数过多。请等待 %1 秒后重试。</translation>
     </message>
     <message id="login.noDatabase">
         <source>The node cannot reach its database. Try again in a moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点无法连接数据库。请稍后重试。</translation>
     </message>
     <message id="login.unreachable">
         <source>No node answers. Try again in a moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有节点响应。请稍后重试。</translation>
     </message>
     <message id="login.broken">
         <source>Something failed in the node. Try again.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点内部出错。请重试。</translation>
     </message>
     <message id="login.forgotten">
         <source>Forgotten the password? An administrator can set a new one.</source>
-        <translation type="unfinished"></translation>
+        <translation>忘记密码？可请管理员设置新密码。</translation>
     </message>
     <message id="login.stateUp">
         <source>This node is up, sign-in works</source>
-        <translation type="unfinished"></translation>
+        <translation>本节点在线，可以登录</translation>
     </message>
     <message id="login.stateNodes">
         <source>%1 of %2 nodes are up, sign-in works</source>
-        <translation type="unfinished"></translation>
+        <translation>%1/%2 个节点在线，可以登录</translation>
     </message>
     <message id="login.stateAsking">
         <source>Asking the node</source>
-        <translation type="unfinished"></translation>
+        <translation>正在查询节点状态</translation>
     </message>
     <message id="login.stateAway">
         <source>No node answers</source>
-        <translation type="unfinished"></translation>
+        <translation>没有节点响应</translation>
     </message>
     <message id="login.stateNoDatabase">
         <source>The node waits for its database</source>
-        <translation type="unfinished"></translation>
+        <translation>节点正在等待数据库</translation>
     </message>
     <message id="reset.forgotten">
         <source>Forgot your password?</source>
-        <translation type="unfinished"></translation>
+        <translation>忘记密码？</translation>
     </message>
     <message id="reset.send">
         <source>Send a link</source>
-        <translation type="unfinished"></translation>
+        <translation>发送链接</translation>
     </message>
     <message id="reset.underWay">
         <source>Asked for.</source>
-        <translation type="unfinished"></translation>
+        <translation>已提交请求。</translation>
     </message>
     <message id="reset.sent">
         <source>If there is such a user with an e-mail address, a link is on its way. It works for 20 minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>如果该用户存在且设有邮箱地址，链接即会发出，20 分钟内有效。</translation>
     </message>
     <message id="reset.back">
         <source>Back to sign-in</source>
-        <translation type="unfinished"></translation>
+        <translation>返回登录</translation>
     </message>
     <message id="reset.title">
         <source>Choose a new password</source>
-        <translation type="unfinished"></translation>
+        <translation>设置新密码</translation>
     </message>
     <message id="reset.help">
         <source>All browsers are signed out when the password changes.</source>
-        <translation type="unfinished"></translation>
+        <translation>密码更改后，所有浏览器都将退出登录。</translation>
     </message>
     <message id="reset.done">
         <source>Sign in with it.</source>
-        <translation type="unfinished"></translation>
+        <translation>请使用新密码登录。</translation>
     </message>
     <message id="reset.unchanged">
         <source>Not changed.</source>
-        <translation type="unfinished"></translation>
+        <translation>未更改。</translation>
     </message>
     <message id="reset.expired">
         <source>This link does not work any more.</source>
-        <translation type="unfinished"></translation>
+        <translation>此链接已失效。</translation>
     </message>
     <message id="reset.again">
         <source>Ask for a new link</source>
-        <translation type="unfinished"></translation>
+        <translation>获取新链接</translation>
     </message>
     <message id="invitation.title">
         <source>Accept the invitation</source>
-        <translation type="unfinished"></translation>
+        <translation>接受邀请</translation>
     </message>
     <message id="invitation.by">
         <source>%1 invites you.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 邀请您加入。</translation>
     </message>
     <message id="invitation.name">
         <source>Your name</source>
-        <translation type="unfinished"></translation>
+        <translation>您的姓名</translation>
     </message>
     <message id="invitation.login">
         <source>User name</source>
-        <translation type="unfinished"></translation>
+        <translation>用户名</translation>
     </message>
     <message id="invitation.accept">
         <source>Accept and sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>接受并登录</translation>
     </message>
     <message id="invitation.notOpen">
         <source>Not open.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法打开邀请。</translation>
     </message>
     <message id="invitation.notAccepted">
         <source>Not accepted.</source>
-        <translation type="unfinished"></translation>
+        <translation>未能接受邀请。</translation>
     </message>
     <message id="invitation.gone">
         <source>This invitation does not work any more. Ask who sent it for another.</source>
-        <translation type="unfinished"></translation>
+        <translation>此邀请已失效。请联系邀请人重新发送。</translation>
     </message>
     <message id="start.title">
         <source>First steps</source>
         <extracomment>heading over what a new installation needs next</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>快速上手</translation>
     </message>
     <message id="start.hide">
         <source>Hide</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏</translation>
     </message>
     <message id="start.look">
         <source>See it work</source>
-        <translation type="unfinished"></translation>
+        <translation>看看效果</translation>
     </message>
     <message id="start.lookText">
         <source>This server measures itself: live figures, with no other program.</source>
-        <translation type="unfinished"></translation>
+        <translation>此服务器会监测自身：无需其他程序即可看到实时数据。</translation>
     </message>
     <message id="start.lookDo">
         <source>Open “This cluster”</source>
-        <translation type="unfinished"></translation>
+        <translation>打开“This cluster”</translation>
     </message>
     <message id="start.connect">
         <source>Connect your data</source>
-        <translation type="unfinished"></translation>
+        <translation>接入数据</translation>
     </message>
     <message id="start.connectText">
         <source>Say where your Prometheus, Loki, database or other source answers. The address is tested at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>填写 Prometheus、Loki、数据库或其他数据源的地址，系统会立即测试。</translation>
     </message>
     <message id="start.bring">
         <source>Bring your dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>迁入仪表板</translation>
     </message>
     <message id="start.bringText">
         <source>Import the JSON of dashboards that you have. You see beforehand what will be missing.</source>
-        <translation type="unfinished"></translation>
+        <translation>导入现有仪表板的 JSON。导入前即可看到会缺少什么。</translation>
     </message>
     <message id="start.bringDo">
         <source>Import a dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>导入仪表板</translation>
     </message>
     <message id="home.attention">
         <source>Needs attention</source>
-        <translation type="unfinished"></translation>
+        <translation>需要关注</translation>
     </message>
     <message id="home.quiet">
         <source>Nothing needs attention.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有需要关注的事项。</translation>
     </message>
     <message id="home.sourceDown">
         <source>Data source “%1” does not work</source>
-        <translation type="unfinished"></translation>
+        <translation>数据源“%1”不可用</translation>
     </message>
     <message id="home.firing" numerus="yes">
         <source>%n alert rule(s) firing</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 条告警规则正在触发</numerusform>
         </translation>
         <extra-one>%n alert rule is firing</extra-one>
         <extra-other>%n alert rules are firing</extra-other>
     </message>
     <message id="home.nodesGone">
         <source>The other nodes do the work. Look at why one is gone.</source>
-        <translation type="unfinished"></translation>
+        <translation>其他节点已接手工作。请排查节点失联的原因。</translation>
     </message>
     <message id="home.recent">
         <source>Recent dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>最近访问的仪表板</translation>
     </message>
     <message id="home.dashboards">
         <source>Dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板</translation>
     </message>
     <message id="home.all">
         <source>All dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>所有仪表板</translation>
     </message>
     <message id="home.opened">
         <source>You opened</source>
-        <translation type="unfinished"></translation>
+        <translation>上次打开</translation>
     </message>
     <message id="home.starred">
         <source>Starred</source>
-        <translation type="unfinished"></translation>
+        <translation>已收藏</translation>
     </message>
     <message id="home.noStars">
         <source>Star a dashboard to find it here.</source>
-        <translation type="unfinished"></translation>
+        <translation>收藏的仪表板会显示在这里。</translation>
     </message>
     <message id="home.none">
         <source>No dashboards yet</source>
-        <translation type="unfinished"></translation>
+        <translation>还没有仪表板</translation>
     </message>
     <message id="home.noneEditor">
         <source>Import one from a file, or add a data source first.</source>
-        <translation type="unfinished"></translation>
+        <translation>可从文件导入，或先添加数据源。</translation>
     </message>
     <message id="home.noneViewer">
         <source>Nobody has made one that you may see.</source>
-        <translation type="unfinished"></translation>
+        <translation>还没有您有权查看的仪表板。</translation>
     </message>
     <message id="browse.root">
         <source>Dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板</translation>
     </message>
     <message id="browse.folders">
         <source>Folders</source>
-        <translation type="unfinished"></translation>
+        <translation>文件夹</translation>
     </message>
     <message id="browse.crumbs">
         <source>Where this is</source>
-        <translation type="unfinished"></translation>
+        <translation>当前位置</translation>
     </message>
     <message id="browse.import">
         <source>Import</source>
-        <translation type="unfinished"></translation>
+        <translation>导入</translation>
     </message>
     <message id="browse.newFolder">
         <source>New folder</source>
-        <translation type="unfinished"></translation>
+        <translation>新建文件夹</translation>
     </message>
     <message id="browse.create">
         <source>Create folder</source>
-        <translation type="unfinished"></translation>
+        <translation>创建文件夹</translation>
     </message>
     <message id="browse.created">
         <source>Created %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已创建 %1</translation>
     </message>
     <message id="browse.folderMenu">
         <source>More for this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>此文件夹的更多操作</translation>
     </message>
     <message id="browse.rename">
         <source>Rename…</source>
-        <translation type="unfinished"></translation>
+        <translation>重命名…</translation>
     </message>
     <message id="browse.renameTitle">
         <source>Rename folder</source>
-        <translation type="unfinished"></translation>
+        <translation>重命名文件夹</translation>
     </message>
     <message id="browse.renameAct">
         <source>Rename</source>
-        <translation type="unfinished"></translation>
+        <translation>重命名</translation>
     </message>
     <message id="browse.renamed">
         <source>Renamed to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已重命名为 %1</translation>
     </message>
     <message id="browse.nameMissing">
         <source>A folder needs a name.</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入文件夹名称。</translation>
     </message>
     <message id="browse.move">
         <source>Move…</source>
-        <translation type="unfinished"></translation>
+        <translation>移动…</translation>
     </message>
     <message id="browse.moveTitle" numerus="yes">
         <source>Move %n items</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>移动 %n 项</numerusform>
         </translation>
         <extra-one>Move %n item</extra-one>
         <extra-other>Move %n items</extra-other>
     </message>
     <message id="browse.moveFolder">
         <source>Move %1</source>
-        <translation type="unfinished"></translation>
+        <translation>移动 %1</translation>
     </message>
     <message id="browse.moveTo">
         <source>To: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>目标位置：%1</translation>
     </message>
     <message id="browse.moveHere">
         <source>Move here</source>
-        <translation type="unfinished"></translation>
+        <translation>移到此处</translation>
     </message>
     <message id="browse.moveMessage">
         <source>Moved to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已移到 %1</translation>
     </message>
     <message id="browse.moved" numerus="yes">
         <source>Moved %n items to %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>已将 %n 项移到 %1</numerusform>
         </translation>
         <extra-one>Moved %n item to %1</extra-one>
         <extra-other>Moved %n items to %1</extra-other>
     </message>
     <message id="browse.delete">
         <source>Delete</source>
-        <translation type="unfinished"></translation>
+        <translation>删除</translation>
     </message>
     <message id="browse.deleteAsk">
         <source>Delete…</source>
-        <translation type="unfinished"></translation>
+        <translation>删除…</translation>
     </message>
     <message id="browse.deleteFolder">
         <source>Delete folder…</source>
-        <translation type="unfinished"></translation>
+        <translation>删除文件夹…</translation>
     </message>
     <message id="browse.deleteFolderTitle">
         <source>Delete folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>删除文件夹 %1</translation>
     </message>
     <message id="browse.deleteTitle" numerus="yes">
         <source>Delete %n items</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>删除 %n 项</numerusform>
         </translation>
         <extra-one>Delete %n item</extra-one>
         <extra-other>Delete %n items</extra-other>
     </message>
     <message id="browse.deleteEffect">
         <source>Dashboards and their versions are deleted for everybody.</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板及其各版本将被删除，对所有人生效。</translation>
     </message>
     <message id="browse.deleteEffectFolders">
         <source>Everything inside the folders is deleted too, for everybody.</source>
-        <translation type="unfinished"></translation>
+        <translation>文件夹中的所有内容也将被删除，对所有人生效。</translation>
     </message>
     <message id="browse.deleted" numerus="yes">
         <source>Deleted %n items</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>已删除 %n 项</numerusform>
         </translation>
         <extra-one>Deleted %n item</extra-one>
         <extra-other>Deleted %n items</extra-other>
     </message>
     <message id="browse.someFailed" numerus="yes">
         <source>%n were left as they are, first %1. %2</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>有 %n 项未能处理，第一项是 %1。%2</numerusform>
         </translation>
         <extra-one>%n was left as it is: %1. %2</extra-one>
         <extra-other>%n were left as they are, first %1. %2</extra-other>
     </message>
     <message id="browse.bulk">
         <source>Actions for the selected</source>
-        <translation type="unfinished"></translation>
+        <translation>对所选项的操作</translation>
     </message>
     <message id="browse.selected" numerus="yes">
         <source>%n selected</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>已选 %n 项</numerusform>
         </translation>
         <extra-one>%n selected</extra-one>
         <extra-other>%n selected</extra-other>
     </message>
     <message id="browse.unselect">
         <source>Select none</source>
-        <translation type="unfinished"></translation>
+        <translation>取消选择</translation>
     </message>
     <message id="browse.search">
         <source>Search here</source>
-        <translation type="unfinished"></translation>
+        <translation>在此搜索</translation>
     </message>
     <message id="browse.searchAll">
         <source>Search all dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索所有仪表板</translation>
     </message>
     <message id="browse.searchIn">
         <source>Search in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>在 %1 中搜索</translation>
     </message>
     <message id="browse.clear">
         <source>Clear the search</source>
-        <translation type="unfinished"></translation>
+        <translation>清除搜索</translation>
     </message>
     <message id="browse.clearFilter">
         <source>Show everything</source>
-        <translation type="unfinished"></translation>
+        <translation>显示全部</translation>
     </message>
     <message id="browse.noneFound">
         <source>Nothing found</source>
-        <translation type="unfinished"></translation>
+        <translation>未找到任何内容</translation>
     </message>
     <message id="browse.noneFoundDo">
         <source>No title or tag fits. Type less, or take a filter away.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有匹配的标题或标记。请减少关键词或移除筛选条件。</translation>
     </message>
     <message id="browse.emptyFolder">
         <source>This folder is empty</source>
-        <translation type="unfinished"></translation>
+        <translation>此文件夹是空的</translation>
     </message>
     <message id="browse.said" numerus="yes">
         <source>%1, %n items</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%1，%n 项</numerusform>
         </translation>
         <extra-one>%1, %n item</extra-one>
         <extra-other>%1, %n items</extra-other>
     </message>
     <message id="newDashboard.title">
         <source>New dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>新建仪表板</translation>
     </message>
     <message id="newDashboard.about">
         <source>Name and place</source>
-        <translation type="unfinished"></translation>
+        <translation>名称和位置</translation>
     </message>
     <message id="newDashboard.create">
         <source>Create dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>创建仪表板</translation>
     </message>
     <message id="newDashboard.failed">
         <source>Not created.</source>
-        <translation type="unfinished"></translation>
+        <translation>创建失败。</translation>
     </message>
     <message id="newDashboard.panels">
         <source>It begins with the panel that you brought.</source>
-        <translation type="unfinished"></translation>
+        <translation>新仪表板将包含您带来的面板。</translation>
     </message>
     <message id="newDashboard.notPermitted">
         <source>Making dashboards takes the role Editor.</source>
-        <translation type="unfinished"></translation>
+        <translation>创建仪表板需要“编辑者”角色。</translation>
     </message>
     <message id="datasources.add">
         <source>Add data source</source>
-        <translation type="unfinished"></translation>
+        <translation>添加数据源</translation>
     </message>
     <message id="datasources.addTest">
         <source>Add and test</source>
-        <translation type="unfinished"></translation>
+        <translation>添加并测试</translation>
     </message>
     <message id="datasources.saveTest">
         <source>Save and test</source>
-        <translation type="unfinished"></translation>
+        <translation>保存并测试</translation>
     </message>
     <message id="datasources.saved">
         <source>Saved %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已保存 %1</translation>
     </message>
     <message id="datasources.test">
         <source>Test</source>
-        <translation type="unfinished"></translation>
+        <translation>测试</translation>
     </message>
     <message id="datasources.kind">
         <source>Kind</source>
-        <translation type="unfinished"></translation>
+        <translation>类型</translation>
     </message>
     <message id="datasources.url">
         <source>Address</source>
-        <translation type="unfinished"></translation>
+        <translation>地址</translation>
     </message>
     <message id="datasources.urlHelp">
         <source>As the node reaches it, not your browser.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点访问它所用的地址，而非浏览器所用的地址。</translation>
     </message>
     <message id="datasources.urlExpected">
         <source>Expected an address like http://localhost:9090.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为地址，例如 http://localhost:9090。</translation>
     </message>
     <message id="datasources.origin">
         <source>Origin</source>
-        <translation type="unfinished"></translation>
+        <translation>来源</translation>
     </message>
     <message id="datasources.fromFile">
         <source>Provisioning file</source>
-        <translation type="unfinished"></translation>
+        <translation>预配文件</translation>
     </message>
     <message id="datasources.byHand">
         <source>Made here</source>
-        <translation type="unfinished"></translation>
+        <translation>在此创建</translation>
     </message>
     <message id="datasources.default">
         <source>Default</source>
-        <translation type="unfinished"></translation>
+        <translation>默认</translation>
     </message>
     <message id="datasources.isDefault">
         <source>Use it where a panel names no data source</source>
-        <translation type="unfinished"></translation>
+        <translation>面板未指定数据源时使用它</translation>
     </message>
     <message id="datasources.noneDo">
         <source>A data source tells where the data of dashboards comes from.</source>
-        <translation type="unfinished"></translation>
+        <translation>数据源指明仪表板的数据从哪里来。</translation>
     </message>
     <message id="datasources.connection">
         <source>Connection</source>
-        <translation type="unfinished"></translation>
+        <translation>连接</translation>
     </message>
     <message id="datasources.credentials">
         <source>Credentials</source>
-        <translation type="unfinished"></translation>
+        <translation>凭据</translation>
     </message>
     <message id="datasources.basicAuth">
         <source>Sign in with user name and password</source>
-        <translation type="unfinished"></translation>
+        <translation>使用用户名和密码登录</translation>
     </message>
     <message id="datasources.passwordKept">
         <source>A password is stored. Leave this empty to keep it.</source>
-        <translation type="unfinished"></translation>
+        <translation>已保存密码。留空则保持不变。</translation>
     </message>
     <message id="datasources.skipTls">
         <source>Accept any certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>接受任何证书</translation>
     </message>
     <message id="datasources.queries">
         <source>Queries</source>
-        <translation type="unfinished"></translation>
+        <translation>查询</translation>
     </message>
     <message id="datasources.language">
         <source>Query language</source>
-        <translation type="unfinished"></translation>
+        <translation>查询语言</translation>
     </message>
     <message id="datasources.database">
         <source>Database</source>
-        <translation type="unfinished"></translation>
+        <translation>数据库</translation>
     </message>
     <message id="datasources.organization">
         <source>Organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>组织</translation>
     </message>
     <message id="datasources.bucket">
         <source>Default bucket</source>
         <extracomment>where InfluxDB 2 keeps series</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>默认存储桶</translation>
     </message>
     <message id="datasources.token">
         <source>Token</source>
-        <translation type="unfinished"></translation>
+        <translation>令牌</translation>
     </message>
     <message id="datasources.tokenKept">
         <source>A token is stored. Leave this empty to keep it.</source>
-        <translation type="unfinished"></translation>
+        <translation>已保存令牌。留空则保持不变。</translation>
     </message>
     <message id="datasources.valueKept">
         <source>Stored. Leave this empty to keep it.</source>
-        <translation type="unfinished"></translation>
+        <translation>已保存。留空则保持不变。</translation>
     </message>
     <message id="datasources.again">
         <source>The address leads to another server: enter this again.</source>
-        <translation type="unfinished"></translation>
+        <translation>地址已指向另一台服务器，请重新输入此项。</translation>
     </message>
     <message id="datasources.header">
         <source>Header</source>
-        <translation type="unfinished"></translation>
+        <translation>请求头</translation>
     </message>
     <message id="datasources.headerValue">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>值</translation>
     </message>
     <message id="datasources.headerExpected">
         <source>Expected the name of a header, such as X-Scope-OrgID.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为请求头名称，例如 X-Scope-OrgID。</translation>
     </message>
     <message id="datasources.addHeader">
         <source>Add a header</source>
-        <translation type="unfinished"></translation>
+        <translation>添加请求头</translation>
     </message>
     <message id="datasources.removeHeader">
         <source>Remove the header %1</source>
-        <translation type="unfinished"></translation>
+        <translation>移除请求头 %1</translation>
     </message>
     <message id="datasources.bearer">
         <source>Bearer token</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearer 令牌</translation>
     </message>
     <message id="datasources.addBearer">
         <source>Add a bearer token</source>
-        <translation type="unfinished"></translation>
+        <translation>添加 Bearer 令牌</translation>
     </message>
     <message id="datasources.withCa">
         <source>Trust a certificate authority of your own</source>
-        <translation type="unfinished"></translation>
+        <translation>信任自有的证书颁发机构</translation>
     </message>
     <message id="datasources.caCertificate">
         <source>CA certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>CA 证书</translation>
     </message>
     <message id="datasources.withClient">
         <source>Show a client certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>提供客户端证书</translation>
     </message>
     <message id="datasources.clientCertificate">
         <source>Client certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>客户端证书</translation>
     </message>
     <message id="datasources.clientKey">
         <source>Client key</source>
-        <translation type="unfinished"></translation>
+        <translation>客户端私钥</translation>
     </message>
     <message id="datasources.serverName">
         <source>Host in the server&apos;s certificate, if it is another</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器证书中的主机名（如与地址不同）</translation>
     </message>
     <message id="datasources.pemExpected">
         <source>Expected PEM text, which has a line that starts with -----BEGIN.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为 PEM 文本，其中有一行以 -----BEGIN 开头。</translation>
     </message>
     <message id="datasources.interval">
         <source>Scrape interval</source>
-        <translation type="unfinished"></translation>
+        <translation>抓取间隔</translation>
     </message>
     <message id="datasources.intervalHelp">
         <source>How often the values are collected. The smallest step of a query.</source>
-        <translation type="unfinished"></translation>
+        <translation>采集数据的频率，也是查询的最小步长。</translation>
     </message>
     <message id="datasources.intervalExpected">
         <source>Expected a duration like 15s or 1m.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为时长，例如 15s 或 1m。</translation>
     </message>
     <message id="datasources.method">
         <source>Method</source>
-        <translation type="unfinished"></translation>
+        <translation>请求方法</translation>
     </message>
     <message id="datasources.methodHelp">
         <source>POST takes longer queries.</source>
-        <translation type="unfinished"></translation>
+        <translation>POST 支持更长的查询。</translation>
     </message>
     <message id="datasources.mend">
         <source>Some fields need another value.</source>
-        <translation type="unfinished"></translation>
+        <translation>部分字段的值需要修改。</translation>
     </message>
     <message id="datasources.works">
         <source>It answers.</source>
-        <translation type="unfinished"></translation>
+        <translation>数据源有响应。</translation>
     </message>
     <message id="datasources.worksWord">
         <source>Works.</source>
-        <translation type="unfinished"></translation>
+        <translation>可用。</translation>
     </message>
     <message id="datasources.failsWord">
         <source>Does not work.</source>
-        <translation type="unfinished"></translation>
+        <translation>不可用。</translation>
     </message>
     <message id="datasources.readOnlyWord">
         <source>Read only.</source>
-        <translation type="unfinished"></translation>
+        <translation>只读。</translation>
     </message>
     <message id="datasources.readOnly">
         <source>A provisioning file keeps this data source. Change it there.</source>
-        <translation type="unfinished"></translation>
+        <translation>此数据源由预配文件管理，请在该文件中修改。</translation>
     </message>
     <message id="datasources.unknownKind">
         <source>This release cannot ask data sources of this kind.</source>
-        <translation type="unfinished"></translation>
+        <translation>当前版本无法查询此类型的数据源。</translation>
     </message>
     <message id="datasources.deleteAsk">
         <source>Delete…</source>
-        <translation type="unfinished"></translation>
+        <translation>删除…</translation>
     </message>
     <message id="datasources.deleteTitle">
         <source>Delete %1</source>
-        <translation type="unfinished"></translation>
+        <translation>删除 %1</translation>
     </message>
     <message id="datasources.deleteEffect">
         <source>Panels that ask it will show an error. The data itself stays where it is.</source>
-        <translation type="unfinished"></translation>
+        <translation>查询它的面板将显示错误。数据本身不受影响。</translation>
     </message>
     <message id="datasources.deleted">
         <source>Deleted %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已删除 %1</translation>
     </message>
     <message id="kind.prometheus">
         <source>Metrics by PromQL; also servers that speak it</source>
-        <translation type="unfinished"></translation>
+        <translation>通过 PromQL 查询指标，也支持兼容的服务器</translation>
     </message>
     <message id="kind.loki">
         <source>Logs by LogQL</source>
-        <translation type="unfinished"></translation>
+        <translation>通过 LogQL 查询日志</translation>
     </message>
     <message id="kind.influxdb">
         <source>Series by InfluxQL or Flux</source>
-        <translation type="unfinished"></translation>
+        <translation>通过 InfluxQL 或 Flux 查询序列</translation>
     </message>
     <message id="kind.testdata">
         <source>Made-up data, to try panels</source>
-        <translation type="unfinished"></translation>
+        <translation>模拟数据，用于试用面板</translation>
     </message>
     <message id="preferences.here">
         <source>In this browser</source>
-        <translation type="unfinished"></translation>
+        <translation>仅限此浏览器</translation>
     </message>
     <message id="preferences.everywhere">
         <source>Wherever you sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>所有登录位置</translation>
     </message>
     <message id="preferences.density">
         <source>Lists</source>
-        <translation type="unfinished"></translation>
+        <translation>列表</translation>
     </message>
     <message id="preferences.densityHelp">
         <source>Dashboards are always compact.</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板始终是紧凑的。</translation>
     </message>
     <message id="preferences.comfortable">
         <source>Comfortable</source>
-        <translation type="unfinished"></translation>
+        <translation>宽松</translation>
     </message>
     <message id="preferences.compact">
         <source>Compact</source>
-        <translation type="unfinished"></translation>
+        <translation>紧凑</translation>
     </message>
     <message id="preferences.theme">
         <source>Theme of a new browser</source>
-        <translation type="unfinished"></translation>
+        <translation>新浏览器的主题</translation>
     </message>
     <message id="preferences.themeHelp">
         <source>A choice made in a browser wins there.</source>
-        <translation type="unfinished"></translation>
+        <translation>在某个浏览器中另行选择后，以该选择为准。</translation>
     </message>
     <message id="preferences.zone">
         <source>Time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>时区</translation>
     </message>
     <message id="preferences.zoneBrowser">
         <source>As the browser</source>
-        <translation type="unfinished"></translation>
+        <translation>跟随浏览器</translation>
     </message>
     <message id="preferences.week">
         <source>First day of the week</source>
-        <translation type="unfinished"></translation>
+        <translation>每周第一天</translation>
     </message>
     <message id="preferences.weekDefault">
         <source>Default (Monday)</source>
-        <translation type="unfinished"></translation>
+        <translation>默认（星期一）</translation>
     </message>
     <message id="preferences.monday">
         <source>Monday</source>
-        <translation type="unfinished"></translation>
+        <translation>星期一</translation>
     </message>
     <message id="preferences.saturday">
         <source>Saturday</source>
-        <translation type="unfinished"></translation>
+        <translation>星期六</translation>
     </message>
     <message id="preferences.sunday">
         <source>Sunday</source>
-        <translation type="unfinished"></translation>
+        <translation>星期日</translation>
     </message>
     <message id="preferences.home">
         <source>Home</source>
-        <translation type="unfinished"></translation>
+        <translation>首页</translation>
     </message>
     <message id="preferences.language">
         <source>Language</source>
-        <translation type="unfinished"></translation>
+        <translation>语言</translation>
     </message>
     <message id="preferences.languageHelp">
         <source>More languages come in a later release.</source>
-        <translation type="unfinished"></translation>
+        <translation>后续版本将支持更多语言。</translation>
     </message>
     <message id="preferences.save">
         <source>Save</source>
-        <translation type="unfinished"></translation>
+        <translation>保存</translation>
     </message>
     <message id="preferences.saved">
         <source>Preferences saved</source>
-        <translation type="unfinished"></translation>
+        <translation>偏好设置已保存</translation>
     </message>
     <message id="password.old">
         <source>Present password</source>
-        <translation type="unfinished"></translation>
+        <translation>当前密码</translation>
     </message>
     <message id="password.new">
         <source>New password</source>
-        <translation type="unfinished"></translation>
+        <translation>新密码</translation>
     </message>
     <message id="password.help">
         <source>Your other sessions end when the password changes.</source>
-        <translation type="unfinished"></translation>
+        <translation>密码更改后，您的其他会话将结束。</translation>
     </message>
     <message id="password.change">
         <source>Change password</source>
-        <translation type="unfinished"></translation>
+        <translation>更改密码</translation>
     </message>
     <message id="password.changed">
         <source>Password changed</source>
-        <translation type="unfinished"></translation>
+        <translation>密码已更改</translation>
     </message>
     <message id="password.wrongOld">
         <source>This is not your present password.</source>
-        <translation type="unfinished"></translation>
+        <translation>当前密码不正确。</translation>
     </message>
     <message id="sessions.device">
         <source>Device</source>
-        <translation type="unfinished"></translation>
+        <translation>设备</translation>
     </message>
     <message id="sessions.browserOn">
         <source>%1 on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 上的 %1</translation>
     </message>
     <message id="sessions.unknownDevice">
         <source>Unknown device</source>
-        <translation type="unfinished"></translation>
+        <translation>未知设备</translation>
     </message>
     <message id="sessions.this">
         <source>This one</source>
-        <translation type="unfinished"></translation>
+        <translation>当前会话</translation>
     </message>
     <message id="sessions.address">
         <source>Address</source>
-        <translation type="unfinished"></translation>
+        <translation>地址</translation>
     </message>
     <message id="sessions.seen">
         <source>Seen</source>
-        <translation type="unfinished"></translation>
+        <translation>最近活动</translation>
     </message>
     <message id="sessions.created">
         <source>Signed in</source>
-        <translation type="unfinished"></translation>
+        <translation>登录时间</translation>
     </message>
     <message id="sessions.end">
         <source>End session</source>
-        <translation type="unfinished"></translation>
+        <translation>结束会话</translation>
     </message>
     <message id="sessions.endTitle">
         <source>End the session of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>结束 %1 的会话</translation>
     </message>
     <message id="sessions.endAllTitle" numerus="yes">
         <source>End %n other sessions</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>结束其他 %n 个会话</numerusform>
         </translation>
         <extra-one>End %n other session</extra-one>
         <extra-other>End %n other sessions</extra-other>
     </message>
     <message id="sessions.endEffect">
         <source>Whoever uses it must sign in again.</source>
-        <translation type="unfinished"></translation>
+        <translation>其使用者需要重新登录。</translation>
     </message>
     <message id="sessions.endOthers">
         <source>End all others…</source>
-        <translation type="unfinished"></translation>
+        <translation>结束其他所有会话…</translation>
     </message>
     <message id="import.source">
         <source>Source</source>
-        <translation type="unfinished"></translation>
+        <translation>来源</translation>
     </message>
     <message id="import.file">
         <source>File</source>
-        <translation type="unfinished"></translation>
+        <translation>文件</translation>
     </message>
     <message id="import.fileHelp">
         <source>JSON or YAML, classic or schema v2. Or drop a file on this page.</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON 或 YAML，经典格式或 Schema v2。也可将文件拖放到此页面。</translation>
     </message>
     <message id="import.paste">
         <source>Or paste the JSON of a dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>或粘贴仪表板的 JSON</translation>
     </message>
     <message id="import.notJson">
         <source>This is not JSON: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>这不是 JSON：%1</translation>
     </message>
     <message id="import.notDashboard">
         <source>This is not a dashboard: it has neither panels nor a title.</source>
-        <translation type="unfinished"></translation>
+        <translation>这不是仪表板：既没有面板，也没有标题。</translation>
     </message>
     <message id="import.unreadable">
         <source>This cannot be read: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>无法读取：%1</translation>
     </message>
     <message id="import.tooLarge">
         <source>The file is larger than 16 MiB.</source>
-        <translation type="unfinished"></translation>
+        <translation>文件超过 16 MiB。</translation>
     </message>
     <message id="import.report">
         <source>What will work</source>
-        <translation type="unfinished"></translation>
+        <translation>兼容情况</translation>
     </message>
     <message id="import.allFine" numerus="yes">
         <source>All %n panels and all that they use can be shown.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>全部 %n 个面板及其所用内容均可显示。</numerusform>
         </translation>
         <extra-one>The panel and all that it uses can be shown.</extra-one>
         <extra-other>All %n panels and all that they use can be shown.</extra-other>
     </message>
     <message id="import.panelsLost" numerus="yes">
         <source>%n of %1 panels cannot be drawn; their data is shown as a table.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%1 个面板中有 %n 个无法绘制，其数据将以表格显示。</numerusform>
         </translation>
         <extra-one>%n of %1 panels cannot be drawn; its data is shown as a table.</extra-one>
         <extra-other>%n of %1 panels cannot be drawn; their data is shown as a table.</extra-other>
     </message>
     <message id="import.partsLost">
         <source>All panels can be drawn, but some parts that they use are left out.</source>
-        <translation type="unfinished"></translation>
+        <translation>所有面板均可绘制，但它们用到的部分内容会被忽略。</translation>
     </message>
     <message id="import.panels">
         <source>Panels</source>
-        <translation type="unfinished"></translation>
+        <translation>面板</translation>
     </message>
     <message id="import.datasources">
         <source>Data sources</source>
-        <translation type="unfinished"></translation>
+        <translation>数据源</translation>
     </message>
     <message id="import.variables">
         <source>Variables</source>
-        <translation type="unfinished"></translation>
+        <translation>变量</translation>
     </message>
     <message id="import.transformations">
         <source>Transformations</source>
-        <translation type="unfinished"></translation>
+        <translation>转换</translation>
     </message>
     <message id="import.unsupported">
         <source>not supported</source>
-        <translation type="unfinished"></translation>
+        <translation>不支持</translation>
     </message>
     <message id="import.target">
         <source>Where it goes</source>
-        <translation type="unfinished"></translation>
+        <translation>导入位置</translation>
     </message>
     <message id="import.title">
         <source>Title</source>
-        <translation type="unfinished"></translation>
+        <translation>标题</translation>
     </message>
     <message id="import.choose">
         <source>Choose a data source</source>
-        <translation type="unfinished"></translation>
+        <translation>选择数据源</translation>
     </message>
     <message id="import.noSource">
         <source>No data source of the kind %1</source>
-        <translation type="unfinished"></translation>
+        <translation>没有 %1 类型的数据源</translation>
     </message>
     <message id="import.sourceLacks" numerus="yes">
         <source>The data source “%1” is not here: %n panel(s) will show no data until another is chosen.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>这里没有数据源“%1”：选择其他数据源之前，%n 个面板将没有数据。</numerusform>
         </translation>
         <extra-one>The data source “%1” is not here: %n panel will show no data until another is chosen.</extra-one>
         <extra-other>The data source “%1” is not here: %n panels will show no data until another is chosen.</extra-other>
     </message>
     <message id="import.encoding">
         <source>The encoding of the file is a code page such as Windows-1252, and it does not tell which. Save it as UTF-8.</source>
-        <translation type="unfinished"></translation>
+        <translation>文件使用了 Windows-1252 之类的代码页编码，但未指明是哪一种。请将其另存为 UTF-8。</translation>
     </message>
     <message id="import.inputMissing">
         <source>Choose a value for %1 first.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先为 %1 选择一个值。</translation>
     </message>
     <message id="import.overwrite">
         <source>Replace the dashboard that is there</source>
-        <translation type="unfinished"></translation>
+        <translation>替换现有的仪表板</translation>
     </message>
     <message id="import.run">
         <source>Import</source>
-        <translation type="unfinished"></translation>
+        <translation>导入</translation>
     </message>
     <message id="import.done">
         <source>Imported %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已导入 %1</translation>
     </message>
     <message id="import.failed">
         <source>Not imported.</source>
-        <translation type="unfinished"></translation>
+        <translation>导入失败。</translation>
     </message>
     <message id="explore.notPermitted">
         <source>Asking data sources freely needs the role Editor. An administrator can grant it.</source>
-        <translation type="unfinished"></translation>
+        <translation>自由查询数据源需要“编辑者”角色，可请管理员授予。</translation>
     </message>
     <message id="explore.source">
         <source>Data source</source>
-        <translation type="unfinished"></translation>
+        <translation>数据源</translation>
     </message>
     <message id="explore.range">
         <source>Time range</source>
-        <translation type="unfinished"></translation>
+        <translation>时间范围</translation>
     </message>
     <message id="explore.custom">
         <source>Own range</source>
-        <translation type="unfinished"></translation>
+        <translation>自定义范围</translation>
     </message>
     <message id="explore.rangeExpected">
         <source>Expected a time like now-6h before the end.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为早于结束时间的时间，例如 now-6h。</translation>
     </message>
     <message id="explore.zoomOut">
         <source>Zoom out</source>
-        <translation type="unfinished"></translation>
+        <translation>缩小</translation>
     </message>
     <message id="explore.query">
         <source>Query</source>
-        <translation type="unfinished"></translation>
+        <translation>查询</translation>
     </message>
     <message id="explore.run">
         <source>Run</source>
-        <translation type="unfinished"></translation>
+        <translation>运行</translation>
     </message>
     <message id="explore.answer">
         <source>Answer</source>
-        <translation type="unfinished"></translation>
+        <translation>结果</translation>
     </message>
     <message id="explore.view">
         <source>Show as</source>
-        <translation type="unfinished"></translation>
+        <translation>显示方式</translation>
     </message>
     <message id="explore.graph">
         <source>Graph</source>
-        <translation type="unfinished"></translation>
+        <translation>图表</translation>
     </message>
     <message id="explore.table">
         <source>Table</source>
-        <translation type="unfinished"></translation>
+        <translation>表格</translation>
     </message>
     <message id="explore.answered" numerus="yes">
         <source>%n series</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 个序列</numerusform>
         </translation>
         <extra-one>%n series</extra-one>
         <extra-other>%n series</extra-other>
     </message>
     <message id="explore.ask">
         <source>Ask a data source</source>
-        <translation type="unfinished"></translation>
+        <translation>查询数据源</translation>
     </message>
     <message id="explore.askDo">
         <source>Type a query and run it.</source>
-        <translation type="unfinished"></translation>
+        <translation>输入查询并运行。</translation>
     </message>
     <message id="explore.nothing">
         <source>No data in this range</source>
-        <translation type="unfinished"></translation>
+        <translation>此范围内没有数据</translation>
     </message>
     <message id="explore.nothingDo">
         <source>The query was answered, but without values. Choose a longer range or other labels.</source>
-        <translation type="unfinished"></translation>
+        <translation>查询已返回，但没有值。请选择更长的时间范围或其他标签。</translation>
     </message>
     <message id="explore.addToDashboard">
         <source>Add to dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>添加到仪表板</translation>
     </message>
     <message id="explore.bars">
         <source>Bars</source>
-        <translation type="unfinished"></translation>
+        <translation>柱形</translation>
     </message>
     <message id="explore.chooseDashboard">
         <source>Choose a dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择仪表板。</translation>
     </message>
     <message id="explore.closeThisPane">
         <source>Close this pane</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭此窗格</translation>
     </message>
     <message id="explore.comment">
         <source>Comment</source>
-        <translation type="unfinished"></translation>
+        <translation>备注</translation>
     </message>
     <message id="explore.copyFixed">
         <source>Copy link with fixed time</source>
-        <translation type="unfinished"></translation>
+        <translation>复制固定时间的链接</translation>
     </message>
     <message id="explore.copyLink">
         <source>Copy link</source>
-        <translation type="unfinished"></translation>
+        <translation>复制链接</translation>
     </message>
     <message id="explore.copyShortFixed">
         <source>Copy short link with fixed time</source>
-        <translation type="unfinished"></translation>
+        <translation>复制固定时间的短链接</translation>
     </message>
     <message id="explore.copyShortLink">
         <source>Copy short link</source>
-        <translation type="unfinished"></translation>
+        <translation>复制短链接</translation>
     </message>
     <message id="explore.dashboard">
         <source>Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板</translation>
     </message>
     <message id="explore.delete">
         <source>Delete</source>
-        <translation type="unfinished"></translation>
+        <translation>删除</translation>
     </message>
     <message id="explore.findInLines">
         <source>Find in lines</source>
-        <translation type="unfinished"></translation>
+        <translation>在日志行中查找</translation>
     </message>
     <message id="explore.history">
         <source>History</source>
-        <translation type="unfinished"></translation>
+        <translation>历史记录</translation>
     </message>
     <message id="explore.leftPane">
         <source>Left pane</source>
-        <translation type="unfinished"></translation>
+        <translation>左窗格</translation>
     </message>
     <message id="explore.levelAndLabels">
         <source>Level and labels</source>
-        <translation type="unfinished"></translation>
+        <translation>级别和标签</translation>
     </message>
     <message id="explore.linesOverTime">
         <source>Lines over time</source>
-        <translation type="unfinished"></translation>
+        <translation>日志量趋势</translation>
     </message>
     <message id="explore.linesShown">
         <source>Lines: %1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>行数：%1/%2</translation>
     </message>
     <message id="explore.linkBroken">
         <source>The link is incomplete.</source>
-        <translation type="unfinished"></translation>
+        <translation>链接不完整。</translation>
     </message>
     <message id="explore.linkCopied">
         <source>Link copied</source>
-        <translation type="unfinished"></translation>
+        <translation>链接已复制</translation>
     </message>
     <message id="explore.linkExpected">
         <source>Expected JSON in its parameter “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>其参数“%1”应为 JSON。</translation>
     </message>
     <message id="explore.newDashboard">
         <source>New dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>新建仪表板</translation>
     </message>
     <message id="explore.newer">
         <source>Newer</source>
-        <translation type="unfinished"></translation>
+        <translation>较新</translation>
     </message>
     <message id="explore.noQueriesFound">
         <source>No queries found</source>
-        <translation type="unfinished"></translation>
+        <translation>未找到查询</translation>
     </message>
     <message id="explore.off">
         <source>Off</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭</translation>
     </message>
     <message id="explore.older">
         <source>Older</source>
-        <translation type="unfinished"></translation>
+        <translation>较早</translation>
     </message>
     <message id="explore.olderLines">
         <source>Older lines</source>
-        <translation type="unfinished"></translation>
+        <translation>更早的日志行</translation>
     </message>
     <message id="explore.openInEditor">
         <source>Open in the editor</source>
-        <translation type="unfinished"></translation>
+        <translation>在编辑器中打开</translation>
     </message>
     <message id="explore.points">
         <source>Points</source>
-        <translation type="unfinished"></translation>
+        <translation>点</translation>
     </message>
     <message id="explore.queries">
         <source>Queries</source>
-        <translation type="unfinished"></translation>
+        <translation>查询</translation>
     </message>
     <message id="explore.refresh">
         <source>Refresh</source>
-        <translation type="unfinished"></translation>
+        <translation>刷新</translation>
     </message>
     <message id="explore.rightPane">
         <source>Right pane</source>
-        <translation type="unfinished"></translation>
+        <translation>右窗格</translation>
     </message>
     <message id="explore.sameTimeRange">
         <source>Same time range</source>
-        <translation type="unfinished"></translation>
+        <translation>同步时间范围</translation>
     </message>
     <message id="explore.search">
         <source>Search</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索</translation>
     </message>
     <message id="explore.share">
         <source>Share</source>
-        <translation type="unfinished"></translation>
+        <translation>分享</translation>
     </message>
     <message id="explore.split">
         <source>Split</source>
-        <translation type="unfinished"></translation>
+        <translation>分屏</translation>
     </message>
     <message id="explore.stacked">
         <source>Stacked</source>
-        <translation type="unfinished"></translation>
+        <translation>堆叠</translation>
     </message>
     <message id="explore.starred">
         <source>Starred</source>
-        <translation type="unfinished"></translation>
+        <translation>已收藏</translation>
     </message>
     <message id="explore.starredOnly">
         <source>Starred only</source>
-        <translation type="unfinished"></translation>
+        <translation>仅显示收藏</translation>
     </message>
     <message id="explore.style">
         <source>Style</source>
-        <translation type="unfinished"></translation>
+        <translation>样式</translation>
     </message>
     <message id="explore.title">
         <source>Title</source>
-        <translation type="unfinished"></translation>
+        <translation>标题</translation>
     </message>
     <message id="explore.wrapLines">
         <source>Wrap lines</source>
-        <translation type="unfinished"></translation>
+        <translation>自动换行</translation>
     </message>
     <message id="option.absolute">
         <source>Absolute</source>
-        <translation type="unfinished"></translation>
+        <translation>绝对值</translation>
     </message>
     <message id="option.addConnection">
         <source>Add connection</source>
-        <translation type="unfinished"></translation>
+        <translation>添加连线</translation>
     </message>
     <message id="option.addElement">
         <source>Add element</source>
-        <translation type="unfinished"></translation>
+        <translation>添加元素</translation>
     </message>
     <message id="option.addFieldFrom">
         <source>Add field from calculation</source>
-        <translation type="unfinished"></translation>
+        <translation>添加计算字段</translation>
     </message>
     <message id="option.addLayer">
         <source>Add layer</source>
-        <translation type="unfinished"></translation>
+        <translation>添加图层</translation>
     </message>
     <message id="option.addLink">
         <source>Add link</source>
-        <translation type="unfinished"></translation>
+        <translation>添加链接</translation>
     </message>
     <message id="option.addMapping">
         <source>Add mapping</source>
-        <translation type="unfinished"></translation>
+        <translation>添加映射</translation>
     </message>
     <message id="option.addOverride">
         <source>Add override</source>
-        <translation type="unfinished"></translation>
+        <translation>添加覆盖</translation>
     </message>
     <message id="option.addProperty">
         <source>Add property</source>
-        <translation type="unfinished"></translation>
+        <translation>添加属性</translation>
     </message>
     <message id="option.addSeries">
         <source>Add series</source>
-        <translation type="unfinished"></translation>
+        <translation>添加序列</translation>
     </message>
     <message id="option.addThreshold">
         <source>Add threshold</source>
-        <translation type="unfinished"></translation>
+        <translation>添加阈值</translation>
     </message>
     <message id="option.addTransformation">
         <source>Add transformation</source>
-        <translation type="unfinished"></translation>
+        <translation>添加转换</translation>
     </message>
     <message id="option.africa">
         <source>Africa</source>
-        <translation type="unfinished"></translation>
+        <translation>非洲</translation>
     </message>
     <message id="option.after">
         <source>After</source>
-        <translation type="unfinished"></translation>
+        <translation>转换后</translation>
     </message>
     <message id="option.alignment">
         <source>Alignment</source>
-        <translation type="unfinished"></translation>
+        <translation>对齐</translation>
     </message>
     <message id="option.allConditions">
         <source>All conditions</source>
-        <translation type="unfinished"></translation>
+        <translation>所有条件</translation>
     </message>
     <message id="option.allNull">
         <source>All null</source>
-        <translation type="unfinished"></translation>
+        <translation>全为空值</translation>
     </message>
     <message id="option.allSeries">
         <source>All series</source>
-        <translation type="unfinished"></translation>
+        <translation>所有序列</translation>
     </message>
     <message id="option.allZero">
         <source>All zero</source>
-        <translation type="unfinished"></translation>
+        <translation>全为零</translation>
     </message>
     <message id="option.always">
         <source>Always</source>
-        <translation type="unfinished"></translation>
+        <translation>始终</translation>
     </message>
     <message id="option.anyCondition">
         <source>Any condition</source>
-        <translation type="unfinished"></translation>
+        <translation>任一条件</translation>
     </message>
     <message id="option.arcs">
         <source>Arcs</source>
-        <translation type="unfinished"></translation>
+        <translation>圆弧</translation>
     </message>
     <message id="option.areas">
         <source>Areas</source>
-        <translation type="unfinished"></translation>
+        <translation>区域</translation>
     </message>
     <message id="option.arrow">
         <source>Arrow</source>
-        <translation type="unfinished"></translation>
+        <translation>箭头</translation>
     </message>
     <message id="option.asJson">
         <source>As JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON 形式</translation>
     </message>
     <message id="option.asLabels">
         <source>As labels</source>
-        <translation type="unfinished"></translation>
+        <translation>标签形式</translation>
     </message>
     <message id="option.asTable">
         <source>As table</source>
-        <translation type="unfinished"></translation>
+        <translation>表格形式</translation>
     </message>
     <message id="option.australia">
         <source>Australia</source>
-        <translation type="unfinished"></translation>
+        <translation>澳大利亚</translation>
     </message>
     <message id="option.auto">
         <source>Auto</source>
-        <translation type="unfinished"></translation>
+        <translation>自动</translation>
     </message>
     <message id="option.axis">
         <source>Axis</source>
-        <translation type="unfinished"></translation>
+        <translation>坐标轴</translation>
     </message>
     <message id="option.axisLabel">
         <source>Axis label</source>
-        <translation type="unfinished"></translation>
+        <translation>坐标轴标题</translation>
     </message>
     <message id="option.axisPlacement">
         <source>Axis placement</source>
-        <translation type="unfinished"></translation>
+        <translation>坐标轴位置</translation>
     </message>
     <message id="option.axisWidth">
         <source>Axis width</source>
-        <translation type="unfinished"></translation>
+        <translation>坐标轴宽度</translation>
     </message>
     <message id="option.background">
         <source>Background</source>
-        <translation type="unfinished"></translation>
+        <translation>背景</translation>
     </message>
     <message id="option.barWidth">
         <source>Bar width</source>
-        <translation type="unfinished"></translation>
+        <translation>柱宽</translation>
     </message>
     <message id="option.base">
         <source>Base</source>
-        <translation type="unfinished"></translation>
+        <translation>底数</translation>
     </message>
     <message id="option.before">
         <source>Before</source>
-        <translation type="unfinished"></translation>
+        <translation>转换前</translation>
     </message>
     <message id="option.beforeAndAfter">
         <source>Before and after</source>
-        <translation type="unfinished"></translation>
+        <translation>转换前后对比</translation>
     </message>
     <message id="option.belowZero">
         <source>Below zero</source>
-        <translation type="unfinished"></translation>
+        <translation>翻转到零线以下</translation>
     </message>
     <message id="option.blueYellowRed">
         <source>Blue, yellow, red</source>
-        <translation type="unfinished"></translation>
+        <translation>蓝、黄、红</translation>
     </message>
     <message id="option.blues">
         <source>Blues</source>
-        <translation type="unfinished"></translation>
+        <translation>蓝色系</translation>
     </message>
     <message id="option.boolean">
         <source>Boolean</source>
-        <translation type="unfinished"></translation>
+        <translation>布尔值</translation>
     </message>
     <message id="option.borderColour">
         <source>Border colour</source>
-        <translation type="unfinished"></translation>
+        <translation>边框颜色</translation>
     </message>
     <message id="option.borderWidth">
         <source>Border width</source>
-        <translation type="unfinished"></translation>
+        <translation>边框宽度</translation>
     </message>
     <message id="option.bottom">
         <source>Bottom</source>
-        <translation type="unfinished"></translation>
+        <translation>底部</translation>
     </message>
     <message id="option.boundsExpected">
         <source>Expected a number from %1 to %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为介于 %1 和 %2 之间的数字。</translation>
     </message>
     <message id="option.bucketCount">
         <source>Bucket count</source>
-        <translation type="unfinished"></translation>
+        <translation>桶数量</translation>
     </message>
     <message id="option.bucketOffset">
         <source>Bucket offset</source>
-        <translation type="unfinished"></translation>
+        <translation>桶偏移</translation>
     </message>
     <message id="option.bucketSize">
         <source>Bucket size</source>
-        <translation type="unfinished"></translation>
+        <translation>桶大小</translation>
     </message>
     <message id="option.buckets">
         <source>Buckets</source>
-        <translation type="unfinished"></translation>
+        <translation>分桶</translation>
     </message>
     <message id="option.calculateFromData">
         <source>Calculate from data</source>
-        <translation type="unfinished"></translation>
+        <translation>根据数据计算</translation>
     </message>
     <message id="option.calculation">
         <source>Calculation</source>
-        <translation type="unfinished"></translation>
+        <translation>计算</translation>
     </message>
     <message id="option.calculations">
         <source>Calculations</source>
-        <translation type="unfinished"></translation>
+        <translation>计算</translation>
     </message>
     <message id="option.candles">
         <source>Candles</source>
-        <translation type="unfinished"></translation>
+        <translation>K 线</translation>
     </message>
     <message id="option.cellType">
         <source>Cell type</source>
-        <translation type="unfinished"></translation>
+        <translation>单元格类型</translation>
     </message>
     <message id="option.cells">
         <source>Cells</source>
-        <translation type="unfinished"></translation>
+        <translation>单元格</translation>
     </message>
     <message id="option.centre">
         <source>Centre</source>
-        <translation type="unfinished"></translation>
+        <translation>居中</translation>
     </message>
     <message id="option.changes">
         <source>Changes</source>
-        <translation type="unfinished"></translation>
+        <translation>变化次数</translation>
     </message>
     <message id="option.circle">
         <source>Circle</source>
-        <translation type="unfinished"></translation>
+        <translation>圆形</translation>
     </message>
     <message id="option.closeField">
         <source>Close field</source>
-        <translation type="unfinished"></translation>
+        <translation>收盘价字段</translation>
     </message>
     <message id="option.cloud">
         <source>Cloud</source>
-        <translation type="unfinished"></translation>
+        <translation>云</translation>
     </message>
     <message id="option.code">
         <source>Code</source>
-        <translation type="unfinished"></translation>
+        <translation>代码</translation>
     </message>
     <message id="option.colour">
         <source>Colour</source>
-        <translation type="unfinished"></translation>
+        <translation>颜色</translation>
     </message>
     <message id="option.colourByChange">
         <source>Colour by change</source>
-        <translation type="unfinished"></translation>
+        <translation>按涨跌着色</translation>
     </message>
     <message id="option.colourField">
         <source>Colour field</source>
-        <translation type="unfinished"></translation>
+        <translation>颜色字段</translation>
     </message>
     <message id="option.colourMode">
         <source>Colour mode</source>
-        <translation type="unfinished"></translation>
+        <translation>颜色模式</translation>
     </message>
     <message id="option.colourOfLeast">
         <source>Colour of the least value</source>
-        <translation type="unfinished"></translation>
+        <translation>最小值的颜色</translation>
     </message>
     <message id="option.colourScheme">
         <source>Colour scheme</source>
-        <translation type="unfinished"></translation>
+        <translation>配色方案</translation>
     </message>
     <message id="option.colourWholeRow">
         <source>Colour the whole row</source>
-        <translation type="unfinished"></translation>
+        <translation>整行着色</translation>
     </message>
     <message id="option.colouredBackground">
         <source>Coloured background</source>
-        <translation type="unfinished"></translation>
+        <translation>彩色背景</translation>
     </message>
     <message id="option.colouredText">
         <source>Coloured text</source>
-        <translation type="unfinished"></translation>
+        <translation>彩色文本</translation>
     </message>
     <message id="option.colours">
         <source>Colours</source>
-        <translation type="unfinished"></translation>
+        <translation>颜色</translation>
     </message>
     <message id="option.columnFilter">
         <source>Column filter</source>
-        <translation type="unfinished"></translation>
+        <translation>列筛选</translation>
     </message>
     <message id="option.columnWidth">
         <source>Column width</source>
-        <translation type="unfinished"></translation>
+        <translation>列宽</translation>
     </message>
     <message id="option.combineSeries">
         <source>Combine series</source>
-        <translation type="unfinished"></translation>
+        <translation>合并序列</translation>
     </message>
     <message id="option.concatenateFields">
         <source>Concatenate fields</source>
-        <translation type="unfinished"></translation>
+        <translation>拼接字段</translation>
     </message>
     <message id="option.connectNullValues">
         <source>Connect null values</source>
-        <translation type="unfinished"></translation>
+        <translation>连接空值</translation>
     </message>
     <message id="option.connections">
         <source>Connections</source>
-        <translation type="unfinished"></translation>
+        <translation>连线</translation>
     </message>
     <message id="option.constant">
         <source>Constant</source>
-        <translation type="unfinished"></translation>
+        <translation>常量</translation>
     </message>
     <message id="option.contains">
         <source>contains</source>
-        <translation type="unfinished"></translation>
+        <translation>包含</translation>
     </message>
     <message id="option.content">
         <source>Content</source>
-        <translation type="unfinished"></translation>
+        <translation>内容</translation>
     </message>
     <message id="option.convertFieldType">
         <source>Convert field type</source>
-        <translation type="unfinished"></translation>
+        <translation>转换字段类型</translation>
     </message>
     <message id="option.coordinates">
         <source>Coordinates</source>
-        <translation type="unfinished"></translation>
+        <translation>坐标</translation>
     </message>
     <message id="option.countries">
         <source>Countries</source>
-        <translation type="unfinished"></translation>
+        <translation>国家和地区</translation>
     </message>
     <message id="option.cross">
         <source>Cross</source>
-        <translation type="unfinished"></translation>
+        <translation>十字形</translation>
     </message>
     <message id="option.cumulative">
         <source>Cumulative</source>
-        <translation type="unfinished"></translation>
+        <translation>累计</translation>
     </message>
     <message id="option.dashed">
         <source>Dashed</source>
-        <translation type="unfinished"></translation>
+        <translation>虚线</translation>
     </message>
     <message id="option.dashedAndAreas">
         <source>Dashed and areas</source>
-        <translation type="unfinished"></translation>
+        <translation>虚线和区域</translation>
     </message>
     <message id="option.dataLinks">
         <source>Data links</source>
-        <translation type="unfinished"></translation>
+        <translation>数据链接</translation>
     </message>
     <message id="option.decimals">
         <source>Decimals</source>
-        <translation type="unfinished"></translation>
+        <translation>小数位数</translation>
     </message>
     <message id="option.decimalsOfAxis">
         <source>Decimals of the axis</source>
-        <translation type="unfinished"></translation>
+        <translation>坐标轴小数位数</translation>
     </message>
     <message id="option.degree">
         <source>Degree</source>
-        <translation type="unfinished"></translation>
+        <translation>次数</translation>
     </message>
     <message id="option.description">
         <source>Description</source>
-        <translation type="unfinished"></translation>
+        <translation>描述</translation>
     </message>
     <message id="option.difference">
         <source>Difference</source>
-        <translation type="unfinished"></translation>
+        <translation>差值</translation>
     </message>
     <message id="option.differenceInPercent">
         <source>Difference in percent</source>
-        <translation type="unfinished"></translation>
+        <translation>百分比差值</translation>
     </message>
     <message id="option.direction">
         <source>Direction</source>
-        <translation type="unfinished"></translation>
+        <translation>方向</translation>
     </message>
     <message id="option.display">
         <source>Display</source>
-        <translation type="unfinished"></translation>
+        <translation>显示</translation>
     </message>
     <message id="option.displayName">
         <source>Display name</source>
-        <translation type="unfinished"></translation>
+        <translation>显示名称</translation>
     </message>
     <message id="option.displayText">
         <source>Display text</source>
-        <translation type="unfinished"></translation>
+        <translation>显示文本</translation>
     </message>
     <message id="option.distance">
         <source>Distance</source>
-        <translation type="unfinished"></translation>
+        <translation>距离</translation>
     </message>
     <message id="option.distinctValues">
         <source>Distinct values</source>
-        <translation type="unfinished"></translation>
+        <translation>去重计数</translation>
     </message>
     <message id="option.diverging">
         <source>Diverging</source>
-        <translation type="unfinished"></translation>
+        <translation>发散色</translation>
     </message>
     <message id="option.doesNotContain">
         <source>does not contain</source>
-        <translation type="unfinished"></translation>
+        <translation>不包含</translation>
     </message>
     <message id="option.donut">
         <source>Donut</source>
-        <translation type="unfinished"></translation>
+        <translation>环形图</translation>
     </message>
     <message id="option.dotted">
         <source>Dotted</source>
-        <translation type="unfinished"></translation>
+        <translation>点线</translation>
     </message>
     <message id="option.drawOtherFields">
         <source>Draw other fields</source>
-        <translation type="unfinished"></translation>
+        <translation>绘制其他字段</translation>
     </message>
     <message id="option.eastAsia">
         <source>East Asia</source>
-        <translation type="unfinished"></translation>
+        <translation>东亚</translation>
     </message>
     <message id="option.elements">
         <source>Elements</source>
-        <translation type="unfinished"></translation>
+        <translation>元素</translation>
     </message>
     <message id="option.ellipse">
         <source>Ellipse</source>
-        <translation type="unfinished"></translation>
+        <translation>椭圆</translation>
     </message>
     <message id="option.error">
         <source>Error</source>
-        <translation type="unfinished"></translation>
+        <translation>错误</translation>
     </message>
     <message id="option.europe">
         <source>Europe</source>
-        <translation type="unfinished"></translation>
+        <translation>欧洲</translation>
     </message>
     <message id="option.exclude">
         <source>Exclude</source>
-        <translation type="unfinished"></translation>
+        <translation>排除</translation>
     </message>
     <message id="option.exponent">
         <source>Exponent</source>
-        <translation type="unfinished"></translation>
+        <translation>指数</translation>
     </message>
     <message id="option.exponential">
         <source>Exponential</source>
-        <translation type="unfinished"></translation>
+        <translation>指数</translation>
     </message>
     <message id="option.extractFields">
         <source>Extract fields</source>
-        <translation type="unfinished"></translation>
+        <translation>提取字段</translation>
     </message>
     <message id="option.falling">
         <source>Falling</source>
-        <translation type="unfinished"></translation>
+        <translation>下跌</translation>
     </message>
     <message id="option.fieldsBy">
         <source>Fields by</source>
-        <translation type="unfinished"></translation>
+        <translation>字段选择方式</translation>
     </message>
     <message id="option.fillDownTo">
         <source>Fill down to</source>
-        <translation type="unfinished"></translation>
+        <translation>向下填充至</translation>
     </message>
     <message id="option.fillOpacity">
         <source>Fill opacity</source>
-        <translation type="unfinished"></translation>
+        <translation>填充不透明度</translation>
     </message>
     <message id="option.filterByQuery">
         <source>Filter by query</source>
-        <translation type="unfinished"></translation>
+        <translation>按查询筛选</translation>
     </message>
     <message id="option.filterFieldsBy">
         <source>Filter fields by name</source>
-        <translation type="unfinished"></translation>
+        <translation>按名称筛选字段</translation>
     </message>
     <message id="option.filterRowsBy">
         <source>Filter rows by value</source>
-        <translation type="unfinished"></translation>
+        <translation>按值筛选行</translation>
     </message>
     <message id="option.findOption">
         <source>Find an option</source>
-        <translation type="unfinished"></translation>
+        <translation>查找选项</translation>
     </message>
     <message id="option.firing">
         <source>Firing</source>
-        <translation type="unfinished"></translation>
+        <translation>告警中</translation>
     </message>
     <message id="option.first">
         <source>First</source>
-        <translation type="unfinished"></translation>
+        <translation>第一个</translation>
     </message>
     <message id="option.firstRows">
         <source>At most the first 100 rows are shown.</source>
-        <translation type="unfinished"></translation>
+        <translation>最多显示前 100 行。</translation>
     </message>
     <message id="option.firstValue">
         <source>First value</source>
-        <translation type="unfinished"></translation>
+        <translation>第一个非空值</translation>
     </message>
     <message id="option.fitToData">
         <source>Fit to data</source>
-        <translation type="unfinished"></translation>
+        <translation>适应数据</translation>
     </message>
     <message id="option.formatText">
         <source>Format text</source>
-        <translation type="unfinished"></translation>
+        <translation>格式化文本</translation>
     </message>
     <message id="option.formatTime">
         <source>Format time</source>
-        <translation type="unfinished"></translation>
+        <translation>格式化时间</translation>
     </message>
     <message id="option.forward">
         <source>Forward</source>
-        <translation type="unfinished"></translation>
+        <translation>正向</translation>
     </message>
     <message id="option.frame">
         <source>Frame</source>
-        <translation type="unfinished"></translation>
+        <translation>数据帧</translation>
     </message>
     <message id="option.framePerSeries">
         <source>A frame per series</source>
-        <translation type="unfinished"></translation>
+        <translation>每个序列一个数据帧</translation>
     </message>
     <message id="option.from">
         <source>From</source>
-        <translation type="unfinished"></translation>
+        <translation>从</translation>
     </message>
     <message id="option.fromThresholds">
         <source>From thresholds</source>
-        <translation type="unfinished"></translation>
+        <translation>按阈值</translation>
     </message>
     <message id="option.gaugeStyle">
         <source>Gauge style</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表样式</translation>
     </message>
     <message id="option.geohash">
         <source>Geohash</source>
-        <translation type="unfinished"></translation>
+        <translation>Geohash</translation>
     </message>
     <message id="option.gradient">
         <source>Gradient</source>
-        <translation type="unfinished"></translation>
+        <translation>渐变</translation>
     </message>
     <message id="option.graph">
         <source>Graph</source>
-        <translation type="unfinished"></translation>
+        <translation>图表</translation>
     </message>
     <message id="option.graphStyles">
         <source>Graph styles</source>
-        <translation type="unfinished"></translation>
+        <translation>图表样式</translation>
     </message>
     <message id="option.greatestSize">
         <source>Greatest size</source>
-        <translation type="unfinished"></translation>
+        <translation>最大尺寸</translation>
     </message>
     <message id="option.greenYellowRed">
         <source>Green, yellow, red</source>
-        <translation type="unfinished"></translation>
+        <translation>绿、黄、红</translation>
     </message>
     <message id="option.greens">
         <source>Greens</source>
-        <translation type="unfinished"></translation>
+        <translation>绿色系</translation>
     </message>
     <message id="option.grid">
         <source>Grid</source>
-        <translation type="unfinished"></translation>
+        <translation>网格</translation>
     </message>
     <message id="option.gridLines">
         <source>Grid lines</source>
-        <translation type="unfinished"></translation>
+        <translation>网格线</translation>
     </message>
     <message id="option.groupToNested">
         <source>Group to nested tables</source>
-        <translation type="unfinished"></translation>
+        <translation>分组为嵌套表格</translation>
     </message>
     <message id="option.groupWidth">
         <source>Group width</source>
-        <translation type="unfinished"></translation>
+        <translation>分组宽度</translation>
     </message>
     <message id="option.groupingLabels">
         <source>Grouping labels</source>
-        <translation type="unfinished"></translation>
+        <translation>分组标签</translation>
     </message>
     <message id="option.groupingToMatrix">
         <source>Grouping to matrix</source>
-        <translation type="unfinished"></translation>
+        <translation>分组为矩阵</translation>
     </message>
     <message id="option.headings">
         <source>Headings</source>
-        <translation type="unfinished"></translation>
+        <translation>标题</translation>
     </message>
     <message id="option.height">
         <source>Height</source>
-        <translation type="unfinished"></translation>
+        <translation>高度</translation>
     </message>
     <message id="option.hideFrom">
         <source>Hide from</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏不小于此数的值</translation>
     </message>
     <message id="option.hideInDrawing">
         <source>Hide in the drawing</source>
-        <translation type="unfinished"></translation>
+        <translation>在图形中隐藏</translation>
     </message>
     <message id="option.hideInLegend">
         <source>Hide in the legend</source>
-        <translation type="unfinished"></translation>
+        <translation>在图例中隐藏</translation>
     </message>
     <message id="option.hideInTable">
         <source>Hide in the table</source>
-        <translation type="unfinished"></translation>
+        <translation>在表格中隐藏</translation>
     </message>
     <message id="option.hideInTooltip">
         <source>Hide in the tooltip</source>
-        <translation type="unfinished"></translation>
+        <translation>在提示框中隐藏</translation>
     </message>
     <message id="option.hideTimeInfo">
         <source>Hide time info</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏时间信息</translation>
     </message>
     <message id="option.hideUpTo">
         <source>Hide up to</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏不大于此数的值</translation>
     </message>
     <message id="option.highField">
         <source>High field</source>
-        <translation type="unfinished"></translation>
+        <translation>最高价字段</translation>
     </message>
     <message id="option.horizontal">
         <source>Horizontal</source>
-        <translation type="unfinished"></translation>
+        <translation>水平</translation>
     </message>
     <message id="option.html">
         <source>HTML</source>
-        <translation type="unfinished"></translation>
+        <translation>HTML</translation>
     </message>
     <message id="option.hue">
         <source>Hue</source>
-        <translation type="unfinished"></translation>
+        <translation>色相</translation>
     </message>
     <message id="option.ignored">
         <source>Ignored</source>
-        <translation type="unfinished"></translation>
+        <translation>忽略</translation>
     </message>
     <message id="option.image">
         <source>Image</source>
-        <translation type="unfinished"></translation>
+        <translation>图片</translation>
     </message>
     <message id="option.importance">
         <source>Importance</source>
-        <translation type="unfinished"></translation>
+        <translation>重要性</translation>
     </message>
     <message id="option.include">
         <source>Include</source>
-        <translation type="unfinished"></translation>
+        <translation>包含</translation>
     </message>
     <message id="option.increase">
         <source>Increase</source>
-        <translation type="unfinished"></translation>
+        <translation>增量</translation>
     </message>
     <message id="option.inner">
         <source>Inner</source>
-        <translation type="unfinished"></translation>
+        <translation>内连接</translation>
     </message>
     <message id="option.interpolation">
         <source>Interpolation</source>
-        <translation type="unfinished"></translation>
+        <translation>插值</translation>
     </message>
     <message id="option.isNotNull">
         <source>is not null</source>
-        <translation type="unfinished"></translation>
+        <translation>不为空</translation>
     </message>
     <message id="option.isNull">
         <source>is null</source>
-        <translation type="unfinished"></translation>
+        <translation>为空</translation>
     </message>
     <message id="option.itIsFirst">
         <source>It is the first.</source>
-        <translation type="unfinished"></translation>
+        <translation>已是第一项。</translation>
     </message>
     <message id="option.itIsLast">
         <source>It is the last.</source>
-        <translation type="unfinished"></translation>
+        <translation>已是最后一项。</translation>
     </message>
     <message id="option.joinByField">
         <source>Join by field</source>
-        <translation type="unfinished"></translation>
+        <translation>按字段连接</translation>
     </message>
     <message id="option.joinByLabels">
         <source>Join by labels</source>
-        <translation type="unfinished"></translation>
+        <translation>按标签连接</translation>
     </message>
     <message id="option.keepFields">
         <source>Keep fields</source>
-        <translation type="unfinished"></translation>
+        <translation>保留字段</translation>
     </message>
     <message id="option.keepTime">
         <source>Keep time</source>
-        <translation type="unfinished"></translation>
+        <translation>保留时间</translation>
     </message>
     <message id="option.keepTimeRange">
         <source>Keep the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>保留时间范围</translation>
     </message>
     <message id="option.keepVariables">
         <source>Keep the variables</source>
-        <translation type="unfinished"></translation>
+        <translation>保留变量</translation>
     </message>
     <message id="option.keysAndValues">
         <source>Keys and values</source>
-        <translation type="unfinished"></translation>
+        <translation>键值对</translation>
     </message>
     <message id="option.kindOfPanel">
         <source>Kind of panel</source>
-        <translation type="unfinished"></translation>
+        <translation>面板类型</translation>
     </message>
     <message id="option.label">
         <source>Label</source>
-        <translation type="unfinished"></translation>
+        <translation>标签</translation>
     </message>
     <message id="option.labelThatNames">
         <source>Label that names values</source>
-        <translation type="unfinished"></translation>
+        <translation>用于命名值的标签</translation>
     </message>
     <message id="option.labelsToFields">
         <source>Labels to fields</source>
-        <translation type="unfinished"></translation>
+        <translation>标签转字段</translation>
     </message>
     <message id="option.large">
         <source>Large</source>
-        <translation type="unfinished"></translation>
+        <translation>大</translation>
     </message>
     <message id="option.last">
         <source>Last</source>
-        <translation type="unfinished"></translation>
+        <translation>最后一个</translation>
     </message>
     <message id="option.lastValue">
         <source>Last value</source>
-        <translation type="unfinished"></translation>
+        <translation>最后一个非空值</translation>
     </message>
     <message id="option.latitude">
         <source>Latitude</source>
-        <translation type="unfinished"></translation>
+        <translation>纬度</translation>
     </message>
     <message id="option.layers">
         <source>Layers</source>
-        <translation type="unfinished"></translation>
+        <translation>图层</translation>
     </message>
     <message id="option.layout">
         <source>Layout</source>
-        <translation type="unfinished"></translation>
+        <translation>布局</translation>
     </message>
     <message id="option.leastColumnWidth">
         <source>Least column width</source>
-        <translation type="unfinished"></translation>
+        <translation>最小列宽</translation>
     </message>
     <message id="option.leastSize">
         <source>Least size</source>
-        <translation type="unfinished"></translation>
+        <translation>最小尺寸</translation>
     </message>
     <message id="option.left">
         <source>Left</source>
-        <translation type="unfinished"></translation>
+        <translation>左侧</translation>
     </message>
     <message id="option.leftOperand">
         <source>Left operand</source>
-        <translation type="unfinished"></translation>
+        <translation>左操作数</translation>
     </message>
     <message id="option.legendMode">
         <source>Legend mode</source>
-        <translation type="unfinished"></translation>
+        <translation>图例模式</translation>
     </message>
     <message id="option.legendOrder">
         <source>Order legend by</source>
-        <translation type="unfinished"></translation>
+        <translation>图例排序依据</translation>
     </message>
     <message id="option.legendPlacement">
         <source>Legend placement</source>
-        <translation type="unfinished"></translation>
+        <translation>图例位置</translation>
     </message>
     <message id="option.legendValues">
         <source>Legend values</source>
-        <translation type="unfinished"></translation>
+        <translation>图例中的值</translation>
     </message>
     <message id="option.legendWidth">
         <source>Legend width</source>
-        <translation type="unfinished"></translation>
+        <translation>图例宽度</translation>
     </message>
     <message id="option.lineStyle">
         <source>Line style</source>
-        <translation type="unfinished"></translation>
+        <translation>线型</translation>
     </message>
     <message id="option.lineWidth">
         <source>Line width</source>
-        <translation type="unfinished"></translation>
+        <translation>线宽</translation>
     </message>
     <message id="option.linear">
         <source>Linear</source>
-        <translation type="unfinished"></translation>
+        <translation>线性</translation>
     </message>
     <message id="option.linesAndAreas">
         <source>Lines and areas</source>
-        <translation type="unfinished"></translation>
+        <translation>线条和区域</translation>
     </message>
     <message id="option.links">
         <source>Links</source>
-        <translation type="unfinished"></translation>
+        <translation>链接</translation>
     </message>
     <message id="option.list">
         <source>List</source>
-        <translation type="unfinished"></translation>
+        <translation>列表</translation>
     </message>
     <message id="option.listOfNames">
         <source>List of names</source>
-        <translation type="unfinished"></translation>
+        <translation>名称列表</translation>
     </message>
     <message id="option.location">
         <source>Location</source>
-        <translation type="unfinished"></translation>
+        <translation>位置</translation>
     </message>
     <message id="option.logarithmic">
         <source>Logarithmic</source>
-        <translation type="unfinished"></translation>
+        <translation>对数</translation>
     </message>
     <message id="option.long">
         <source>Long</source>
-        <translation type="unfinished"></translation>
+        <translation>长表</translation>
     </message>
     <message id="option.longitude">
         <source>Longitude</source>
-        <translation type="unfinished"></translation>
+        <translation>经度</translation>
     </message>
     <message id="option.lookUpPlaces">
         <source>Look up places</source>
-        <translation type="unfinished"></translation>
+        <translation>查找地点</translation>
     </message>
     <message id="option.lowField">
         <source>Low field</source>
-        <translation type="unfinished"></translation>
+        <translation>最低价字段</translation>
     </message>
     <message id="option.magma">
         <source>Magma</source>
-        <translation type="unfinished"></translation>
+        <translation>Magma</translation>
     </message>
     <message id="option.manual">
         <source>Manual</source>
-        <translation type="unfinished"></translation>
+        <translation>手动</translation>
     </message>
     <message id="option.map">
         <source>Map</source>
-        <translation type="unfinished"></translation>
+        <translation>地图</translation>
     </message>
     <message id="option.mappings">
         <source>Mappings</source>
-        <translation type="unfinished"></translation>
+        <translation>映射</translation>
     </message>
     <message id="option.markdown">
         <source>Markdown</source>
-        <translation type="unfinished"></translation>
+        <translation>Markdown</translation>
     </message>
     <message id="option.markers">
         <source>Markers</source>
-        <translation type="unfinished"></translation>
+        <translation>标记点</translation>
     </message>
     <message id="option.matches">
         <source>matches</source>
-        <translation type="unfinished"></translation>
+        <translation>匹配</translation>
     </message>
     <message id="option.maxDataPoints">
         <source>Max data points</source>
-        <translation type="unfinished"></translation>
+        <translation>最大数据点数</translation>
     </message>
     <message id="option.mean">
         <source>Mean</source>
-        <translation type="unfinished"></translation>
+        <translation>平均值</translation>
     </message>
     <message id="option.median">
         <source>Median</source>
-        <translation type="unfinished"></translation>
+        <translation>中位数</translation>
     </message>
     <message id="option.medium">
         <source>Medium</source>
-        <translation type="unfinished"></translation>
+        <translation>中</translation>
     </message>
     <message id="option.mergeEqualValues">
         <source>Merge equal values</source>
-        <translation type="unfinished"></translation>
+        <translation>合并相同的值</translation>
     </message>
     <message id="option.mergeSeriesAnd">
         <source>Merge series and tables</source>
-        <translation type="unfinished"></translation>
+        <translation>合并序列和表格</translation>
     </message>
     <message id="option.minAndMax">
         <source>Min and max per field</source>
-        <translation type="unfinished"></translation>
+        <translation>按字段计算最小值和最大值</translation>
     </message>
     <message id="option.minInterval">
         <source>Min interval</source>
-        <translation type="unfinished"></translation>
+        <translation>最小间隔</translation>
     </message>
     <message id="option.mode">
         <source>Mode</source>
-        <translation type="unfinished"></translation>
+        <translation>模式</translation>
     </message>
     <message id="option.mostInRow">
         <source>Most in a row</source>
-        <translation type="unfinished"></translation>
+        <translation>每行最多</translation>
     </message>
     <message id="option.moveDown">
         <source>Move %1 down</source>
-        <translation type="unfinished"></translation>
+        <translation>下移 %1</translation>
     </message>
     <message id="option.moveUp">
         <source>Move %1 up</source>
-        <translation type="unfinished"></translation>
+        <translation>上移 %1</translation>
     </message>
     <message id="option.movingWindow">
         <source>Moving window</source>
-        <translation type="unfinished"></translation>
+        <translation>滑动窗口</translation>
     </message>
     <message id="option.nameOfFirst">
         <source>Name of the first field</source>
-        <translation type="unfinished"></translation>
+        <translation>第一个字段的名称</translation>
     </message>
     <message id="option.nameOfFrame">
         <source>Name of the frame</source>
-        <translation type="unfinished"></translation>
+        <translation>数据帧名称</translation>
     </message>
     <message id="option.nameOfOthers">
         <source>Name of the others</source>
-        <translation type="unfinished"></translation>
+        <translation>其他字段的名称</translation>
     </message>
     <message id="option.nameOfPlace">
         <source>Name of a place</source>
-        <translation type="unfinished"></translation>
+        <translation>地名</translation>
     </message>
     <message id="option.never">
         <source>Never</source>
-        <translation type="unfinished"></translation>
+        <translation>从不</translation>
     </message>
     <message id="option.noData">
         <source>No data</source>
-        <translation type="unfinished"></translation>
+        <translation>无数据</translation>
     </message>
     <message id="option.noOptionFits">
         <source>No option fits.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有匹配的选项。</translation>
     </message>
     <message id="option.noValue">
         <source>No value</source>
-        <translation type="unfinished"></translation>
+        <translation>无值</translation>
     </message>
     <message id="option.normal">
         <source>Normal</source>
-        <translation type="unfinished"></translation>
+        <translation>正常</translation>
     </message>
     <message id="option.northAmerica">
         <source>North America</source>
-        <translation type="unfinished"></translation>
+        <translation>北美洲</translation>
     </message>
     <message id="option.number">
         <source>Number</source>
-        <translation type="unfinished"></translation>
+        <translation>数字</translation>
     </message>
     <message id="option.oceania">
         <source>Oceania</source>
-        <translation type="unfinished"></translation>
+        <translation>大洋洲</translation>
     </message>
     <message id="option.ofThisDashboard">
         <source>Of this dashboard only</source>
-        <translation type="unfinished"></translation>
+        <translation>仅限此仪表板</translation>
     </message>
     <message id="option.oneSeries">
         <source>One series</source>
-        <translation type="unfinished"></translation>
+        <translation>单个序列</translation>
     </message>
     <message id="option.onlyChangedOptions">
         <source>Only changed options, %1</source>
-        <translation type="unfinished"></translation>
+        <translation>仅显示已更改的选项（%1）</translation>
     </message>
     <message id="option.onlyForQueries">
         <source>Only for queries</source>
-        <translation type="unfinished"></translation>
+        <translation>仅用于这些查询</translation>
     </message>
     <message id="option.onlyInTimeRange">
         <source>Only in the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>仅限时间范围内</translation>
     </message>
     <message id="option.opacity">
         <source>Opacity</source>
-        <translation type="unfinished"></translation>
+        <translation>不透明度</translation>
     </message>
     <message id="option.openField">
         <source>Open field</source>
-        <translation type="unfinished"></translation>
+        <translation>开盘价字段</translation>
     </message>
     <message id="option.openInNew">
         <source>Open in a new tab</source>
-        <translation type="unfinished"></translation>
+        <translation>在新标签页中打开</translation>
     </message>
     <message id="option.optionsFromQuery">
         <source>Options from query results</source>
-        <translation type="unfinished"></translation>
+        <translation>从查询结果获取选项</translation>
     </message>
     <message id="option.organizeFields">
         <source>Organize fields</source>
-        <translation type="unfinished"></translation>
+        <translation>整理字段</translation>
     </message>
     <message id="option.orientation">
         <source>Orientation</source>
-        <translation type="unfinished"></translation>
+        <translation>方向</translation>
     </message>
     <message id="option.outerOfTables">
         <source>Outer, of tables</source>
-        <translation type="unfinished"></translation>
+        <translation>外连接（表格）</translation>
     </message>
     <message id="option.outerOfTime">
         <source>Outer, of time series</source>
-        <translation type="unfinished"></translation>
+        <translation>外连接（时间序列）</translation>
     </message>
     <message id="option.override">
         <source>Override %1</source>
-        <translation type="unfinished"></translation>
+        <translation>覆盖 %1</translation>
     </message>
     <message id="option.overrides">
         <source>Overrides</source>
-        <translation type="unfinished"></translation>
+        <translation>覆盖</translation>
     </message>
     <message id="option.ownColour">
         <source>Own colour</source>
-        <translation type="unfinished"></translation>
+        <translation>自定义颜色</translation>
     </message>
     <message id="option.ownUnit">
         <source>Own unit</source>
-        <translation type="unfinished"></translation>
+        <translation>自定义单位</translation>
     </message>
     <message id="option.pages">
         <source>Pages</source>
-        <translation type="unfinished"></translation>
+        <translation>分页</translation>
     </message>
     <message id="option.palette">
         <source>Palette</source>
-        <translation type="unfinished"></translation>
+        <translation>调色板</translation>
     </message>
     <message id="option.paletteBySeries">
         <source>Palette by series name</source>
-        <translation type="unfinished"></translation>
+        <translation>调色板（按序列名称）</translation>
     </message>
     <message id="option.paletteForColour">
         <source>Palette for colour blindness</source>
-        <translation type="unfinished"></translation>
+        <translation>色盲友好调色板</translation>
     </message>
     <message id="option.panel">
         <source>Panel</source>
-        <translation type="unfinished"></translation>
+        <translation>面板</translation>
     </message>
     <message id="option.panelLinks">
         <source>Panel links</source>
-        <translation type="unfinished"></translation>
+        <translation>面板链接</translation>
     </message>
     <message id="option.panelOptions">
         <source>Panel options</source>
-        <translation type="unfinished"></translation>
+        <translation>面板选项</translation>
     </message>
     <message id="option.parallelogram">
         <source>Parallelogram</source>
-        <translation type="unfinished"></translation>
+        <translation>平行四边形</translation>
     </message>
     <message id="option.partitionByValues">
         <source>Partition by values</source>
-        <translation type="unfinished"></translation>
+        <translation>按值拆分</translation>
     </message>
     <message id="option.path">
         <source>Path</source>
-        <translation type="unfinished"></translation>
+        <translation>路径</translation>
     </message>
     <message id="option.pattern">
         <source>Pattern</source>
-        <translation type="unfinished"></translation>
+        <translation>匹配模式</translation>
     </message>
     <message id="option.pending">
         <source>Pending</source>
-        <translation type="unfinished"></translation>
+        <translation>待触发</translation>
     </message>
     <message id="option.percentage">
         <source>Percentage</source>
-        <translation type="unfinished"></translation>
+        <translation>百分比</translation>
     </message>
     <message id="option.pie">
         <source>Pie</source>
-        <translation type="unfinished"></translation>
+        <translation>饼图</translation>
     </message>
     <message id="option.places">
         <source>Places</source>
-        <translation type="unfinished"></translation>
+        <translation>地点</translation>
     </message>
     <message id="option.pointShape">
         <source>Point shape</source>
-        <translation type="unfinished"></translation>
+        <translation>点的形状</translation>
     </message>
     <message id="option.pointSize">
         <source>Point size</source>
-        <translation type="unfinished"></translation>
+        <translation>点的大小</translation>
     </message>
     <message id="option.polynomial">
         <source>Polynomial</source>
-        <translation type="unfinished"></translation>
+        <translation>多项式</translation>
     </message>
     <message id="option.prepareTimeSeries">
         <source>Prepare time series</source>
-        <translation type="unfinished"></translation>
+        <translation>整理时间序列</translation>
     </message>
     <message id="option.preview">
         <source>Preview</source>
-        <translation type="unfinished"></translation>
+        <translation>预览</translation>
     </message>
     <message id="option.queryOptions">
         <source>Query options</source>
-        <translation type="unfinished"></translation>
+        <translation>查询选项</translation>
     </message>
     <message id="option.radius">
         <source>Radius</source>
-        <translation type="unfinished"></translation>
+        <translation>半径</translation>
     </message>
     <message id="option.recentlyViewed">
         <source>Recently viewed</source>
-        <translation type="unfinished"></translation>
+        <translation>最近查看</translation>
     </message>
     <message id="option.rectangle">
         <source>Rectangle</source>
-        <translation type="unfinished"></translation>
+        <translation>矩形</translation>
     </message>
     <message id="option.redYellowGreen">
         <source>Red, yellow, green</source>
-        <translation type="unfinished"></translation>
+        <translation>红、黄、绿</translation>
     </message>
     <message id="option.reds">
         <source>Reds</source>
-        <translation type="unfinished"></translation>
+        <translation>红色系</translation>
     </message>
     <message id="option.reduce">
         <source>Reduce</source>
-        <translation type="unfinished"></translation>
+        <translation>归约</translation>
     </message>
     <message id="option.reduceEachRow">
         <source>Reduce each row</source>
-        <translation type="unfinished"></translation>
+        <translation>逐行归约</translation>
     </message>
     <message id="option.reduceFields">
         <source>Reduce fields</source>
-        <translation type="unfinished"></translation>
+        <translation>归约字段</translation>
     </message>
     <message id="option.regression">
         <source>Regression</source>
-        <translation type="unfinished"></translation>
+        <translation>回归</translation>
     </message>
     <message id="option.regularExpression">
         <source>Regular expression</source>
-        <translation type="unfinished"></translation>
+        <translation>正则表达式</translation>
     </message>
     <message id="option.relativeTime">
         <source>Relative time</source>
-        <translation type="unfinished"></translation>
+        <translation>相对时间</translation>
     </message>
     <message id="option.remove">
         <source>Remove %1</source>
-        <translation type="unfinished"></translation>
+        <translation>移除 %1</translation>
     </message>
     <message id="option.renameByPattern">
         <source>Rename by pattern</source>
-        <translation type="unfinished"></translation>
+        <translation>按匹配模式重命名</translation>
     </message>
     <message id="option.renameTo">
         <source>Rename to</source>
-        <translation type="unfinished"></translation>
+        <translation>重命名为</translation>
     </message>
     <message id="option.repeat">
         <source>Repeat</source>
-        <translation type="unfinished"></translation>
+        <translation>重复</translation>
     </message>
     <message id="option.repeatByVariable">
         <source>Repeat by variable</source>
-        <translation type="unfinished"></translation>
+        <translation>按变量重复</translation>
     </message>
     <message id="option.replaceAllFields">
         <source>Replace all fields</source>
-        <translation type="unfinished"></translation>
+        <translation>替换所有字段</translation>
     </message>
     <message id="option.reset">
         <source>Reset %1</source>
-        <translation type="unfinished"></translation>
+        <translation>重置 %1</translation>
     </message>
     <message id="option.reverse">
         <source>Reverse</source>
-        <translation type="unfinished"></translation>
+        <translation>反向</translation>
     </message>
     <message id="option.right">
         <source>Right</source>
-        <translation type="unfinished"></translation>
+        <translation>右侧</translation>
     </message>
     <message id="option.rightOperand">
         <source>Right operand</source>
-        <translation type="unfinished"></translation>
+        <translation>右操作数</translation>
     </message>
     <message id="option.rising">
         <source>Rising</source>
-        <translation type="unfinished"></translation>
+        <translation>上涨</translation>
     </message>
     <message id="option.rotation">
         <source>Rotation</source>
-        <translation type="unfinished"></translation>
+        <translation>旋转</translation>
     </message>
     <message id="option.route">
         <source>Route</source>
-        <translation type="unfinished"></translation>
+        <translation>路线</translation>
     </message>
     <message id="option.rowHeight">
         <source>Row height</source>
-        <translation type="unfinished"></translation>
+        <translation>行高</translation>
     </message>
     <message id="option.rowNumber">
         <source>Row number</source>
-        <translation type="unfinished"></translation>
+        <translation>行号</translation>
     </message>
     <message id="option.rows">
         <source>Rows</source>
-        <translation type="unfinished"></translation>
+        <translation>行</translation>
     </message>
     <message id="option.rowsToFields">
         <source>Rows to fields</source>
-        <translation type="unfinished"></translation>
+        <translation>行转字段</translation>
     </message>
     <message id="option.rule">
         <source>Rule</source>
-        <translation type="unfinished"></translation>
+        <translation>规则</translation>
     </message>
     <message id="option.runQueries">
         <source>Run queries</source>
-        <translation type="unfinished"></translation>
+        <translation>运行查询</translation>
     </message>
     <message id="option.scale">
         <source>Scale</source>
-        <translation type="unfinished"></translation>
+        <translation>标度</translation>
     </message>
     <message id="option.secondUnitOfEdges">
         <source>Second unit of edges</source>
-        <translation type="unfinished"></translation>
+        <translation>边的第二单位</translation>
     </message>
     <message id="option.secondUnitOfNodes">
         <source>Second unit of nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>节点的第二单位</translation>
     </message>
     <message id="option.segments">
         <source>Segments</source>
-        <translation type="unfinished"></translation>
+        <translation>分段</translation>
     </message>
     <message id="option.sequential">
         <source>Sequential</source>
-        <translation type="unfinished"></translation>
+        <translation>连续色</translation>
     </message>
     <message id="option.seriesMapping">
         <source>Series mapping</source>
-        <translation type="unfinished"></translation>
+        <translation>序列映射</translation>
     </message>
     <message id="option.seriesToRows">
         <source>Series to rows</source>
-        <translation type="unfinished"></translation>
+        <translation>序列转行</translation>
     </message>
     <message id="option.server">
         <source>Server</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器</translation>
     </message>
     <message id="option.shadesOfColour">
         <source>Shades of a colour</source>
-        <translation type="unfinished"></translation>
+        <translation>单色深浅</translation>
     </message>
     <message id="option.shareOfAll">
         <source>Share of all rows</source>
-        <translation type="unfinished"></translation>
+        <translation>占总行数的比例</translation>
     </message>
     <message id="option.showChangeIn">
         <source>Show change in percent</source>
-        <translation type="unfinished"></translation>
+        <translation>显示变化百分比</translation>
     </message>
     <message id="option.showEveryRow">
         <source>Show every row</source>
-        <translation type="unfinished"></translation>
+        <translation>显示每一行</translation>
     </message>
     <message id="option.showFooter">
         <source>Show footer</source>
-        <translation type="unfinished"></translation>
+        <translation>显示表尾</translation>
     </message>
     <message id="option.showHeader">
         <source>Show header</source>
-        <translation type="unfinished"></translation>
+        <translation>显示表头</translation>
     </message>
     <message id="option.showLegend">
         <source>Show legend</source>
-        <translation type="unfinished"></translation>
+        <translation>显示图例</translation>
     </message>
     <message id="option.showMore">
         <source>Show more</source>
-        <translation type="unfinished"></translation>
+        <translation>显示更多</translation>
     </message>
     <message id="option.showPoints">
         <source>Show points</source>
-        <translation type="unfinished"></translation>
+        <translation>显示数据点</translation>
     </message>
     <message id="option.showThresholds">
         <source>Show thresholds</source>
-        <translation type="unfinished"></translation>
+        <translation>显示阈值</translation>
     </message>
     <message id="option.showUnfilledArea">
         <source>Show unfilled area</source>
-        <translation type="unfinished"></translation>
+        <translation>显示未填充区域</translation>
     </message>
     <message id="option.showValues">
         <source>Show values</source>
-        <translation type="unfinished"></translation>
+        <translation>显示值</translation>
     </message>
     <message id="option.sinceOpen">
         <source>Since open</source>
-        <translation type="unfinished"></translation>
+        <translation>相对开盘价</translation>
     </message>
     <message id="option.sincePriorClose">
         <source>Since prior close</source>
-        <translation type="unfinished"></translation>
+        <translation>相对前收盘价</translation>
     </message>
     <message id="option.singleColour">
         <source>Single colour</source>
-        <translation type="unfinished"></translation>
+        <translation>单色</translation>
     </message>
     <message id="option.size">
         <source>Size</source>
-        <translation type="unfinished"></translation>
+        <translation>大小</translation>
     </message>
     <message id="option.sizeField">
         <source>Size field</source>
-        <translation type="unfinished"></translation>
+        <translation>大小字段</translation>
     </message>
     <message id="option.sizeIn">
         <source>Size in</source>
-        <translation type="unfinished"></translation>
+        <translation>大小单位</translation>
     </message>
     <message id="option.sizeOfNames">
         <source>Size of names</source>
-        <translation type="unfinished"></translation>
+        <translation>名称字号</translation>
     </message>
     <message id="option.sizeOfValues">
         <source>Size of values</source>
-        <translation type="unfinished"></translation>
+        <translation>值字号</translation>
     </message>
     <message id="option.small">
         <source>Small</source>
-        <translation type="unfinished"></translation>
+        <translation>小</translation>
     </message>
     <message id="option.smooth">
         <source>Smooth</source>
-        <translation type="unfinished"></translation>
+        <translation>平滑</translation>
     </message>
     <message id="option.smoothing">
         <source>Smoothing</source>
-        <translation type="unfinished"></translation>
+        <translation>平滑处理</translation>
     </message>
     <message id="option.softMax">
         <source>Soft max</source>
-        <translation type="unfinished"></translation>
+        <translation>软上限</translation>
     </message>
     <message id="option.softMin">
         <source>Soft min</source>
-        <translation type="unfinished"></translation>
+        <translation>软下限</translation>
     </message>
     <message id="option.solid">
         <source>Solid</source>
-        <translation type="unfinished"></translation>
+        <translation>实心</translation>
     </message>
     <message id="option.solidBackground">
         <source>Solid background</source>
-        <translation type="unfinished"></translation>
+        <translation>纯色背景</translation>
     </message>
     <message id="option.sortBy">
         <source>Sort by</source>
-        <translation type="unfinished"></translation>
+        <translation>排序依据</translation>
     </message>
     <message id="option.southAmerica">
         <source>South America</source>
-        <translation type="unfinished"></translation>
+        <translation>南美洲</translation>
     </message>
     <message id="option.southAsia">
         <source>South Asia</source>
-        <translation type="unfinished"></translation>
+        <translation>南亚</translation>
     </message>
     <message id="option.southEastAsia">
         <source>Southeast Asia</source>
-        <translation type="unfinished"></translation>
+        <translation>东南亚</translation>
     </message>
     <message id="option.sparkline">
         <source>Sparkline</source>
-        <translation type="unfinished"></translation>
+        <translation>迷你图</translation>
     </message>
     <message id="option.spatialOperations">
         <source>Spatial operations</source>
-        <translation type="unfinished"></translation>
+        <translation>空间运算</translation>
     </message>
     <message id="option.special">
         <source>Special</source>
-        <translation type="unfinished"></translation>
+        <translation>特殊值</translation>
     </message>
     <message id="option.square">
         <source>Square</source>
-        <translation type="unfinished"></translation>
+        <translation>正方形</translation>
     </message>
     <message id="option.stacking">
         <source>Stacking</source>
-        <translation type="unfinished"></translation>
+        <translation>堆叠</translation>
     </message>
     <message id="option.stackingGroup">
         <source>Stacking group</source>
-        <translation type="unfinished"></translation>
+        <translation>堆叠分组</translation>
     </message>
     <message id="option.standardDeviation">
         <source>Standard deviation</source>
-        <translation type="unfinished"></translation>
+        <translation>标准差</translation>
     </message>
     <message id="option.standardOptions">
         <source>Standard options</source>
-        <translation type="unfinished"></translation>
+        <translation>标准选项</translation>
     </message>
     <message id="option.star">
         <source>Star</source>
-        <translation type="unfinished"></translation>
+        <translation>星形</translation>
     </message>
     <message id="option.states">
         <source>States</source>
-        <translation type="unfinished"></translation>
+        <translation>状态</translation>
     </message>
     <message id="option.statesOfUsa">
         <source>States of the USA</source>
-        <translation type="unfinished"></translation>
+        <translation>美国各州</translation>
     </message>
     <message id="option.stepAfter">
         <source>Step after</source>
-        <translation type="unfinished"></translation>
+        <translation>后阶梯</translation>
     </message>
     <message id="option.stepBefore">
         <source>Step before</source>
-        <translation type="unfinished"></translation>
+        <translation>前阶梯</translation>
     </message>
     <message id="option.switchOff">
         <source>Switch %1 off</source>
-        <translation type="unfinished"></translation>
+        <translation>停用 %1</translation>
     </message>
     <message id="option.symmetricLogarithm">
         <source>Symmetric logarithm</source>
-        <translation type="unfinished"></translation>
+        <translation>对称对数</translation>
     </message>
     <message id="option.tags">
         <source>Tags</source>
-        <translation type="unfinished"></translation>
+        <translation>标记</translation>
     </message>
     <message id="option.textColour">
         <source>Text colour</source>
-        <translation type="unfinished"></translation>
+        <translation>文本颜色</translation>
     </message>
     <message id="option.textField">
         <source>Text field</source>
-        <translation type="unfinished"></translation>
+        <translation>文本字段</translation>
     </message>
     <message id="option.textSize">
         <source>Text size</source>
-        <translation type="unfinished"></translation>
+        <translation>字号</translation>
     </message>
     <message id="option.thatMeet">
         <source>That meet</source>
-        <translation type="unfinished"></translation>
+        <translation>需满足</translation>
     </message>
     <message id="option.thresholdLabels">
         <source>Threshold labels</source>
-        <translation type="unfinished"></translation>
+        <translation>阈值标签</translation>
     </message>
     <message id="option.thresholdMarkers">
         <source>Threshold markers</source>
-        <translation type="unfinished"></translation>
+        <translation>阈值刻度</translation>
     </message>
     <message id="option.thresholdSteps">
         <source>Threshold steps</source>
-        <translation type="unfinished"></translation>
+        <translation>阈值级别</translation>
     </message>
     <message id="option.thresholds">
         <source>Thresholds</source>
-        <translation type="unfinished"></translation>
+        <translation>阈值</translation>
     </message>
     <message id="option.thresholdsMode">
         <source>Thresholds mode</source>
-        <translation type="unfinished"></translation>
+        <translation>阈值模式</translation>
     </message>
     <message id="option.time">
         <source>Time</source>
-        <translation type="unfinished"></translation>
+        <translation>时间</translation>
     </message>
     <message id="option.timeBuckets">
         <source>Time buckets</source>
-        <translation type="unfinished"></translation>
+        <translation>时间桶</translation>
     </message>
     <message id="option.timeBucketsBy">
         <source>Time buckets by</source>
-        <translation type="unfinished"></translation>
+        <translation>时间分桶依据</translation>
     </message>
     <message id="option.timeSeriesTo">
         <source>Time series to table</source>
-        <translation type="unfinished"></translation>
+        <translation>时间序列转表格</translation>
     </message>
     <message id="option.timeShift">
         <source>Time shift</source>
-        <translation type="unfinished"></translation>
+        <translation>时间偏移</translation>
     </message>
     <message id="option.to">
         <source>To</source>
-        <translation type="unfinished"></translation>
+        <translation>到</translation>
     </message>
     <message id="option.tooltip">
         <source>Tooltip</source>
-        <translation type="unfinished"></translation>
+        <translation>提示框</translation>
     </message>
     <message id="option.tooltipMode">
         <source>Tooltip mode</source>
-        <translation type="unfinished"></translation>
+        <translation>提示框模式</translation>
     </message>
     <message id="option.tooltipOrder">
         <source>Tooltip order</source>
-        <translation type="unfinished"></translation>
+        <translation>提示框排序</translation>
     </message>
     <message id="option.top">
         <source>Top</source>
-        <translation type="unfinished"></translation>
+        <translation>顶部</translation>
     </message>
     <message id="option.total">
         <source>Total</source>
-        <translation type="unfinished"></translation>
+        <translation>总和</translation>
     </message>
     <message id="option.trailing">
         <source>Trailing</source>
-        <translation type="unfinished"></translation>
+        <translation>向前回看</translation>
     </message>
     <message id="option.transform">
         <source>Transform</source>
-        <translation type="unfinished"></translation>
+        <translation>变换</translation>
     </message>
     <message id="option.transformations">
         <source>Transformations</source>
-        <translation type="unfinished"></translation>
+        <translation>转换</translation>
     </message>
     <message id="option.transformationsAbout">
         <source>Transformations join, filter, rename and calculate what the queries return, before it is drawn.</source>
-        <translation type="unfinished"></translation>
+        <translation>转换可在绘制之前对查询结果进行连接、筛选、重命名和计算。</translation>
     </message>
     <message id="option.transparentBackground">
         <source>Transparent background</source>
-        <translation type="unfinished"></translation>
+        <translation>透明背景</translation>
     </message>
     <message id="option.transpose">
         <source>Transpose</source>
-        <translation type="unfinished"></translation>
+        <translation>转置</translation>
     </message>
     <message id="option.triangle">
         <source>Triangle</source>
-        <translation type="unfinished"></translation>
+        <translation>三角形</translation>
     </message>
     <message id="option.twoOperands">
         <source>Two operands</source>
-        <translation type="unfinished"></translation>
+        <translation>二元运算</translation>
     </message>
     <message id="option.uidOfFolder">
         <source>UID of the folder</source>
-        <translation type="unfinished"></translation>
+        <translation>文件夹的 UID</translation>
     </message>
     <message id="option.unit">
         <source>Unit</source>
-        <translation type="unfinished"></translation>
+        <translation>单位</translation>
     </message>
     <message id="option.unitOfAxis">
         <source>Unit of the axis</source>
-        <translation type="unfinished"></translation>
+        <translation>坐标轴单位</translation>
     </message>
     <message id="option.unitOfEdges">
         <source>Unit of edges</source>
-        <translation type="unfinished"></translation>
+        <translation>边的单位</translation>
     </message>
     <message id="option.unitOfNodes">
         <source>Unit of nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>节点的单位</translation>
     </message>
     <message id="option.url">
         <source>URL</source>
-        <translation type="unfinished"></translation>
+        <translation>URL</translation>
     </message>
     <message id="option.useAs">
         <source>Use as</source>
-        <translation type="unfinished"></translation>
+        <translation>用作</translation>
     </message>
     <message id="option.valueAndName">
         <source>Value and name</source>
-        <translation type="unfinished"></translation>
+        <translation>值和名称</translation>
     </message>
     <message id="option.valueBuckets">
         <source>Value buckets</source>
-        <translation type="unfinished"></translation>
+        <translation>值桶</translation>
     </message>
     <message id="option.valueBucketsBy">
         <source>Value buckets by</source>
-        <translation type="unfinished"></translation>
+        <translation>值分桶依据</translation>
     </message>
     <message id="option.valueMappings">
         <source>Value mappings</source>
-        <translation type="unfinished"></translation>
+        <translation>值映射</translation>
     </message>
     <message id="option.valueOptions">
         <source>Value options</source>
-        <translation type="unfinished"></translation>
+        <translation>值选项</translation>
     </message>
     <message id="option.variance">
         <source>Variance</source>
-        <translation type="unfinished"></translation>
+        <translation>方差</translation>
     </message>
     <message id="option.vertical">
         <source>Vertical</source>
-        <translation type="unfinished"></translation>
+        <translation>垂直</translation>
     </message>
     <message id="option.view">
         <source>View</source>
-        <translation type="unfinished"></translation>
+        <translation>视图</translation>
     </message>
     <message id="option.viridis">
         <source>Viridis</source>
-        <translation type="unfinished"></translation>
+        <translation>Viridis</translation>
     </message>
     <message id="option.volume">
         <source>Volume</source>
-        <translation type="unfinished"></translation>
+        <translation>成交量</translation>
     </message>
     <message id="option.volumeField">
         <source>Volume field</source>
-        <translation type="unfinished"></translation>
+        <translation>成交量字段</translation>
     </message>
     <message id="option.weightField">
         <source>Weight field</source>
-        <translation type="unfinished"></translation>
+        <translation>权重字段</translation>
     </message>
     <message id="option.westAsia">
         <source>West Asia</source>
-        <translation type="unfinished"></translation>
+        <translation>西亚</translation>
     </message>
     <message id="option.wide">
         <source>Wide</source>
-        <translation type="unfinished"></translation>
+        <translation>宽表</translation>
     </message>
     <message id="option.width">
         <source>Width</source>
-        <translation type="unfinished"></translation>
+        <translation>宽度</translation>
     </message>
     <message id="option.world">
         <source>World</source>
-        <translation type="unfinished"></translation>
+        <translation>世界</translation>
     </message>
     <message id="option.xField">
         <source>X field</source>
-        <translation type="unfinished"></translation>
+        <translation>X 字段</translation>
     </message>
     <message id="option.yField">
         <source>Y field</source>
-        <translation type="unfinished"></translation>
+        <translation>Y 字段</translation>
     </message>
     <message id="option.zeroInCentre">
         <source>Zero in the centre</source>
-        <translation type="unfinished"></translation>
+        <translation>零点居中</translation>
     </message>
     <message id="option.zoom">
         <source>Zoom</source>
-        <translation type="unfinished"></translation>
+        <translation>缩放</translation>
     </message>
     <message id="option.zoomButtons">
         <source>Zoom buttons</source>
-        <translation type="unfinished"></translation>
+        <translation>缩放按钮</translation>
     </message>
     <message id="query.addColumn">
         <source>Add column</source>
-        <translation type="unfinished"></translation>
+        <translation>添加列</translation>
     </message>
     <message id="query.addExpression">
         <source>Add expression</source>
-        <translation type="unfinished"></translation>
+        <translation>添加表达式</translation>
     </message>
     <message id="query.addField">
         <source>Add field</source>
-        <translation type="unfinished"></translation>
+        <translation>添加字段</translation>
     </message>
     <message id="query.addFilter">
         <source>Add filter</source>
-        <translation type="unfinished"></translation>
+        <translation>添加筛选条件</translation>
     </message>
     <message id="query.addFunction">
         <source>Add function</source>
-        <translation type="unfinished"></translation>
+        <translation>添加函数</translation>
     </message>
     <message id="query.addGrouping">
         <source>Add grouping</source>
-        <translation type="unfinished"></translation>
+        <translation>添加分组</translation>
     </message>
     <message id="query.addMetric">
         <source>Add metric</source>
-        <translation type="unfinished"></translation>
+        <translation>添加指标</translation>
     </message>
     <message id="query.addQuery">
         <source>Add query</source>
-        <translation type="unfinished"></translation>
+        <translation>添加查询</translation>
     </message>
     <message id="query.addVariable">
         <source>Add variable</source>
-        <translation type="unfinished"></translation>
+        <translation>添加变量</translation>
     </message>
     <message id="query.aggregation">
         <source>Aggregation</source>
-        <translation type="unfinished"></translation>
+        <translation>聚合</translation>
     </message>
     <message id="query.alias">
         <source>Alias</source>
-        <translation type="unfinished"></translation>
+        <translation>别名</translation>
     </message>
     <message id="query.arguments">
         <source>Arguments</source>
-        <translation type="unfinished"></translation>
+        <translation>参数</translation>
     </message>
     <message id="query.ascending">
         <source>Ascending</source>
-        <translation type="unfinished"></translation>
+        <translation>升序</translation>
     </message>
     <message id="query.beyondBuilder">
         <source>The builder cannot show this query.</source>
-        <translation type="unfinished"></translation>
+        <translation>构建器无法显示此查询。</translation>
     </message>
     <message id="query.both">
         <source>Both</source>
-        <translation type="unfinished"></translation>
+        <translation>两者</translation>
     </message>
     <message id="query.builder">
         <source>Builder</source>
-        <translation type="unfinished"></translation>
+        <translation>构建器</translation>
     </message>
     <message id="query.chooseFirst">
         <source>Choose a metric or the value of a label.</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择指标或标签值。</translation>
     </message>
     <message id="query.clear">
         <source>Clear</source>
-        <translation type="unfinished"></translation>
+        <translation>清除</translation>
     </message>
     <message id="query.close">
         <source>Close</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭</translation>
     </message>
     <message id="query.column">
         <source>Column</source>
-        <translation type="unfinished"></translation>
+        <translation>列</translation>
     </message>
     <message id="query.columns">
         <source>Columns</source>
-        <translation type="unfinished"></translation>
+        <translation>列</translation>
     </message>
     <message id="query.condition">
         <source>Condition</source>
-        <translation type="unfinished"></translation>
+        <translation>条件</translation>
     </message>
     <message id="query.conditions">
         <source>Conditions</source>
-        <translation type="unfinished"></translation>
+        <translation>条件</translation>
     </message>
     <message id="query.count">
         <source>Count</source>
-        <translation type="unfinished"></translation>
+        <translation>计数</translation>
     </message>
     <message id="query.csv">
         <source>CSV</source>
-        <translation type="unfinished"></translation>
+        <translation>CSV</translation>
     </message>
     <message id="query.delay">
         <source>Delay</source>
-        <translation type="unfinished"></translation>
+        <translation>延迟</translation>
     </message>
     <message id="query.descending">
         <source>Descending</source>
-        <translation type="unfinished"></translation>
+        <translation>降序</translation>
     </message>
     <message id="query.duplicate">
         <source>Duplicate %1</source>
-        <translation type="unfinished"></translation>
+        <translation>创建 %1 的副本</translation>
     </message>
     <message id="query.editWith">
         <source>Edit with</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑方式</translation>
     </message>
     <message id="query.expression">
         <source>Expression</source>
-        <translation type="unfinished"></translation>
+        <translation>表达式</translation>
     </message>
     <message id="query.facts">
         <source>Points: %1, in %2 ms</source>
-        <translation type="unfinished"></translation>
+        <translation>数据点：%1，用时 %2 ms</translation>
     </message>
     <message id="query.field">
         <source>Field</source>
-        <translation type="unfinished"></translation>
+        <translation>字段</translation>
     </message>
     <message id="query.fields">
         <source>Fields</source>
-        <translation type="unfinished"></translation>
+        <translation>字段</translation>
     </message>
     <message id="query.filters">
         <source>Filters</source>
-        <translation type="unfinished"></translation>
+        <translation>筛选条件</translation>
     </message>
     <message id="query.format">
         <source>Format</source>
-        <translation type="unfinished"></translation>
+        <translation>格式</translation>
     </message>
     <message id="query.frames">
         <source>Frames</source>
-        <translation type="unfinished"></translation>
+        <translation>数据帧</translation>
     </message>
     <message id="query.function">
         <source>Function</source>
-        <translation type="unfinished"></translation>
+        <translation>函数</translation>
     </message>
     <message id="query.functions">
         <source>Functions</source>
-        <translation type="unfinished"></translation>
+        <translation>函数</translation>
     </message>
     <message id="query.furtherCondition">
         <source>Further condition</source>
-        <translation type="unfinished"></translation>
+        <translation>附加条件</translation>
     </message>
     <message id="query.groupBy">
         <source>Group by</source>
-        <translation type="unfinished"></translation>
+        <translation>分组依据</translation>
     </message>
     <message id="query.hidden">
         <source>Hidden</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏</translation>
     </message>
     <message id="query.hide">
         <source>Hide</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏</translation>
     </message>
     <message id="query.hideNamed">
         <source>Hide %1</source>
-        <translation type="unfinished"></translation>
+        <translation>隐藏 %1</translation>
     </message>
     <message id="query.idOfInput">
         <source>Id of the input</source>
-        <translation type="unfinished"></translation>
+        <translation>输入的 ID</translation>
     </message>
     <message id="query.inspect">
         <source>Inspect %1</source>
-        <translation type="unfinished"></translation>
+        <translation>检查 %1</translation>
     </message>
     <message id="query.instant">
         <source>Instant</source>
-        <translation type="unfinished"></translation>
+        <translation>瞬时</translation>
     </message>
     <message id="query.interval">
         <source>Interval</source>
-        <translation type="unfinished"></translation>
+        <translation>间隔</translation>
     </message>
     <message id="query.joinedBy">
         <source>Joined by</source>
-        <translation type="unfinished"></translation>
+        <translation>组合方式</translation>
     </message>
     <message id="query.keepText">
         <source>Keep the text</source>
-        <translation type="unfinished"></translation>
+        <translation>保留文本</translation>
     </message>
     <message id="query.labelBrowser">
         <source>Label browser</source>
-        <translation type="unfinished"></translation>
+        <translation>标签浏览器</translation>
     </message>
     <message id="query.labels">
         <source>Labels</source>
-        <translation type="unfinished"></translation>
+        <translation>标签</translation>
     </message>
     <message id="query.legend">
         <source>Legend</source>
-        <translation type="unfinished"></translation>
+        <translation>图例</translation>
     </message>
     <message id="query.limit">
         <source>Limit</source>
-        <translation type="unfinished"></translation>
+        <translation>数量上限</translation>
     </message>
     <message id="query.lineLimit">
         <source>Line limit</source>
-        <translation type="unfinished"></translation>
+        <translation>行数上限</translation>
     </message>
     <message id="query.lines">
         <source>Lines</source>
-        <translation type="unfinished"></translation>
+        <translation>线条</translation>
     </message>
     <message id="query.listed">
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1/%2</translation>
     </message>
     <message id="query.luceneQuery">
         <source>Lucene query</source>
-        <translation type="unfinished"></translation>
+        <translation>Lucene 查询</translation>
     </message>
     <message id="query.max">
         <source>Max</source>
-        <translation type="unfinished"></translation>
+        <translation>最大值</translation>
     </message>
     <message id="query.measurement">
         <source>Measurement</source>
-        <translation type="unfinished"></translation>
+        <translation>测量</translation>
     </message>
     <message id="query.metrics">
         <source>Metrics</source>
-        <translation type="unfinished"></translation>
+        <translation>指标</translation>
     </message>
     <message id="query.metricsBrowser">
         <source>Metrics browser</source>
-        <translation type="unfinished"></translation>
+        <translation>指标浏览器</translation>
     </message>
     <message id="query.min">
         <source>Min</source>
-        <translation type="unfinished"></translation>
+        <translation>最小值</translation>
     </message>
     <message id="query.minStep">
         <source>Min step</source>
-        <translation type="unfinished"></translation>
+        <translation>最小步长</translation>
     </message>
     <message id="query.name">
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>名称</translation>
     </message>
     <message id="query.nameExpected">
         <source>Expected an unused name.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为尚未使用的名称。</translation>
     </message>
     <message id="query.named">
         <source>Query %1</source>
-        <translation type="unfinished"></translation>
+        <translation>查询 %1</translation>
     </message>
     <message id="query.newestFirst">
         <source>Newest first</source>
-        <translation type="unfinished"></translation>
+        <translation>最新的在前</translation>
     </message>
     <message id="query.none">
         <source>None</source>
-        <translation type="unfinished"></translation>
+        <translation>无</translation>
     </message>
     <message id="query.oldestFirst">
         <source>Oldest first</source>
-        <translation type="unfinished"></translation>
+        <translation>最早的在前</translation>
     </message>
     <message id="query.operation">
         <source>Operation</source>
-        <translation type="unfinished"></translation>
+        <translation>运算</translation>
     </message>
     <message id="query.operator">
         <source>Operator</source>
-        <translation type="unfinished"></translation>
+        <translation>运算符</translation>
     </message>
     <message id="query.order">
         <source>Order</source>
-        <translation type="unfinished"></translation>
+        <translation>排序</translation>
     </message>
     <message id="query.orderBy">
         <source>Order by</source>
-        <translation type="unfinished"></translation>
+        <translation>排序依据</translation>
     </message>
     <message id="query.percentiles">
         <source>Percentiles</source>
-        <translation type="unfinished"></translation>
+        <translation>百分位数</translation>
     </message>
     <message id="query.precision">
         <source>Precision</source>
-        <translation type="unfinished"></translation>
+        <translation>精度</translation>
     </message>
     <message id="query.range">
         <source>Range</source>
-        <translation type="unfinished"></translation>
+        <translation>范围</translation>
     </message>
     <message id="query.replaceText">
         <source>Replace the text</source>
-        <translation type="unfinished"></translation>
+        <translation>替换文本</translation>
     </message>
     <message id="query.retentionPolicy">
         <source>Retention policy</source>
-        <translation type="unfinished"></translation>
+        <translation>保留策略</translation>
     </message>
     <message id="query.scenario">
         <source>Scenario</source>
-        <translation type="unfinished"></translation>
+        <translation>场景</translation>
     </message>
     <message id="query.script">
         <source>Script</source>
-        <translation type="unfinished"></translation>
+        <translation>脚本</translation>
     </message>
     <message id="query.sentTo">
         <source>Sent to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已发送到 %1</translation>
     </message>
     <message id="query.series">
         <source>Series</source>
-        <translation type="unfinished"></translation>
+        <translation>序列</translation>
     </message>
     <message id="query.spread">
         <source>Spread</source>
-        <translation type="unfinished"></translation>
+        <translation>波动幅度</translation>
     </message>
     <message id="query.standsIn">
         <source>The data source %1 is not here; %2 answers in its place.</source>
-        <translation type="unfinished"></translation>
+        <translation>这里没有数据源 %1，由 %2 代为响应。</translation>
     </message>
     <message id="query.startValue">
         <source>Start value</source>
-        <translation type="unfinished"></translation>
+        <translation>起始值</translation>
     </message>
     <message id="query.step">
         <source>Step</source>
-        <translation type="unfinished"></translation>
+        <translation>步长</translation>
     </message>
     <message id="query.stepsOff">
         <source>Steps off</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭的步数</translation>
     </message>
     <message id="query.stepsOn">
         <source>Steps on</source>
-        <translation type="unfinished"></translation>
+        <translation>开启的步数</translation>
     </message>
     <message id="query.switchToBuilder">
         <source>Switch to the builder</source>
-        <translation type="unfinished"></translation>
+        <translation>切换到构建器</translation>
     </message>
     <message id="query.table">
         <source>Table</source>
-        <translation type="unfinished"></translation>
+        <translation>表格</translation>
     </message>
     <message id="query.tag">
         <source>Tag</source>
-        <translation type="unfinished"></translation>
+        <translation>标签</translation>
     </message>
     <message id="query.text">
         <source>Text</source>
-        <translation type="unfinished"></translation>
+        <translation>文本</translation>
     </message>
     <message id="query.textIsLost">
         <source>The builder writes the query anew. What was changed as text is lost.</source>
-        <translation type="unfinished"></translation>
+        <translation>构建器会重新生成查询，以文本方式所做的更改将丢失。</translation>
     </message>
     <message id="query.timeColumn">
         <source>Time column</source>
-        <translation type="unfinished"></translation>
+        <translation>时间列</translation>
     </message>
     <message id="query.type">
         <source>Type</source>
-        <translation type="unfinished"></translation>
+        <translation>类型</translation>
     </message>
     <message id="query.use">
         <source>Use</source>
-        <translation type="unfinished"></translation>
+        <translation>使用</translation>
     </message>
     <message id="query.useAsRate">
         <source>Use as rate</source>
-        <translation type="unfinished"></translation>
+        <translation>用作速率</translation>
     </message>
     <message id="query.useResultsOf">
         <source>Use the results of</source>
-        <translation type="unfinished"></translation>
+        <translation>使用此面板的结果</translation>
     </message>
     <message id="query.value">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>值</translation>
     </message>
     <message id="query.valueOff">
         <source>Value off</source>
-        <translation type="unfinished"></translation>
+        <translation>关闭时的值</translation>
     </message>
     <message id="query.valueOn">
         <source>Value on</source>
-        <translation type="unfinished"></translation>
+        <translation>开启时的值</translation>
     </message>
     <message id="query.values">
         <source>Values</source>
-        <translation type="unfinished"></translation>
+        <translation>值</translation>
     </message>
     <message id="query.valuesOf">
         <source>Values of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的值</translation>
     </message>
     <message id="query.variables">
         <source>Variables</source>
-        <translation type="unfinished"></translation>
+        <translation>变量</translation>
     </message>
     <message id="query.window">
         <source>Window</source>
-        <translation type="unfinished"></translation>
+        <translation>窗口</translation>
     </message>
     <message id="query.withItsTransformations">
         <source>With its transformations</source>
-        <translation type="unfinished"></translation>
+        <translation>包含其转换</translation>
     </message>
     <message id="figure.summary">
         <source>%n items. The arrow keys lead from one to the next; Alt+T shows them as a table.</source>
         <extracomment>spoken; points, places, nodes, edges or elements</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>共 %n 项。用方向键逐项切换；按 Alt+T 以表格显示。</translation>
         <extra-one>%n item. An arrow key leads to it; Alt+T shows it as a table.</extra-one>
         <extra-other>%n items. The arrow keys lead from one to the next; Alt+T shows them as a table.</extra-other>
     </message>
     <message id="figure.zoomIn">
         <source>Zoom into %1</source>
         <extracomment>%1: title of a panel</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>放大 %1</translation>
     </message>
     <message id="figure.zoomOut">
         <source>Zoom out of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>缩小 %1</translation>
     </message>
     <message id="figure.reset">
         <source>Reset the view of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>重置 %1 的视图</translation>
     </message>
     <message id="figure.colours">
         <source>Colours of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的颜色</translation>
     </message>
     <message id="figure.mapCredit">
         <source>Made with Natural Earth</source>
-        <translation type="unfinished"></translation>
+        <translation>使用 Natural Earth 制作</translation>
     </message>
     <message id="table.nested">
         <source>%n rows</source>
-        <translation type="unfinished"></translation>
+        <translation>%n 行</translation>
         <extra-one>%n row</extra-one>
         <extra-other>%n rows</extra-other>
     </message>
     <message id="table.allGroups">
         <source>Back to all groups</source>
-        <translation type="unfinished"></translation>
+        <translation>返回所有分组</translation>
     </message>
     <message id="tab.list">
         <source>Tabs</source>
-        <translation type="unfinished"></translation>
+        <translation>选项卡</translation>
     </message>
     <message id="tab.untitled">
         <source>Tab %1</source>
-        <translation type="unfinished"></translation>
+        <translation>选项卡 %1</translation>
     </message>
     <message id="tab.empty">
         <source>This tab has no panels to show.</source>
-        <translation type="unfinished"></translation>
+        <translation>此选项卡没有可显示的面板。</translation>
     </message>
     <message id="exportAs.open">
         <source>Export in another form…</source>
-        <translation type="unfinished"></translation>
+        <translation>以其他格式导出…</translation>
     </message>
     <message id="exportAs.title">
         <source>Export the dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>导出仪表板</translation>
     </message>
     <message id="exportAs.form">
         <source>Form</source>
-        <translation type="unfinished"></translation>
+        <translation>格式</translation>
     </message>
     <message id="exportAs.v2">
         <source>Schema v2</source>
-        <translation type="unfinished"></translation>
+        <translation>Schema v2</translation>
     </message>
     <message id="exportAs.classic">
         <source>Classic</source>
-        <translation type="unfinished"></translation>
+        <translation>经典</translation>
     </message>
     <message id="exportAs.lost">
         <source>The file will differ.</source>
-        <translation type="unfinished"></translation>
+        <translation>导出的文件会有差异。</translation>
     </message>
     <message id="exportAs.download">
         <source>Download</source>
-        <translation type="unfinished"></translation>
+        <translation>下载</translation>
     </message>
     <message id="sharing.ways">
         <source>Ways to share</source>
-        <translation type="unfinished"></translation>
+        <translation>分享方式</translation>
     </message>
     <message id="sharing.embed">
         <source>Embed</source>
-        <translation type="unfinished"></translation>
+        <translation>嵌入</translation>
     </message>
     <message id="sharing.snapshot">
         <source>Snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>快照</translation>
     </message>
     <message id="sharing.public">
         <source>Public</source>
-        <translation type="unfinished"></translation>
+        <translation>公开</translation>
     </message>
     <message id="sharing.short">
         <source>Shorten it</source>
-        <translation type="unfinished"></translation>
+        <translation>使用短链接</translation>
     </message>
     <message id="sharing.what">
         <source>What</source>
-        <translation type="unfinished"></translation>
+        <translation>内容</translation>
     </message>
     <message id="sharing.whole">
         <source>The whole dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>整个仪表板</translation>
     </message>
     <message id="sharing.untitled">
         <source>Panel %1</source>
-        <translation type="unfinished"></translation>
+        <translation>面板 %1</translation>
     </message>
     <message id="sharing.html">
         <source>HTML</source>
-        <translation type="unfinished"></translation>
+        <translation>HTML</translation>
     </message>
     <message id="sharing.copyHtml">
         <source>Copy HTML</source>
-        <translation type="unfinished"></translation>
+        <translation>复制 HTML</translation>
     </message>
     <message id="sharing.embedNeeds">
         <source>Readers of the other page must be allowed to see this dashboard, and the server needs [security] allow_embedding.</source>
-        <translation type="unfinished"></translation>
+        <translation>嵌入页面的访问者必须有权查看此仪表板，且服务器需要启用 [security] allow_embedding。</translation>
     </message>
     <message id="sharing.picture">
         <source>Picture (PNG)</source>
-        <translation type="unfinished"></translation>
+        <translation>图片（PNG）</translation>
     </message>
     <message id="sharing.report">
         <source>Report (PDF)</source>
-        <translation type="unfinished"></translation>
+        <translation>报告（PDF）</translation>
     </message>
     <message id="sharing.snapshotIs">
         <source>A snapshot keeps the data as it is now, without the queries. Anyone with its link sees it without signing in.</source>
-        <translation type="unfinished"></translation>
+        <translation>快照保留当前的数据，不包含查询。持有链接的人无需登录即可查看。</translation>
     </message>
     <message id="sharing.name">
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>名称</translation>
     </message>
     <message id="sharing.expires">
         <source>Expires</source>
-        <translation type="unfinished"></translation>
+        <translation>过期时间</translation>
     </message>
     <message id="sharing.afterHour">
         <source>After an hour</source>
-        <translation type="unfinished"></translation>
+        <translation>1 小时后</translation>
     </message>
     <message id="sharing.afterDays">
         <source>After %n days</source>
-        <translation type="unfinished"></translation>
+        <translation>%n 天后</translation>
         <extra-one>After %n day</extra-one>
         <extra-other>After %n days</extra-other>
     </message>
     <message id="sharing.never">
         <source>Never</source>
-        <translation type="unfinished"></translation>
+        <translation>永不过期</translation>
     </message>
     <message id="sharing.take">
         <source>Take snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>创建快照</translation>
     </message>
     <message id="sharing.deleteSnapshot">
         <source>Delete snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>删除快照</translation>
     </message>
     <message id="sharing.snapshotDeleted">
         <source>The snapshot is deleted.</source>
-        <translation type="unfinished"></translation>
+        <translation>快照已删除。</translation>
     </message>
     <message id="sharing.publicIs">
         <source>Anyone with the public link sees this dashboard with live data, without signing in. Visitors run the saved queries with the saved values of variables, and do not see their text.</source>
-        <translation type="unfinished"></translation>
+        <translation>持有公开链接的人无需登录即可查看此仪表板及其实时数据。访客使用已保存的变量值运行已保存的查询，但看不到查询文本。</translation>
     </message>
     <message id="sharing.publish">
         <source>Make public</source>
-        <translation type="unfinished"></translation>
+        <translation>设为公开</translation>
     </message>
     <message id="sharing.selectsTime">
         <source>Visitors may choose the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>访客可选择时间范围</translation>
     </message>
     <message id="sharing.showsAnnotations">
         <source>Visitors see annotations</source>
-        <translation type="unfinished"></translation>
+        <translation>访客可查看标注</translation>
     </message>
     <message id="sharing.paused">
         <source>Pause sharing</source>
-        <translation type="unfinished"></translation>
+        <translation>暂停分享</translation>
     </message>
     <message id="sharing.revoke">
         <source>Revoke link</source>
-        <translation type="unfinished"></translation>
+        <translation>吊销链接</translation>
     </message>
     <message id="sharing.revokeTitle">
         <source>Revoke the public link?</source>
-        <translation type="unfinished"></translation>
+        <translation>吊销公开链接？</translation>
     </message>
     <message id="sharing.revokeEffect">
         <source>It stops working for everybody who has it. The dashboard stays; made public again, it gets another link.</source>
-        <translation type="unfinished"></translation>
+        <translation>链接将对所有持有者失效。仪表板会保留；再次公开时会生成新的链接。</translation>
     </message>
     <message id="sharing.revoked">
         <source>The dashboard is no longer public.</source>
-        <translation type="unfinished"></translation>
+        <translation>此仪表板已不再公开。</translation>
     </message>
     <message id="sharing.publicDashboard">
         <source>Public dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>公开仪表板</translation>
     </message>
     <message id="sharing.range">
         <source>%1 to %2 (%3)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 至 %2（%3）</translation>
     </message>
     <message id="sharing.pausedTitle">
         <source>Sharing is paused</source>
-        <translation type="unfinished"></translation>
+        <translation>分享已暂停</translation>
     </message>
     <message id="sharing.askSender">
         <source>Ask the person who gave you the link.</source>
-        <translation type="unfinished"></translation>
+        <translation>请联系向您提供链接的人。</translation>
     </message>
     <message id="sharing.goneTitle">
         <source>Nothing is shared under this link</source>
-        <translation type="unfinished"></translation>
+        <translation>此链接下没有分享内容</translation>
     </message>
     <message id="sharing.gone">
         <source>It has expired, was revoked, or is not complete.</source>
-        <translation type="unfinished"></translation>
+        <translation>链接已过期、已被吊销或不完整。</translation>
     </message>
     <message id="sharing.membersOnly">
         <source>This list is not shared</source>
-        <translation type="unfinished"></translation>
+        <translation>此列表未分享</translation>
     </message>
     <message id="player.playlist">
         <source>Playlist</source>
-        <translation type="unfinished"></translation>
+        <translation>播放列表</translation>
     </message>
     <message id="player.turn">
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1/%2</translation>
     </message>
     <message id="player.previous">
         <source>Previous dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>上一个仪表板</translation>
     </message>
     <message id="player.next">
         <source>Next dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>下一个仪表板</translation>
     </message>
     <message id="player.pause">
         <source>Pause</source>
-        <translation type="unfinished"></translation>
+        <translation>暂停</translation>
     </message>
     <message id="player.resume">
         <source>Resume</source>
-        <translation type="unfinished"></translation>
+        <translation>继续</translation>
     </message>
     <message id="player.stop">
         <source>Stop</source>
-        <translation type="unfinished"></translation>
+        <translation>停止</translation>
     </message>
     <message id="player.emptyTitle">
         <source>Nothing to play</source>
-        <translation type="unfinished"></translation>
+        <translation>没有可播放的内容</translation>
     </message>
     <message id="player.empty">
         <source>This playlist names no dashboard that you may see.</source>
-        <translation type="unfinished"></translation>
+        <translation>此播放列表中没有您有权查看的仪表板。</translation>
     </message>
     <message id="annotations.open">
         <source>Annotate</source>
-        <translation type="unfinished"></translation>
+        <translation>标注</translation>
     </message>
     <message id="annotations.add">
         <source>Add annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>添加标注</translation>
     </message>
     <message id="annotations.edit">
         <source>Edit annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑标注</translation>
     </message>
     <message id="annotations.which">
         <source>Annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>标注</translation>
     </message>
     <message id="annotations.new">
         <source>A new one</source>
-        <translation type="unfinished"></translation>
+        <translation>新标注</translation>
     </message>
     <message id="annotations.text">
         <source>Text</source>
-        <translation type="unfinished"></translation>
+        <translation>文本</translation>
     </message>
     <message id="annotations.tags">
         <source>Tags</source>
-        <translation type="unfinished"></translation>
+        <translation>标记</translation>
     </message>
     <message id="annotations.tagsHelp">
         <source>Separated by commas.</source>
-        <translation type="unfinished"></translation>
+        <translation>用英文逗号分隔。</translation>
     </message>
     <message id="annotations.from">
         <source>Time</source>
-        <translation type="unfinished"></translation>
+        <translation>时间</translation>
     </message>
     <message id="annotations.to">
         <source>Until</source>
-        <translation type="unfinished"></translation>
+        <translation>结束时间</translation>
     </message>
     <message id="annotations.toHelp">
         <source>Makes it a region. Empty for a moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>填写后标注一个时间段；留空则标注一个时间点。</translation>
     </message>
     <message id="annotations.noTime">
         <source>Expected a time like 2025-03-01 14:30 or now-5m.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为时间，例如 2025-03-01 14:30 或 now-5m。</translation>
     </message>
     <message id="annotations.ofAll">
         <source>Show it on all panels</source>
-        <translation type="unfinished"></translation>
+        <translation>在所有面板上显示</translation>
     </message>
     <message id="annotations.saved">
         <source>The annotation is saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>标注已保存。</translation>
     </message>
     <message id="annotations.deleted">
         <source>The annotation is deleted.</source>
-        <translation type="unfinished"></translation>
+        <translation>标注已删除。</translation>
     </message>
     <message id="annotations.deleteEffect">
         <source>It goes from every dashboard that shows it.</source>
-        <translation type="unfinished"></translation>
+        <translation>它将从所有显示它的仪表板中消失。</translation>
     </message>
 </context>
 <context>
     <name>Alerting</name>
     <message>
         <source>Sent</source>
-        <translation type="unfinished"></translation>
+        <translation>已发送</translation>
     </message>
     <message>
         <source>Queued</source>
-        <translation type="unfinished"></translation>
+        <translation>排队中</translation>
     </message>
     <message>
         <source>About to be sent</source>
-        <translation type="unfinished"></translation>
+        <translation>即将发送</translation>
     </message>
     <message>
         <source>Being sent</source>
-        <translation type="unfinished"></translation>
+        <translation>发送中</translation>
     </message>
     <message>
         <source>Delivery unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>送达情况未知</translation>
     </message>
     <message>
         <source>Dead</source>
-        <translation type="unfinished"></translation>
+        <translation>已放弃</translation>
     </message>
     <message>
         <source>Superseded</source>
-        <translation type="unfinished"></translation>
+        <translation>已被取代</translation>
     </message>
     <message>
         <source>Firing</source>
-        <translation type="unfinished"></translation>
+        <translation>告警中</translation>
     </message>
     <message>
         <source>Resolved</source>
-        <translation type="unfinished"></translation>
+        <translation>已恢复</translation>
     </message>
     <message>
         <source>Still firing</source>
-        <translation type="unfinished"></translation>
+        <translation>仍在告警</translation>
     </message>
     <message>
         <source>Test</source>
-        <translation type="unfinished"></translation>
+        <translation>测试</translation>
     </message>
     <message>
         <source>Delivered</source>
-        <translation type="unfinished"></translation>
+        <translation>已送达</translation>
     </message>
     <message>
         <source>Not delivered</source>
-        <translation type="unfinished"></translation>
+        <translation>未送达</translation>
     </message>
     <message>
         <source>Rejected</source>
-        <translation type="unfinished"></translation>
+        <translation>被拒绝</translation>
     </message>
     <message>
         <source>No clear answer</source>
-        <translation type="unfinished"></translation>
+        <translation>无明确响应</translation>
     </message>
     <message>
         <source>The node fell silent</source>
-        <translation type="unfinished"></translation>
+        <translation>节点失联</translation>
     </message>
     <message>
         <source>Settled by a person</source>
-        <translation type="unfinished"></translation>
+        <translation>已人工处理</translation>
     </message>
     <message>
         <source>Node</source>
-        <translation type="unfinished"></translation>
+        <translation>节点</translation>
     </message>
     <message>
         <source>State</source>
-        <translation type="unfinished"></translation>
+        <translation>状态</translation>
     </message>
     <message>
         <source>Rules evaluated</source>
-        <translation type="unfinished"></translation>
+        <translation>评估的规则</translation>
     </message>
     <message>
         <source>Shards written</source>
-        <translation type="unfinished"></translation>
+        <translation>写入的分片</translation>
     </message>
     <message>
         <source>Heartbeat</source>
-        <translation type="unfinished"></translation>
+        <translation>心跳</translation>
     </message>
     <message>
         <source>Group of rules</source>
-        <translation type="unfinished"></translation>
+        <translation>规则分组</translation>
     </message>
     <message>
         <source>Rules</source>
-        <translation type="unfinished"></translation>
+        <translation>规则</translation>
     </message>
     <message>
         <source>States written by</source>
-        <translation type="unfinished"></translation>
+        <translation>状态写入节点</translation>
     </message>
     <message>
         <source>Evaluated</source>
-        <translation type="unfinished"></translation>
+        <translation>上次评估</translation>
     </message>
     <message>
         <source>nobody yet</source>
-        <translation type="unfinished"></translation>
+        <translation>暂无</translation>
     </message>
     <message>
         <source>%1 ago</source>
-        <translation type="unfinished"></translation>
+        <translation>%1前</translation>
     </message>
     <message>
         <source>%1, perhaps twice</source>
-        <translation type="unfinished"></translation>
+        <translation>%1，可能重复</translation>
     </message>
     <message>
         <source>Decided</source>
-        <translation type="unfinished"></translation>
+        <translation>决定时间</translation>
     </message>
     <message>
         <source>Message</source>
-        <translation type="unfinished"></translation>
+        <translation>消息</translation>
     </message>
     <message>
         <source>Kind</source>
-        <translation type="unfinished"></translation>
+        <translation>类型</translation>
     </message>
     <message>
         <source>Receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>接收方</translation>
     </message>
     <message>
         <source>Sent by</source>
-        <translation type="unfinished"></translation>
+        <translation>发送节点</translation>
     </message>
     <message>
         <source>Tries</source>
-        <translation type="unfinished"></translation>
+        <translation>尝试次数</translation>
     </message>
     <message>
         <source>Result</source>
-        <translation type="unfinished"></translation>
+        <translation>结果</translation>
     </message>
     <message>
         <source>Try</source>
-        <translation type="unfinished"></translation>
+        <translation>尝试</translation>
     </message>
     <message>
         <source>Sent at</source>
-        <translation type="unfinished"></translation>
+        <translation>发送时间</translation>
     </message>
     <message>
         <source>Outcome</source>
-        <translation type="unfinished"></translation>
+        <translation>结果</translation>
     </message>
 </context>
 <context>
     <name>Canvas</name>
     <message>
         <source>%1 more</source>
-        <translation type="unfinished"></translation>
+        <translation>还有 %1 项</translation>
     </message>
     <message>
         <source>No data</source>
-        <translation type="unfinished"></translation>
+        <translation>无数据</translation>
     </message>
     <message>
         <source>This list is shown in the browser only.</source>
-        <translation type="unfinished"></translation>
+        <translation>此列表仅在浏览器中显示。</translation>
     </message>
     <message>
         <source>%1 of %2 rows</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 行，共 %2 行</translation>
     </message>
 </context>
 <context>
     <name>ClusterRows</name>
     <message>
         <source>Ready</source>
-        <translation type="unfinished"></translation>
+        <translation>就绪</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>启动中</translation>
     </message>
     <message>
         <source>Draining</source>
-        <translation type="unfinished"></translation>
+        <translation>排空中</translation>
     </message>
     <message>
         <source>Gone, %1</source>
-        <translation type="unfinished"></translation>
+        <translation>失联，%1</translation>
     </message>
     <message>
         <source>Node</source>
-        <translation type="unfinished"></translation>
+        <translation>节点</translation>
     </message>
     <message>
         <source>State</source>
-        <translation type="unfinished"></translation>
+        <translation>状态</translation>
     </message>
     <message>
         <source>Shards</source>
-        <translation type="unfinished"></translation>
+        <translation>分片</translation>
     </message>
     <message>
         <source>CPU, %</source>
-        <translation type="unfinished"></translation>
+        <translation>CPU（%）</translation>
     </message>
     <message>
         <source>Memory, MB</source>
-        <translation type="unfinished"></translation>
+        <translation>内存（MB）</translation>
     </message>
     <message>
         <source>Requests/s</source>
-        <translation type="unfinished"></translation>
+        <translation>请求数/秒</translation>
     </message>
     <message>
         <source>p95, ms</source>
-        <translation type="unfinished"></translation>
+        <translation>p95（ms）</translation>
     </message>
     <message>
         <source>Heartbeat</source>
-        <translation type="unfinished"></translation>
+        <translation>心跳</translation>
     </message>
     <message>
         <source>Clock, ms</source>
-        <translation type="unfinished"></translation>
+        <translation>时钟偏差（ms）</translation>
     </message>
     <message>
         <source>Version</source>
-        <translation type="unfinished"></translation>
+        <translation>版本</translation>
     </message>
     <message>
         <source>Up for</source>
-        <translation type="unfinished"></translation>
+        <translation>运行时长</translation>
     </message>
     <message>
         <source>%1. You are here.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1。当前所在节点。</translation>
     </message>
     <message>
         <source>Time</source>
-        <translation type="unfinished"></translation>
+        <translation>时间</translation>
     </message>
     <message>
         <source>Event</source>
-        <translation type="unfinished"></translation>
+        <translation>事件</translation>
     </message>
     <message>
         <source>Finding</source>
-        <translation type="unfinished"></translation>
+        <translation>诊断结果</translation>
     </message>
     <message>
         <source>What to do</source>
-        <translation type="unfinished"></translation>
+        <translation>处理建议</translation>
     </message>
 </context>
 <context>
@@ -10299,360 +10299,377 @@ Options:
 
 Without a screen: QT_QPA_PLATFORM=offscreen
 </source>
-        <translation type="unfinished"></translation>
+        <translation>用法：metrics-dashboard-console [选项]
+
+查看和管理 Metrics Dashboard 集群。连接其中任一节点即可。
+
+选项：
+  --connect URL          节点地址，例如 https://node-a:3000
+  --user NAME            登录用户，与 --password-file 一起使用
+  --password-file FILE   文件的第一行是密码
+  --token-file FILE      文件的第一行是服务账号的令牌
+  --code-file FILE       文件的第一行是一次性登录码；--code - 表示从标准输入读取
+  --page PAGE            %1
+  --picture FILE         数据就绪后立即将页面保存为 PNG，然后退出
+  --size WIDTHxHEIGHT    窗口大小，例如 1600x1000
+  --look NAME            light、dark 或 contrast；默认跟随桌面
+  --help, --version
+
+没有显示器时：QT_QPA_PLATFORM=offscreen
+</translation>
     </message>
     <message>
         <source>--%1: %2 cannot be read: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>--%1：无法读取 %2：%3</translation>
     </message>
     <message>
         <source>--%1: the first line of %2 is empty</source>
-        <translation type="unfinished"></translation>
+        <translation>--%1：%2 的第一行为空</translation>
     </message>
     <message>
         <source>--%1 and --%2: expected one of them</source>
-        <translation type="unfinished"></translation>
+        <translation>--%1 和 --%2：只能指定其中一个</translation>
     </message>
     <message>
         <source>--code: expected -, since others see the arguments of programs; or use --code-file</source>
-        <translation type="unfinished"></translation>
+        <translation>--code：应为 -，因为他人能看到程序的参数；也可使用 --code-file</translation>
     </message>
     <message>
         <source>--password-file: expected --user, too</source>
-        <translation type="unfinished"></translation>
+        <translation>--password-file：还需要指定 --user</translation>
     </message>
     <message>
         <source>--size is &quot;%1&quot;, expected one like 1600x1000</source>
-        <translation type="unfinished"></translation>
+        <translation>--size 的值为“%1”，应形如 1600x1000</translation>
     </message>
     <message>
         <source>--look is &quot;%1&quot;, expected light, dark or contrast</source>
-        <translation type="unfinished"></translation>
+        <translation>--look 的值为“%1”，应为 light、dark 或 contrast</translation>
     </message>
     <message>
         <source>--page is &quot;%1&quot;, expected one of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>--page 的值为“%1”，应为下列之一：%2</translation>
     </message>
     <message>
         <source>--picture: expected a file, and --connect</source>
-        <translation type="unfinished"></translation>
+        <translation>--picture：需要指定文件以及 --connect</translation>
     </message>
     <message>
         <source>unknown argument &quot;%1&quot;, see --help</source>
-        <translation type="unfinished"></translation>
+        <translation>未知参数“%1”，参见 --help</translation>
     </message>
 </context>
 <context>
     <name>DashboardFiles</name>
     <message>
         <source>The answer has no dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>响应中没有仪表板。</translation>
     </message>
     <message>
         <source>It is no JSON: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>这不是 JSON：%1</translation>
     </message>
     <message>
         <source>Expected a dashboard with a title.</source>
-        <translation type="unfinished"></translation>
+        <translation>应为带标题的仪表板。</translation>
     </message>
 </context>
 <context>
     <name>Dashboards</name>
     <message>
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>名称</translation>
     </message>
     <message>
         <source>Tags</source>
-        <translation type="unfinished"></translation>
+        <translation>标记</translation>
     </message>
 </context>
 <context>
     <name>HttpLine</name>
     <message>
         <source>%1 took longer than %2 s.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 超过 %2 秒未响应。</translation>
     </message>
     <message>
         <source>Nothing listens at %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 上没有程序在监听。</translation>
     </message>
     <message>
         <source>The name %1 is not known.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法解析主机名 %1。</translation>
     </message>
     <message>
         <source>%1 closed the connection.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 关闭了连接。</translation>
     </message>
     <message>
         <source>Nobody vouches for the certificate of %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的证书不受信任。</translation>
     </message>
     <message>
         <source>%1 does not speak TLS as this program does.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的 TLS 与本程序不兼容。</translation>
     </message>
 </context>
 <context>
     <name>Licence</name>
     <message>
         <source>No licence.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有许可证。</translation>
     </message>
     <message>
         <source>Valid.</source>
-        <translation type="unfinished"></translation>
+        <translation>有效。</translation>
     </message>
     <message>
         <source>1 day left</source>
-        <translation type="unfinished"></translation>
+        <translation>剩余 1 天</translation>
     </message>
     <message>
         <source>%1 days left</source>
-        <translation type="unfinished"></translation>
+        <translation>剩余 %1 天</translation>
     </message>
     <message>
         <source>%1 d</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 天</translation>
     </message>
     <message>
         <source>Not valid yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未生效。</translation>
     </message>
     <message>
         <source>Expired.</source>
-        <translation type="unfinished"></translation>
+        <translation>已过期。</translation>
     </message>
     <message>
         <source>Not usable.</source>
-        <translation type="unfinished"></translation>
+        <translation>不可用。</translation>
     </message>
 </context>
 <context>
     <name>People</name>
     <message>
         <source>never</source>
-        <translation type="unfinished"></translation>
+        <translation>从未</translation>
     </message>
     <message>
         <source>now</source>
-        <translation type="unfinished"></translation>
+        <translation>刚刚</translation>
     </message>
     <message>
         <source>Admin</source>
-        <translation type="unfinished"></translation>
+        <translation>管理员</translation>
     </message>
     <message>
         <source>Editor</source>
-        <translation type="unfinished"></translation>
+        <translation>编辑者</translation>
     </message>
     <message>
         <source>Viewer</source>
-        <translation type="unfinished"></translation>
+        <translation>查看者</translation>
     </message>
     <message>
         <source>No role</source>
-        <translation type="unfinished"></translation>
+        <translation>无角色</translation>
     </message>
     <message>
         <source>Login</source>
-        <translation type="unfinished"></translation>
+        <translation>用户名</translation>
     </message>
     <message>
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>名称</translation>
     </message>
     <message>
         <source>E-mail</source>
-        <translation type="unfinished"></translation>
+        <translation>邮箱</translation>
     </message>
     <message>
         <source>Role</source>
-        <translation type="unfinished"></translation>
+        <translation>角色</translation>
     </message>
     <message>
         <source>State</source>
-        <translation type="unfinished"></translation>
+        <translation>状态</translation>
     </message>
     <message>
         <source>Last seen</source>
-        <translation type="unfinished"></translation>
+        <translation>最近活动</translation>
     </message>
     <message>
         <source>%1, server administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>%1，服务器管理员</translation>
     </message>
     <message>
         <source>Disabled</source>
-        <translation type="unfinished"></translation>
+        <translation>已禁用</translation>
     </message>
     <message>
         <source>Active</source>
-        <translation type="unfinished"></translation>
+        <translation>已启用</translation>
     </message>
 </context>
 <context>
     <name>SignIn</name>
     <message>
         <source>Too many failed tries. Wait some minutes, then sign in again.</source>
-        <translation type="unfinished"></translation>
+        <translation>失败次数过多。请等待几分钟后重新登录。</translation>
     </message>
     <message>
         <source>%1 cannot check who you are now. It is asked again.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 暂时无法验证您的身份，将自动重试。</translation>
     </message>
     <message>
         <source>User or password is wrong.</source>
-        <translation type="unfinished"></translation>
+        <translation>用户名或密码错误。</translation>
     </message>
     <message>
         <source>The token is not known, or has expired.</source>
-        <translation type="unfinished"></translation>
+        <translation>令牌无效或已过期。</translation>
     </message>
     <message>
         <source>The code was used before, or has expired. Make a new one.</source>
-        <translation type="unfinished"></translation>
+        <translation>登录码已被使用或已过期。请重新生成。</translation>
     </message>
     <message>
         <source>%1 answered in a way that this program does not know.</source>
-        <translation type="unfinished"></translation>
+        <translation>本程序无法识别 %1 的响应。</translation>
     </message>
 </context>
 <context>
     <name>Texts</name>
     <message>
         <source>%1 s</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 秒</translation>
     </message>
     <message>
         <source>%1 min</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 分钟</translation>
     </message>
     <message>
         <source>%1 h %2 min</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 小时 %2 分钟</translation>
     </message>
     <message>
         <source>%1 d %2 h</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 天 %2 小时</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::ClusterClient</name>
     <message>
         <source>%1 answered with status %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 返回了状态码 %2。</translation>
     </message>
     <message>
         <source>Another cluster was opened.</source>
-        <translation type="unfinished"></translation>
+        <translation>已打开另一个集群。</translation>
     </message>
     <message>
         <source>%1 is not ready, and no other node is.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未就绪，其他节点也都未就绪。</translation>
     </message>
     <message>
         <source>The session has ended. Sign in again; what you typed stays.</source>
-        <translation type="unfinished"></translation>
+        <translation>会话已结束。请重新登录；您输入的内容会保留。</translation>
     </message>
     <message>
         <source>Sign in first.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先登录。</translation>
     </message>
     <message>
         <source>Nobody knows whether it was done: look before you try again.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法确定操作是否已完成：重试之前请先检查。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::ClusterMap</name>
     <message>
         <source>%1, you are here</source>
-        <translation type="unfinished"></translation>
+        <translation>%1，当前所在</translation>
     </message>
     <message>
         <source>answers in %1 ms</source>
-        <translation type="unfinished"></translation>
+        <translation>响应用时 %1 ms</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::CommandPalette</name>
     <message>
         <source>Search or run…</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索或运行…</translation>
     </message>
     <message>
         <source>Search or run</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索或运行</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::ConnectPanel</name>
     <message>
         <source>&amp;User</source>
-        <translation type="unfinished"></translation>
+        <translation>用户(&amp;U)</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>登录</translation>
     </message>
     <message>
         <source>Password</source>
-        <translation type="unfinished"></translation>
+        <translation>密码</translation>
     </message>
     <message>
         <source>Token of a service account</source>
-        <translation type="unfinished"></translation>
+        <translation>服务账号的令牌</translation>
     </message>
     <message>
         <source>One-time code</source>
-        <translation type="unfinished"></translation>
+        <translation>一次性登录码</translation>
     </message>
     <message>
         <source>Any &amp;node of the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>集群中的任一节点(&amp;N)</translation>
     </message>
     <message>
         <source>Sign in &amp;with</source>
-        <translation type="unfinished"></translation>
+        <translation>登录方式(&amp;W)</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation type="unfinished"></translation>
+        <translation>密码(&amp;P)</translation>
     </message>
     <message>
         <source>&amp;Token</source>
-        <translation type="unfinished"></translation>
+        <translation>令牌(&amp;T)</translation>
     </message>
     <message>
         <source>&amp;Code</source>
-        <translation type="unfinished"></translation>
+        <translation>登录码(&amp;C)</translation>
     </message>
     <message>
         <source>Signing in…</source>
-        <translation type="unfinished"></translation>
+        <translation>正在登录…</translation>
     </message>
     <message>
         <source>Another certificate.</source>
-        <translation type="unfinished"></translation>
+        <translation>证书已变更。</translation>
     </message>
     <message>
         <source>Unknown certificate.</source>
-        <translation type="unfinished"></translation>
+        <translation>未知证书。</translation>
     </message>
     <message>
         <source>%1 showed another one before. Go on only if you know why it changed.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 之前提供的是另一份证书。只有清楚变更原因时才可继续。</translation>
     </message>
     <message>
         <source>Nobody vouches for %1. Compare the fingerprint with the one on its machine.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的证书不受信任。请与其主机上的证书指纹核对。</translation>
     </message>
     <message>
         <source>Trust it</source>
-        <translation type="unfinished"></translation>
+        <translation>信任此证书</translation>
     </message>
     <message>
         <source>SHA-256: %1
@@ -10660,704 +10677,708 @@ Issued to: %2
 Issued by: %3
 Valid until: %4
 Problem: %5</source>
-        <translation type="unfinished"></translation>
+        <translation>SHA-256：%1
+颁发给：%2
+颁发者：%3
+有效期至：%4
+问题：%5</translation>
     </message>
     <message>
         <source>Retry now</source>
-        <translation type="unfinished"></translation>
+        <translation>立即重试</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::DashboardPreview</name>
     <message>
         <source>Preview</source>
-        <translation type="unfinished"></translation>
+        <translation>预览</translation>
     </message>
     <message>
         <source>Choose a dashboard to see it.</source>
-        <translation type="unfinished"></translation>
+        <translation>选择一个仪表板以预览。</translation>
     </message>
     <message>
         <source>Loading %1</source>
-        <translation type="unfinished"></translation>
+        <translation>正在加载 %1</translation>
     </message>
     <message>
         <source>%1 has no panels yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 还没有面板。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::DashboardsPage</name>
     <message>
         <source>%1 and %2 more</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 及另外 %2 项</translation>
     </message>
     <message>
         <source>Dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板</translation>
     </message>
     <message>
         <source>Content</source>
-        <translation type="unfinished"></translation>
+        <translation>内容</translation>
     </message>
     <message>
         <source>Filter, such as tag:linux node</source>
-        <translation type="unfinished"></translation>
+        <translation>筛选，例如 tag:linux node</translation>
     </message>
     <message>
         <source>No dashboards. Import one, or drop its file here.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有仪表板。请导入，或将文件拖放到此处。</translation>
     </message>
     <message>
         <source>Import…</source>
-        <translation type="unfinished"></translation>
+        <translation>导入…</translation>
     </message>
     <message>
         <source>Export…</source>
-        <translation type="unfinished"></translation>
+        <translation>导出…</translation>
     </message>
     <message>
         <source>Delete…</source>
-        <translation type="unfinished"></translation>
+        <translation>删除…</translation>
     </message>
     <message>
         <source>Import dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>导入仪表板</translation>
     </message>
     <message>
         <source>Dashboards (*.json)</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板 (*.json)</translation>
     </message>
     <message>
         <source>It is longer than 16 MB.</source>
-        <translation type="unfinished"></translation>
+        <translation>文件超过 16 MB。</translation>
     </message>
     <message>
         <source>Import %1</source>
-        <translation type="unfinished"></translation>
+        <translation>导入 %1</translation>
     </message>
     <message>
         <source>There already: %1. The versions that are there stay in their history.</source>
-        <translation type="unfinished"></translation>
+        <translation>已存在：%1。现有版本会保留在其历史记录中。</translation>
     </message>
     <message>
         <source>Replace</source>
-        <translation type="unfinished"></translation>
+        <translation>替换</translation>
     </message>
     <message>
         <source>Export into a folder</source>
-        <translation type="unfinished"></translation>
+        <translation>导出到文件夹</translation>
     </message>
     <message>
         <source>Export %1 to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>将 %1 导出到 %2</translation>
     </message>
     <message>
         <source>Delete %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>删除 %1？</translation>
     </message>
     <message>
         <source>Delete</source>
-        <translation type="unfinished"></translation>
+        <translation>删除</translation>
     </message>
     <message>
         <source>Deletion undone</source>
-        <translation type="unfinished"></translation>
+        <translation>已撤销删除</translation>
     </message>
     <message>
         <source>Delete dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>删除仪表板</translation>
     </message>
     <message>
         <source>Deleted: %1. Undo brings the newest version back, without its history.</source>
-        <translation type="unfinished"></translation>
+        <translation>已删除：%1。撤销可还原最新版本，但不含历史记录。</translation>
     </message>
     <message>
         <source>Undo</source>
-        <translation type="unfinished"></translation>
+        <translation>撤销</translation>
     </message>
     <message>
         <source>Bring deleted dashboards back</source>
-        <translation type="unfinished"></translation>
+        <translation>还原已删除的仪表板</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::FilterBar</name>
     <message>
         <source>Filter</source>
-        <translation type="unfinished"></translation>
+        <translation>筛选</translation>
     </message>
     <message>
         <source>Filter the list</source>
-        <translation type="unfinished"></translation>
+        <translation>筛选列表</translation>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1/%2</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::HaPage</name>
     <message>
         <source>HA</source>
-        <translation type="unfinished"></translation>
+        <translation>高可用</translation>
     </message>
     <message>
         <source>Alerting</source>
-        <translation type="unfinished"></translation>
+        <translation>告警</translation>
     </message>
     <message>
         <source>Notifications</source>
-        <translation type="unfinished"></translation>
+        <translation>通知</translation>
     </message>
     <message>
         <source>Nobody was told anything yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未发出任何通知。</translation>
     </message>
     <message>
         <source>Filter notifications, such as receiver:ops result:sent cpu</source>
-        <translation type="unfinished"></translation>
+        <translation>筛选通知，例如 receiver:ops result:已发送 cpu</translation>
     </message>
     <message>
         <source>Nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>节点</translation>
     </message>
     <message>
         <source>Groups of rules</source>
-        <translation type="unfinished"></translation>
+        <translation>规则分组</translation>
     </message>
     <message>
         <source>There are no alert rules yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>还没有告警规则。</translation>
     </message>
     <message>
         <source>Why?</source>
-        <translation type="unfinished"></translation>
+        <translation>原因</translation>
     </message>
     <message>
         <source>Choose a notification to see who sent it, and why the other nodes did not.</source>
-        <translation type="unfinished"></translation>
+        <translation>选择一条通知，查看由哪个节点发送，以及其他节点为何没有发送。</translation>
     </message>
     <message>
         <source>Tries</source>
-        <translation type="unfinished"></translation>
+        <translation>尝试记录</translation>
     </message>
     <message>
         <source>Nobody has tried yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>尚无节点尝试发送。</translation>
     </message>
     <message>
         <source>Every node evaluates every rule; one of them writes what it found, and one sends each message.</source>
-        <translation type="unfinished"></translation>
+        <translation>每个节点都评估所有规则；其中一个节点写入结果，每条消息由一个节点发送。</translation>
     </message>
     <message>
         <source>Each node evaluates its share of the rules, and one sends each message.</source>
-        <translation type="unfinished"></translation>
+        <translation>各节点评估自己分到的规则，每条消息由一个节点发送。</translation>
     </message>
     <message>
         <source>One node sends each message.</source>
-        <translation type="unfinished"></translation>
+        <translation>每条消息由一个节点发送。</translation>
     </message>
     <message>
         <source>All told.</source>
-        <translation type="unfinished"></translation>
+        <translation>已全部通知。</translation>
     </message>
     <message>
         <source>%1 waiting, %2 unknown, %3 dead.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 条等待中，%2 条未知，%3 条已放弃。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::Jobs</name>
     <message>
         <source>Time</source>
-        <translation type="unfinished"></translation>
+        <translation>时间</translation>
     </message>
     <message>
         <source>Job</source>
-        <translation type="unfinished"></translation>
+        <translation>任务</translation>
     </message>
     <message>
         <source>Result</source>
-        <translation type="unfinished"></translation>
+        <translation>结果</translation>
     </message>
     <message>
         <source>Running</source>
-        <translation type="unfinished"></translation>
+        <translation>运行中</translation>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1/%2</translation>
     </message>
     <message>
         <source>Done</source>
-        <translation type="unfinished"></translation>
+        <translation>已完成</translation>
     </message>
     <message>
         <source>Cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>已取消</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::LicencePage</name>
     <message>
         <source>Licence</source>
-        <translation type="unfinished"></translation>
+        <translation>许可证</translation>
     </message>
     <message>
         <source>System</source>
-        <translation type="unfinished"></translation>
+        <translation>系统</translation>
     </message>
     <message>
         <source>Customer</source>
-        <translation type="unfinished"></translation>
+        <translation>客户</translation>
     </message>
     <message>
         <source>For</source>
-        <translation type="unfinished"></translation>
+        <translation>适用于</translation>
     </message>
     <message>
         <source>Valid from</source>
-        <translation type="unfinished"></translation>
+        <translation>生效时间</translation>
     </message>
     <message>
         <source>Valid until</source>
-        <translation type="unfinished"></translation>
+        <translation>有效期至</translation>
     </message>
     <message>
         <source>Installed</source>
-        <translation type="unfinished"></translation>
+        <translation>安装记录</translation>
     </message>
     <message>
         <source>Number</source>
-        <translation type="unfinished"></translation>
+        <translation>编号</translation>
     </message>
     <message>
         <source>Paste the token here, or drop its file on the page.</source>
-        <translation type="unfinished"></translation>
+        <translation>在此粘贴令牌，或将其文件拖放到页面上。</translation>
     </message>
     <message>
         <source>Licence token</source>
-        <translation type="unfinished"></translation>
+        <translation>许可证令牌</translation>
     </message>
     <message>
         <source>From a &amp;file…</source>
-        <translation type="unfinished"></translation>
+        <translation>从文件读取(&amp;F)…</translation>
     </message>
     <message>
         <source>&amp;Install</source>
-        <translation type="unfinished"></translation>
+        <translation>安装(&amp;I)</translation>
     </message>
     <message>
         <source>&amp;Remove…</source>
-        <translation type="unfinished"></translation>
+        <translation>移除(&amp;R)…</translation>
     </message>
     <message>
         <source>A licence that is installed here holds on all nodes. The present one stays until another is accepted.</source>
-        <translation type="unfinished"></translation>
+        <translation>在此安装的许可证对所有节点生效。新许可证被接受之前，现有许可证保持不变。</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（%2）</translation>
     </message>
     <message>
         <source>%1 by %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1，由 %2 安装</translation>
     </message>
     <message>
         <source>Licence file</source>
-        <translation type="unfinished"></translation>
+        <translation>许可证文件</translation>
     </message>
     <message>
         <source>%1 is too long for a licence.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 过大，不是许可证。</translation>
     </message>
     <message>
         <source>%1 cannot be read: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>无法读取 %1：%2</translation>
     </message>
     <message>
         <source>Install a licence</source>
-        <translation type="unfinished"></translation>
+        <translation>安装许可证</translation>
     </message>
     <message>
         <source>Remove the licence of %1 from all nodes?</source>
-        <translation type="unfinished"></translation>
+        <translation>从所有节点移除 %1 的许可证？</translation>
     </message>
     <message>
         <source>Remove it</source>
-        <translation type="unfinished"></translation>
+        <translation>移除</translation>
     </message>
     <message>
         <source>Remove the licence</source>
-        <translation type="unfinished"></translation>
+        <translation>移除许可证</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::MainWindow</name>
     <message>
         <source>Looking for a node.</source>
-        <translation type="unfinished"></translation>
+        <translation>正在查找节点。</translation>
     </message>
     <message>
         <source>Retry now</source>
-        <translation type="unfinished"></translation>
+        <translation>立即重试</translation>
     </message>
     <message>
         <source>Now on %1; %2 stopped answering at %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>已切换到 %1；%2 于 %3 停止响应。</translation>
     </message>
     <message>
         <source>&amp;File</source>
-        <translation type="unfinished"></translation>
+        <translation>文件(&amp;F)</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
-        <translation type="unfinished"></translation>
+        <translation>退出(&amp;Q)</translation>
     </message>
     <message>
         <source>&amp;View</source>
-        <translation type="unfinished"></translation>
+        <translation>视图(&amp;V)</translation>
     </message>
     <message>
         <source>&amp;Refresh</source>
-        <translation type="unfinished"></translation>
+        <translation>刷新(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Pause</source>
-        <translation type="unfinished"></translation>
+        <translation>暂停(&amp;P)</translation>
     </message>
     <message>
         <source>&amp;Go</source>
-        <translation type="unfinished"></translation>
+        <translation>转到(&amp;G)</translation>
     </message>
     <message>
         <source>&amp;Back</source>
-        <translation type="unfinished"></translation>
+        <translation>后退(&amp;B)</translation>
     </message>
     <message>
         <source>&amp;Forward</source>
-        <translation type="unfinished"></translation>
+        <translation>前进(&amp;F)</translation>
     </message>
     <message>
         <source>&amp;Search or run…</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索或运行(&amp;S)…</translation>
     </message>
     <message>
         <source>Colours of the &amp;desktop</source>
-        <translation type="unfinished"></translation>
+        <translation>跟随桌面配色(&amp;D)</translation>
     </message>
     <message>
         <source>&amp;Light</source>
-        <translation type="unfinished"></translation>
+        <translation>浅色(&amp;L)</translation>
     </message>
     <message>
         <source>D&amp;ark</source>
-        <translation type="unfinished"></translation>
+        <translation>深色(&amp;A)</translation>
     </message>
     <message>
         <source>Strong &amp;contrast</source>
-        <translation type="unfinished"></translation>
+        <translation>高对比度(&amp;C)</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>集群</translation>
     </message>
     <message>
         <source>Which node answers</source>
-        <translation type="unfinished"></translation>
+        <translation>由哪个节点响应</translation>
     </message>
     <message>
         <source>Search or run…   Ctrl+K</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索或运行…   Ctrl+K</translation>
     </message>
     <message>
         <source>Any node that is ready</source>
-        <translation type="unfinished"></translation>
+        <translation>任一就绪的节点</translation>
     </message>
     <message>
         <source>Only %1</source>
-        <translation type="unfinished"></translation>
+        <translation>仅 %1</translation>
     </message>
     <message>
         <source>Jobs</source>
-        <translation type="unfinished"></translation>
+        <translation>任务</translation>
     </message>
     <message>
         <source>What you order is listed here with its result.</source>
-        <translation type="unfinished"></translation>
+        <translation>您发起的操作及其结果会列在这里。</translation>
     </message>
     <message>
         <source>Another version.</source>
-        <translation type="unfinished"></translation>
+        <translation>版本不同。</translation>
     </message>
     <message>
         <source>Metrics Dashboard Console</source>
-        <translation type="unfinished"></translation>
+        <translation>Metrics Dashboard 控制台</translation>
     </message>
     <message>
         <source>%1 – Metrics Dashboard Console</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 – Metrics Dashboard 控制台</translation>
     </message>
     <message>
         <source>No node</source>
-        <translation type="unfinished"></translation>
+        <translation>无节点</translation>
     </message>
     <message>
         <source>not connected</source>
-        <translation type="unfinished"></translation>
+        <translation>未连接</translation>
     </message>
     <message>
         <source>data %1 old</source>
-        <translation type="unfinished"></translation>
+        <translation>%1前的数据</translation>
     </message>
     <message>
         <source>%1 of %2 up</source>
-        <translation type="unfinished"></translation>
+        <translation>%1/%2 在线</translation>
     </message>
     <message>
         <source>%1 runs %2, and this program is %3. What one of them does not know is left out.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的版本是 %2，本程序是 %3。任何一方不支持的内容都将被略去。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::Navigation</name>
     <message>
         <source>Pages</source>
-        <translation type="unfinished"></translation>
+        <translation>页面</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::NewUserForm</name>
     <message>
         <source>Add user</source>
-        <translation type="unfinished"></translation>
+        <translation>添加用户</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished"></translation>
+        <translation>取消</translation>
     </message>
     <message>
         <source>&amp;Login</source>
-        <translation type="unfinished"></translation>
+        <translation>用户名(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;Name</source>
-        <translation type="unfinished"></translation>
+        <translation>名称(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;E-mail</source>
-        <translation type="unfinished"></translation>
+        <translation>邮箱(&amp;E)</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation type="unfinished"></translation>
+        <translation>密码(&amp;P)</translation>
     </message>
     <message>
         <source>&amp;Role</source>
-        <translation type="unfinished"></translation>
+        <translation>角色(&amp;R)</translation>
     </message>
     <message>
         <source>Expected a login or an e-mail address.</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入用户名或邮箱地址。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::NodeSearch</name>
     <message>
         <source>%1 sends elsewhere. Use the address it is reached at from outside.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 重定向到了别处。请使用从外部访问它的地址。</translation>
     </message>
     <message>
         <source>What answers at %1 is not a node of Metrics Dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>在 %1 响应的不是 Metrics Dashboard 节点。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::OverviewPage</name>
     <message>
         <source>Overview</source>
-        <translation type="unfinished"></translation>
+        <translation>概览</translation>
     </message>
     <message>
         <source>Nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>节点</translation>
     </message>
     <message>
         <source>Events</source>
-        <translation type="unfinished"></translation>
+        <translation>事件</translation>
     </message>
     <message>
         <source>Nothing has happened yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>尚无事件。</translation>
     </message>
     <message>
         <source>Findings</source>
-        <translation type="unfinished"></translation>
+        <translation>诊断结果</translation>
     </message>
     <message>
         <source>Requests/s</source>
-        <translation type="unfinished"></translation>
+        <translation>请求数/秒</translation>
     </message>
     <message>
         <source>Latency p95, ms</source>
-        <translation type="unfinished"></translation>
+        <translation>p95 延迟（ms）</translation>
     </message>
     <message>
         <source>CPU, %</source>
-        <translation type="unfinished"></translation>
+        <translation>CPU（%）</translation>
     </message>
     <message>
         <source>Memory, MB</source>
-        <translation type="unfinished"></translation>
+        <translation>内存（MB）</translation>
     </message>
     <message>
         <source>Up.</source>
-        <translation type="unfinished"></translation>
+        <translation>正常。</translation>
     </message>
     <message>
         <source>Degraded.</source>
-        <translation type="unfinished"></translation>
+        <translation>已降级。</translation>
     </message>
     <message>
         <source>Down.</source>
-        <translation type="unfinished"></translation>
+        <translation>不可用。</translation>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1/%2</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::Page</name>
     <message>
         <source>This node does not know what the page asks for. It may run an older version than this program.</source>
-        <translation type="unfinished"></translation>
+        <translation>此节点不支持该页面请求的内容。其版本可能比本程序旧。</translation>
     </message>
     <message>
         <source>Not permitted.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有权限。</translation>
     </message>
     <message>
         <source>Old data.</source>
-        <translation type="unfinished"></translation>
+        <translation>数据已过时。</translation>
     </message>
     <message>
         <source>No answer.</source>
-        <translation type="unfinished"></translation>
+        <translation>无响应。</translation>
     </message>
     <message>
         <source>Retry</source>
-        <translation type="unfinished"></translation>
+        <translation>重试</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::PanelCard</name>
     <message>
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>名称</translation>
     </message>
     <message>
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>值</translation>
     </message>
     <message>
         <source>The node could not work it out.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点无法算出结果。</translation>
     </message>
     <message>
         <source>No data in this range</source>
-        <translation type="unfinished"></translation>
+        <translation>此范围内没有数据</translation>
     </message>
     <message>
         <source>Shown in the browser only: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>仅在浏览器中显示：%1</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::Picture</name>
     <message>
         <source>The page had no data after 20 s.</source>
-        <translation type="unfinished"></translation>
+        <translation>等待 20 秒后页面仍没有数据。</translation>
     </message>
     <message>
         <source>Nobody vouches for the certificate of %1 (SHA-256 %2). Trust it in the window first.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的证书（SHA-256 %2）不受信任。请先在窗口中信任它。</translation>
     </message>
     <message>
         <source>Say who asks, see --help.</source>
-        <translation type="unfinished"></translation>
+        <translation>请指定登录身份，参见 --help。</translation>
     </message>
     <message>
         <source>%1 cannot be written.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法写入 %1。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::UsersPage</name>
     <message>
         <source>Users</source>
-        <translation type="unfinished"></translation>
+        <translation>用户</translation>
     </message>
     <message>
         <source>Access</source>
-        <translation type="unfinished"></translation>
+        <translation>访问权限</translation>
     </message>
     <message>
         <source>Filter, such as role:admin -state:disabled ana</source>
-        <translation type="unfinished"></translation>
+        <translation>筛选，例如 role:管理员 -state:已禁用 ana</translation>
     </message>
     <message>
         <source>Nobody matches.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有匹配的用户。</translation>
     </message>
     <message>
         <source>Add user…</source>
-        <translation type="unfinished"></translation>
+        <translation>添加用户…</translation>
     </message>
     <message>
         <source>Set role</source>
-        <translation type="unfinished"></translation>
+        <translation>设置角色</translation>
     </message>
     <message>
         <source>Disable</source>
-        <translation type="unfinished"></translation>
+        <translation>禁用</translation>
     </message>
     <message>
         <source>Enable</source>
-        <translation type="unfinished"></translation>
+        <translation>启用</translation>
     </message>
     <message>
         <source>Sign out everywhere</source>
-        <translation type="unfinished"></translation>
+        <translation>在所有设备上退出登录</translation>
     </message>
     <message>
         <source>Add user %1 as %2</source>
-        <translation type="unfinished"></translation>
+        <translation>添加用户 %1，角色为%2</translation>
     </message>
     <message>
         <source>Give %1 the role %2</source>
-        <translation type="unfinished"></translation>
+        <translation>将 %1 的角色设为%2</translation>
     </message>
     <message>
         <source>Enable %1</source>
-        <translation type="unfinished"></translation>
+        <translation>启用 %1</translation>
     </message>
     <message>
         <source>Disable %1</source>
-        <translation type="unfinished"></translation>
+        <translation>禁用 %1</translation>
     </message>
     <message>
         <source>%1 cannot sign in any more.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已无法登录。</translation>
     </message>
     <message>
         <source>Undo</source>
-        <translation type="unfinished"></translation>
+        <translation>撤销</translation>
     </message>
     <message>
         <source>Sign out %1 everywhere</source>
-        <translation type="unfinished"></translation>
+        <translation>让 %1 在所有设备上退出登录</translation>
     </message>
 </context>
 </TS>
