@@ -2555,9 +2555,11 @@
         <source>Provisioned</source>
         <translation>已预配</translation>
     </message>
-    <message id="alerting.showMore">
+    <message id="alerting.showMore" numerus="yes">
         <source>Show more (%n left)</source>
-        <translation>显示更多（还有 %n 项）</translation>
+        <translation>
+            <numerusform>显示更多（还有 %n 项）</numerusform>
+        </translation>
         <extra-one>Show more (%n left)</extra-one>
         <extra-other>Show more (%n left)</extra-other>
     </message>
@@ -2577,9 +2579,11 @@
         <source>Looks back</source>
         <translation>回看时长</translation>
     </message>
-    <message id="alerting.wouldSend">
+    <message id="alerting.wouldSend" numerus="yes">
         <source>%n messages with your edit,</source>
-        <translation>修改后有 %n 条消息，</translation>
+        <translation>
+            <numerusform>修改后有 %n 条消息，</numerusform>
+        </translation>
         <extra-one>%n message with your edit,</extra-one>
         <extra-other>%n messages with your edit,</extra-other>
     </message>
@@ -2635,15 +2639,19 @@
         <source>Not used</source>
         <translation>未使用</translation>
     </message>
-    <message id="alerting.policyCount">
+    <message id="alerting.policyCount" numerus="yes">
         <source>%n policies</source>
-        <translation>%n 条策略</translation>
+        <translation>
+            <numerusform>%n 条策略</numerusform>
+        </translation>
         <extra-one>%n policy</extra-one>
         <extra-other>%n policies</extra-other>
     </message>
-    <message id="alerting.ruleCount">
+    <message id="alerting.ruleCount" numerus="yes">
         <source>%n rules</source>
-        <translation>%n 条规则</translation>
+        <translation>
+            <numerusform>%n 条规则</numerusform>
+        </translation>
         <extra-one>%n rule</extra-one>
         <extra-other>%n rules</extra-other>
     </message>
@@ -2979,15 +2987,19 @@
         <source>Where it was</source>
         <translation>原位置</translation>
     </message>
-    <message id="alerting.rulesChanged">
+    <message id="alerting.rulesChanged" numerus="yes">
         <source>%n rules were changed</source>
-        <translation>已更改 %n 条规则</translation>
+        <translation>
+            <numerusform>已更改 %n 条规则</numerusform>
+        </translation>
         <extra-one>%n rule was changed</extra-one>
         <extra-other>%n rules were changed</extra-other>
     </message>
-    <message id="alerting.rulesChosen">
+    <message id="alerting.rulesChosen" numerus="yes">
         <source>%n rules selected</source>
-        <translation>已选 %n 条规则</translation>
+        <translation>
+            <numerusform>已选 %n 条规则</numerusform>
+        </translation>
         <extra-one>%n rule selected</extra-one>
         <extra-other>%n rules selected</extra-other>
     </message>
@@ -3011,9 +3023,11 @@
         <source>Select none</source>
         <translation>取消选择</translation>
     </message>
-    <message id="alerting.editRules">
+    <message id="alerting.editRules" numerus="yes">
         <source>Edit %n rules</source>
-        <translation>编辑 %n 条规则</translation>
+        <translation>
+            <numerusform>编辑 %n 条规则</numerusform>
+        </translation>
         <extra-one>Edit %n rule</extra-one>
         <extra-other>Edit %n rules</extra-other>
     </message>
@@ -3045,9 +3059,11 @@
         <source>As the policies say</source>
         <translation>按策略决定</translation>
     </message>
-    <message id="alerting.wouldChange">
+    <message id="alerting.wouldChange" numerus="yes">
         <source>This changes %n rules.</source>
-        <translation>这将更改 %n 条规则。</translation>
+        <translation>
+            <numerusform>这将更改 %n 条规则。</numerusform>
+        </translation>
         <extra-one>This changes %n rule.</extra-one>
         <extra-other>This changes %n rules.</extra-other>
     </message>
@@ -3143,9 +3159,11 @@
         <source>History</source>
         <translation>历史记录</translation>
     </message>
-    <message id="alerting.transitions">
+    <message id="alerting.transitions" numerus="yes">
         <source>%n changes of state</source>
-        <translation>%n 次状态变化</translation>
+        <translation>
+            <numerusform>%n 次状态变化</numerusform>
+        </translation>
         <extra-one>%n change of state</extra-one>
         <extra-other>%n changes of state</extra-other>
     </message>
@@ -3225,9 +3243,11 @@
         <source>Make them rules</source>
         <translation>转为规则</translation>
     </message>
-    <message id="alerting.rulesMade">
+    <message id="alerting.rulesMade" numerus="yes">
         <source>%n rules were made</source>
-        <translation>已创建 %n 条规则</translation>
+        <translation>
+            <numerusform>已创建 %n 条规则</numerusform>
+        </translation>
         <extra-one>%n rule was made</extra-one>
         <extra-other>%n rules were made</extra-other>
     </message>
@@ -3235,9 +3255,11 @@
         <source>Recording rules</source>
         <translation>记录规则</translation>
     </message>
-    <message id="alerting.noteCount">
+    <message id="alerting.noteCount" numerus="yes">
         <source>%n notes</source>
-        <translation>%n 条说明</translation>
+        <translation>
+            <numerusform>%n 条说明</numerusform>
+        </translation>
         <extra-one>%n note</extra-one>
         <extra-other>%n notes</extra-other>
     </message>
@@ -3421,9 +3443,11 @@
         <source>No alert fits the filter</source>
         <translation>没有符合筛选条件的告警</translation>
     </message>
-    <message id="alerting.andMore">
+    <message id="alerting.andMore" numerus="yes">
         <source>and %n more</source>
-        <translation>及另外 %n 项</translation>
+        <translation>
+            <numerusform>及另外 %n 项</numerusform>
+        </translation>
         <extra-one>and %n more</extra-one>
         <extra-other>and %n more</extra-other>
     </message>
@@ -3863,90 +3887,24 @@
         <source>%1 is running already.</source>
         <translation>%1 已在运行。</translation>
     </message>
-    <message id="server.cluster.event.node-joined">
-        <source>%1 started (%2).</source>
-        <extracomment>%1: a node, %2: its version</extracomment>
-        <translation>%1 已启动（%2）。</translation>
-    </message>
-    <message id="server.cluster.event.node-restarted">
-        <source>%1 started again (%2); it had ended without a word.</source>
-        <extracomment>%1: a node, %2: its version</extracomment>
-        <translation>%1 已重新启动（%2）；此前它意外退出。</translation>
-    </message>
-    <message id="server.cluster.event.node-left">
-        <source>%1 ended.</source>
-        <translation>%1 已停止。</translation>
-    </message>
-    <message id="server.cluster.event.node-lost">
-        <source>%1 has not been heard of for 15 s.</source>
-        <translation>已有 15 秒未收到 %1 的心跳。</translation>
-    </message>
-    <message id="server.cluster.event.node-returned">
-        <source>%1 is back after a silence.</source>
-        <translation>%1 失联后已重新上线。</translation>
-    </message>
-    <message id="server.cluster.event.node-id-copied">
-        <source>%1 had the identity of a node that runs elsewhere, and got a new one.</source>
-        <translation>%1 与别处运行的一个节点标识相同，已获得新标识。</translation>
-    </message>
-    <message id="server.cluster.event.licence-installed">
-        <source>%1 installed a licence for %2.</source>
-        <extracomment>%1: a user, or a node and its setting, %2: the customer of the licence</extracomment>
-        <translation>%1 安装了授予 %2 的许可证。</translation>
-    </message>
-    <message id="server.cluster.event.licence-removed">
-        <source>%1 removed the licence.</source>
-        <translation>%1 移除了许可证。</translation>
-    </message>
-    <message id="server.cluster.event.drain-ordered">
-        <source>%2 had %1 drained.</source>
-        <extracomment>%1: a node, %2: who ordered it</extracomment>
-        <translation>%2 要求 %1 排空。</translation>
-    </message>
-    <message id="server.cluster.event.resume-ordered">
-        <source>%2 had %1 serve again.</source>
-        <extracomment>%1: a node, %2: who ordered it</extracomment>
-        <translation>%2 要求 %1 恢复服务。</translation>
-    </message>
-    <message id="server.cluster.event.lease-taken-over">
-        <source>%1 took over %2.</source>
-        <extracomment>%1: a node, %2: what it does now</extracomment>
-        <translation>%1 接管了 %2。</translation>
-    </message>
-    <message id="server.cluster.event.schema-made">
-        <source>%1 made the tables of release %2.</source>
-        <extracomment>%1: a node, %2: number of a release</extracomment>
-        <translation>%1 创建了版本 %2 的数据表。</translation>
-    </message>
-    <message id="server.cluster.event.schema-migrated">
-        <source>%1 migrated the schema from release %2 to %3.</source>
-        <extracomment>%1: a node, %2 and %3: numbers of releases</extracomment>
-        <translation>%1 将数据库结构从版本 %2 迁移到了 %3。</translation>
-    </message>
-    <message id="server.cluster.event.schema-contracted">
-        <source>%1 removes from the schema what releases before %2 need.</source>
-        <extracomment>%1: a node, %2: number of a release</extracomment>
-        <translation>%1 正从数据库结构中移除 %2 之前的版本所需的内容。</translation>
-    </message>
-    <message id="server.cluster.event.session-replayed">
-        <source>A session of %1 was ended: an old token of it came from %2, so somebody may have copied the cookie.</source>
-        <extracomment>%1: who was signed in, %2: an address</extracomment>
-        <translation>%1 的一个会话已被终止：收到了来自 %2 的该会话的旧令牌，Cookie 可能已被他人复制。</translation>
-    </message>
     <message id="dash.ready">
         <source>Dashboard ready, %1</source>
         <extracomment>%1: counts of panels and errors; spoken when the page can be used</extracomment>
         <translation>仪表板已就绪，%1</translation>
     </message>
-    <message id="dash.panels">
+    <message id="dash.panels" numerus="yes">
         <source>%n panels</source>
-        <translation>%n 个面板</translation>
+        <translation>
+            <numerusform>%n 个面板</numerusform>
+        </translation>
         <extra-one>%n panel</extra-one>
         <extra-other>%n panels</extra-other>
     </message>
-    <message id="dash.errors">
+    <message id="dash.errors" numerus="yes">
         <source>%n errors</source>
-        <translation>%n 个错误</translation>
+        <translation>
+            <numerusform>%n 个错误</numerusform>
+        </translation>
         <extra-one>%n error</extra-one>
         <extra-other>%n errors</extra-other>
     </message>
@@ -4012,9 +3970,11 @@
         <extracomment>a row of panels without a title</extracomment>
         <translation>行</translation>
     </message>
-    <message id="row.panels">
+    <message id="row.panels" numerus="yes">
         <source>%n panels</source>
-        <translation>%n 个面板</translation>
+        <translation>
+            <numerusform>%n 个面板</numerusform>
+        </translation>
         <extra-one>%n panel</extra-one>
         <extra-other>%n panels</extra-other>
     </message>
@@ -4067,9 +4027,11 @@
         <source>The page keeps what it shows.</source>
         <translation>页面会保留当前显示的内容。</translation>
     </message>
-    <message id="notice.more">
+    <message id="notice.more" numerus="yes">
         <source>%n more</source>
-        <translation>还有 %n 条</translation>
+        <translation>
+            <numerusform>还有 %n 条</numerusform>
+        </translation>
         <extra-one>%n more</extra-one>
         <extra-other>%n more</extra-other>
     </message>
@@ -4278,10 +4240,12 @@
         <extracomment>%1: series, %2: time, %3: value; spoken as the cursor moves</extracomment>
         <translation>%1，%2：%3</translation>
     </message>
-    <message id="chart.summary">
+    <message id="chart.summary" numerus="yes">
         <source>%n series from %1 to %2.</source>
         <extracomment>%1 and %2: first and last moment of the chart</extracomment>
-        <translation>%n 个序列，从 %1 到 %2。</translation>
+        <translation>
+            <numerusform>%n 个序列，从 %1 到 %2。</numerusform>
+        </translation>
         <extra-one>%n series from %1 to %2.</extra-one>
         <extra-other>%n series from %1 to %2.</extra-other>
     </message>
@@ -4290,9 +4254,11 @@
         <extracomment>%1: series, %2: last, %3: least, %4: greatest value</extracomment>
         <translation>%1：最新值 %2，范围 %3 到 %4。</translation>
     </message>
-    <message id="chart.summaryMore">
+    <message id="chart.summaryMore" numerus="yes">
         <source>%n more series.</source>
-        <translation>另有 %n 个序列。</translation>
+        <translation>
+            <numerusform>另有 %n 个序列。</numerusform>
+        </translation>
         <extra-one>%n more series.</extra-one>
         <extra-other>%n more series.</extra-other>
     </message>
@@ -4301,10 +4267,12 @@
         <extracomment>%1: columns, %2: rows, %3 and %4: least and greatest value</extracomment>
         <translation>热力图，%1 列 %2 行，值从 %3 到 %4。</translation>
     </message>
-    <message id="spans.summary">
+    <message id="spans.summary" numerus="yes">
         <source>%n lanes. Last states: %1</source>
         <extracomment>%1: the last state of each of the first lanes</extracomment>
-        <translation>%n 条泳道。最新状态：%1</translation>
+        <translation>
+            <numerusform>%n 条泳道。最新状态：%1</numerusform>
+        </translation>
         <extra-one>%n lane. Last states: %1</extra-one>
         <extra-other>%n lanes. Last states: %1</extra-other>
     </message>
@@ -4332,9 +4300,11 @@
         <source>Search series</source>
         <translation>搜索序列</translation>
     </message>
-    <message id="legend.more">
+    <message id="legend.more" numerus="yes">
         <source>%n more series, search to find them</source>
-        <translation>另有 %n 个序列，可通过搜索查找</translation>
+        <translation>
+            <numerusform>另有 %n 个序列，可通过搜索查找</numerusform>
+        </translation>
         <extra-one>%n more series, search to find it</extra-one>
         <extra-other>%n more series, search to find them</extra-other>
     </message>
@@ -4343,9 +4313,11 @@
         <extracomment>%1 of %2 series are listed</extracomment>
         <translation>%1/%2</translation>
     </message>
-    <message id="tip.more">
+    <message id="tip.more" numerus="yes">
         <source>%n more</source>
-        <translation>还有 %n 项</translation>
+        <translation>
+            <numerusform>还有 %n 项</numerusform>
+        </translation>
         <extra-one>%n more</extra-one>
         <extra-other>%n more</extra-other>
     </message>
@@ -4386,9 +4358,11 @@
         <source>Detail</source>
         <translation>详情</translation>
     </message>
-    <message id="logs.more">
+    <message id="logs.more" numerus="yes">
         <source>%n more lines</source>
-        <translation>还有 %n 行</translation>
+        <translation>
+            <numerusform>还有 %n 行</numerusform>
+        </translation>
         <extra-one>%n more line</extra-one>
         <extra-other>%n more lines</extra-other>
     </message>
@@ -4456,45 +4430,59 @@
         <source>Expected a zone like Europe/Berlin or utc</source>
         <translation>应为时区，例如 Europe/Berlin 或 utc</translation>
     </message>
-    <message id="time.lastSeconds">
+    <message id="time.lastSeconds" numerus="yes">
         <source>Last %n seconds</source>
-        <translation>最近 %n 秒</translation>
+        <translation>
+            <numerusform>最近 %n 秒</numerusform>
+        </translation>
         <extra-one>Last %n second</extra-one>
         <extra-other>Last %n seconds</extra-other>
     </message>
-    <message id="time.lastMinutes">
+    <message id="time.lastMinutes" numerus="yes">
         <source>Last %n minutes</source>
-        <translation>最近 %n 分钟</translation>
+        <translation>
+            <numerusform>最近 %n 分钟</numerusform>
+        </translation>
         <extra-one>Last %n minute</extra-one>
         <extra-other>Last %n minutes</extra-other>
     </message>
-    <message id="time.lastHours">
+    <message id="time.lastHours" numerus="yes">
         <source>Last %n hours</source>
-        <translation>最近 %n 小时</translation>
+        <translation>
+            <numerusform>最近 %n 小时</numerusform>
+        </translation>
         <extra-one>Last %n hour</extra-one>
         <extra-other>Last %n hours</extra-other>
     </message>
-    <message id="time.lastDays">
+    <message id="time.lastDays" numerus="yes">
         <source>Last %n days</source>
-        <translation>最近 %n 天</translation>
+        <translation>
+            <numerusform>最近 %n 天</numerusform>
+        </translation>
         <extra-one>Last %n day</extra-one>
         <extra-other>Last %n days</extra-other>
     </message>
-    <message id="time.lastWeeks">
+    <message id="time.lastWeeks" numerus="yes">
         <source>Last %n weeks</source>
-        <translation>最近 %n 周</translation>
+        <translation>
+            <numerusform>最近 %n 周</numerusform>
+        </translation>
         <extra-one>Last %n week</extra-one>
         <extra-other>Last %n weeks</extra-other>
     </message>
-    <message id="time.lastMonths">
+    <message id="time.lastMonths" numerus="yes">
         <source>Last %n months</source>
-        <translation>最近 %n 个月</translation>
+        <translation>
+            <numerusform>最近 %n 个月</numerusform>
+        </translation>
         <extra-one>Last %n month</extra-one>
         <extra-other>Last %n months</extra-other>
     </message>
-    <message id="time.lastYears">
+    <message id="time.lastYears" numerus="yes">
         <source>Last %n years</source>
-        <translation>最近 %n 年</translation>
+        <translation>
+            <numerusform>最近 %n 年</numerusform>
+        </translation>
         <extra-one>Last %n year</extra-one>
         <extra-other>Last %n years</extra-other>
     </message>
@@ -7121,8 +7109,9 @@
         <translation>语言</translation>
     </message>
     <message id="preferences.languageHelp">
-        <source>More languages come in a later release.</source>
-        <translation>后续版本将支持更多语言。</translation>
+        <source>Of pages and e-mails. What people wrote, such as titles of dashboards, stays as it is.</source>
+        <oldsource>More languages come in a later release.</oldsource>
+        <translation>用于页面和邮件。用户撰写的内容（如仪表板标题）保持原样。</translation>
     </message>
     <message id="preferences.save">
         <source>Save</source>
@@ -9684,10 +9673,12 @@
         <source>With its transformations</source>
         <translation>包含其转换</translation>
     </message>
-    <message id="figure.summary">
+    <message id="figure.summary" numerus="yes">
         <source>%n items. The arrow keys lead from one to the next; Alt+T shows them as a table.</source>
         <extracomment>spoken; points, places, nodes, edges or elements</extracomment>
-        <translation>共 %n 项。用方向键逐项切换；按 Alt+T 以表格显示。</translation>
+        <translation>
+            <numerusform>共 %n 项。用方向键逐项切换；按 Alt+T 以表格显示。</numerusform>
+        </translation>
         <extra-one>%n item. An arrow key leads to it; Alt+T shows it as a table.</extra-one>
         <extra-other>%n items. The arrow keys lead from one to the next; Alt+T shows them as a table.</extra-other>
     </message>
@@ -9712,9 +9703,11 @@
         <source>Made with Natural Earth</source>
         <translation>使用 Natural Earth 制作</translation>
     </message>
-    <message id="table.nested">
+    <message id="table.nested" numerus="yes">
         <source>%n rows</source>
-        <translation>%n 行</translation>
+        <translation>
+            <numerusform>%n 行</numerusform>
+        </translation>
         <extra-one>%n row</extra-one>
         <extra-other>%n rows</extra-other>
     </message>
@@ -9830,9 +9823,11 @@
         <source>After an hour</source>
         <translation>1 小时后</translation>
     </message>
-    <message id="sharing.afterDays">
+    <message id="sharing.afterDays" numerus="yes">
         <source>After %n days</source>
-        <translation>%n 天后</translation>
+        <translation>
+            <numerusform>%n 天后</numerusform>
+        </translation>
         <extra-one>After %n day</extra-one>
         <extra-other>After %n days</extra-other>
     </message>
@@ -10281,44 +10276,6 @@
 <context>
     <name>CommandLine</name>
     <message>
-        <source>Usage: metrics-dashboard-console [options]
-
-Shows and administers a cluster of Metrics Dashboard. Any of its nodes will do.
-
-Options:
-  --connect URL          a node, such as https://node-a:3000
-  --user NAME            who signs in, with --password-file
-  --password-file FILE   its first line is the password
-  --token-file FILE      its first line is the token of a service account
-  --code-file FILE       its first line is a one-time code; --code - reads it from standard input
-  --page PAGE            %1
-  --picture FILE         save the page as PNG as soon as its data is there, and end
-  --size WIDTHxHEIGHT    of the window, such as 1600x1000
-  --look NAME            light, dark or contrast; default: as the desktop
-  --help, --version
-
-Without a screen: QT_QPA_PLATFORM=offscreen
-</source>
-        <translation>用法：metrics-dashboard-console [选项]
-
-查看和管理 Metrics Dashboard 集群。连接其中任一节点即可。
-
-选项：
-  --connect URL          节点地址，例如 https://node-a:3000
-  --user NAME            登录用户，与 --password-file 一起使用
-  --password-file FILE   文件的第一行是密码
-  --token-file FILE      文件的第一行是服务账号的令牌
-  --code-file FILE       文件的第一行是一次性登录码；--code - 表示从标准输入读取
-  --page PAGE            %1
-  --picture FILE         数据就绪后立即将页面保存为 PNG，然后退出
-  --size WIDTHxHEIGHT    窗口大小，例如 1600x1000
-  --look NAME            light、dark 或 contrast；默认跟随桌面
-  --help, --version
-
-没有显示器时：QT_QPA_PLATFORM=offscreen
-</translation>
-    </message>
-    <message>
         <source>--%1: %2 cannot be read: %3</source>
         <translation>--%1：无法读取 %2：%3</translation>
     </message>
@@ -10357,6 +10314,54 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>unknown argument &quot;%1&quot;, see --help</source>
         <translation>未知参数“%1”，参见 --help</translation>
+    </message>
+    <message>
+        <source>Usage: metrics-dashboard-console [options]
+
+Shows and administers a cluster of Metrics Dashboard. Any of its nodes will do.
+
+Options:
+  --connect URL          a node, such as https://node-a:3000
+  --user NAME            who signs in, with --password-file
+  --password-file FILE   its first line is the password
+  --token-file FILE      its first line is the token of a service account
+  --code-file FILE       its first line is a one-time code; --code - reads it from standard input
+  --page PAGE            %1
+  --picture FILE         save the page as PNG as soon as its data is there, and end
+  --size WIDTHxHEIGHT    of the window, such as 1600x1000
+  --look NAME            light, dark or contrast; default: as the desktop
+  --language TAG         %2; default: as chosen in the menu, else as the desktop
+  --help, --version
+
+Without a screen: QT_QPA_PLATFORM=offscreen
+</source>
+        <translation>用法：metrics-dashboard-console [选项]
+
+查看和管理 Metrics Dashboard 集群。连接其中任一节点即可。
+
+选项：
+  --connect URL          节点地址，例如 https://node-a:3000
+  --user NAME            登录用户，与 --password-file 一起使用
+  --password-file FILE   文件的第一行是密码
+  --token-file FILE      文件的第一行是服务账号的令牌
+  --code-file FILE       文件的第一行是一次性登录码；--code - 表示从标准输入读取
+  --page PAGE            %1
+  --picture FILE         数据就绪后立即将页面保存为 PNG，然后退出
+  --size WIDTHxHEIGHT    窗口大小，例如 1600x1000
+  --look NAME            light、dark 或 contrast；默认跟随桌面
+  --language TAG         %2；默认使用菜单中的选择，否则跟随桌面
+  --help, --version
+
+没有显示器时：QT_QPA_PLATFORM=offscreen
+</translation>
+    </message>
+    <message>
+        <source>--language is &quot;%1&quot;, expected one of %2</source>
+        <translation>--language 的值为“%1”，应为下列之一：%2</translation>
+    </message>
+    <message>
+        <source>%1 See --help.</source>
+        <translation>%1 参见 --help。</translation>
     </message>
 </context>
 <context>
@@ -10413,6 +10418,18 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>Language</name>
+    <message>
+        <source>The language changes at the next start of the console.</source>
+        <translation>语言将在控制台下次启动时切换。</translation>
+    </message>
+    <message>
+        <source>English</source>
+        <extracomment>not the word for English, but the name of this file&apos;s language in its own words</extracomment>
+        <translation>简体中文</translation>
+    </message>
+</context>
+<context>
     <name>Licence</name>
     <message>
         <source>No licence.</source>
@@ -10445,6 +10462,76 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Not usable.</source>
         <translation>不可用。</translation>
+    </message>
+</context>
+<context>
+    <name>Mail</name>
+    <message>
+        <source>Hello,</source>
+        <translation>您好：</translation>
+    </message>
+    <message>
+        <source>Hello %1,</source>
+        <translation>%1，您好：</translation>
+    </message>
+    <message>
+        <source>You are invited to look at the dashboards of %1 at %2.</source>
+        <translation>邀请您查看 %1 的仪表板：%2</translation>
+    </message>
+    <message>
+        <source>%1 invites you to look at the dashboards of %2 at %3.</source>
+        <translation>%1 邀请您查看 %2 的仪表板：%3</translation>
+    </message>
+    <message>
+        <source>Invitation to %1</source>
+        <translation>邀请您加入 %1</translation>
+    </message>
+    <message>
+        <source>Choose a password to accept the invitation</source>
+        <translation>设置密码以接受邀请</translation>
+    </message>
+    <message>
+        <source>The link works once, for whoever has it.</source>
+        <translation>此链接只能使用一次，任何持有者均可使用。</translation>
+    </message>
+    <message>
+        <source>%1 added you to the organisation %2. Sign in as before to look at its dashboards.</source>
+        <translation>%1 已将您加入组织 %2。照常登录即可查看其仪表板。</translation>
+    </message>
+    <message>
+        <source>You were added to %1</source>
+        <translation>您已被加入 %1</translation>
+    </message>
+    <message>
+        <source>Open the dashboards</source>
+        <translation>打开仪表板</translation>
+    </message>
+    <message>
+        <source>Welcome</source>
+        <translation>欢迎</translation>
+    </message>
+    <message>
+        <source>you can sign in now. Your user name is %1.</source>
+        <translation>您现在可以登录了。您的用户名是 %1。</translation>
+    </message>
+    <message>
+        <source>Choose a new password</source>
+        <translation>设置新密码</translation>
+    </message>
+    <message>
+        <source>somebody asked for a new password for the user %1 at %2.</source>
+        <translation>有人在 %2 为用户 %1 申请了新密码。</translation>
+    </message>
+    <message>
+        <source>The link works once, for 20 minutes, and signs out all browsers. If it was not you who asked, there is nothing to do: the old password stays.</source>
+        <translation>此链接只能使用一次，20 分钟内有效，使用后所有浏览器都将退出登录。如果不是您本人申请的，则无需任何操作：原密码保持不变。</translation>
+    </message>
+</context>
+<context>
+    <name>NodeAddress</name>
+    <message>
+        <source>The address is &quot;%1&quot;, expected one like https://node-a:3000</source>
+        <translation>地址为“%1”，应形如 https://node-a:3000</translation>
     </message>
 </context>
 <context>
@@ -10508,6 +10595,520 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Active</source>
         <translation>已启用</translation>
+    </message>
+</context>
+<context>
+    <name>Server</name>
+    <message>
+        <source>No node is ready.</source>
+        <translation>没有就绪的节点。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes are ready; not ready: %3.</source>
+        <translation>%1/%2 个节点已就绪；未就绪：%3。</translation>
+    </message>
+    <message>
+        <source>All nodes are ready, but something needs attention.</source>
+        <translation>所有节点均已就绪，但有事项需要关注。</translation>
+    </message>
+    <message>
+        <source>The node is ready.</source>
+        <translation>节点已就绪。</translation>
+    </message>
+    <message>
+        <source>All %1 nodes are ready.</source>
+        <translation>全部 %1 个节点均已就绪。</translation>
+    </message>
+    <message>
+        <source>%1 started (%2).</source>
+        <extracomment>%1: a node, %2: its version</extracomment>
+        <translation>%1 已启动（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 started again (%2); it had ended without a word.</source>
+        <translation>%1 已重新启动（%2）；此前它意外退出。</translation>
+    </message>
+    <message>
+        <source>%1 ended.</source>
+        <extracomment>%1: a node</extracomment>
+        <translation>%1 已停止。</translation>
+    </message>
+    <message>
+        <source>%1 has not been heard of for 15 s.</source>
+        <translation>已有 15 秒未收到 %1 的心跳。</translation>
+    </message>
+    <message>
+        <source>%1 is back after a silence.</source>
+        <translation>%1 失联后已重新上线。</translation>
+    </message>
+    <message>
+        <source>%1 had the identity of a node that runs elsewhere, and got a new one.</source>
+        <translation>%1 与别处运行的一个节点标识相同，已获得新标识。</translation>
+    </message>
+    <message>
+        <source>%1 had %2 drained.</source>
+        <extracomment>%1: a user, %2: a node</extracomment>
+        <translation>%1 要求 %2 排空。</translation>
+    </message>
+    <message>
+        <source>%1 had %2 serve again.</source>
+        <extracomment>%1: a user, %2: a node</extracomment>
+        <translation>%1 要求 %2 恢复服务。</translation>
+    </message>
+    <message>
+        <source>%1 took over %2.</source>
+        <extracomment>%1: a node, %2: a lease</extracomment>
+        <translation>%1 接管了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 made the tables of release %2.</source>
+        <translation>%1 创建了版本 %2 的数据表。</translation>
+    </message>
+    <message>
+        <source>%1 migrated the schema from release %2 to %3.</source>
+        <translation>%1 将数据库结构从版本 %2 迁移到了 %3。</translation>
+    </message>
+    <message>
+        <source>%1 removes from the schema what releases before %2 need.</source>
+        <translation>%1 正从数据库结构中移除 %2 之前的版本所需的内容。</translation>
+    </message>
+    <message>
+        <source>A session of %1 was ended: an old token of it came from %2, so somebody may have copied the cookie.</source>
+        <translation>%1 的一个会话已被终止：收到了来自 %2 的该会话的旧令牌，Cookie 可能已被他人复制。</translation>
+    </message>
+    <message>
+        <source>%1 installed a licence for %2.</source>
+        <translation>%1 安装了授予 %2 的许可证。</translation>
+    </message>
+    <message>
+        <source>%1 removed the licence.</source>
+        <translation>%1 移除了许可证。</translation>
+    </message>
+    <message>
+        <source>No longer: %1</source>
+        <extracomment>%1: a finding</extracomment>
+        <translation>已消除：%1</translation>
+    </message>
+    <message>
+        <source>The clock of %1 differs from the database&apos;s by up to %2 ms.</source>
+        <translation>%1 的时钟与数据库的时钟最多相差 %2 ms。</translation>
+    </message>
+    <message>
+        <source>Synchronise the clocks of nodes and database server, for example with chrony.</source>
+        <translation>请同步各节点与数据库服务器的时钟，例如使用 chrony。</translation>
+    </message>
+    <message>
+        <source>More than one node is called %1.</source>
+        <translation>有多个节点名为 %1。</translation>
+    </message>
+    <message>
+        <source>Give each node an instance_name of its own.</source>
+        <translation>请为每个节点设置不同的 instance_name。</translation>
+    </message>
+    <message>
+        <source>Nodes of releases %1 to %2 have run side by side for a day.</source>
+        <translation>版本 %1 至 %2 的节点已混合运行一天。</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade: install the same version on all nodes.</source>
+        <translation>请完成升级：在所有节点上安装同一版本。</translation>
+    </message>
+    <message>
+        <source>A migration of the schema has made no progress for %1 minutes.</source>
+        <translation>数据库结构迁移已有 %1 分钟没有进展。</translation>
+    </message>
+    <message>
+        <source>Look for &quot;migration&quot; in the logs of the nodes, and for statements that wait for a lock in the database.</source>
+        <translation>请在各节点的日志中查找“migration”，并检查数据库中是否有等待锁的语句。</translation>
+    </message>
+    <message>
+        <source>%1 ended without a word.</source>
+        <extracomment>%1: one node or several</extracomment>
+        <translation>%1 意外退出。</translation>
+    </message>
+    <message>
+        <source>Look at the log of its machine, and start it again if it should run.</source>
+        <translation>请查看其主机的日志；如果它应当运行，请重新启动。</translation>
+    </message>
+    <message>
+        <source>The data folder was copied from a node that still runs, so this node got an identity of its own.</source>
+        <translation>数据目录复制自一个仍在运行的节点，因此本节点已获得独立的标识。</translation>
+    </message>
+    <message>
+        <source>Give each node a data folder of its own; nothing else is to be done.</source>
+        <translation>请为每个节点使用独立的数据目录；无需其他操作。</translation>
+    </message>
+    <message>
+        <source>The schema of the database needs release %1 or later, so a node of release %2 serves nobody.</source>
+        <translation>数据库结构需要 %1 或更高版本，因此版本 %2 的节点无法提供服务。</translation>
+    </message>
+    <message>
+        <source>Install release %1 or later on it.</source>
+        <translation>请在该节点上安装 %1 或更高版本。</translation>
+    </message>
+    <message>
+        <source>secret_key of %1 differs from the one that this cluster was made with, so it does not serve.</source>
+        <translation>%1 的 secret_key 与创建此集群时所用的不同，因此它不提供服务。</translation>
+    </message>
+    <message>
+        <source>Give it the [security] secret_key of the other nodes and restart it. A node where none is set has made its own: the file secret_key in its data folder.</source>
+        <translation>请为它设置与其他节点相同的 [security] secret_key 并重启。未设置此项的节点会自行生成一个，即其数据目录中的 secret_key 文件。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 differs from that of %3.</source>
+        <extracomment>%1: a setting, %2 and %3: nodes</extracomment>
+        <translation>%2 的 %1 与 %3 的不一致。</translation>
+    </message>
+    <message>
+        <source>%1 differs between %2.</source>
+        <extracomment>%1: a setting, %2: nodes</extracomment>
+        <translation>%1 在 %2 之间不一致。</translation>
+    </message>
+    <message>
+        <source>Make it the same on all nodes, and restart those that had another.</source>
+        <translation>请在所有节点上将其设为一致，并重启原先取值不同的节点。</translation>
+    </message>
+    <message>
+        <source>Set %1 to the same value on all nodes, and restart those that had another.</source>
+        <translation>请在所有节点上将 %1 设为相同的值，并重启原先取值不同的节点。</translation>
+    </message>
+    <message>
+        <source>The provisioning files of %1 are not those of %2, which are applied.</source>
+        <translation>%1 的预配文件与 %2 的不一致，当前应用的是后者。</translation>
+    </message>
+    <message>
+        <source>The provisioning files differ between %1, so no change of them is applied.</source>
+        <translation>预配文件在 %1 之间不一致，因此不会应用对它们的任何更改。</translation>
+    </message>
+    <message>
+        <source>Bring the folder [paths] provisioning of all nodes to the same state.</source>
+        <translation>请使所有节点的 [paths] provisioning 目录内容保持一致。</translation>
+    </message>
+    <message>
+        <source>The licence of [enterprise] %1 is not used: %2</source>
+        <translation>未使用 [enterprise] %1 中的许可证：%2</translation>
+    </message>
+    <message>
+        <source>Put the licence there that the vendor sent for this address, or take the setting away; what holds goes on.</source>
+        <translation>请在该处放入供应商为此地址签发的许可证，或移除该设置项；当前生效的内容不受影响。</translation>
+    </message>
+    <message>
+        <source>Nearly everybody signs in through %1, whose word on who asks does not count here, so all seem to be one client and wrong passwords of one slow down the others.</source>
+        <translation>几乎所有人都经由 %1 登录，但它转发的客户端地址在此不受信任，因此所有人都被视为同一个客户端，一人输错密码会拖慢其他人的登录。</translation>
+    </message>
+    <message>
+        <source>If that is your balancer, add it to [server] trusted_proxies on all nodes, and restart them.</source>
+        <translation>如果这是您的负载均衡器，请在所有节点上将其加入 [server] trusted_proxies，然后重启节点。</translation>
+    </message>
+    <message>
+        <source>Notifications of PostgreSQL do not reach this node, so it sees what others change up to a second later.</source>
+        <translation>本节点收不到 PostgreSQL 的通知，因此最多会晚一秒才能看到其他节点的更改。</translation>
+    </message>
+    <message>
+        <source>Let the nodes reach PostgreSQL without a pooler in transaction mode, or use one in session mode.</source>
+        <translation>请让节点不经事务模式的连接池访问 PostgreSQL，或改用会话模式的连接池。</translation>
+    </message>
+    <message>
+        <source>Redis does not answer this node, so it sees what others change up to a second later.</source>
+        <translation>Redis 未响应本节点，因此本节点最多会晚一秒才能看到其他节点的更改。</translation>
+    </message>
+    <message>
+        <source>Start Redis, or correct [live] ha_engine_address; nothing is lost meanwhile.</source>
+        <translation>请启动 Redis，或更正 [live] ha_engine_address；在此期间不会丢失任何内容。</translation>
+    </message>
+    <message>
+        <source>The queries gave data, but the transformations leave none of it.</source>
+        <translation>查询返回了数据，但经过转换后没有剩余数据。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 categories are shown.</source>
+        <translation>仅显示 %2 个类别中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 rows are shown.</source>
+        <translation>仅显示 %2 行中的前 %1 行。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 series are shown.</source>
+        <translation>仅显示 %2 个序列中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>The first %1 rows are shown.</source>
+        <translation>仅显示前 %1 行。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lines are shown.</source>
+        <translation>仅显示 %2 行中的 %1 行。</translation>
+    </message>
+    <message>
+        <source>Each candle stands for %1 rows.</source>
+        <translation>每根 K 线代表 %1 行数据。</translation>
+    </message>
+    <message>
+        <source>Icons and figures are drawn as plain shapes, pictures are not loaded, and buttons call nothing.</source>
+        <translation>图标和图形以简单形状绘制，图片不会加载，按钮不会发起调用。</translation>
+    </message>
+    <message>
+        <source>The layer of type %1 is not drawn.</source>
+        <translation>未绘制 %1 类型的图层。</translation>
+    </message>
+    <message>
+        <source>Of the layer of type %1 only the places are drawn.</source>
+        <translation>%1 类型的图层仅绘制了地点。</translation>
+    </message>
+    <message>
+        <source>Some of the data is not on the map: %1.</source>
+        <translation>部分数据未显示在地图上：%1。</translation>
+    </message>
+    <message>
+        <source>Rows without a known place are left out: %1.</source>
+        <translation>已略去地点未知的行：%1。</translation>
+    </message>
+    <message>
+        <source>The series have no names to show; their values are shown.</source>
+        <translation>序列没有可显示的名称，改为显示其值。</translation>
+    </message>
+    <message>
+        <source>Of %1 points a series, the least and greatest of each pixel are shown.</source>
+        <translation>每个序列有 %1 个数据点，仅显示每个像素内的最小值和最大值。</translation>
+    </message>
+    <message>
+        <source>The series have too many different times to show each point: the least and greatest of short stretches are shown.</source>
+        <translation>各序列的时间点过多，无法逐点显示：仅显示每一小段内的最小值和最大值。</translation>
+    </message>
+    <message>
+        <source>%1 value is no finite number and left out.</source>
+        <extracomment>%1: the number 1</extracomment>
+        <translation>有 %1 个值不是有限数，已略去。</translation>
+    </message>
+    <message>
+        <source>%1 values are no finite number and left out.</source>
+        <translation>有 %1 个值不是有限数，已略去。</translation>
+    </message>
+    <message>
+        <source>The data has no time and number to draw. A table may show it.</source>
+        <translation>数据中没有可绘制的时间和数值。可尝试用表格显示。</translation>
+    </message>
+    <message>
+        <source>Of rows with the same x the last is shown. An XY chart shows them all.</source>
+        <translation>x 相同的行仅显示最后一行。XY 图可显示全部。</translation>
+    </message>
+    <message>
+        <source>An override is left out: %1</source>
+        <translation>已略去一项覆盖：%1</translation>
+    </message>
+    <message>
+        <source>The dashboard has or repeats to more than %1 panels; the rest is left out</source>
+        <translation>仪表板的面板（含重复生成的）超过 %1 个，其余已略去</translation>
+    </message>
+    <message>
+        <source>Only the first 2,000,000 points are shown: choose a shorter time range or fewer series.</source>
+        <translation>仅显示前 2,000,000 个数据点：请缩短时间范围或减少序列。</translation>
+    </message>
+    <message>
+        <source>The panel&apos;s relative time (timeFrom) &quot;%1&quot; is not applied: expected one like 6h, now/d or now-2y/y.</source>
+        <translation>未应用面板的相对时间（timeFrom）“%1”：应形如 6h、now/d 或 now-2y/y。</translation>
+    </message>
+    <message>
+        <source>The panel&apos;s time shift (timeShift) &quot;%1&quot; is not applied: expected one like 1d or 1M/M.</source>
+        <translation>未应用面板的时间偏移（timeShift）“%1”：应形如 1d 或 1M/M。</translation>
+    </message>
+    <message>
+        <source>The filters are not applied to data sources of type %1.</source>
+        <translation>筛选条件不会应用于 %1 类型的数据源。</translation>
+    </message>
+    <message>
+        <source>The data of this panel may be incomplete.</source>
+        <translation>此面板的数据可能不完整。</translation>
+    </message>
+    <message>
+        <source>A part of this panel&apos;s data could not be read.</source>
+        <translation>无法读取此面板的部分数据。</translation>
+    </message>
+    <message>
+        <source>The answer is partial: some of the data source&apos;s storage nodes did not answer.</source>
+        <translation>结果不完整：数据源的部分存储节点未响应。</translation>
+    </message>
+    <message>
+        <source>%1; the data is shown as a table.</source>
+        <extracomment>%1: one of the reasons that follow</extracomment>
+        <translation>%1；数据以表格显示。</translation>
+    </message>
+    <message>
+        <source>Bars need a number, and a text or time to stand along</source>
+        <translation>柱状图需要数值，以及用作类别轴的文本或时间</translation>
+    </message>
+    <message>
+        <source>A histogram needs numbers</source>
+        <translation>直方图需要数值</translation>
+    </message>
+    <message>
+        <source>Candles need a time and a price</source>
+        <translation>K 线图需要时间和价格</translation>
+    </message>
+    <message>
+        <source>The canvas has no elements</source>
+        <translation>画布中没有元素</translation>
+    </message>
+    <message>
+        <source>No row has a place on the map</source>
+        <translation>没有任何一行能在地图上定位</translation>
+    </message>
+    <message>
+        <source>A node graph needs edges with the fields source and target, or nodes with the field id</source>
+        <translation>节点图需要带 source 和 target 字段的边，或带 id 字段的节点</translation>
+    </message>
+    <message>
+        <source>A trend needs numbers in one field for x, and in another for y</source>
+        <translation>趋势图需要一个数值字段作为 x，另一个作为 y</translation>
+    </message>
+    <message>
+        <source>A trend needs numbers in the field %1 for x, and in another for y</source>
+        <translation>趋势图需要字段 %1 中的数值作为 x，另一个数值字段作为 y</translation>
+    </message>
+    <message>
+        <source>An XY chart needs a number for x and one for y in the same row</source>
+        <translation>XY 图需要同一行中有分别作为 x 和 y 的数值</translation>
+    </message>
+    <message>
+        <source>Panels of type %1 cannot be drawn here</source>
+        <translation>无法在此绘制 %1 类型的面板</translation>
+    </message>
+    <message>
+        <source>Panels of type %1 cannot be drawn here.</source>
+        <translation>无法在此绘制 %1 类型的面板。</translation>
+    </message>
+    <message>
+        <source>The dashboard does not say what kind of panel this is: that of a library panel must be part of it.</source>
+        <translation>仪表板未指明此面板的类型：库面板的类型必须包含在仪表板中。</translation>
+    </message>
+    <message>
+        <source>The panel whose result is shown here is not there</source>
+        <translation>此处所用结果的来源面板不存在</translation>
+    </message>
+    <message>
+        <source>The query is for data sources of type %1, but its data source is of type %2.</source>
+        <translation>此查询适用于 %1 类型的数据源，但其数据源的类型是 %2。</translation>
+    </message>
+    <message>
+        <source>Data sources of type %1 cannot be asked by this version.</source>
+        <translation>当前版本无法查询 %1 类型的数据源。</translation>
+    </message>
+    <message>
+        <source>The data of this panel could not be read.</source>
+        <translation>无法读取此面板的数据。</translation>
+    </message>
+    <message>
+        <source>Only %1 panels are drawn at once: open fewer rows or choose fewer values.</source>
+        <translation>一次最多绘制 %1 个面板：请少展开一些行，或少选一些值。</translation>
+    </message>
+    <message>
+        <source>The answers for this dashboard are larger than 256 MiB: choose a shorter time range.</source>
+        <translation>此仪表板的查询结果超过 256 MiB：请缩短时间范围。</translation>
+    </message>
+    <message>
+        <source>Internal error</source>
+        <translation>内部错误</translation>
+    </message>
+    <message>
+        <source>Data source not found</source>
+        <translation>未找到数据源</translation>
+    </message>
+    <message>
+        <source>Data source is working</source>
+        <translation>数据源工作正常</translation>
+    </message>
+    <message>
+        <source>Data source successfully connected.</source>
+        <translation>已成功连接数据源。</translation>
+    </message>
+    <message>
+        <source>Database Connection OK</source>
+        <translation>数据库连接正常</translation>
+    </message>
+    <message>
+        <source>The built-in data source is working</source>
+        <translation>内置数据源工作正常</translation>
+    </message>
+    <message>
+        <source>The data source answered HTTP status %1</source>
+        <translation>数据源返回了 HTTP 状态码 %1</translation>
+    </message>
+    <message>
+        <source>The data source redirects to another address (HTTP status %1): expected a URL that answers itself</source>
+        <translation>数据源重定向到了另一个地址（HTTP 状态码 %1）：应使用能直接响应的 URL</translation>
+    </message>
+    <message>
+        <source>The data source refused our credentials (HTTP status %1)</source>
+        <translation>数据源拒绝了所提供的凭据（HTTP 状态码 %1）</translation>
+    </message>
+    <message>
+        <source>The data source&apos;s answer is not that of %1 (HTTP status %2)</source>
+        <translation>数据源的响应不是 %1 的响应（HTTP 状态码 %2）</translation>
+    </message>
+    <message>
+        <source>The data source&apos;s answer is not that of a Prometheus API</source>
+        <translation>数据源的响应不是 Prometheus API 的响应</translation>
+    </message>
+    <message>
+        <source>The data source&apos;s answer is not that of an InfluxDB (HTTP status %1)</source>
+        <translation>数据源的响应不是 InfluxDB 的响应（HTTP 状态码 %1）</translation>
+    </message>
+    <message>
+        <source>User with email &apos;%1&apos; or username &apos;%2&apos; already exists</source>
+        <translation>邮箱为“%1”或用户名为“%2”的用户已存在</translation>
+    </message>
+    <message>
+        <source>User not found</source>
+        <translation>未找到用户</translation>
+    </message>
+    <message>
+        <source>User is already added to this team</source>
+        <translation>用户已在此团队中</translation>
+    </message>
+    <message>
+        <source>User is already member of this organization</source>
+        <translation>用户已是此组织的成员</translation>
+    </message>
+    <message>
+        <source>Team name taken</source>
+        <translation>团队名称已被占用</translation>
+    </message>
+    <message>
+        <source>Organization name taken</source>
+        <translation>组织名称已被占用</translation>
+    </message>
+    <message>
+        <source>Cannot assign a role higher than user&apos;s role</source>
+        <translation>不能分配高于自身角色的角色</translation>
+    </message>
+    <message>
+        <source>Cannot change role so that there is no organization admin left</source>
+        <translation>无法更改角色：组织必须至少保留一名管理员</translation>
+    </message>
+    <message>
+        <source>Cannot remove last organization admin</source>
+        <translation>不能移除组织的最后一名管理员</translation>
+    </message>
+    <message>
+        <source>cannot disable last server administrator</source>
+        <translation>不能禁用最后一名服务器管理员</translation>
+    </message>
+    <message>
+        <source>cannot delete last server administrator</source>
+        <translation>不能删除最后一名服务器管理员</translation>
+    </message>
+    <message>
+        <source>a folder cannot be moved into itself or a folder inside it</source>
+        <translation>不能将文件夹移入其自身或其子文件夹</translation>
+    </message>
+    <message>
+        <source>folder cannot be deleted: folder contains alert rules</source>
+        <translation>无法删除文件夹：其中包含告警规则</translation>
+    </message>
+    <message>
+        <source>Passwords do not match</source>
+        <translation>两次输入的密码不一致</translation>
     </message>
 </context>
 <context>
@@ -11139,6 +11740,14 @@ Problem: %5</source>
     <message>
         <source>%1 runs %2, and this program is %3. What one of them does not know is left out.</source>
         <translation>%1 的版本是 %2，本程序是 %3。任何一方不支持的内容都将被略去。</translation>
+    </message>
+    <message>
+        <source>La&amp;nguage</source>
+        <translation>语言(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Language of the &amp;desktop</source>
+        <translation>跟随桌面语言(&amp;D)</translation>
     </message>
 </context>
 <context>
