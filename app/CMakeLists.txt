@@ -10,8 +10,9 @@ function(mdash_add_console_library name)
 endfunction()
 
 mdash_add_console_library(mdash_console_client
-    SOURCES client/clusterclient.cpp client/clusternews.cpp client/httpline.cpp client/nodeaddress.cpp client/nodesearch.cpp client/signin.cpp client/trustedcertificates.cpp
+    SOURCES client/clusterclient.cpp client/clusternews.cpp client/httpline.cpp client/nodeaddress.cpp client/nodesearch.cpp client/servertext.cpp client/signin.cpp client/trustedcertificates.cpp
     LINKS mdash_viewreader Qt6::Network)
+target_include_directories(mdash_console_client PRIVATE ${PROJECT_SOURCE_DIR}/translations)
 mdash_add_console_library(mdash_console_models
     SOURCES models/alertingrows.cpp models/clusterrows.cpp models/dashboardrows.cpp models/dashboardtext.cpp models/filteredrows.cpp models/jobs.cpp models/keyedmodel.cpp models/licencetexts.cpp
             models/nodefigures.cpp models/orders.cpp models/peoplerows.cpp models/texts.cpp
@@ -24,7 +25,8 @@ mdash_add_console_library(mdash_console_widgets
 qt_add_resources(mdash_console_widgets mdash_console_icons PREFIX / BASE ${PROJECT_SOURCE_DIR}/resources/icons FILES ${PROJECT_SOURCE_DIR}/resources/icons/icons.json)
 mdash_add_console_library(mdash_console_shell
     SOURCES shell/commandpalette.cpp shell/connectpanel.cpp shell/looks.cpp shell/mainwindow.cpp shell/navigation.cpp shell/picture.cpp
-    LINKS mdash_console_widgets Qt6::DBus)
+            shell/spokenlanguage.cpp
+    LINKS mdash_console_widgets mdash_languages Qt6::DBus)
 
 # Each page is a library of its own: none sees another.
 set(pages overview alerting licence users dashboards)

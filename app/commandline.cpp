@@ -2,6 +2,7 @@
 
 #include "base/textfile.h"
 #include "client/nodeaddress.h"
+#include "languages/language.h"
 
 #include <QCommandLineParser>
 #include <QFile>
@@ -30,9 +31,10 @@ QString helpText(const QStringList &pages)
                            "  --picture FILE         save the page as PNG as soon as its data is there, and end\n"
                            "  --size WIDTHxHEIGHT    of the window, such as 1600x1000\n"
                            "  --look NAME            light, dark or contrast; default: as the desktop\n"
+                           "  --language TAG         %2; default: as chosen in the menu, else as the desktop\n"
                            "  --help, --version\n\n"
                            "Without a screen: QT_QPA_PLATFORM=offscreen\n")
-        .arg(pages.join(u", "_s));
+        .arg(pages.join(u", "_s), Language::tags().join(u", "_s));
 }
 
 /// The first line of @p path; `-` is standard input.
@@ -123,6 +125,9 @@ Result<Command> commandIn(const QCommandLineParser &parser, const QStringList &p
             return tl::unexpected(looks.error());
         command.looks = *looks;
     }
+    if (const QString language = parser.value(u"language"_s); parser.isSet(u"language"_s) && !Language::nearest(language))
+        return fail(ErrorCode::InvalidInput,
+                    CommandLine::tr("--language is \"%1\", expected one of %2").arg(language, Language::tags().join(u", "_s)));
     command.picture = parser.value(u"picture"_s);
     if (parser.isSet(u"picture"_s) && (command.picture.isEmpty() || command.node.isEmpty()))
         return fail(ErrorCode::InvalidInput, CommandLine::tr("--picture: expected a file, and --connect"));
@@ -133,18 +138,30 @@ Result<Command> commandIn(const QCommandLineParser &parser, const QStringList &p
     return command;
 }
 
+bool readArguments(QCommandLineParser &parser, const QStringList &arguments)
+{
+    for (const QString &name : {u"connect"_s, u"user"_s, u"password-file"_s, u"token-file"_s, u"code-file"_s, u"code"_s, u"page"_s,
+                                u"picture"_s, u"size"_s, u"look"_s, u"language"_s})
+        parser.addOption(QCommandLineOption(name, {}, u"VALUE"_s));
+    parser.addOption(QCommandLineOption(QStringList{u"h"_s, u"help"_s}));
+    parser.addOption(QCommandLineOption(QStringList{u"v"_s, u"version"_s}));
+    return parser.parse(QStringList{u"metrics-dashboard-console"_s} + arguments);
+}
+
 } // namespace
+
+QString askedLanguage(const QStringList &arguments)
+{
+    QCommandLineParser parser;
+    readArguments(parser, arguments);
+    return parser.value(u"language"_s);
+}
 
 Result<Command> parseCommandLine(const QStringList &arguments, const QStringList &pages)
 {
     QCommandLineParser parser;
-    for (const QString &name : {u"connect"_s, u"user"_s, u"password-file"_s, u"token-file"_s, u"code-file"_s, u"code"_s, u"page"_s,
-                                u"picture"_s, u"size"_s, u"look"_s})
-        parser.addOption(QCommandLineOption(name, {}, u"VALUE"_s));
-    parser.addOption(QCommandLineOption(QStringList{u"h"_s, u"help"_s}));
-    parser.addOption(QCommandLineOption(QStringList{u"v"_s, u"version"_s}));
-    if (!parser.parse(QStringList{u"metrics-dashboard-console"_s} + arguments))
-        return fail(ErrorCode::InvalidInput, parser.errorText() + u" See --help."_s);
+    if (!readArguments(parser, arguments))
+        return fail(ErrorCode::InvalidInput, CommandLine::tr("%1 See --help.").arg(parser.errorText()));
     if (!parser.positionalArguments().isEmpty())
         return fail(ErrorCode::InvalidInput,
                     CommandLine::tr("unknown argument \"%1\", see --help").arg(parser.positionalArguments().first()));

@@ -22,6 +22,9 @@ struct Command
     QString helpText;
 };
 
+/// The value of `--language`, so that what is said of the other arguments can be in it; empty if there is none.
+[[nodiscard]] QString askedLanguage(const QStringList &arguments);
+
 /// Reads the arguments without the program's name, and the files that hold secrets. Fails with a sentence that names the argument.
 [[nodiscard]] Result<Command> parseCommandLine(const QStringList &arguments, const QStringList &pages);
 

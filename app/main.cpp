@@ -8,6 +8,7 @@
 #include "shell/connectpanel.h"
 #include "shell/mainwindow.h"
 #include "shell/picture.h"
+#include "shell/spokenlanguage.h"
 #include "widgets/consolestyle.h"
 #include "widgets/icons.h"
 
@@ -44,6 +45,14 @@ void dropWarnings(QtMsgType type, const QMessageLogContext &, const QString &tex
 {
     if (type == QtCriticalMsg || type == QtFatalMsg)
         QTextStream(stderr) << text << '\n';
+}
+
+/// With an application that needs no screen, since --help needs none; without any, nothing is translated.
+mdash::Result<Command> readCommand(int argc, char *argv[], const QStringList &arguments)
+{
+    const QCoreApplication application(argc, argv);
+    const SpokenLanguage language(askedLanguage(arguments));
+    return parseCommandLine(arguments, {u"overview"_s, u"users"_s, u"dashboards"_s, u"alerting/ha"_s, u"licence"_s});
 }
 
 int open(const Command &command)
@@ -86,11 +95,10 @@ int main(int argc, char *argv[])
 {
     QCoreApplication::setApplicationName(u"metrics-dashboard-console"_s);
     QCoreApplication::setApplicationVersion(u"" MDASH_VERSION ""_s);
-    const QStringList pages{u"overview"_s, u"users"_s, u"dashboards"_s, u"alerting/ha"_s, u"licence"_s};
     QStringList arguments;
     for (int i = 1; i < argc; ++i)
         arguments.append(QString::fromLocal8Bit(argv[i]));
-    const auto command = parseCommandLine(arguments, pages); // before there is a window, since --help needs no screen
+    const auto command = readCommand(argc, argv, arguments);
     if (!command)
         return reportFatal(command.error());
     if (command->kind == Command::Kind::Help)
@@ -100,5 +108,6 @@ int main(int argc, char *argv[])
     if (!command->picture.isEmpty())
         qInstallMessageHandler(dropWarnings);
     const QApplication application(argc, argv);
+    const SpokenLanguage language(askedLanguage(arguments));
     return open(*command);
 }

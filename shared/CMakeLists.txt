@@ -1,4 +1,5 @@
 add_subdirectory(base)
+add_subdirectory(languages)
 add_subdirectory(model)
 add_subdirectory(frames)
 add_subdirectory(panels)

@@ -7,6 +7,6 @@ root=$(cd "$(dirname "$0")/.." && pwd)
 for file; do
     language=${file##*mdash_}
     "$(qmake6 -query QT_HOST_BINS)/lupdate" -silent -locations none -no-obsolete -disable-heuristic similartext -disable-heuristic number \
-        -source-language en -target-language "${language%.ts}" -extensions cpp,h -I "$root/app" -I "$root/shared" \
-        "$root/app" "$root/shared/drawing" "$root/translations" -ts "$file"
+        -source-language en -target-language "${language%.ts}" -extensions cpp,h -I "$root/app" -I "$root/shared" -I "$root/server" \
+        "$root/app" "$root/shared" "$root/server/features/invitations" "$root/server/features/passwordresets" "$root/translations" -ts "$file"
 done

@@ -634,7 +634,7 @@ qtTrId("alerting.provisioned");
 //% "Show more (%n left)"
 //~ one Show more (%n left)
 //~ other Show more (%n left)
-qtTrId("alerting.showMore");
+qtTrId("alerting.showMore", n);
 
 // rehearsal
 //% "Rehearse"
@@ -648,7 +648,7 @@ qtTrId("alerting.lookBack");
 //% "%n messages with your edit,"
 //~ one %n message with your edit,
 //~ other %n messages with your edit,
-qtTrId("alerting.wouldSend");
+qtTrId("alerting.wouldSend", n);
 //% "%1 without it."
 qtTrId("alerting.withoutEdit");
 //% "Only what differs"
@@ -682,11 +682,11 @@ qtTrId("alerting.unused");
 //% "%n policies"
 //~ one %n policy
 //~ other %n policies
-qtTrId("alerting.policyCount");
+qtTrId("alerting.policyCount", n);
 //% "%n rules"
 //~ one %n rule
 //~ other %n rules
-qtTrId("alerting.ruleCount");
+qtTrId("alerting.ruleCount", n);
 //% "%1, as its fallback"
 qtTrId("alerting.asFallback");
 //% "Stored only: it sends nothing"
@@ -876,11 +876,11 @@ qtTrId("alerting.whereItWas");
 //% "%n rules were changed"
 //~ one %n rule was changed
 //~ other %n rules were changed
-qtTrId("alerting.rulesChanged");
+qtTrId("alerting.rulesChanged", n);
 //% "%n rules selected"
 //~ one %n rule selected
 //~ other %n rules selected
-qtTrId("alerting.rulesChosen");
+qtTrId("alerting.rulesChosen", n);
 //% "Select all %1"
 qtTrId("alerting.selectAll");
 //% "Pause"
@@ -894,7 +894,7 @@ qtTrId("alerting.selectNone");
 //% "Edit %n rules"
 //~ one Edit %n rule
 //~ other Edit %n rules
-qtTrId("alerting.editRules");
+qtTrId("alerting.editRules", n);
 //% "Set labels"
 qtTrId("alerting.setLabels");
 //% "Remove labels"
@@ -912,7 +912,7 @@ qtTrId("alerting.byPolicies");
 //% "This changes %n rules."
 //~ one This changes %n rule.
 //~ other This changes %n rules.
-qtTrId("alerting.wouldChange");
+qtTrId("alerting.wouldChange", n);
 
 // rules/facts
 //% "Query and condition"
@@ -970,7 +970,7 @@ qtTrId("alerting.history");
 //% "%n changes of state"
 //~ one %n change of state
 //~ other %n changes of state
-qtTrId("alerting.transitions");
+qtTrId("alerting.transitions", n);
 //% "The newest %1 changes of state"
 qtTrId("alerting.newestTransitions");
 //% "Nothing changed in this time."
@@ -1018,7 +1018,7 @@ qtTrId("alerting.legacyImport");
 //% "%n rules were made"
 //~ one %n rule was made
 //~ other %n rules were made
-qtTrId("alerting.rulesMade");
+qtTrId("alerting.rulesMade", n);
 
 // takeover/report
 //% "Recording rules"
@@ -1026,7 +1026,7 @@ qtTrId("alerting.recordingRules");
 //% "%n notes"
 //~ one %n note
 //~ other %n notes
-qtTrId("alerting.noteCount");
+qtTrId("alerting.noteCount", n);
 //% "Complete"
 qtTrId("alerting.whole");
 
@@ -1132,4 +1132,4 @@ qtTrId("alerting.noAlertFits");
 //% "and %n more"
 //~ one and %n more
 //~ other and %n more
-qtTrId("alerting.andMore");
+qtTrId("alerting.andMore", n);

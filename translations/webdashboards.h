@@ -7,11 +7,11 @@ qtTrId("dash.ready");
 //% "%n panels"
 //~ one %n panel
 //~ other %n panels
-qtTrId("dash.panels");
+qtTrId("dash.panels", n);
 //% "%n errors"
 //~ one %n error
 //~ other %n errors
-qtTrId("dash.errors");
+qtTrId("dash.errors", n);
 //: %1: count of panels, %2: count of errors
 //% "%1, %2"
 qtTrId("dash.panelsErrors");
@@ -49,7 +49,7 @@ qtTrId("row.untitled");
 //% "%n panels"
 //~ one %n panel
 //~ other %n panels
-qtTrId("row.panels");
+qtTrId("row.panels", n);
 //: word before the sentence of a banner
 //% "Error."
 qtTrId("notice.error");
@@ -82,7 +82,7 @@ qtTrId("notice.deleted");
 //% "%n more"
 //~ one %n more
 //~ other %n more
-qtTrId("notice.more");
+qtTrId("notice.more", n);
 
 // panels
 //% "No data in this range"
@@ -198,14 +198,14 @@ qtTrId("chart.spoken");
 //% "%n series from %1 to %2."
 //~ one %n series from %1 to %2.
 //~ other %n series from %1 to %2.
-qtTrId("chart.summary");
+qtTrId("chart.summary", n);
 //: %1: series, %2: last, %3: least, %4: greatest value
 //% "%1: last %2, from %3 to %4."
 qtTrId("chart.seriesSummary");
 //% "%n more series."
 //~ one %n more series.
 //~ other %n more series.
-qtTrId("chart.summaryMore");
+qtTrId("chart.summaryMore", n);
 //: %1: columns, %2: rows, %3 and %4: least and greatest value
 //% "Heatmap of %1 columns and %2 rows, values from %3 to %4."
 qtTrId("heatmap.summary");
@@ -213,7 +213,7 @@ qtTrId("heatmap.summary");
 //% "%n lanes. Last states: %1"
 //~ one %n lane. Last states: %1
 //~ other %n lanes. Last states: %1
-qtTrId("spans.summary");
+qtTrId("spans.summary", n);
 //: %1: title, %2: count of categories, %3: count of series
 //% "%1, %2 categories, %3 series"
 qtTrId("bars.of");
@@ -231,14 +231,14 @@ qtTrId("legend.search");
 //% "%n more series, search to find them"
 //~ one %n more series, search to find it
 //~ other %n more series, search to find them
-qtTrId("legend.more");
+qtTrId("legend.more", n);
 //: %1 of %2 series are listed
 //% "%1 of %2"
 qtTrId("tip.count");
 //% "%n more"
 //~ one %n more
 //~ other %n more
-qtTrId("tip.more");
+qtTrId("tip.more", n);
 
 // tables and logs
 //: %1: title of a panel
@@ -265,7 +265,7 @@ qtTrId("logs.detail");
 //% "%n more lines"
 //~ one %n more line
 //~ other %n more lines
-qtTrId("logs.more");
+qtTrId("logs.more", n);
 
 // time
 //% "Time range"
@@ -303,31 +303,31 @@ qtTrId("time.expectedZone");
 //% "Last %n seconds"
 //~ one Last %n second
 //~ other Last %n seconds
-qtTrId("time.lastSeconds");
+qtTrId("time.lastSeconds", n);
 //% "Last %n minutes"
 //~ one Last %n minute
 //~ other Last %n minutes
-qtTrId("time.lastMinutes");
+qtTrId("time.lastMinutes", n);
 //% "Last %n hours"
 //~ one Last %n hour
 //~ other Last %n hours
-qtTrId("time.lastHours");
+qtTrId("time.lastHours", n);
 //% "Last %n days"
 //~ one Last %n day
 //~ other Last %n days
-qtTrId("time.lastDays");
+qtTrId("time.lastDays", n);
 //% "Last %n weeks"
 //~ one Last %n week
 //~ other Last %n weeks
-qtTrId("time.lastWeeks");
+qtTrId("time.lastWeeks", n);
 //% "Last %n months"
 //~ one Last %n month
 //~ other Last %n months
-qtTrId("time.lastMonths");
+qtTrId("time.lastMonths", n);
 //% "Last %n years"
 //~ one Last %n year
 //~ other Last %n years
-qtTrId("time.lastYears");
+qtTrId("time.lastYears", n);
 //% "Yesterday"
 qtTrId("time.yesterday");
 //% "Day before yesterday"

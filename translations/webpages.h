@@ -329,7 +329,7 @@ qtTrId("preferences.sunday");
 qtTrId("preferences.home");
 //% "Language"
 qtTrId("preferences.language");
-//% "More languages come in a later release."
+//% "Of pages and e-mails. What people wrote, such as titles of dashboards, stays as it is."
 qtTrId("preferences.languageHelp");
 //% "Save"
 qtTrId("preferences.save");

@@ -4,7 +4,7 @@
 //% "%n items. The arrow keys lead from one to the next; Alt+T shows them as a table."
 //~ one %n item. An arrow key leads to it; Alt+T shows it as a table.
 //~ other %n items. The arrow keys lead from one to the next; Alt+T shows them as a table.
-qtTrId("figure.summary");
+qtTrId("figure.summary", n);
 //: %1: title of a panel
 //% "Zoom into %1"
 qtTrId("figure.zoomIn");
@@ -19,6 +19,6 @@ qtTrId("figure.mapCredit");
 //% "%n rows"
 //~ one %n row
 //~ other %n rows
-qtTrId("table.nested");
+qtTrId("table.nested", n);
 //% "Back to all groups"
 qtTrId("table.allGroups");

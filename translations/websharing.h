@@ -37,7 +37,7 @@ qtTrId("sharing.afterHour");
 //% "After %n days"
 //~ one After %n day
 //~ other After %n days
-qtTrId("sharing.afterDays");
+qtTrId("sharing.afterDays", n);
 //% "Never"
 qtTrId("sharing.never");
 //% "Take snapshot"

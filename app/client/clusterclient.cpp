@@ -1,6 +1,7 @@
 #include "client/clusterclient.h"
 
 #include "client/nodeaddress.h"
+#include "client/servertext.h"
 
 #include <QNetworkReply>
 #include <QRandomGenerator>
@@ -52,7 +53,7 @@ Error errorIn(const NodeOutcome &outcome)
         }
     }();
     return {code,
-            text.isEmpty() ? ClusterClient::tr("%1 answered with status %2.").arg(outcome.nodeName).arg(outcome.status) : text,
+            text.isEmpty() ? ClusterClient::tr("%1 answered with status %2.").arg(outcome.nodeName).arg(outcome.status) : serverText(text),
             body["messageId"].text(),
             {}};
 }

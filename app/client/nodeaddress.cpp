@@ -1,5 +1,6 @@
 #include "client/nodeaddress.h"
 
+#include <QCoreApplication>
 #include <QHostAddress>
 
 using namespace Qt::Literals::StringLiterals;
@@ -20,7 +21,8 @@ Result<QUrl> parseNodeAddress(const QString &text, const QString &scheme)
     QUrl url(typed.contains("://"_L1) ? typed : scheme + u"://"_s + typed, QUrl::StrictMode);
     const bool isWeb = url.scheme() == "http"_L1 || url.scheme() == "https"_L1;
     if (typed.isEmpty() || !url.isValid() || !isWeb || url.host().isEmpty())
-        return fail(ErrorCode::InvalidInput, u"The address is \"%1\", expected one like https://node-a:3000"_s.arg(typed));
+        return fail(ErrorCode::InvalidInput,
+                    QCoreApplication::translate("NodeAddress", "The address is \"%1\", expected one like https://node-a:3000").arg(typed));
     url.setUserInfo({});
     url.setQuery(QString());
     url.setFragment({});

@@ -1,5 +1,6 @@
 #include "models/clusterrows.h"
 
+#include "client/servertext.h"
 #include "models/texts.h"
 
 #include <QCoreApplication>
@@ -94,9 +95,10 @@ std::vector<Column> eventColumns()
 std::vector<Row> eventRows(const EventList &events)
 {
     std::vector<Row> rows;
-    for (const EventReport &event : events.events)
-        rows.push_back(
-            {QString::number(event.id), {{timeText(event.time), event.id}, {event.node, {}}, {event.text, {}, State::None, event.text}}});
+    for (const EventReport &event : events.events) {
+        const QString text = serverText(event.text);
+        rows.push_back({QString::number(event.id), {{timeText(event.time), event.id}, {event.node, {}}, {text, {}, State::None, text}}});
+    }
     return rows;
 }
 
@@ -110,9 +112,9 @@ std::vector<Row> findingRows(const ClusterReport &cluster)
     std::vector<Row> rows;
     for (const FindingReport &finding : cluster.findings) {
         const bool isRed = finding.level == "red"_L1;
-        rows.push_back({finding.id,
-                        {{finding.text, isRed ? 0 : 1, isRed ? State::Down : State::Warning, finding.text},
-                         {finding.advice, {}, State::None, finding.advice}}});
+        const QString text = serverText(finding.text), advice = serverText(finding.advice);
+        rows.push_back(
+            {finding.id, {{text, isRed ? 0 : 1, isRed ? State::Down : State::Warning, text}, {advice, {}, State::None, advice}}});
     }
     return rows;
 }

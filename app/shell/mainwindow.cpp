@@ -6,6 +6,7 @@
 #include "shell/commandpalette.h"
 #include "shell/connectpanel.h"
 #include "shell/navigation.h"
+#include "shell/spokenlanguage.h"
 #include "widgets/banner.h"
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
@@ -149,6 +150,8 @@ void MainWindow::makeMenus()
     connect(pause, &QAction::toggled, this, [this](bool isPaused) { isPaused ? m_clock.stop() : m_clock.start(5s); });
     view->addSeparator();
     makeLooksMenu(*view);
+    view->addSeparator();
+    makeLanguageMenu(*view->addMenu(tr("La&nguage")));
     m_goMenu = menuBar()->addMenu(tr("&Go"));
     act(*m_goMenu, tr("&Back"), QKeySequence(u"Alt+Left"_s), [this] { back(-1); });
     act(*m_goMenu, tr("&Forward"), QKeySequence(u"Alt+Right"_s), [this] { back(1); });
@@ -169,6 +172,25 @@ void MainWindow::makeLooksMenu(QMenu &menu)
         action->setChecked(m_looks.choice() == choice);
         group->addAction(action);
     }
+}
+
+void MainWindow::makeLanguageMenu(QMenu &menu)
+{
+    auto *group = new QActionGroup(this);
+    for (const QString &tag : QStringList{QString()} + Language::tags()) {
+        const QString text = tag.isEmpty() ? tr("Language of the &desktop") : Language({tag}).name();
+        QAction *action = act(menu, text, {}, [this, tag] { chooseLanguage(tag); });
+        action->setCheckable(true);
+        action->setChecked(SpokenLanguage::kept() == tag);
+        group->addAction(action);
+    }
+}
+
+void MainWindow::chooseLanguage(const QString &tag)
+{
+    SpokenLanguage::keep(tag);
+    const Language chosen(QStringList{tag} + QLocale::system().uiLanguages());
+    statusBar()->showMessage(chosen.translate("Language", "The language changes at the next start of the console."), 10'000);
 }
 
 void MainWindow::makeToolBar()

@@ -39,6 +39,8 @@ protected:
 private:
     void makeMenus();
     void makeLooksMenu(QMenu &menu);
+    void makeLanguageMenu(QMenu &menu);
+    void chooseLanguage(const QString &tag);
     void makeToolBar();
     void makeJobs();
     void makeStatusBar();

@@ -96,7 +96,7 @@ inline constexpr auto members<LeaseReport> =
 
 struct HealthSentence
 {
-    QString messageId, text; // in English; the catalogues have it by its id
+    QString messageId, text; // in English
     RawJson args; // what stands at %1, %2 and %3 of it: a list of numbers and texts
     friend bool operator==(const HealthSentence &, const HealthSentence &) = default;
 };
@@ -161,7 +161,7 @@ struct EventReport
     qint64 id = 0, time = 0;
     QString kind, node;
     QString subject; // whom or what it is about, if not the node
-    QString messageId, text; // in English; the catalogues have it by its id
+    QString messageId, text; // in English
     QStringList args; // what stands at %1, %2 and %3 of it
     friend bool operator==(const EventReport &, const EventReport &) = default;
 };

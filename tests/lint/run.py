@@ -38,7 +38,7 @@ def clang_format(fix: bool) -> list[str]:
 
 def prettier(fix: bool) -> list[str]:
     """New files only: it cannot keep to lines."""
-    paths = [path for path, change in changes(".ts", ".tsx", ".mjs").items() if change.is_new]
+    paths = [path for path, change in changes(".ts", ".tsx", ".mjs").items() if change.is_new and not path.startswith("translations/")]
     return complaints([NODE_TOOLS / "prettier", "--config", "tests/lint/prettier.json", "--write" if fix else "--check", *paths])
 
 

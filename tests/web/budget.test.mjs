@@ -33,11 +33,12 @@ const within = (name, bytes, limit) => {
 /** The scripts that hold these texts, with all that they import, but those of the dashboard page. */
 function beyondDashboard(...texts) {
   const code = new Map(scripts(all).map((file) => [file, readFileSync(join(DIST, file), 'utf8')]))
-  const files = new Set(texts.map((text) => scripts(all).find((file) => code.get(file).includes(text)) ?? assert.fail(`no script holds ${text}`)))
+  const files = new Set(texts.map((text) => scripts(all).find((file) => !catalogues().includes(file) && code.get(file).includes(text)) ?? assert.fail(`no script holds ${text}`)))
   for (const file of files) for (const [, name] of code.get(file).matchAll(/(?:from|import)"\.\/([^"]+)"/g)) files.add(`public/build/${name}`)
   return [...files].filter((file) => !dashboard.has(file))
 }
 
+const catalogues = () => all.filter((file) => /\/language-[\w-]+\.js$/.test(file) && !dashboard.has(file))
 const editor = () => beyondDashboard('edit.undo', 'panel-editor', 'cm-scroller', 'option.ownUnit')
 
 describe('budgets', () => {
@@ -46,7 +47,8 @@ describe('budgets', () => {
   it('signs in with little script', () => within('script to sign in', sum(scripts(login)), 25))
   it('opens a dashboard within the gate', () => within('script to open a dashboard', sum(scripts(dashboard)), 90))
   it('styles a dashboard within the gate', () => within('style of a dashboard', sum(styles(dashboard)), 15))
-  it('ships little in all', () => within('everything but the editor', sum(all) - sum(editor()), 400))
+  it('ships little in all', () => within('everything but the editor and the languages', sum(all) - sum(editor()) - sum(catalogues()), 400))
+  it('has each language in one file', () => catalogues().forEach((file) => within(file, gzip(file), 50)))
   it('has the code of the dashboard page among what it preloads', () => assert.ok(dashboard.size > index.size))
   it('has no fonts and no pictures to fetch', () => assert.deepEqual(all.filter((file) => !/\.(js|css)$/.test(file)), []))
 })

@@ -1,5 +1,6 @@
 #include "pages/dashboards/panelcard.h"
 
+#include "client/servertext.h"
 #include "models/texts.h"
 #include "widgets/chart.h"
 #include "widgets/colours.h"
@@ -233,7 +234,7 @@ void PanelCard::show(const PanelView &view)
     if (!view.title.empty())
         m_title->setText(text(view.title));
     if (view.state == view::PanelState::Error)
-        return say(view.error ? text(view.error->message) : tr("The node could not work it out."), true);
+        return say(view.error ? serverText(text(view.error->message)) : tr("The node could not work it out."), true);
     if (view.state == view::PanelState::NoData)
         return say(view.noValue.empty() ? tr("No data in this range") : text(view.noValue), false);
     QWidget *content = std::visit([this](const auto &body) { return drawn(body, this); }, view.body);

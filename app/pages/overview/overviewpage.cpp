@@ -1,5 +1,6 @@
 #include "pages/overview/overviewpage.h"
 
+#include "client/servertext.h"
 #include "models/clusterrows.h"
 #include "models/texts.h"
 #include "widgets/banner.h"
@@ -143,7 +144,7 @@ void OverviewPage::showCluster(const ClusterReport &cluster)
 {
     const State state = stateOfHealth(cluster.health);
     const QString word = state == State::Ok ? tr("Up.") : state == State::Degraded ? tr("Degraded.") : tr("Down.");
-    m_health->say(state, word, cluster.sentence.text);
+    m_health->say(state, word, serverText(cluster.sentence.text));
     m_map->show(cluster);
     m_nodes.setRows(nodeRows(cluster));
     m_findings.setRows(findingRows(cluster));

@@ -1,5 +1,6 @@
 #include "features/frontend/frontendfeature.h"
 
+#include "languages/language.h"
 #include "panels/capabilities.h"
 #include "platform/feature/buildinfo.h"
 
@@ -35,8 +36,9 @@ FrontendFacts factsOf(const NodeBase &node, const QueryBackends &backends)
 
 Result<void> FrontendNode::check(const Settings &settings)
 {
-    if (const QString language = settings.text(u"users"_s, u"default_language"_s); !language.startsWith("en"_L1, Qt::CaseInsensitive))
-        qWarning().noquote() << "[users] default_language =" << language << "has no effect on texts: this release has English ones only";
+    if (const QString language = settings.text(u"users"_s, u"default_language"_s); !Language::nearest(language))
+        qWarning().noquote() << "[users] default_language =" << language << "has no effect on texts: expected one of"
+                             << Language::tags().join(u", "_s);
     const QString home = settings.text(u"users"_s, u"home_page"_s);
     if (home.isEmpty() || (home.startsWith(u'/') && !home.startsWith("//"_L1) && !home.contains(u'\\') && home != "/"_L1))
         return {};

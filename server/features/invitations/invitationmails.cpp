@@ -2,14 +2,12 @@
 
 #include "features/mail/letter.h"
 
-using namespace Qt::Literals::StringLiterals;
-
 namespace mdash {
 namespace {
 
-QString greeting(const QString &name)
+QString greeting(const Language &language, const QString &name)
 {
-    return name.isEmpty() ? u"Hello,"_s : u"Hello %1,"_s.arg(name);
+    return name.isEmpty() ? language.translate("Mail", "Hello,") : language.translate("Mail", "Hello %1,").arg(name);
 }
 
 QString nameOf(const User &user)
@@ -22,31 +20,41 @@ QString nameOf(const User &user)
 QFuture<Result<void>> InvitationMails::invite(const Invitation &invitation, const QString &organisation)
 {
     const NewInvitation &offer = invitation.offer;
+    const Language language = m_languages.of(offer.orgId);
     const QString inviter = invitation.inviterName.isEmpty() ? invitation.inviterLogin : invitation.inviterName;
-    const QString who = inviter.isEmpty() ? u"You are invited"_s : u"%1 invites you"_s.arg(inviter);
-    return m_mailer.send(letter({offer.email, offer.name}, u"Invitation to %1"_s.arg(organisation),
-                                {{greeting(offer.name)},
-                                 {u"%1 to look at the dashboards of %2 at %3."_s.arg(who, organisation, m_rootUrl)},
-                                 {u"Choose a password to accept the invitation"_s, linkOf(invitation)},
-                                 {u"The link works once, for whoever has it."_s}}));
+    const QString invites =
+        inviter.isEmpty()
+            ? language.translate("Mail", "You are invited to look at the dashboards of %1 at %2.").arg(organisation, m_rootUrl)
+            : language.translate("Mail", "%1 invites you to look at the dashboards of %2 at %3.").arg(inviter, organisation, m_rootUrl);
+    return m_mailer.send(letter({offer.email, offer.name}, language.translate("Mail", "Invitation to %1").arg(organisation),
+                                {{greeting(language, offer.name)},
+                                 {invites},
+                                 {language.translate("Mail", "Choose a password to accept the invitation"), linkOf(invitation)},
+                                 {language.translate("Mail", "The link works once, for whoever has it.")}},
+                                language.tag()));
 }
 
 void InvitationMails::tellMember(const User &user, const QString &organisation, const QString &inviter)
 {
-    static_cast<void>(m_mailer.send(letter({user.email, nameOf(user)}, u"You were added to %1"_s.arg(organisation),
-                                           {{greeting(nameOf(user))},
-                                            {u"%1 added you to the organisation %2. Sign in as before to look at its dashboards."_s.arg(inviter, organisation)},
-                                            {u"Open the dashboards"_s, m_rootUrl}})));
+    const Language language = m_languages.of(user.orgId, user.id);
+    const QString added = language.translate("Mail", "%1 added you to the organisation %2. Sign in as before to look at its dashboards.");
+    static_cast<void>(m_mailer.send(letter({user.email, nameOf(user)}, language.translate("Mail", "You were added to %1").arg(organisation),
+                                           {{greeting(language, nameOf(user))},
+                                            {added.arg(inviter, organisation)},
+                                            {language.translate("Mail", "Open the dashboards"), m_rootUrl}},
+                                           language.tag())));
 }
 
 void InvitationMails::greet(const User &user)
 {
     if (!m_greets || !areSent())
         return;
-    static_cast<void>(m_mailer.send(letter({user.email, nameOf(user)}, u"Welcome"_s,
-                                           {{greeting(nameOf(user))},
-                                            {u"you can sign in now. Your user name is %1."_s.arg(user.login)},
-                                            {u"Open the dashboards"_s, m_rootUrl}})));
+    const Language language = m_languages.of(user.orgId, user.id);
+    static_cast<void>(m_mailer.send(letter({user.email, nameOf(user)}, language.translate("Mail", "Welcome"),
+                                           {{greeting(language, nameOf(user))},
+                                            {language.translate("Mail", "you can sign in now. Your user name is %1.").arg(user.login)},
+                                            {language.translate("Mail", "Open the dashboards"), m_rootUrl}},
+                                           language.tag())));
 }
 
 } // namespace mdash

@@ -2,16 +2,19 @@
 
 #include "features/invitations/invitation.h"
 #include "features/people/user.h"
+#include "features/preferences/preferredlanguages.h"
 #include "platform/net/mailer.h"
 
 namespace mdash {
 
-/// What is written to people who come into an organisation. Thread-safe.
+/// What is written to people who come into an organisation, in their language. One per worker.
 class InvitationMails
 {
 public:
     /// @p rootUrl ends in '/': links begin with it. @p greets: write to those who accepted, too.
-    InvitationMails(Mailer &mailer, QString rootUrl, bool greets) : m_mailer(mailer), m_rootUrl(std::move(rootUrl)), m_greets(greets) {}
+    InvitationMails(Mailer &mailer, PreferredLanguages &languages, QString rootUrl, bool greets)
+        : m_mailer(mailer), m_languages(languages), m_rootUrl(std::move(rootUrl)), m_greets(greets)
+    {}
 
     [[nodiscard]] bool areSent() const { return m_mailer.isOn(); }
     /// Where the invitation is accepted.
@@ -27,6 +30,7 @@ public:
 
 private:
     Mailer &m_mailer;
+    PreferredLanguages &m_languages;
     QString m_rootUrl;
     bool m_greets;
 };

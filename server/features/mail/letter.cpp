@@ -4,7 +4,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Mail letter(const MailAddress &to, const QString &subject, const std::vector<Paragraph> &paragraphs)
+Mail letter(const MailAddress &to, const QString &subject, const std::vector<Paragraph> &paragraphs, const QString &language)
 {
     QString text, html;
     for (const Paragraph &paragraph : paragraphs) {
@@ -17,7 +17,8 @@ Mail letter(const MailAddress &to, const QString &subject, const std::vector<Par
             html += u"<p><a href=\""_s + paragraph.link.toHtmlEscaped() + u"\">"_s + shown + u"</a></p>\n"_s;
         }
     }
-    const QString head = u"<!doctype html>\n<html lang=\"en\">\n<head><meta charset=\"utf-8\"><title>"_s + subject.toHtmlEscaped() + u"</title></head>\n"_s;
+    const QString head = u"<!doctype html>\n<html lang=\"%1\">\n<head><meta charset=\"utf-8\"><title>%2</title></head>\n"_s.arg(
+        language, subject.toHtmlEscaped());
     return {to, subject, text, head + u"<body style=\"font:16px/1.5 sans-serif;max-width:36em\">\n"_s + html + u"</body>\n</html>\n"_s, {}};
 }
 

@@ -13,7 +13,8 @@ struct Paragraph
     QString link{};
 };
 
-/// The paragraphs as text and as HTML that says the same.
-[[nodiscard]] Mail letter(const MailAddress &to, const QString &subject, const std::vector<Paragraph> &paragraphs);
+/// The paragraphs as text and as HTML that says the same. @p language is the tag of what they are written in.
+[[nodiscard]] Mail letter(const MailAddress &to, const QString &subject, const std::vector<Paragraph> &paragraphs,
+                          const QString &language = QStringLiteral("en"));
 
 } // namespace mdash

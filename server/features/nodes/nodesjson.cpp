@@ -84,7 +84,7 @@ QStringList argumentsOf(const ClusterEventRow &event)
     return all;
 }
 
-/// What an event says to people; translations/webcluster.h has the same sentences.
+/// What an event says to people; translations/serversentences.h has the same sentences.
 QString textOf(const ClusterEventRow &event)
 {
     const QStringList arguments = argumentsOf(event);

@@ -25,6 +25,20 @@ tl::unexpected<Error> badCode()
     return fail(ErrorCode::InvalidInput, u"Invalid or expired reset password code"_s, u"password.code"_s);
 }
 
+Mail resetLetter(const User &user, const Language &language, const QString &rootUrl, const QString &code)
+{
+    const QString name = user.name.isEmpty() ? user.login : user.name;
+    const QString choose = language.translate("Mail", "Choose a new password");
+    return letter(
+        {user.email, name}, choose,
+        {{language.translate("Mail", "Hello %1,").arg(name)},
+         {language.translate("Mail", "somebody asked for a new password for the user %1 at %2.").arg(user.login, rootUrl)},
+         {choose, rootUrl + u"user/password/reset?code="_s + code},
+         {language.translate("Mail", "The link works once, for 20 minutes, and signs out all browsers. If it was not you who asked,"
+                                     " there is nothing to do: the old password stays.")}},
+        language.tag());
+}
+
 } // namespace
 
 Result<void> PasswordResetsService::admit(const QString &loginOrEmail, const std::string &address)
@@ -50,13 +64,7 @@ Result<void> PasswordResetsService::mailCode(const User &user)
 {
     const QString code = QString::fromStdString(randomAlphanumeric(codeLength));
     return m_store.insert(user.id, hashOf(code)).map([&] {
-        const QString name = user.name.isEmpty() ? user.login : user.name;
-        static_cast<void>(m_mailer.send(letter({user.email, name}, u"Choose a new password"_s,
-                                               {{u"Hello %1,"_s.arg(name)},
-                                                {u"somebody asked for a new password for the user %1 at %2."_s.arg(user.login, m_rootUrl)},
-                                                {u"Choose a new password"_s, m_rootUrl + u"user/password/reset?code="_s + code},
-                                                {u"The link works once, for 20 minutes, and signs out all browsers. If it was not you who asked,"
-                                                 " there is nothing to do: the old password stays."_s}})));
+        static_cast<void>(m_mailer.send(resetLetter(user, m_languages.of(user.orgId, user.id), m_rootUrl, code)));
     });
 }
 

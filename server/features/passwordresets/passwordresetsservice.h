@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/passwordresets/passwordresetsstore.h"
+#include "features/preferences/preferredlanguages.h"
 #include "features/sessions/loginthrottle.h"
 #include "features/users/usersservice.h"
 #include "platform/net/mailer.h"
@@ -12,8 +13,9 @@ class PasswordResetsService
 {
 public:
     /// @p rootUrl ends in '/'.
-    PasswordResetsService(PasswordResetsStore &store, UsersService &users, LoginThrottle &throttle, Mailer &mailer, QString rootUrl)
-        : m_store(store), m_users(users), m_throttle(throttle), m_mailer(mailer), m_rootUrl(std::move(rootUrl))
+    PasswordResetsService(PasswordResetsStore &store, UsersService &users, LoginThrottle &throttle, Mailer &mailer,
+                          PreferredLanguages &languages, QString rootUrl)
+        : m_store(store), m_users(users), m_throttle(throttle), m_mailer(mailer), m_languages(languages), m_rootUrl(std::move(rootUrl))
     {
     }
 
@@ -35,6 +37,7 @@ private:
     UsersService &m_users;
     LoginThrottle &m_throttle;
     Mailer &m_mailer;
+    PreferredLanguages &m_languages;
     QString m_rootUrl;
 };
 

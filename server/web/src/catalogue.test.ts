@@ -26,7 +26,7 @@ describe('the catalogue', () => {
   })
 
   it('has no id that nobody uses', () => {
-    expect([...catalogue.keys()].filter((id) => !used.has(id) && !id.startsWith('server.'))).toEqual([])
+    expect([...catalogue.keys()].filter((id) => !used.has(id))).toEqual([])
   })
 
   it('keeps to the words of the house', () => {
@@ -50,5 +50,9 @@ describe('parseHeader', () => {
 
   it('wants both forms of a plural', () => {
     expect(() => parseHeader('//% "%n node(s)"\n//~ one %n node\nqtTrId("a.b");', 'x.h')).toThrow('not both')
+  })
+
+  it('wants a plural to be one for lupdate, too', () => {
+    expect(() => parseHeader('//% "%n nodes"\n//~ one %n node\n//~ other %n nodes\nqtTrId("a.b");', 'x.h')).toThrow('expected qtTrId("a.b", n)')
   })
 })

@@ -9,13 +9,8 @@ declare module 'virtual:tokens' {
   export const stateAlias: Record<string, string>
 }
 declare module 'virtual:locales' {
-  type Locale = { tag: string; forms: string[]; texts: Record<string, string | string[]> }
-  const loaders: Record<string, () => Promise<{ default: Locale }>>
+  const loaders: Record<string, () => Promise<{ default: import('./ui/i18n').Catalogue }>>
   export default loaders
-}
-declare module 'virtual:server-messages' {
-  const texts: Record<string, string | string[]>
-  export default texts
 }
 declare module 'virtual:unit-names' {
   const units: [id: string, name: string, group: string][]

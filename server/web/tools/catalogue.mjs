@@ -21,6 +21,7 @@ export function parseHeader(source, file = 'header') {
       if (text === undefined) throw new Error(`${where} has no text: expected a line like //% "text" before it`)
       if (messages.has(id[1])) throw new Error(`${where} is declared twice`)
       if (text.includes('%n') && !(forms.one && forms.other)) throw new Error(`${where} has %n but not both //~ one and //~ other`)
+      if (text.includes('%n') && !line.includes(', n)')) throw new Error(`${where} has %n: expected qtTrId("${id[1]}", n), or translators get no plural forms`)
       messages.set(id[1], text.includes('%n') ? { one: forms.one, other: forms.other } : { text })
       text = undefined
       forms = {}

@@ -2,39 +2,52 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** CLDR categories in the order of Qt's plural forms. A language that is not here has one form for one and one for the rest. */
-const FORMS = {
-  zh: ['other'], ja: ['other'], ko: ['other'], id: ['other'], fr: ['one', 'other'], pl: ['one', 'few', 'many'], ru: ['one', 'few', 'many'], uk: ['one', 'few', 'many'], cs: ['one', 'few', 'other'],
+const CATEGORIES = ['zero', 'one', 'two', 'few', 'many', 'other']
+
+/** CLDR categories in the order of Qt's plural forms, which are those that small whole numbers take. */
+export function formsOf(tag) {
+  const rules = new Intl.PluralRules(tag)
+  const taken = new Set(Array.from({ length: 200 }, (_, count) => rules.select(count)))
+  return CATEGORIES.filter((category) => taken.has(category))
 }
-export const formsOf = (tag) => FORMS[tag.split(/[-_]/)[0]] ?? ['one', 'other']
 
 const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
 const plain = (xml) => xml.replace(/&(amp|lt|gt|quot|apos|#\d+|#x[\da-f]+);/gi, (_, name) => ENTITIES[name.toLowerCase()] ?? String.fromCodePoint(Number(name.replace('#x', '0x').replace('#', ''))))
 
-/** Finished translations of a file: id → text or plural forms. Unfinished ones stay English. */
+function messageOf(context, attributes, body) {
+  const [, marks = '', inner = ''] = /<translation(\s[^>]*)?>([\s\S]*?)<\/translation>/.exec(body) ?? []
+  const forms = [...inner.matchAll(/<numerusform[^>]*>([\s\S]*?)<\/numerusform>/g)].map((form) => plain(form[1]))
+  const translation = forms.length > 0 ? forms : plain(inner)
+  const isFinished = !marks.includes('type="') && [translation].flat().every(Boolean)
+  return { context, id: /\bid="([^"]*)"/.exec(attributes)?.[1], source: plain(/<source>([\s\S]*?)<\/source>/.exec(body)?.[1] ?? ''), translation, isFinished }
+}
+
+/** The messages of a file: `context`, the `id` if it is the browser's, `source`, `translation` as a text or plural forms, `isFinished`. */
 export function parseLinguist(xml) {
-  const texts = {}
-  for (const [, attributes, body] of xml.matchAll(/<message\b([^>]*)>([\s\S]*?)<\/message>/g)) {
-    const id = /\bid="([^"]*)"/.exec(attributes)?.[1]
-    const translation = /<translation(\s[^>]*)?>([\s\S]*?)<\/translation>/.exec(body)
-    if (!id || !translation || /type="/.test(translation[1] ?? '')) continue
-    const forms = [...translation[2].matchAll(/<numerusform[^>]*>([\s\S]*?)<\/numerusform>/g)].map((form) => plain(form[1]))
-    texts[plain(id)] = forms.length > 0 ? forms : plain(translation[2])
-  }
-  return texts
+  return [...xml.matchAll(/<context>([\s\S]*?)<\/context>/g)].flatMap(([, messages]) => {
+    const context = /<name>(.*?)<\/name>/.exec(messages)?.[1] ?? ''
+    return [...messages.matchAll(/<message\b([^>]*)>([\s\S]*?)<\/message>/g)].map(([, attributes, body]) => messageOf(context, attributes, body))
+  })
 }
 
 /** Languages of a folder: tag → path. */
 export function languagesOf(folder) {
   if (!existsSync(folder)) return {}
-  return Object.fromEntries(readdirSync(folder).map((name) => [/^mdash_([\w-]+)\.ts$/.exec(name)?.[1], name]).filter(([tag]) => tag && tag !== 'en').map(([tag, name]) => [tag.replace('_', '-'), join(folder, name)]))
+  return Object.fromEntries(readdirSync(folder).map((name) => [/^mdash_([\w-]+)\.ts$/.exec(name)?.[1], name]).filter(([tag]) => tag && tag !== 'en').map(([tag, name]) => [tag.replaceAll('_', '-'), join(folder, name)]))
 }
 
-/** Module of one language for the build: only the ids that the browser has. */
+/** What the browser needs of these messages: the texts of the ids that it has, and the sentences of nodes. Unfinished ones stay English. */
+export function browserPart(messages, known) {
+  const finished = messages.filter((message) => message.isFinished)
+  return {
+    texts: Object.fromEntries(finished.filter(({ id }) => known.has(id)).map(({ id, translation }) => [id, translation])),
+    sentences: Object.fromEntries(finished.filter(({ context }) => context === 'Server').map(({ source, translation }) => [source, translation])),
+  }
+}
+
+/** Module of one language for the build. */
 export function localeModule(tag, path, known) {
-  const texts = Object.fromEntries(Object.entries(parseLinguist(readFileSync(path, 'utf8'))).filter(([id]) => known.has(id)))
-  return `export default ${JSON.stringify({ tag, forms: formsOf(tag), texts })}`
+  const { texts, sentences } = browserPart(parseLinguist(readFileSync(path, 'utf8')), known)
+  return `import { sentencesOf } from '/src/ui/sentences'
+export default { ...${JSON.stringify({ tag, forms: formsOf(tag), texts })}, sentences: sentencesOf(${JSON.stringify(sentences)}) }`
 }
-
-/** A made-up language 40 % longer than English, to see what does not fit: MDASH_PSEUDO=1 npm run build. */
-export const pseudo = (text) => `⟦${text.replace(/[aeiouAEIOU](?![^%]*\d)/g, (letter) => 'áéíóúÁÉÍÓÚ'['aeiouAEIOU'.indexOf(letter)])}${'~'.repeat(Math.ceil(text.length * 0.4))}⟧`

@@ -5,14 +5,13 @@ import { join } from 'node:path'
 import { minifySync } from 'vite'
 import { readCatalogue, shipped, usedIds } from './catalogue.mjs'
 import { iconMarkup, iconModule } from './icons.mjs'
-import { languagesOf, localeModule, pseudo } from './linguist.mjs'
+import { languagesOf, localeModule } from './linguist.mjs'
 import { ICONS_FILE, TOKENS_FILE, TRANSLATIONS, UNITS_FILE } from './paths.mjs'
 import { readTokens, tokensCss, tokensModule } from './tokens.mjs'
 
 const SOURCES = join(import.meta.dirname, '../src')
 const EARLY = join(SOURCES, 'app/early.js')
 const virtual = (id) => `\0${id}`
-const english = (message) => (process.env.MDASH_PSEUDO ? (message.text === undefined ? shipped(message).map(pseudo) : pseudo(message.text)) : shipped(message))
 
 /** Says whether the sources use a custom property, so that the style sheet carries no others. */
 function usedProperties() {
@@ -68,13 +67,6 @@ function messages() {
     enforce: 'pre',
     buildStart: () => { catalogue = readCatalogue(TRANSLATIONS) },
     transformIndexHtml: (html) => fillHtml(html, catalogue),
-    resolveId: (id) => (id === 'virtual:server-messages' ? virtual(id) : undefined),
-    load(id) {
-      if (id !== virtual('virtual:server-messages')) return undefined
-      catalogue ??= readCatalogue(TRANSLATIONS)
-      const texts = [...catalogue].filter(([name]) => name.startsWith('server.')).map(([name, message]) => [name, shipped(message)])
-      return `export default ${JSON.stringify(Object.fromEntries(texts))}`
-    },
     transform(code, id) {
       if (!/\/src\/.*\.tsx?$/.test(id) || /\.test\.tsx?$/.test(id)) return undefined
       const ids = usedIds(code)
@@ -83,7 +75,7 @@ function messages() {
       const texts = {}
       for (const name of ids) {
         if (!catalogue.has(name)) this.error(`${id}: the message '${name}' is in no header of translations/`)
-        texts[name] = english(catalogue.get(name))
+        texts[name] = shipped(catalogue.get(name))
       }
       return { code: `import { addMessages as __add } from '/src/ui/i18n';__add(${JSON.stringify(texts)});${code}`, map: null }
     },
@@ -97,8 +89,8 @@ function locales() {
     name: 'mdash-locales',
     resolveId: (id) => (id === 'virtual:locales' || id.startsWith('virtual:locale/') ? virtual(id) : undefined),
     load(id) {
-      if (id === virtual('virtual:locales')) return `export default {${Object.keys(languages).map((tag) => `'${tag}': () => import('virtual:locale/${tag}')`).join(',')}}`
-      const tag = /^\0virtual:locale\/(.+)$/.exec(id)?.[1]
+      if (id === virtual('virtual:locales')) return `export default {${Object.keys(languages).map((tag) => `'${tag}': () => import('virtual:locale/language-${tag}')`).join(',')}}`
+      const tag = /^\0virtual:locale\/language-(.+)$/.exec(id)?.[1]
       return tag ? localeModule(tag, languages[tag], readCatalogue(TRANSLATIONS)) : undefined
     },
   }

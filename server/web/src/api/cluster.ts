@@ -1,6 +1,6 @@
 // The cluster and its nodes, for server administrators. Times are epoch ms of the database unless said otherwise.
 import { request, withQuery } from './client'
-import { array, boolean, ignored, number, object, oneOf, optional, string, unknown, withDefault, type Decoded, type Reads } from './decode'
+import { array, boolean, ignored, number, object, oneOf, optional, string, withDefault, type Decoded, type Reads } from './decode'
 import type { ClusterReport, EventReport, FindingReport, JobReport, LeaseReport, LoadReport, MemberReport } from '../../generated/api'
 import { frameDecoder, type Frame } from './queries'
 import type { Result } from './result'
@@ -21,13 +21,13 @@ const jobDecoder = object({
   name: string, dueAt: withDefault(number, 0), owner: withDefault(string, ''), startedAt: withDefault(number, 0), finishedAt: withDefault(number, 0), result: withDefault(string, ''), message: withDefault(string, ''),
 } satisfies Reads<JobReport>)
 const clusterDecoder = object({
-  clusterId: withDefault(string, ''), health: oneOf('ok', 'degraded', 'down'), sentence: object({ messageId: withDefault(string, ''), text: string, args: optional(unknown) }),
+  clusterId: withDefault(string, ''), health: oneOf('ok', 'degraded', 'down'), sentence: object({ text: string }),
   database: object({ kind: string, version: withDefault(string, ''), role: withDefault(string, ''), latencyMs: optional(number), since: optional(number) }),
   /** The database's clock when it answered; without it the newest heartbeat stands for it. */
   now: optional(number),
   nodes: array(nodeDecoder), findings: withDefault(array(findingDecoder), []), leases: withDefault(array(leaseDecoder), []), jobs: withDefault(array(jobDecoder), []),
 } satisfies Reads<ClusterReport>)
-const eventDecoder = object({ id: number, time: number, kind: withDefault(string, ''), node: withDefault(string, ''), messageId: withDefault(string, ''), text: string, args: withDefault(array(string), []) } satisfies Reads<EventReport>)
+const eventDecoder = object({ id: number, time: number, kind: withDefault(string, ''), node: withDefault(string, ''), text: string } satisfies Reads<EventReport>)
 const settingDecoder = object({ section: string, key: string, value: withDefault(string, ''), origin: withDefault(string, ''), differs: withDefault(boolean, false), others: withDefault(array(object({ node: string, value: withDefault(string, '') })), []) })
 
 export type Cluster = Decoded<typeof clusterDecoder>

@@ -1,43 +1,42 @@
-// Which language the page speaks: the one this browser kept from the preferences, else English.
+// Which language the page speaks. Only English travels with the code; each other one is a file of its own.
 import loaders from 'virtual:locales'
-import { useCatalogue } from '../ui/i18n'
+import { locale, useCatalogue } from '../ui/i18n'
+import { keep, kept } from './kept'
 
 const KEY = 'mdash.language'
 
-function stored(): string {
-  try { return localStorage.getItem(KEY) ?? '' } catch { return '' }
-}
-
 /** Tags of all languages that this build has. */
-export const languages = (): string[] => ['en', ...Object.keys(loaders).toSorted()]
+export const LANGUAGES = ['en', ...Object.keys(loaders)]
 
-/** A language in its own words. */
-export function languageName(tag: string): string {
-  const name = new Intl.DisplayNames([tag], { type: 'language' }).of(tag) ?? tag
-  return name.charAt(0).toLocaleUpperCase(tag) + name.slice(1)
+function writing(tag: string): string {
+  try {
+    const { language, script } = new Intl.Locale(tag).maximize()
+    return language + script
+  } catch {
+    return ''
+  }
 }
 
-/** Loads the language before the first text is shown; one that cannot be loaded leaves English. */
-export async function startLanguage(): Promise<void> {
-  const tag = stored()
-  const load = loaders[tag]
-  if (!load) return
+/** The language that serves who wants this one: itself, or one of the same language and script. */
+export const nearestLanguage = (wanted: string): string | undefined =>
+  LANGUAGES.includes(wanted) ? wanted : LANGUAGES.find((tag) => writing(tag) === writing(wanted))
+
+/** What the preferences said when somebody was last signed in with this browser. */
+export const keptLanguage = (): string | null => kept(KEY)
+
+/** Loads the language, else the browser's, before the first text is shown; one that cannot be loaded leaves English. */
+export async function startLanguage(wanted?: string | null): Promise<void> {
+  const load = loaders[(wanted ? [wanted] : navigator.languages).map(nearestLanguage).find(Boolean) ?? 'en']
   try {
-    const { default: locale } = await load()
-    useCatalogue(locale.tag, locale.forms, locale.texts)
-    document.documentElement.lang = locale.tag
+    if (load) useCatalogue((await load()).default)
   } catch { /* The file is gone after an update; the next page load has its new name. */ }
+  document.documentElement.lang = locale.value
 }
 
 /** Keeps the language of the preferences; the page is loaded again when it speaks another one. */
 export function adoptLanguage(wanted: string): void {
-  const known = wanted in loaders ? wanted : ''
-  if (known === stored()) return
-  try {
-    if (known) localStorage.setItem(KEY, known)
-    else localStorage.removeItem(KEY)
-  } catch {
-    return
-  }
-  location.reload()
+  const tag = nearestLanguage(wanted) ?? 'en'
+  if (tag === keptLanguage()) return
+  keep(KEY, tag)
+  if (tag !== locale.value && tag === keptLanguage()) location.reload()
 }

@@ -5,7 +5,7 @@ import { render } from 'preact'
 import { startTooltips } from '../ui/tooltip'
 import { App } from './app'
 import { isVisit } from './kiosk'
-import { startLanguage } from './language'
+import { keptLanguage, startLanguage } from './language'
 import { startRecent } from './recent'
 import { startRouter } from './router'
 import { routes } from './routes'
@@ -14,12 +14,13 @@ import { startShortcuts } from './shortcuts'
 import { startTheme } from './theme'
 
 startTheme()
-startRouter(routes)
-startRecent()
-startShortcuts()
-startTooltips()
-isVisit.subscribe((isOpenToAll) => { if (!isOpenToAll) void startSession() })
-void startLanguage().then(() => {
+// Pages come after the language: their modules may take texts as they are loaded.
+void startLanguage(keptLanguage()).then(() => {
+  startRouter(routes)
+  startRecent()
+  startShortcuts()
+  startTooltips()
+  isVisit.subscribe((isOpenToAll) => { if (!isOpenToAll) void startSession() })
   const root = document.getElementById('app')
   if (root) render(<App />, root)
 })

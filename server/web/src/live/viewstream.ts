@@ -2,6 +2,7 @@
 import type { Line, ViewRequest } from '../api/panelview'
 import type { ApiError, Result } from '../api/result'
 import { readLines } from './ndjson'
+import { readableLine } from './readableline'
 
 export type StreamEnd =
   | { kind: 'end'; ms: number }
@@ -27,7 +28,7 @@ export async function readView(answer: Promise<Result<Response>>, onLine: (line:
       const line = parseLine(text)
       if (!line) return
       if (line.kind === 'end' || line.kind === 'moved') end = line
-      else onLine(line)
+      else onLine(readableLine(line))
     })
   } catch {
     return { kind: signal.aborted ? 'cancelled' : 'lost' }

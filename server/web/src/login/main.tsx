@@ -4,6 +4,7 @@ import { render, type JSX } from 'preact'
 import { basePath } from '../api/client'
 import { startLanguage } from '../app/language'
 import { startTheme } from '../app/theme'
+import { t } from '../ui/i18n'
 import { LoginPage } from './page'
 
 /** All pages for people who are not signed in; only the first comes with this file. */
@@ -25,7 +26,8 @@ async function page(): Promise<JSX.Element> {
 }
 
 startTheme()
-void Promise.all([page(), startLanguage()]).then(([shown]) => {
+void startLanguage().then(page).then((shown) => {
+  document.title = t('login.documentTitle')
   const root = document.getElementById('app')
   if (root) render(shown, root)
 })

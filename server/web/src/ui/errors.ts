@@ -1,12 +1,12 @@
 // What a failed request is called on screen: what happened, where, what to do.
-import { serverText, t } from './i18n'
+import { readable, t } from './i18n'
 import type { ApiError } from '../api/result'
 
 export type ErrorText = { title: string; sentence: string }
 
 /** A title and a sentence for an error. The server's sentence is shown where it says more than its kind does. */
 export function errorText(error: ApiError): ErrorText {
-  const said = (error.messageId && serverText(error.messageId)) || error.message
+  const said = readable(error.message)
   if (error.messageId === 'origin.notAllowed') return { title: t('error.refused'), sentence: t('error.otherAddress', location.origin) }
   switch (error.kind) {
     case 'unreachable': return { title: t('error.unreachable'), sentence: t('error.unreachableDo') }

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { addMessages, serverText, t, useCatalogue, type MessageId } from './i18n'
+import { addMessages, readable, t, useCatalogue, type MessageId } from './i18n'
+import { sentencesOf } from './sentences'
 
 const say = t as (id: string, ...args: (string | number)[]) => string
+const ENGLISH = { tag: 'en', forms: ['one', 'other'], texts: {}, sentences: sentencesOf({}) }
 
 describe('t', () => {
   it('fills the places of a text', () => {
@@ -20,17 +22,25 @@ describe('t', () => {
 
   it('takes a translation with its own plural forms and falls back to English', () => {
     addMessages({ 'x.days': ['%n day', '%n days'], 'x.only': 'Only English' })
-    useCatalogue('ru', ['one', 'few', 'many'], { 'x.days': ['%n день', '%n дня', '%n дней'] })
+    useCatalogue({ ...ENGLISH, tag: 'ru', forms: ['one', 'few', 'many'], texts: { 'x.days': ['%n день', '%n дня', '%n дней'] } })
     expect([1, 2, 5, 21].map((n) => say('x.days', n))).toEqual(['1 день', '2 дня', '5 дней', '21 день'])
     expect(t('x.only' as MessageId as 'app.name')).toBe('Only English')
-    useCatalogue('en', ['one', 'other'], {})
+    useCatalogue(ENGLISH)
   })
 })
 
-describe('serverText', () => {
-  it('knows only the ids that this build has', () => {
-    addMessages({ 'server.database.unavailable': 'The database does not answer.' })
-    expect(serverText('database.unavailable')).toBe('The database does not answer.')
-    expect(serverText('never.heard')).toBeUndefined()
+describe('readable', () => {
+  const sentences = sentencesOf({ '%1 ended.': '%1 ist aus.', 'No longer: %1': 'Vorbei: %1', '%1 had (%2) drained.': '%2 durch %1.', 'The session ended.': 'Sitzung aus.' })
+
+  it.each([
+    ['node-a ended.', 'node-a ist aus.'],
+    ['The session ended.', 'Sitzung aus.'],
+    ['No longer: node-a ended.', 'Vorbei: node-a ist aus.'],
+    ['%2 had ($&) drained.', '$& durch %2.'],
+    ['Never heard of.', 'Never heard of.'],
+  ])('says %s as %s', (said, shown) => {
+    useCatalogue({ ...ENGLISH, tag: 'de', sentences })
+    expect(readable(said)).toBe(shown)
+    useCatalogue(ENGLISH)
   })
 })

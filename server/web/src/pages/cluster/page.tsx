@@ -8,7 +8,7 @@ import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { errorText } from '../../ui/errors'
 import { numberText } from '../../ui/format'
-import { t } from '../../ui/i18n'
+import { readable, t } from '../../ui/i18n'
 import { Menu } from '../../ui/menu'
 import { Failed, Loading } from '../../ui/states'
 import { useLive, type Live } from '../../ui/uselive'
@@ -18,7 +18,7 @@ import { Findings } from './findings'
 import { Jobs } from './jobs'
 import { NodesTable } from './nodestable'
 import { Topology } from './topology'
-import { databaseNow, health, sentenceText } from './words'
+import { databaseNow, health } from './words'
 import chevron from 'icon:chevron-down'
 import pause from 'icon:pause'
 import play from 'icon:play'
@@ -46,7 +46,7 @@ function LiveCluster(): JSX.Element {
   const title = name ? t('cluster.titleOf', name) : t('cluster.title')
   useEffect(startAge, [])
   return (
-    <Page name="cluster" state={ready ? 'ready' : 'loading'} title={title} said={data.value ? sentenceText(data.value.sentence) : ''}>
+    <Page name="cluster" state={ready ? 'ready' : 'loading'} title={title} said={data.value ? readable(data.value.sentence.text) : ''}>
       <div class="page">
         <div class="page-head">
           <h1>{title}</h1>
@@ -78,7 +78,7 @@ function Known({ cluster, data }: { cluster: Cluster; data: Live<Cluster> }): JS
     <>
       {data.error
         ? <Banner state="degraded" word={t('cluster.oldWord')} act={<Button small label={t('states.retry')} onClick={data.again} />}>{t('cluster.old', errorText(data.error).title)}</Banner>
-        : <Banner state={state} word={word}>{sentenceText(cluster.sentence)}</Banner>}
+        : <Banner state={state} word={word}>{readable(cluster.sentence.text)}</Banner>}
       <Topology cluster={cluster} clock={clock} />
       <NodesTable cluster={cluster} clock={clock} onChanged={data.again} />
       <div class="cluster-three">

@@ -1,10 +1,7 @@
 // What states of the cluster are called, and their shape.
 import type { Cluster, ClusterNode } from '../../api/cluster'
 import type { State } from '../../ui/glyph'
-import { addMessages, msg, serverText, t, type PlainId } from '../../ui/i18n'
-import texts from 'virtual:server-messages'
-
-addMessages(texts)
+import { msg, t, type PlainId } from '../../ui/i18n'
 
 const NODE_STATES: Record<string, { state: State; word: PlainId }> = {
   ready: { state: 'ok', word: msg('node.ready') }, starting: { state: 'degraded', word: msg('node.starting') }, draining: { state: 'degraded', word: msg('node.draining') }, gone: { state: 'down', word: msg('node.gone') },
@@ -21,12 +18,6 @@ const HEALTH: Record<Cluster['health'], { state: State; word: PlainId }> = {
 }
 
 export const health = (of: Cluster['health']): { state: State; word: string } => ({ state: HEALTH[of].state, word: t(HEALTH[of].word) })
-
-/** The server's sentence in the reader's language where it is known. */
-export function sentenceText({ messageId, text, args }: Cluster['sentence']): string {
-  const values = Array.isArray(args) ? args.filter((one): one is string | number => typeof one === 'string' || typeof one === 'number') : []
-  return (messageId && serverText(messageId, values)) || text
-}
 
 const DATABASES: Record<string, string> = { postgres: 'PostgreSQL', postgresql: 'PostgreSQL', mysql: 'MySQL', mariadb: 'MariaDB', sqlite: 'SQLite', sqlite3: 'SQLite' }
 export const databaseName = (kind: string): string => DATABASES[kind.toLowerCase()] ?? kind

@@ -11,7 +11,7 @@ import { announce } from '../../ui/announce'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { errorSentence } from '../../ui/errors'
-import { t } from '../../ui/i18n'
+import { readable, t } from '../../ui/i18n'
 import { Failed, Loading } from '../../ui/states'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
@@ -63,7 +63,7 @@ function useActs(stored: DataSource | undefined): Acts {
   const test = async (uid: string): Promise<void> => {
     setVerdict(undefined)
     const answer = await during('test', checkSource(uid))
-    if (answer.ok) setVerdict({ good: answer.value.status === 'OK', isTested: true, sentence: answer.value.message || t('datasources.works') })
+    if (answer.ok) setVerdict({ good: answer.value.status === 'OK', isTested: true, sentence: readable(answer.value.message) || t('datasources.works') })
   }
   const save = async (draft: Draft): Promise<void> => {
     setVerdict(undefined)

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { checkFromNodes, type NodeHealth } from '../../api/datasources'
 import { Card } from '../../ui/card'
 import { StateWord } from '../../ui/glyph'
-import { t } from '../../ui/i18n'
+import { readable, t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
 import { Table, type Column } from '../../ui/table'
 import { useData } from '../../ui/usedata'
@@ -22,7 +22,7 @@ export function NodeReach({ uid }: { uid: string }): JSX.Element {
   const columns: Column<NodeHealth>[] = [
     { id: 'name', title: t('source.node'), cell: (node) => <b class="strong nowrap">{node.name}</b> },
     { id: 'state', title: t('datasources.test'), cell: stateOf },
-    { id: 'message', title: t('states.answer'), cell: (node) => node.message },
+    { id: 'message', title: t('states.answer'), cell: (node) => readable(node.message) },
   ]
   return (
     <Card title={t('source.fromNodes')} class="records">

@@ -15,12 +15,16 @@ import { useData } from '../../ui/usedata'
 import { optionText } from '../admin/cells'
 import { contentFinder } from '../admin/finders'
 import { ProfileForm } from './profileform'
-import { languageName, languages } from '../../app/language'
+import { LANGUAGES, nearestLanguage } from '../../app/language'
 import { chooseSingleKeys, singleKeys } from '../../app/shortcuts'
 import { chooseDensity, chooseTheme, density, themeChoice, themeName, THEME_CHOICES, type ThemeChoice } from '../../app/theme'
 import '../datasources/datasources.css'
 
-const LANGUAGES = languages().map((tag) => ({ value: tag === 'en' ? '' : tag, text: languageName(tag) }))
+/** A language in its own words. */
+function languageOption(tag: string): { value: string; text: string } {
+  const name = new Intl.DisplayNames([tag], { type: 'language' }).of(tag) ?? tag
+  return { value: tag, text: name.charAt(0).toLocaleUpperCase(tag) + name.slice(1) }
+}
 
 const WEEK_STARTS = [
   { value: '', text: t('preferences.weekDefault') }, { value: 'monday', text: t('preferences.monday') }, { value: 'saturday', text: t('preferences.saturday') }, { value: 'sunday', text: t('preferences.sunday') },
@@ -75,7 +79,8 @@ function StoredPreferences({ owner, title, kept }: CardProps & { kept: Preferenc
       <SelectField {...bind('weekStart')} label={t('preferences.week')} options={WEEK_STARTS} />
       <SearchPicker label={t('preferences.home')} find={contentFinder('dash-db', unset)} value={home ? { value: home, text: hits.value?.[0]?.title ?? home } : unset}
         onValue={({ value }) => bind('homeDashboardUID').onValue(value)} />
-      <SelectField {...bind('language')} label={t('preferences.language')} options={LANGUAGES} help={t('preferences.languageHelp')} />
+      <SelectField {...bind('language')} value={draft.language && (nearestLanguage(draft.language) ?? 'en')} label={t('preferences.language')}
+        options={[unset, ...LANGUAGES.map(languageOption)]} help={t('preferences.languageHelp')} />
     </FormCard>
   )
 }

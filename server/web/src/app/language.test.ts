@@ -1,0 +1,16 @@
+import { describe, expect, it } from 'vitest'
+import { nearestLanguage } from './language'
+
+describe('nearestLanguage', () => {
+  it.each([
+    ['de', 'de'],
+    ['de-AT', 'de'],
+    ['en-US', 'en'],
+    ['zh', 'zh-CN'],
+    ['zh-Hans', 'zh-CN'],
+    ['zh-Hant', undefined],
+    ['tlh', undefined],
+    ['no tag', undefined],
+    ['', undefined],
+  ])('serves "%s" with %s', (wanted, tag) => expect(nearestLanguage(wanted)).toBe(tag))
+})

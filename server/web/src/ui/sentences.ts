@@ -1,0 +1,20 @@
+// Knows sentences of a node by their English wording (translations/serversentences.h). Travels with a language's catalogue.
+const LONGEST = 1000
+const PLACE = /%(\d)/g
+
+const wordingOf = (english: string): RegExp => new RegExp(`^${english.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(PLACE, '(.+?)')}$`)
+
+/** `translations`: by the English sentence. What stands in the place of `%1` … is translated, too, if it is a known sentence. */
+export function sentencesOf(translations: Record<string, string>): (said: string) => string | undefined {
+  const known = Object.entries(translations)
+    .toSorted(([a], [b]) => b.length - a.length) // a short one may fit the same text
+    .map(([english, translation]) => ({ wording: wordingOf(english), translation }))
+  return function translate(said: string): string | undefined {
+    if (said.length > LONGEST) return undefined
+    for (const { wording, translation } of known) {
+      const parts = wording.exec(said)?.map((part, place) => (place > 0 && translate(part)) || part)
+      if (parts) return translation.replace(PLACE, (_, place: string) => parts[Number(place)] ?? '')
+    }
+    return undefined
+  }
+}
