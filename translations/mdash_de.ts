@@ -5,3548 +5,3584 @@
     <name></name>
     <message id="app.name">
         <source>Metrics Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Metrics Dashboard</translation>
     </message>
     <message id="app.documentTitle">
         <source>%1 – Metrics Dashboard</source>
         <extracomment>%1: name of the page, in the browser&apos;s tab</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 – Metrics Dashboard</translation>
     </message>
     <message id="app.needsScript">
         <source>This page needs JavaScript. Allow it for this address and load the page again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Seite braucht JavaScript. Erlauben Sie es für diese Adresse und laden Sie die Seite neu.</translation>
     </message>
     <message id="app.pageReady">
         <source>%1 ready</source>
         <extracomment>spoken when a page can be used; %1: its name</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 bereit</translation>
     </message>
     <message id="app.skip">
         <source>Skip to content</source>
-        <translation type="unfinished"></translation>
+        <translation>Zum Inhalt springen</translation>
     </message>
     <message id="nav.main">
         <source>Main</source>
-        <translation type="unfinished"></translation>
+        <translation>Hauptnavigation</translation>
     </message>
     <message id="nav.home">
         <source>Home</source>
-        <translation type="unfinished"></translation>
+        <translation>Start</translation>
     </message>
     <message id="nav.dashboards">
         <source>Dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards</translation>
     </message>
     <message id="nav.explore">
         <source>Explore</source>
-        <translation type="unfinished"></translation>
+        <translation>Explore</translation>
     </message>
     <message id="nav.alerting">
         <source>Alerting</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarmierung</translation>
     </message>
     <message id="status.thisNode">
         <source>This node</source>
         <extracomment>stands where a node&apos;s name would, when the node has none</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Knoten</translation>
     </message>
     <message id="status.noAnswer">
         <source>does not answer</source>
-        <translation type="unfinished"></translation>
+        <translation>antwortet nicht</translation>
     </message>
     <message id="status.ms">
         <source>%1 ms</source>
         <extracomment>%1: milliseconds</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 ms</translation>
     </message>
     <message id="theme.system">
         <source>System</source>
-        <translation type="unfinished"></translation>
+        <translation>System</translation>
     </message>
     <message id="theme.light">
         <source>Light</source>
-        <translation type="unfinished"></translation>
+        <translation>Hell</translation>
     </message>
     <message id="theme.dark">
         <source>Dark</source>
-        <translation type="unfinished"></translation>
+        <translation>Dunkel</translation>
     </message>
     <message id="theme.contrast">
         <source>High contrast</source>
-        <translation type="unfinished"></translation>
+        <translation>Hoher Kontrast</translation>
     </message>
     <message id="theme.now">
         <source>Theme: %1</source>
         <extracomment>spoken; %1: name of the theme</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Design: %1</translation>
     </message>
     <message id="notFound.title">
         <source>No such page</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Seite gibt es nicht</translation>
     </message>
     <message id="notFound.sentence">
         <source>Nothing is at %1. It may have been moved or deleted.</source>
         <extracomment>%1: path of the address</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Unter %1 ist nichts zu finden. Vielleicht wurde es verschoben oder gelöscht.</translation>
     </message>
     <message id="notFound.home">
         <source>Go home</source>
-        <translation type="unfinished"></translation>
+        <translation>Zur Startseite</translation>
     </message>
     <message id="nav.menu">
         <source>Menu</source>
-        <translation type="unfinished"></translation>
+        <translation>Menü</translation>
     </message>
     <message id="nav.datasources">
         <source>Data sources</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenquellen</translation>
     </message>
     <message id="theme.menu">
         <source>Theme</source>
-        <translation type="unfinished"></translation>
+        <translation>Design</translation>
     </message>
     <message id="account.menu">
         <source>Account</source>
-        <translation type="unfinished"></translation>
+        <translation>Konto</translation>
     </message>
     <message id="account.signedInAs">
         <source>Signed in as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Angemeldet als %1</translation>
     </message>
     <message id="account.preferences">
         <source>Preferences</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellungen</translation>
     </message>
     <message id="account.password">
         <source>Password</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort</translation>
     </message>
     <message id="account.sessions">
         <source>Sessions</source>
-        <translation type="unfinished"></translation>
+        <translation>Sitzungen</translation>
     </message>
     <message id="account.signOut">
         <source>Sign out</source>
-        <translation type="unfinished"></translation>
+        <translation>Abmelden</translation>
     </message>
     <message id="connection.word">
         <source>No answer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Antwort.</translation>
     </message>
     <message id="connection.sentence">
         <source>The node has gone away or the network is cut. What you see stays, and the page goes on by itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten ist weg oder das Netz ist unterbrochen. Was Sie sehen, bleibt stehen, und die Seite macht von selbst weiter.</translation>
     </message>
     <message id="connection.busyWord">
         <source>Waiting.</source>
-        <translation type="unfinished"></translation>
+        <translation>Warten.</translation>
     </message>
     <message id="connection.busy">
         <source>The node cannot reach its database. What you see stays, and the page goes on by itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten erreicht seine Datenbank nicht. Was Sie sehen, bleibt stehen, und die Seite macht von selbst weiter.</translation>
     </message>
     <message id="connection.try">
         <source>Try now</source>
-        <translation type="unfinished"></translation>
+        <translation>Jetzt versuchen</translation>
     </message>
     <message id="connection.oldWord">
         <source>Old data.</source>
         <extracomment>first word of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Alte Daten.</translation>
     </message>
     <message id="connection.old">
         <source>The database does not answer. Dashboards are shown as they were at %1; saving waits until it is back.</source>
         <extracomment>%1: a date with its time of the day</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Die Datenbank antwortet nicht. Dashboards zeigen den Stand vom %1; das Speichern wartet, bis sie wieder da ist.</translation>
     </message>
     <message id="connection.back">
         <source>%1 answers again</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 antwortet wieder</translation>
     </message>
     <message id="state.up">
         <source>Up</source>
-        <translation type="unfinished"></translation>
+        <translation>In Betrieb</translation>
     </message>
     <message id="state.down">
         <source>Down</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgefallen</translation>
     </message>
     <message id="cluster.title">
         <source>Cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Cluster</translation>
     </message>
     <message id="cluster.titleOf">
         <source>Cluster %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Cluster %1</translation>
     </message>
     <message id="cluster.open">
         <source>Open</source>
-        <translation type="unfinished"></translation>
+        <translation>Öffnen</translation>
     </message>
     <message id="cluster.nodes">
         <source>Nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten</translation>
     </message>
     <message id="cluster.upOf">
         <source>%1 of %2 nodes up</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2 Knoten in Betrieb</translation>
     </message>
     <message id="cluster.youAreHere">
         <source>Answering node</source>
-        <translation type="unfinished"></translation>
+        <translation>Antwortender Knoten</translation>
     </message>
     <message id="cluster.sources">
         <source>Data sources</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenquellen</translation>
     </message>
     <message id="cluster.version">
         <source>Version</source>
-        <translation type="unfinished"></translation>
+        <translation>Version</translation>
     </message>
     <message id="palette.open">
         <source>Search or jump to</source>
-        <translation type="unfinished"></translation>
+        <translation>Suchen oder springen</translation>
     </message>
     <message id="palette.hint">
         <source>Search or jump to…</source>
-        <translation type="unfinished"></translation>
+        <translation>Suchen…</translation>
     </message>
     <message id="palette.results">
         <source>Results</source>
-        <translation type="unfinished"></translation>
+        <translation>Ergebnisse</translation>
     </message>
     <message id="palette.acts">
         <source>Actions</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktionen</translation>
     </message>
     <message id="palette.places">
         <source>Places</source>
-        <translation type="unfinished"></translation>
+        <translation>Orte</translation>
     </message>
     <message id="palette.dashboards">
         <source>Dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards</translation>
     </message>
     <message id="palette.folders">
         <source>Folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner</translation>
     </message>
     <message id="palette.recent">
         <source>Recent</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuletzt verwendet</translation>
     </message>
     <message id="palette.starred">
         <source>Starred</source>
-        <translation type="unfinished"></translation>
+        <translation>Favoriten</translation>
     </message>
     <message id="palette.nothing">
         <source>Nothing has these letters.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts enthält diese Zeichen.</translation>
     </message>
     <message id="palette.found" numerus="yes">
         <source>%n results</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Ergebnis</numerusform>
+            <numerusform>%n Ergebnisse</numerusform>
         </translation>
         <extra-one>%n result</extra-one>
         <extra-other>%n results</extra-other>
     </message>
     <message id="palette.theme">
         <source>Theme: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Design: %1</translation>
     </message>
     <message id="palette.compact">
         <source>Make lists compact</source>
-        <translation type="unfinished"></translation>
+        <translation>Listen kompakt darstellen</translation>
     </message>
     <message id="palette.comfortable">
         <source>Make lists comfortable</source>
-        <translation type="unfinished"></translation>
+        <translation>Listen luftig darstellen</translation>
     </message>
     <message id="help.title">
         <source>Keyboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Tastatur</translation>
     </message>
     <message id="help.open">
         <source>Show the keys</source>
-        <translation type="unfinished"></translation>
+        <translation>Tastenkürzel anzeigen</translation>
     </message>
     <message id="help.everywhere">
         <source>Everywhere</source>
-        <translation type="unfinished"></translation>
+        <translation>Überall</translation>
     </message>
     <message id="help.acts">
         <source>Search actions</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktionen suchen</translation>
     </message>
     <message id="help.goHome">
         <source>Go home</source>
-        <translation type="unfinished"></translation>
+        <translation>Zur Startseite</translation>
     </message>
     <message id="help.goDashboards">
         <source>Go to dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu den Dashboards</translation>
     </message>
     <message id="help.goExplore">
         <source>Go to explore</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu Explore</translation>
     </message>
     <message id="help.goAlerting">
         <source>Go to alerting</source>
-        <translation type="unfinished"></translation>
+        <translation>Zur Alarmierung</translation>
     </message>
     <message id="help.goProfile">
         <source>Go to preferences</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu den Einstellungen</translation>
     </message>
     <message id="help.theme">
         <source>Change between light and dark</source>
-        <translation type="unfinished"></translation>
+        <translation>Zwischen Hell und Dunkel wechseln</translation>
     </message>
     <message id="help.singleKeys">
         <source>Use keys without Ctrl or Alt</source>
-        <translation type="unfinished"></translation>
+        <translation>Tastenkürzel ohne Strg oder Alt verwenden</translation>
     </message>
     <message id="choice.search">
         <source>Type to search</source>
-        <translation type="unfinished"></translation>
+        <translation>Zum Suchen tippen</translation>
     </message>
     <message id="choice.only">
         <source>Only this</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur dies</translation>
     </message>
     <message id="choice.nothing">
         <source>Nothing has these letters.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts enthält diese Zeichen.</translation>
     </message>
     <message id="choice.more" numerus="yes">
         <source>%n more, type to narrow</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n weiterer, zum Eingrenzen tippen</numerusform>
+            <numerusform>%n weitere, zum Eingrenzen tippen</numerusform>
         </translation>
         <extra-one>%n more, type to narrow</extra-one>
         <extra-other>%n more, type to narrow</extra-other>
     </message>
     <message id="choice.count" numerus="yes">
         <source>%n selected</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n ausgewählt</numerusform>
+            <numerusform>%n ausgewählt</numerusform>
         </translation>
         <extra-one>%n selected</extra-one>
         <extra-other>%n selected</extra-other>
     </message>
     <message id="choice.done">
         <source>Done</source>
-        <translation type="unfinished"></translation>
+        <translation>Fertig</translation>
     </message>
     <message id="dialog.close">
         <source>Close</source>
-        <translation type="unfinished"></translation>
+        <translation>Schließen</translation>
     </message>
     <message id="dialog.cancel">
         <source>Cancel</source>
-        <translation type="unfinished"></translation>
+        <translation>Abbrechen</translation>
     </message>
     <message id="dialog.typeFirst">
         <source>Type “%1” to go on</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie „%1“ ein, um fortzufahren</translation>
     </message>
     <message id="toast.close">
         <source>Close message</source>
-        <translation type="unfinished"></translation>
+        <translation>Meldung schließen</translation>
     </message>
     <message id="field.show">
         <source>Show password</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort anzeigen</translation>
     </message>
     <message id="field.hide">
         <source>Hide password</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort verbergen</translation>
     </message>
     <message id="field.missing">
         <source>Something is expected here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Hier wird eine Eingabe erwartet.</translation>
     </message>
     <message id="states.loading">
         <source>Loading</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird geladen</translation>
     </message>
     <message id="states.retry">
         <source>Retry</source>
-        <translation type="unfinished"></translation>
+        <translation>Erneut versuchen</translation>
     </message>
     <message id="states.details">
         <source>Details</source>
-        <translation type="unfinished"></translation>
+        <translation>Details</translation>
     </message>
     <message id="states.answer">
         <source>Answer</source>
-        <translation type="unfinished"></translation>
+        <translation>Antwort</translation>
     </message>
     <message id="states.requestId">
         <source>Request</source>
-        <translation type="unfinished"></translation>
+        <translation>Anfrage</translation>
     </message>
     <message id="table.name">
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>Name</translation>
     </message>
     <message id="table.folder">
         <source>Folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner</translation>
     </message>
     <message id="table.tags">
         <source>Tags</source>
-        <translation type="unfinished"></translation>
+        <translation>Tags</translation>
     </message>
     <message id="table.select">
         <source>Select %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 auswählen</translation>
     </message>
     <message id="table.selectAll">
         <source>Select all</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle auswählen</translation>
     </message>
     <message id="tags.more">
         <source>+ %1</source>
-        <translation type="unfinished"></translation>
+        <translation>+ %1</translation>
     </message>
     <message id="tree.open">
         <source>Open</source>
-        <translation type="unfinished"></translation>
+        <translation>Aufklappen</translation>
     </message>
     <message id="tree.close">
         <source>Close</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuklappen</translation>
     </message>
     <message id="star.add">
         <source>Star %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 zu den Favoriten hinzufügen</translation>
     </message>
     <message id="star.remove">
         <source>Remove the star of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 aus den Favoriten entfernen</translation>
     </message>
     <message id="error.unreachable">
         <source>No node answers</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Knoten antwortet</translation>
     </message>
     <message id="error.unreachableDo">
         <source>The node has gone away or the network is cut. Retry in a moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten ist weg oder das Netz ist unterbrochen. Versuchen Sie es gleich noch einmal.</translation>
     </message>
     <message id="error.busy">
         <source>The node cannot serve this now</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten kann das gerade nicht liefern</translation>
     </message>
     <message id="error.busyDo">
         <source>Its database or a server behind it does not answer. Retry in a moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Seine Datenbank oder ein Server dahinter antwortet nicht. Versuchen Sie es gleich noch einmal.</translation>
     </message>
     <message id="error.signedOut">
         <source>You are signed out</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie sind abgemeldet</translation>
     </message>
     <message id="error.signedOutDo">
         <source>Sign in again to go on.</source>
-        <translation type="unfinished"></translation>
+        <translation>Melden Sie sich erneut an, um fortzufahren.</translation>
     </message>
     <message id="error.forbidden">
         <source>You may not see this</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie dürfen das nicht sehen</translation>
     </message>
     <message id="error.forbiddenDo">
         <source>Your role has no right to it. An administrator can grant it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihrer Rolle fehlt das Recht dazu. Ein Administrator kann es vergeben.</translation>
     </message>
     <message id="error.missing">
         <source>This does not exist</source>
-        <translation type="unfinished"></translation>
+        <translation>Das gibt es nicht</translation>
     </message>
     <message id="error.missingDo">
         <source>It may have been moved or deleted.</source>
-        <translation type="unfinished"></translation>
+        <translation>Vielleicht wurde es verschoben oder gelöscht.</translation>
     </message>
     <message id="error.conflict">
         <source>Somebody else changed this</source>
-        <translation type="unfinished"></translation>
+        <translation>Jemand anderes hat das geändert</translation>
     </message>
     <message id="error.throttled">
         <source>Too many requests</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu viele Anfragen</translation>
     </message>
     <message id="error.throttledFor">
         <source>Wait %1 s, then retry.</source>
-        <translation type="unfinished"></translation>
+        <translation>Warten Sie %1 s und versuchen Sie es dann erneut.</translation>
     </message>
     <message id="error.throttledDo">
         <source>Wait a moment, then retry.</source>
-        <translation type="unfinished"></translation>
+        <translation>Warten Sie einen Moment und versuchen Sie es dann erneut.</translation>
     </message>
     <message id="error.refused">
         <source>The node refused this</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten hat das abgelehnt</translation>
     </message>
     <message id="error.otherAddress">
         <source>It takes changes only from its own address, not from %1. Open the address of [server] root_url, or name this one in [security] csrf_trusted_origins.</source>
-        <translation type="unfinished"></translation>
+        <translation>Er nimmt Änderungen nur von seiner eigenen Adresse an, nicht von %1. Öffnen Sie die Adresse aus [server] root_url oder tragen Sie diese in [security] csrf_trusted_origins ein.</translation>
     </message>
     <message id="error.malformed">
         <source>The answer was not understood</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Antwort war nicht verständlich</translation>
     </message>
     <message id="error.malformedDo">
         <source>The node may be of another release than this page. Load the page again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten hat vielleicht ein anderes Release als diese Seite. Laden Sie die Seite neu.</translation>
     </message>
     <message id="error.broken">
         <source>Something failed in the node</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Knoten ist etwas fehlgeschlagen</translation>
     </message>
     <message id="error.brokenDo">
         <source>Retry. If it stays, give the request number below to an administrator.</source>
-        <translation type="unfinished"></translation>
+        <translation>Versuchen Sie es erneut. Bleibt der Fehler, nennen Sie einem Administrator die Nummer der Anfrage unten.</translation>
     </message>
     <message id="connection.label">
         <source>Connection</source>
-        <translation type="unfinished"></translation>
+        <translation>Verbindung</translation>
     </message>
     <message id="toast.label">
         <source>Messages</source>
-        <translation type="unfinished"></translation>
+        <translation>Meldungen</translation>
     </message>
     <message id="status.waits">
         <source>waits for its database</source>
-        <translation type="unfinished"></translation>
+        <translation>wartet auf seine Datenbank</translation>
     </message>
     <message id="import.notPermitted">
         <source>Importing needs the role Editor. An administrator can grant it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Zum Importieren ist die Rolle Bearbeiter nötig. Ein Administrator kann sie vergeben.</translation>
     </message>
     <message id="datasources.notPermitted">
         <source>Adding data sources needs the role Admin. An administrator can grant it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Zum Hinzufügen von Datenquellen ist die Rolle Admin nötig. Ein Administrator kann sie vergeben.</translation>
     </message>
     <message id="account.switchOrganisation">
         <source>Switch organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>Organisation wechseln</translation>
     </message>
     <message id="role.viewer">
         <source>Viewer</source>
-        <translation type="unfinished"></translation>
+        <translation>Betrachter</translation>
     </message>
     <message id="role.editor">
         <source>Editor</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearbeiter</translation>
     </message>
     <message id="role.admin">
         <source>Admin</source>
-        <translation type="unfinished"></translation>
+        <translation>Admin</translation>
     </message>
     <message id="role.none">
         <source>No role</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Rolle</translation>
     </message>
     <message id="admin.role">
         <source>Role</source>
-        <translation type="unfinished"></translation>
+        <translation>Rolle</translation>
     </message>
     <message id="admin.roleHelp">
         <source>Viewers look, editors also make dashboards and alerts, admins also keep people and data sources.</source>
-        <translation type="unfinished"></translation>
+        <translation>Betrachter sehen zu, Bearbeiter erstellen auch Dashboards und Alarme, Admins verwalten auch Personen und Datenquellen.</translation>
     </message>
     <message id="admin.never">
         <source>Never</source>
-        <translation type="unfinished"></translation>
+        <translation>Nie</translation>
     </message>
     <message id="admin.login">
         <source>User name</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzername</translation>
     </message>
     <message id="admin.disabled">
         <source>Disabled</source>
-        <translation type="unfinished"></translation>
+        <translation>Deaktiviert</translation>
     </message>
     <message id="admin.email">
         <source>E-mail</source>
-        <translation type="unfinished"></translation>
+        <translation>E-Mail</translation>
     </message>
     <message id="admin.copied">
         <source>Copied</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopiert</translation>
     </message>
     <message id="admin.copyLink">
         <source>Copy link</source>
-        <translation type="unfinished"></translation>
+        <translation>Link kopieren</translation>
     </message>
     <message id="admin.tokens">
         <source>Tokens</source>
-        <translation type="unfinished"></translation>
+        <translation>Tokens</translation>
     </message>
     <message id="uses.rules">
         <source>Alert rules</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarmregeln</translation>
     </message>
     <message id="uses.folderPermissions">
         <source>Permissions on folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Berechtigungen für Ordner</translation>
     </message>
     <message id="uses.dashboardPermissions">
         <source>Permissions on dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Berechtigungen für Dashboards</translation>
     </message>
     <message id="uses.rulesInside">
         <source>Alert rules, which then tell nobody any more</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarmregeln, die dann niemanden mehr benachrichtigen</translation>
     </message>
     <message id="uses.homes">
         <source>Home dashboard of</source>
-        <translation type="unfinished"></translation>
+        <translation>Start-Dashboard von</translation>
     </message>
     <message id="uses.counted">
         <source>%1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2</translation>
     </message>
     <message id="uses.more">
         <source>%1: %2 and %3 more</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 und %3 weitere</translation>
     </message>
     <message id="admin.removed">
         <source>Removed %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 entfernt</translation>
     </message>
     <message id="admin.removeTitle">
         <source>Remove “%1”?</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ entfernen?</translation>
     </message>
     <message id="admin.remove">
         <source>Remove</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen</translation>
     </message>
     <message id="admin.notChosen">
         <source>%1: nothing is chosen.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: Nichts ist ausgewählt.</translation>
     </message>
     <message id="permission.edit">
         <source>Edit</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearbeiten</translation>
     </message>
     <message id="permission.member">
         <source>Member</source>
-        <translation type="unfinished"></translation>
+        <translation>Mitglied</translation>
     </message>
     <message id="permission.view">
         <source>View</source>
-        <translation type="unfinished"></translation>
+        <translation>Ansehen</translation>
     </message>
     <message id="permission.of">
         <source>Permission, %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Berechtigung, %1</translation>
     </message>
     <message id="permission.leaveEffect">
         <source>What the team is permitted no longer holds for this member.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Berechtigungen des Teams gelten für dieses Mitglied nicht mehr.</translation>
     </message>
     <message id="permission.removeEffect">
         <source>This entry ends at once. What other entries permit stays.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Eintrag endet sofort. Was andere Einträge erlauben, bleibt.</translation>
     </message>
     <message id="permission.level">
         <source>Permission</source>
-        <translation type="unfinished"></translation>
+        <translation>Berechtigung</translation>
     </message>
     <message id="permission.for">
         <source>For</source>
-        <translation type="unfinished"></translation>
+        <translation>Für</translation>
     </message>
     <message id="admin.linkEnds">
         <source>Its link stops working, for everybody who has it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihr Link funktioniert dann für niemanden mehr.</translation>
     </message>
     <message id="admin.mailed">
         <source>Sent</source>
-        <translation type="unfinished"></translation>
+        <translation>Gesendet</translation>
     </message>
     <message id="admin.invitedBy">
         <source>Invited by</source>
-        <translation type="unfinished"></translation>
+        <translation>Eingeladen von</translation>
     </message>
     <message id="admin.created">
         <source>Created</source>
-        <translation type="unfinished"></translation>
+        <translation>Erstellt</translation>
     </message>
     <message id="admin.invitationsAbout">
         <source>An invitation is a link by which somebody makes an account and joins this organisation.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Einladung ist ein Link, über den jemand ein Konto anlegt und dieser Organisation beitritt.</translation>
     </message>
     <message id="admin.invitationSent">
         <source>Sent an invitation to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Einladung an %1 gesendet</translation>
     </message>
     <message id="admin.invited">
         <source>Invited %1. Copy the link and pass it on.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist eingeladen. Kopieren Sie den Link und geben Sie ihn weiter.</translation>
     </message>
     <message id="admin.inviteTitle">
         <source>Invite to this organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>In diese Organisation einladen</translation>
     </message>
     <message id="admin.joined">
         <source>%1 has an account and is a member now</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat ein Konto und ist jetzt Mitglied</translation>
     </message>
     <message id="admin.emailOrLogin">
         <source>E-mail or user name</source>
-        <translation type="unfinished"></translation>
+        <translation>E-Mail oder Benutzername</translation>
     </message>
     <message id="admin.inviteHelp">
         <source>Who has an account already becomes a member at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer schon ein Konto hat, wird sofort Mitglied.</translation>
     </message>
     <message id="admin.sendMail">
         <source>Send the link by e-mail</source>
-        <translation type="unfinished"></translation>
+        <translation>Link per E-Mail senden</translation>
     </message>
     <message id="admin.noMail">
         <source>This server sends no e-mail: you get a link to pass on.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Server sendet keine E-Mails: Sie erhalten einen Link zum Weitergeben.</translation>
     </message>
     <message id="admin.access">
         <source>Access</source>
-        <translation type="unfinished"></translation>
+        <translation>Zugriff</translation>
     </message>
     <message id="admin.addMember">
         <source>Add member</source>
-        <translation type="unfinished"></translation>
+        <translation>Mitglied hinzufügen</translation>
     </message>
     <message id="admin.user">
         <source>User</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzer</translation>
     </message>
     <message id="why.of">
         <source>What may %1 do, and why?</source>
-        <translation type="unfinished"></translation>
+        <translation>Was darf %1, und warum?</translation>
     </message>
     <message id="admin.ownRoleTitle">
         <source>Change your own role?</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihre eigene Rolle ändern?</translation>
     </message>
     <message id="admin.ownRoleEffect">
         <source>Only an administrator can change it back.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur ein Administrator kann das rückgängig machen.</translation>
     </message>
     <message id="admin.ownRole">
         <source>Change my role</source>
-        <translation type="unfinished"></translation>
+        <translation>Meine Rolle ändern</translation>
     </message>
     <message id="admin.roleOf">
         <source>Role, %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Rolle, %1</translation>
     </message>
     <message id="admin.removeMemberEffect">
         <source>The user leaves this organisation and its teams, and loses all permissions in it. The account stays.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Benutzer verlässt diese Organisation und ihre Teams und verliert dort alle Berechtigungen. Das Konto bleibt.</translation>
     </message>
     <message id="admin.add">
         <source>Add</source>
-        <translation type="unfinished"></translation>
+        <translation>Hinzufügen</translation>
     </message>
     <message id="admin.current">
         <source>Current</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktuell</translation>
     </message>
     <message id="admin.id">
         <source>Id</source>
-        <translation type="unfinished"></translation>
+        <translation>ID</translation>
     </message>
     <message id="admin.organisationAbout">
         <source>It has dashboards, data sources and alerts of its own, which no other sees. You become its admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie hat eigene Dashboards, Datenquellen und Alarme, die keine andere sieht. Sie werden ihr Admin.</translation>
     </message>
     <message id="admin.deleteOrganisationEffect">
         <source>Everything in it is deleted, for everybody. The accounts of people stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alles darin wird gelöscht, für alle. Die Konten der Personen bleiben.</translation>
     </message>
     <message id="admin.leaveFirst">
         <source>Switch to another organisation first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wechseln Sie zuerst zu einer anderen Organisation.</translation>
     </message>
     <message id="admin.defaults">
         <source>Preferences of members who have none of their own</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellungen der Mitglieder, die keine eigenen haben</translation>
     </message>
     <message id="nav.admin">
         <source>Administration</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwaltung</translation>
     </message>
     <message id="permission.title">
         <source>Permissions</source>
-        <translation type="unfinished"></translation>
+        <translation>Berechtigungen</translation>
     </message>
     <message id="permission.keepers">
         <source>Who keeps it</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer es verwaltet</translation>
     </message>
     <message id="permission.inherited">
         <source>From a folder above</source>
-        <translation type="unfinished"></translation>
+        <translation>Von einem übergeordneten Ordner</translation>
     </message>
     <message id="permission.add">
         <source>Add permission</source>
-        <translation type="unfinished"></translation>
+        <translation>Berechtigung hinzufügen</translation>
     </message>
     <message id="permission.rule">
         <source>The strongest entry counts. What a folder permits holds for everything in it. Changes hold at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der stärkste Eintrag zählt. Was ein Ordner erlaubt, gilt für alles darin. Änderungen gelten sofort.</translation>
     </message>
     <message id="why.title">
         <source>Who may do what, and why</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer was darf, und warum</translation>
     </message>
     <message id="admin.members">
         <source>Members</source>
-        <translation type="unfinished"></translation>
+        <translation>Mitglieder</translation>
     </message>
     <message id="admin.invitations">
         <source>Invitations</source>
-        <translation type="unfinished"></translation>
+        <translation>Einladungen</translation>
     </message>
     <message id="admin.invite">
         <source>Invite</source>
-        <translation type="unfinished"></translation>
+        <translation>Einladen</translation>
     </message>
     <message id="admin.teams">
         <source>Teams</source>
-        <translation type="unfinished"></translation>
+        <translation>Teams</translation>
     </message>
     <message id="admin.newTeam">
         <source>New team</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Team</translation>
     </message>
     <message id="admin.accounts">
         <source>Service accounts</source>
-        <translation type="unfinished"></translation>
+        <translation>Dienstkonten</translation>
     </message>
     <message id="admin.newAccount">
         <source>New service account</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Dienstkonto</translation>
     </message>
     <message id="admin.thisOrganisation">
         <source>This organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Organisation</translation>
     </message>
     <message id="admin.users">
         <source>All users</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Benutzer</translation>
     </message>
     <message id="admin.newUser">
         <source>New user</source>
-        <translation type="unfinished"></translation>
+        <translation>Neuer Benutzer</translation>
     </message>
     <message id="admin.organisations">
         <source>Organisations</source>
-        <translation type="unfinished"></translation>
+        <translation>Organisationen</translation>
     </message>
     <message id="admin.newOrganisation">
         <source>New organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>Neue Organisation</translation>
     </message>
     <message id="admin.apiDocs">
         <source>HTTP API</source>
-        <translation type="unfinished"></translation>
+        <translation>HTTP-API</translation>
     </message>
     <message id="collections.browse">
         <source>Browse</source>
-        <translation type="unfinished"></translation>
+        <translation>Durchsuchen</translation>
     </message>
     <message id="collections.playlists">
         <source>Playlists</source>
-        <translation type="unfinished"></translation>
+        <translation>Playlists</translation>
     </message>
     <message id="collections.newPlaylist">
         <source>New playlist</source>
-        <translation type="unfinished"></translation>
+        <translation>Neue Playlist</translation>
     </message>
     <message id="collections.library">
         <source>Library panels</source>
-        <translation type="unfinished"></translation>
+        <translation>Bibliothekspanels</translation>
     </message>
     <message id="collections.newPanel">
         <source>New library panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Bibliothekspanel</translation>
     </message>
     <message id="collections.snapshots">
         <source>Snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>Snapshots</translation>
     </message>
     <message id="collections.public">
         <source>Public dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Öffentliche Dashboards</translation>
     </message>
     <message id="admin.accountsAbout">
         <source>A program signs in with a token of a service account, not with the password of a person.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Programm meldet sich mit dem Token eines Dienstkontos an, nicht mit dem Passwort einer Person.</translation>
     </message>
     <message id="admin.deleteAccountEffect">
         <source>Programs that use its tokens are refused from now on.</source>
-        <translation type="unfinished"></translation>
+        <translation>Programme, die seine Tokens verwenden, werden ab jetzt abgewiesen.</translation>
     </message>
     <message id="admin.account">
         <source>Service account</source>
-        <translation type="unfinished"></translation>
+        <translation>Dienstkonto</translation>
     </message>
     <message id="admin.accountDisabled">
         <source>Disabled: its tokens are refused</source>
-        <translation type="unfinished"></translation>
+        <translation>Deaktiviert: Seine Tokens werden abgewiesen</translation>
     </message>
     <message id="admin.teamsAbout">
         <source>A team gets permissions on folders and dashboards for all its members at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Team erhält Berechtigungen für Ordner und Dashboards für alle Mitglieder auf einmal.</translation>
     </message>
     <message id="admin.deleteTeamEffect">
         <source>Its members lose what the team was permitted. Their accounts stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>Seine Mitglieder verlieren die Berechtigungen des Teams. Ihre Konten bleiben.</translation>
     </message>
     <message id="admin.team">
         <source>Team</source>
-        <translation type="unfinished"></translation>
+        <translation>Team</translation>
     </message>
     <message id="admin.tokenUsed">
         <source>It was last used %1. Programs that have it are refused from now on.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es wurde zuletzt %1 verwendet. Programme, die es haben, werden ab jetzt abgewiesen.</translation>
     </message>
     <message id="admin.tokenUnused">
         <source>It was never used.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es wurde nie verwendet.</translation>
     </message>
     <message id="admin.revoked">
         <source>Revoked</source>
-        <translation type="unfinished"></translation>
+        <translation>Widerrufen</translation>
     </message>
     <message id="admin.expired">
         <source>Expired</source>
-        <translation type="unfinished"></translation>
+        <translation>Abgelaufen</translation>
     </message>
     <message id="admin.lastUsed">
         <source>Last used</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuletzt verwendet</translation>
     </message>
     <message id="admin.expires">
         <source>Expires</source>
-        <translation type="unfinished"></translation>
+        <translation>Läuft ab</translation>
     </message>
     <message id="admin.newToken">
         <source>New token</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Token</translation>
     </message>
     <message id="admin.days">
         <source>Days until it expires</source>
-        <translation type="unfinished"></translation>
+        <translation>Tage bis zum Ablauf</translation>
     </message>
     <message id="admin.daysHelp">
         <source>Empty: it never does.</source>
-        <translation type="unfinished"></translation>
+        <translation>Leer: Es läuft nie ab.</translation>
     </message>
     <message id="admin.yourToken">
         <source>Your new token</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihr neues Token</translation>
     </message>
     <message id="admin.tokenOnce">
         <source>Copy it now: it is shown this once.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopieren Sie es jetzt: Es wird nur dieses eine Mal angezeigt.</translation>
     </message>
     <message id="admin.copy">
         <source>Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopieren</translation>
     </message>
     <message id="admin.demote">
         <source>End server administration</source>
-        <translation type="unfinished"></translation>
+        <translation>Serveradministration entziehen</translation>
     </message>
     <message id="admin.promote">
         <source>Make server administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>Zum Serveradministrator machen</translation>
     </message>
     <message id="admin.promoteEffect">
         <source>Server administrators keep all users and organisations, and the cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>Serveradministratoren verwalten alle Benutzer und Organisationen sowie den Cluster.</translation>
     </message>
     <message id="admin.disableEffect">
         <source>All sessions end, and nobody can sign in with this account. Its roles and permissions stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Sitzungen enden, und niemand kann sich mit diesem Konto anmelden. Seine Rollen und Berechtigungen bleiben.</translation>
     </message>
     <message id="admin.disable">
         <source>Disable</source>
-        <translation type="unfinished"></translation>
+        <translation>Deaktivieren</translation>
     </message>
     <message id="admin.deleteUserEffect">
         <source>The account goes with its memberships, permissions and stars. Dashboards that it made stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Konto wird samt Mitgliedschaften, Berechtigungen und Favoriten gelöscht. Von ihm erstellte Dashboards bleiben.</translation>
     </message>
     <message id="admin.enable">
         <source>Enable</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktivieren</translation>
     </message>
     <message id="admin.passwordHelp">
         <source>The sessions of this user end.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sitzungen dieses Benutzers enden.</translation>
     </message>
     <message id="admin.join">
         <source>Add to an organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu einer Organisation hinzufügen</translation>
     </message>
     <message id="admin.serverAdmin">
         <source>Server administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>Serveradministrator</translation>
     </message>
     <message id="admin.yes">
         <source>Yes</source>
-        <translation type="unfinished"></translation>
+        <translation>Ja</translation>
     </message>
     <message id="admin.create">
         <source>Create</source>
-        <translation type="unfinished"></translation>
+        <translation>Erstellen</translation>
     </message>
     <message id="admin.viewersSwitch">
         <source>Viewers need no right to query</source>
-        <translation type="unfinished"></translation>
+        <translation>Betrachter brauchen kein Abfragerecht</translation>
     </message>
     <message id="admin.viewersHelp">
         <source>On: viewers see their dashboards as before, and cannot send data sources queries of their own. Programs that query with a viewer&apos;s token then need the role Editor.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein: Betrachter sehen ihre Dashboards wie bisher, können aber keine eigenen Abfragen an Datenquellen senden. Programme, die mit dem Token eines Betrachters abfragen, brauchen dann die Rolle Bearbeiter.</translation>
     </message>
     <message id="why.person">
         <source>Check a user</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzer prüfen</translation>
     </message>
     <message id="why.thing">
         <source>Folder or dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner oder Dashboard</translation>
     </message>
     <message id="why.admin">
         <source>%1 may view, edit and delete it, and give permissions on it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 darf es ansehen, bearbeiten, löschen und Berechtigungen dafür vergeben.</translation>
     </message>
     <message id="why.edit">
         <source>%1 may view, edit and delete it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 darf es ansehen, bearbeiten und löschen.</translation>
     </message>
     <message id="why.view">
         <source>%1 may view it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 darf es ansehen.</translation>
     </message>
     <message id="why.none">
         <source>%1 cannot see it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann es nicht sehen.</translation>
     </message>
     <message id="why.team">
         <source>%1, as a member of the team “%2”</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, als Mitglied des Teams „%2“</translation>
     </message>
     <message id="why.personal">
         <source>%1, given to this account</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, an dieses Konto vergeben</translation>
     </message>
     <message id="why.roleAdmin">
         <source>%1, as every admin of the organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, wie jeder Admin der Organisation</translation>
     </message>
     <message id="why.lowerRole">
         <source>%1, by the role %2, which the role %3 includes</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, durch die Rolle %2, die in der Rolle %3 enthalten ist</translation>
     </message>
     <message id="why.default">
         <source>%1, by the default of the role %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, durch den Standard der Rolle %2</translation>
     </message>
     <message id="why.role">
         <source>%1, given to the role %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, an die Rolle %2 vergeben</translation>
     </message>
     <message id="why.disabled">
         <source>The account is disabled, so none of its permissions holds.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Konto ist deaktiviert, deshalb gilt keine seiner Berechtigungen.</translation>
     </message>
     <message id="why.noEntry">
         <source>No entry here or on a folder above names this account, one of its teams, or its role (%1).</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Eintrag hier oder in einem übergeordneten Ordner nennt dieses Konto, eines seiner Teams oder seine Rolle (%1).</translation>
     </message>
     <message id="why.folder">
         <source>on the folder “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>für den Ordner „%1“</translation>
     </message>
     <message id="why.serverAdmin">
         <source>A server administrator can take any role.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Serveradministrator kann jede Rolle annehmen.</translation>
     </message>
     <message id="why.queries">
         <source>Apart from that, this account may send queries of its own to every data source.</source>
-        <translation type="unfinished"></translation>
+        <translation>Davon abgesehen darf dieses Konto eigene Abfragen an jede Datenquelle senden.</translation>
     </message>
     <message id="collections.openFolder">
         <source>Open folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner öffnen</translation>
     </message>
     <message id="browse.deleteEffectFolder">
         <source>Everything in it is deleted with it, for everybody.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alles darin wird mitgelöscht, für alle.</translation>
     </message>
     <message id="source.hostExpected">
         <source>Expected a host and a port, like localhost:5432.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet werden Host und Port, etwa localhost:5432.</translation>
     </message>
     <message id="source.countExpected">
         <source>Expected a whole number above 0.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine ganze Zahl über 0.</translation>
     </message>
     <message id="source.unset">
         <source>Not set</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht gesetzt</translation>
     </message>
     <message id="source.host">
         <source>Host and port</source>
-        <translation type="unfinished"></translation>
+        <translation>Host und Port</translation>
     </message>
     <message id="source.settings">
         <source>Settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellungen</translation>
     </message>
     <message id="source.timeout">
         <source>Timeout in seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>Timeout in Sekunden</translation>
     </message>
     <message id="source.step">
         <source>Smallest interval</source>
-        <translation type="unfinished"></translation>
+        <translation>Kleinstes Intervall</translation>
     </message>
     <message id="source.rowLimit">
         <source>Most rows of an answer</source>
-        <translation type="unfinished"></translation>
+        <translation>Höchstzahl der Zeilen einer Antwort</translation>
     </message>
     <message id="source.connections">
         <source>Most connections of a node</source>
-        <translation type="unfinished"></translation>
+        <translation>Höchstzahl der Verbindungen eines Knotens</translation>
     </message>
     <message id="source.allowWrites">
         <source>Let queries change data</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfragen dürfen Daten ändern</translation>
     </message>
     <message id="source.allowWritesHelp">
         <source>Off: each query runs read-only. Give the database user no more rights than everybody who may query should have.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aus: Jede Abfrage läuft nur lesend. Geben Sie dem Datenbankbenutzer nicht mehr Rechte, als alle haben sollen, die abfragen dürfen.</translation>
     </message>
     <message id="source.sslmode">
         <source>TLS mode</source>
-        <translation type="unfinished"></translation>
+        <translation>TLS-Modus</translation>
     </message>
     <message id="source.timescale">
         <source>It has TimescaleDB</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit TimescaleDB</translation>
     </message>
     <message id="source.timezone">
         <source>Time zone of the session</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitzone der Sitzung</translation>
     </message>
     <message id="source.index">
         <source>Index</source>
-        <translation type="unfinished"></translation>
+        <translation>Index</translation>
     </message>
     <message id="source.indexHelp">
         <source>A name such as logs-*, or with a period below such as [logs-]YYYY.MM.DD.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Name wie logs-* oder, mit einer Periode unten, wie [logs-]YYYY.MM.DD.</translation>
     </message>
     <message id="source.period">
         <source>Period of an index</source>
-        <translation type="unfinished"></translation>
+        <translation>Periode eines Index</translation>
     </message>
     <message id="source.timeField">
         <source>Time field</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitfeld</translation>
     </message>
     <message id="source.messageField">
         <source>Field of a log line&apos;s text</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für den Text einer Logzeile</translation>
     </message>
     <message id="source.levelField">
         <source>Field of a log line&apos;s level</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für das Level einer Logzeile</translation>
     </message>
     <message id="source.sql">
         <source>Tables and series by SQL</source>
-        <translation type="unfinished"></translation>
+        <translation>Tabellen und Serien per SQL</translation>
     </message>
     <message id="source.graphite">
         <source>Series by paths and functions</source>
-        <translation type="unfinished"></translation>
+        <translation>Serien per Pfad und Funktion</translation>
     </message>
     <message id="source.search">
         <source>Logs and aggregations of documents</source>
-        <translation type="unfinished"></translation>
+        <translation>Logs und Aggregationen von Dokumenten</translation>
     </message>
     <message id="source.reaches">
         <source>Reaches it</source>
-        <translation type="unfinished"></translation>
+        <translation>Erreicht sie</translation>
     </message>
     <message id="source.silent">
         <source>Did not say</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Auskunft</translation>
     </message>
     <message id="source.cannotReach">
         <source>Cannot use it</source>
-        <translation type="unfinished"></translation>
+        <translation>Kann sie nicht nutzen</translation>
     </message>
     <message id="source.node">
         <source>Node</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten</translation>
     </message>
     <message id="source.fromNodes">
         <source>From each node</source>
-        <translation type="unfinished"></translation>
+        <translation>Von jedem Knoten aus</translation>
     </message>
     <message id="collections.hidden" numerus="yes">
         <source>%n dashboards that you may not see</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Dashboard, das Sie nicht sehen dürfen</numerusform>
+            <numerusform>%n Dashboards, die Sie nicht sehen dürfen</numerusform>
         </translation>
         <extra-one>%n dashboard that you may not see</extra-one>
         <extra-other>%n dashboards that you may not see</extra-other>
     </message>
     <message id="collections.panel">
         <source>Library panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Bibliothekspanel</translation>
     </message>
     <message id="collections.saveFor" numerus="yes">
         <source>Save for %n dashboards</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Für %n Dashboard speichern</numerusform>
+            <numerusform>Für %n Dashboards speichern</numerusform>
         </translation>
         <extra-one>Save for %n dashboard</extra-one>
         <extra-other>Save for %n dashboards</extra-other>
     </message>
     <message id="collections.model">
         <source>Panel as JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel als JSON</translation>
     </message>
     <message id="collections.unused">
         <source>No dashboard uses it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Dashboard verwendet es.</translation>
     </message>
     <message id="collections.usedBy">
         <source>Used by</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwendet von</translation>
     </message>
     <message id="collections.dashboards" numerus="yes">
         <source>%n dashboards</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Dashboard</numerusform>
+            <numerusform>%n Dashboards</numerusform>
         </translation>
         <extra-one>%n dashboard</extra-one>
         <extra-other>%n dashboards</extra-other>
     </message>
     <message id="collections.libraryAbout">
         <source>A library panel is kept once and shown in many dashboards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Bibliothekspanel wird einmal gespeichert und in vielen Dashboards angezeigt.</translation>
     </message>
     <message id="collections.inUse">
         <source>“%1” is in use</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ wird verwendet</translation>
     </message>
     <message id="collections.inUseDo">
         <source>It can be deleted when no dashboard shows it any more.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es lässt sich löschen, sobald kein Dashboard es mehr anzeigt.</translation>
     </message>
     <message id="collections.noItems">
         <source>A playlist needs a dashboard or a tag.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Playlist braucht ein Dashboard oder ein Tag.</translation>
     </message>
     <message id="collections.addDashboard">
         <source>Add a dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard hinzufügen</translation>
     </message>
     <message id="collections.addTag">
         <source>Add all dashboards with a tag</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Dashboards mit einem Tag hinzufügen</translation>
     </message>
     <message id="collections.tagged">
         <source>All with the tag “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle mit dem Tag „%1“</translation>
     </message>
     <message id="collections.numbered">
         <source>Dashboard number %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard Nummer %1</translation>
     </message>
     <message id="collections.gone">
         <source>%1 (deleted, or not for you to see)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (gelöscht oder für Sie nicht sichtbar)</translation>
     </message>
     <message id="collections.up">
         <source>Up</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach oben</translation>
     </message>
     <message id="collections.down">
         <source>Down</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach unten</translation>
     </message>
     <message id="collections.play">
         <source>Play</source>
-        <translation type="unfinished"></translation>
+        <translation>Abspielen</translation>
     </message>
     <message id="collections.kiosk">
         <source>Kiosk</source>
-        <translation type="unfinished"></translation>
+        <translation>Kiosk</translation>
     </message>
     <message id="collections.deletePlaylistEffect">
         <source>Screens can no longer play it. Its dashboards stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bildschirme können sie nicht mehr abspielen. Ihre Dashboards bleiben.</translation>
     </message>
     <message id="collections.interval">
         <source>Time for each dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeit je Dashboard</translation>
     </message>
     <message id="collections.playlistsAbout">
         <source>A playlist shows dashboards in turn, as on a screen at the wall.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Playlist zeigt Dashboards der Reihe nach, etwa auf einem Wandbildschirm.</translation>
     </message>
     <message id="account.switch">
         <source>Switch to</source>
-        <translation type="unfinished"></translation>
+        <translation>Wechseln</translation>
     </message>
     <message id="account.memberships">
         <source>Organisations and teams</source>
-        <translation type="unfinished"></translation>
+        <translation>Organisationen und Teams</translation>
     </message>
     <message id="account.profile">
         <source>Profile</source>
-        <translation type="unfinished"></translation>
+        <translation>Profil</translation>
     </message>
     <message id="account.changeProfile">
         <source>Change profile</source>
-        <translation type="unfinished"></translation>
+        <translation>Profil ändern</translation>
     </message>
     <message id="sessions.endAll">
         <source>Sign out everywhere…</source>
-        <translation type="unfinished"></translation>
+        <translation>Überall abmelden…</translation>
     </message>
     <message id="sessions.none">
         <source>Signed in nowhere.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nirgends angemeldet.</translation>
     </message>
     <message id="collections.snapshotsAbout">
         <source>A snapshot keeps what a dashboard showed, for everybody who has its link. Make one with Share on a dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot hält fest, was ein Dashboard gezeigt hat, für alle, die seinen Link haben. Sie erstellen ihn auf einem Dashboard mit „Teilen“.</translation>
     </message>
     <message id="collections.revokeEffect">
         <source>Its public link stops working for good. The dashboard stays.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sein öffentlicher Link wird endgültig ungültig. Das Dashboard bleibt.</translation>
     </message>
     <message id="collections.dashboard">
         <source>Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard</translation>
     </message>
     <message id="collections.paused">
         <source>Paused</source>
-        <translation type="unfinished"></translation>
+        <translation>Pausiert</translation>
     </message>
     <message id="collections.publish">
         <source>Make a dashboard public</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard veröffentlichen</translation>
     </message>
     <message id="collections.publicAbout">
         <source>Everybody who has the link of a public dashboard sees its live data, without signing in.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer den Link eines öffentlichen Dashboards hat, sieht dessen Live-Daten, ohne sich anzumelden.</translation>
     </message>
     <message id="collections.enabled">
         <source>The link works</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Link ist aktiv</translation>
     </message>
     <message id="collections.timeSelection">
         <source>Visitors choose the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Besucher wählen den Zeitraum</translation>
     </message>
     <message id="collections.annotations">
         <source>Visitors see annotations</source>
-        <translation type="unfinished"></translation>
+        <translation>Besucher sehen Annotationen</translation>
     </message>
     <message id="admin.saved">
         <source>Saved</source>
-        <translation type="unfinished"></translation>
+        <translation>Gespeichert</translation>
     </message>
     <message id="paged.search">
         <source>Search: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Suchen: %1</translation>
     </message>
     <message id="paged.none">
         <source>None yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Noch keine</translation>
     </message>
     <message id="paged.range">
         <source>%1–%2 of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1–%2 von %3</translation>
     </message>
     <message id="paged.rows">
         <source>%1–%2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1–%2</translation>
     </message>
     <message id="paged.previous">
         <source>Previous</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurück</translation>
     </message>
     <message id="paged.first">
         <source>This is the first page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dies ist die erste Seite.</translation>
     </message>
     <message id="paged.next">
         <source>Next</source>
-        <translation type="unfinished"></translation>
+        <translation>Weiter</translation>
     </message>
     <message id="paged.last">
         <source>This is the last page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dies ist die letzte Seite.</translation>
     </message>
     <message id="uses.others">
         <source>Others</source>
-        <translation type="unfinished"></translation>
+        <translation>Andere</translation>
     </message>
     <message id="uses.unsearched">
         <source>there may be more than could be listed</source>
-        <translation type="unfinished"></translation>
+        <translation>vielleicht gibt es mehr, als sich auflisten ließ</translation>
     </message>
     <message id="alerting.rules">
         <source>Rules</source>
-        <translation type="unfinished"></translation>
+        <translation>Regeln</translation>
     </message>
     <message id="alerting.notifications">
         <source>Notifications</source>
-        <translation type="unfinished"></translation>
+        <translation>Benachrichtigungen</translation>
     </message>
     <message id="alerting.silences">
         <source>Silences</source>
-        <translation type="unfinished"></translation>
+        <translation>Stummschaltungen</translation>
     </message>
     <message id="alerting.notPermitted">
         <source>Alerts are for people who are signed in.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarme sind nur für angemeldete Personen sichtbar.</translation>
     </message>
     <message id="alerting.show">
         <source>Show</source>
-        <translation type="unfinished"></translation>
+        <translation>Anzeigen</translation>
     </message>
     <message id="alerting.all">
         <source>All</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle</translation>
     </message>
     <message id="alerting.showAll">
         <source>Show all</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle anzeigen</translation>
     </message>
     <message id="alerting.firing">
         <source>Firing</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgelöst</translation>
     </message>
     <message id="alerting.pending">
         <source>Pending</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausstehend</translation>
     </message>
     <message id="alerting.normal">
         <source>Normal</source>
-        <translation type="unfinished"></translation>
+        <translation>Normal</translation>
     </message>
     <message id="alerting.recovering">
         <source>Recovering</source>
-        <translation type="unfinished"></translation>
+        <translation>Erholt sich</translation>
     </message>
     <message id="alerting.paused">
         <source>Paused</source>
-        <translation type="unfinished"></translation>
+        <translation>Pausiert</translation>
     </message>
     <message id="alerting.noData">
         <source>No data</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Daten</translation>
     </message>
     <message id="alerting.error">
         <source>Error</source>
-        <translation type="unfinished"></translation>
+        <translation>Fehler</translation>
     </message>
     <message id="alerting.healthy">
         <source>Works</source>
         <extracomment>whether a rule&apos;s queries work</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Funktioniert</translation>
     </message>
     <message id="alerting.failing">
         <source>Fails</source>
-        <translation type="unfinished"></translation>
+        <translation>Schlägt fehl</translation>
     </message>
     <message id="alerting.notYet">
         <source>Not evaluated yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Noch nicht ausgewertet</translation>
     </message>
     <message id="alerting.searchRules">
         <source>Search rules</source>
-        <translation type="unfinished"></translation>
+        <translation>Regeln suchen</translation>
     </message>
     <message id="alerting.state">
         <source>State</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustand</translation>
     </message>
     <message id="alerting.rule">
         <source>Rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Regel</translation>
     </message>
     <message id="alerting.group">
         <source>Group</source>
-        <translation type="unfinished"></translation>
+        <translation>Gruppe</translation>
     </message>
     <message id="alerting.instances">
         <source>Instances</source>
         <extracomment>label sets that a rule found</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Instanzen</translation>
     </message>
     <message id="alerting.instance">
         <source>Instance</source>
-        <translation type="unfinished"></translation>
+        <translation>Instanz</translation>
     </message>
     <message id="alerting.evaluated">
         <source>Last evaluation</source>
-        <translation type="unfinished"></translation>
+        <translation>Letzte Auswertung</translation>
     </message>
     <message id="alerting.health">
         <source>Evaluation</source>
         <extracomment>column: whether it works</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Auswertung</translation>
     </message>
     <message id="alerting.noRules">
         <source>No alert rules</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Alarmregeln</translation>
     </message>
     <message id="alerting.noRuleFits">
         <source>No rule fits the search</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Regel passt zur Suche</translation>
     </message>
     <message id="alerting.ruleGone">
         <source>No such rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Regel gibt es nicht</translation>
     </message>
     <message id="alerting.ruleGoneDo">
         <source>It was deleted, or you may not see its folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie wurde gelöscht, oder Sie dürfen ihren Ordner nicht sehen.</translation>
     </message>
     <message id="alerting.failsWord">
         <source>The evaluation fails.</source>
         <extracomment>first words of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Die Auswertung schlägt fehl.</translation>
     </message>
     <message id="alerting.evaluatedEvery">
         <source>Evaluated every</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgewertet alle</translation>
     </message>
     <message id="alerting.firesAfter">
         <source>Fires after</source>
-        <translation type="unfinished"></translation>
+        <translation>Löst aus nach</translation>
     </message>
     <message id="alerting.labels">
         <source>Labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Labels</translation>
     </message>
     <message id="alerting.runbook">
         <source>What to do</source>
         <extracomment>link of a rule</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Was zu tun ist</translation>
     </message>
     <message id="alerting.value">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert</translation>
     </message>
     <message id="alerting.since">
         <source>Since</source>
-        <translation type="unfinished"></translation>
+        <translation>Seit</translation>
     </message>
     <message id="alerting.noInstances">
         <source>Nothing was found at the last evaluation.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bei der letzten Auswertung wurde nichts gefunden.</translation>
     </message>
     <message id="alerting.moreInstances" numerus="yes">
         <source>and %n more instances</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>und %n weitere Instanz</numerusform>
+            <numerusform>und %n weitere Instanzen</numerusform>
         </translation>
         <extra-one>and %n more instance</extra-one>
         <extra-other>and %n more instances</extra-other>
     </message>
     <message id="alerting.silenceRule">
         <source>Silence this rule…</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Regel stummschalten…</translation>
     </message>
     <message id="alerting.searchMessages">
         <source>Search notifications</source>
-        <translation type="unfinished"></translation>
+        <translation>Benachrichtigungen suchen</translation>
     </message>
     <message id="alerting.sent">
         <source>Sent</source>
-        <translation type="unfinished"></translation>
+        <translation>Gesendet</translation>
     </message>
     <message id="alerting.open">
         <source>Under way</source>
-        <translation type="unfinished"></translation>
+        <translation>Unterwegs</translation>
     </message>
     <message id="alerting.problems">
         <source>Problems</source>
-        <translation type="unfinished"></translation>
+        <translation>Probleme</translation>
     </message>
     <message id="alerting.noMessages">
         <source>Nobody was told anything yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Bisher wurde niemand benachrichtigt</translation>
     </message>
     <message id="alerting.noMessagesDo">
         <source>Once an alert fires, a row here says who was told, by which node, and why.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sobald ein Alarm auslöst, zeigt hier eine Zeile, wer von welchem Knoten benachrichtigt wurde und warum.</translation>
     </message>
     <message id="alerting.noMessageFits">
         <source>No notification fits the search</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Benachrichtigung passt zur Suche</translation>
     </message>
     <message id="alerting.older">
         <source>Older notifications</source>
-        <translation type="unfinished"></translation>
+        <translation>Ältere Benachrichtigungen</translation>
     </message>
     <message id="alerting.decided">
         <source>Decided</source>
-        <translation type="unfinished"></translation>
+        <translation>Beschlossen</translation>
     </message>
     <message id="alerting.about">
         <source>About</source>
-        <translation type="unfinished"></translation>
+        <translation>Betrifft</translation>
     </message>
     <message id="alerting.message">
         <source>Notification</source>
-        <translation type="unfinished"></translation>
+        <translation>Benachrichtigung</translation>
     </message>
     <message id="alerting.kind">
         <source>Kind</source>
-        <translation type="unfinished"></translation>
+        <translation>Art</translation>
     </message>
     <message id="alerting.receiver">
         <source>Receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Empfänger</translation>
     </message>
     <message id="alerting.sentBy">
         <source>Sent by</source>
         <extracomment>column: name of a node</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Gesendet von</translation>
     </message>
     <message id="alerting.tries">
         <source>Tries</source>
-        <translation type="unfinished"></translation>
+        <translation>Versuche</translation>
     </message>
     <message id="alerting.result">
         <source>Result</source>
-        <translation type="unfinished"></translation>
+        <translation>Ergebnis</translation>
     </message>
     <message id="alerting.note">
         <source>Note</source>
-        <translation type="unfinished"></translation>
+        <translation>Hinweis</translation>
     </message>
     <message id="alerting.resolved">
         <source>Resolved</source>
-        <translation type="unfinished"></translation>
+        <translation>Behoben</translation>
     </message>
     <message id="alerting.repeat">
         <source>Repeat</source>
         <extracomment>a message that says once more what still fires</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Wiederholung</translation>
     </message>
     <message id="alerting.test">
         <source>Test</source>
-        <translation type="unfinished"></translation>
+        <translation>Test</translation>
     </message>
     <message id="alerting.waiting">
         <source>Waits</source>
-        <translation type="unfinished"></translation>
+        <translation>Wartet</translation>
     </message>
     <message id="alerting.sending">
         <source>Is sent</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird gesendet</translation>
     </message>
     <message id="alerting.unsure">
         <source>Unknown</source>
         <extracomment>nobody knows whether the message arrived</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Unbekannt</translation>
     </message>
     <message id="alerting.notDelivered">
         <source>Not delivered</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht zugestellt</translation>
     </message>
     <message id="alerting.replaced">
         <source>Replaced</source>
         <extracomment>by a newer message</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Ersetzt</translation>
     </message>
     <message id="alerting.maybeTwice">
         <source>Maybe twice</source>
-        <translation type="unfinished"></translation>
+        <translation>Vielleicht doppelt</translation>
     </message>
     <message id="alerting.untold">
         <source>Not told, and why</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht gemeldet, und warum</translation>
     </message>
     <message id="alerting.untoldAbout">
         <source>what the last look at each group decided</source>
-        <translation type="unfinished"></translation>
+        <translation>was die letzte Prüfung jeder Gruppe ergab</translation>
     </message>
     <message id="alerting.whyNot">
         <source>Why not</source>
-        <translation type="unfinished"></translation>
+        <translation>Warum nicht</translation>
     </message>
     <message id="alerting.nextLook">
         <source>Next look</source>
-        <translation type="unfinished"></translation>
+        <translation>Nächste Prüfung</translation>
     </message>
     <message id="alerting.untoldSilences">
         <source>What is silenced stands under</source>
-        <translation type="unfinished"></translation>
+        <translation>Was stummgeschaltet ist, steht unter</translation>
     </message>
     <message id="alerting.why">
         <source>Why</source>
-        <translation type="unfinished"></translation>
+        <translation>Warum</translation>
     </message>
     <message id="alerting.triesOf">
         <source>Who tried what</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer was versucht hat</translation>
     </message>
     <message id="alerting.noTries">
         <source>No node has tried to send it yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Noch kein Knoten hat versucht, sie zu senden.</translation>
     </message>
     <message id="alerting.delivered">
         <source>Delivered</source>
-        <translation type="unfinished"></translation>
+        <translation>Zugestellt</translation>
     </message>
     <message id="alerting.tryFailed">
         <source>Failed</source>
-        <translation type="unfinished"></translation>
+        <translation>Fehlgeschlagen</translation>
     </message>
     <message id="alerting.rejected">
         <source>Refused by the receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Vom Empfänger abgelehnt</translation>
     </message>
     <message id="alerting.noAnswer">
         <source>No answer</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Antwort</translation>
     </message>
     <message id="alerting.nodeLost">
         <source>The node was gone before it said what happened</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten fiel aus, bevor er das Ergebnis melden konnte</translation>
     </message>
     <message id="alerting.settled">
         <source>Settled by a person</source>
-        <translation type="unfinished"></translation>
+        <translation>Von einer Person geklärt</translation>
     </message>
     <message id="alerting.within">
         <source>within %1</source>
         <extracomment>%1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>innerhalb von %1</translation>
     </message>
     <message id="alerting.unsureAbout">
         <source>It may have arrived; the node that sent it could not tell.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie ist vielleicht angekommen; der sendende Knoten konnte es nicht feststellen.</translation>
     </message>
     <message id="alerting.itArrived">
         <source>It arrived</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie ist angekommen</translation>
     </message>
     <message id="alerting.sendAgain">
         <source>Send it again</source>
-        <translation type="unfinished"></translation>
+        <translation>Erneut senden</translation>
     </message>
     <message id="alerting.settledSent">
         <source>Noted as sent</source>
-        <translation type="unfinished"></translation>
+        <translation>Als gesendet vermerkt</translation>
     </message>
     <message id="alerting.settledResend">
         <source>It will be sent again</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie wird erneut gesendet</translation>
     </message>
     <message id="alerting.firingResolved">
         <source>%1 firing, %2 resolved</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ausgelöst, %2 behoben</translation>
     </message>
     <message id="alerting.key">
         <source>Key</source>
         <extracomment>name of a message that stays the same when it is repeated</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Schlüssel</translation>
     </message>
     <message id="alerting.payload">
         <source>What the receiver got</source>
-        <translation type="unfinished"></translation>
+        <translation>Was der Empfänger erhalten hat</translation>
     </message>
     <message id="alerting.endsItself">
         <source>Ends by itself</source>
-        <translation type="unfinished"></translation>
+        <translation>Endet von selbst</translation>
     </message>
     <message id="alerting.heldNow">
         <source>Silenced now</source>
-        <translation type="unfinished"></translation>
+        <translation>Derzeit stummgeschaltet</translation>
     </message>
     <message id="alerting.acknowledged">
         <source>Acknowledged</source>
-        <translation type="unfinished"></translation>
+        <translation>Quittiert</translation>
     </message>
     <message id="alerting.active">
         <source>Holds</source>
         <extracomment>a silence that is in force</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Aktiv</translation>
     </message>
     <message id="alerting.begins">
         <source>Begins later</source>
-        <translation type="unfinished"></translation>
+        <translation>Beginnt später</translation>
     </message>
     <message id="alerting.ended">
         <source>Ended</source>
-        <translation type="unfinished"></translation>
+        <translation>Beendet</translation>
     </message>
     <message id="alerting.alerts">
         <source>Alerts</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarme</translation>
     </message>
     <message id="alerting.comment">
         <source>Reason</source>
-        <translation type="unfinished"></translation>
+        <translation>Grund</translation>
     </message>
     <message id="alerting.from">
         <source>From</source>
-        <translation type="unfinished"></translation>
+        <translation>Von</translation>
     </message>
     <message id="alerting.until">
         <source>Until</source>
-        <translation type="unfinished"></translation>
+        <translation>Bis</translation>
     </message>
     <message id="alerting.change">
         <source>Change</source>
-        <translation type="unfinished"></translation>
+        <translation>Ändern</translation>
     </message>
     <message id="alerting.end">
         <source>End</source>
-        <translation type="unfinished"></translation>
+        <translation>Beenden</translation>
     </message>
     <message id="alerting.endTitle">
         <source>End the silence?</source>
-        <translation type="unfinished"></translation>
+        <translation>Stummschaltung beenden?</translation>
     </message>
     <message id="alerting.endEffect">
         <source>Alerts with %1 are told again from the next look at their groups on.</source>
         <extracomment>%1: conditions such as team=&quot;core&quot;</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Alarme mit %1 werden ab der nächsten Prüfung ihrer Gruppen wieder gemeldet.</translation>
     </message>
     <message id="alerting.endDone">
         <source>The silence has ended</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Stummschaltung ist beendet</translation>
     </message>
     <message id="alerting.newSilence">
         <source>New silence</source>
-        <translation type="unfinished"></translation>
+        <translation>Neue Stummschaltung</translation>
     </message>
     <message id="alerting.changeSilence">
         <source>Change the silence</source>
-        <translation type="unfinished"></translation>
+        <translation>Stummschaltung ändern</translation>
     </message>
     <message id="alerting.noSilences">
         <source>Nothing is silenced</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts ist stummgeschaltet</translation>
     </message>
     <message id="alerting.noSilencesDo">
         <source>A silence keeps alerts from being told for a while, on all nodes. They go on firing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Stummschaltung verhindert eine Zeit lang auf allen Knoten, dass Alarme gemeldet werden. Ausgelöst bleiben sie.</translation>
     </message>
     <message id="alerting.silence">
         <source>Silence</source>
         <extracomment>button that makes a silence</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Stummschalten</translation>
     </message>
     <message id="alerting.save">
         <source>Save</source>
-        <translation type="unfinished"></translation>
+        <translation>Speichern</translation>
     </message>
     <message id="alerting.silenceWhich">
         <source>Alerts with all of these labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarme mit all diesen Labels</translation>
     </message>
     <message id="alerting.label">
         <source>Label</source>
-        <translation type="unfinished"></translation>
+        <translation>Label</translation>
     </message>
     <message id="alerting.operator">
         <source>Is</source>
         <extracomment>column between a label and its value: =, !=, =~, !~</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Ist</translation>
     </message>
     <message id="alerting.addMatcher">
         <source>Another label</source>
-        <translation type="unfinished"></translation>
+        <translation>Weiteres Label</translation>
     </message>
     <message id="alerting.removeMatcher">
         <source>Remove this label</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Label entfernen</translation>
     </message>
     <message id="alerting.matcherMissing">
         <source>A silence needs a label at least.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Stummschaltung braucht mindestens ein Label.</translation>
     </message>
     <message id="alerting.matcherTooWide">
         <source>These labels fit every alert. Name one that only those have that you mean.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Labels passen auf jeden Alarm. Nennen Sie eines, das nur die gemeinten haben.</translation>
     </message>
     <message id="alerting.commentMissing">
         <source>Say why, so that others know whether it may end.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nennen Sie den Grund, damit andere wissen, ob sie enden darf.</translation>
     </message>
     <message id="alerting.commentHelp">
         <source>Others see it with your name.</source>
-        <translation type="unfinished"></translation>
+        <translation>Andere sehen ihn mit Ihrem Namen.</translation>
     </message>
     <message id="alerting.howLong">
         <source>For</source>
-        <translation type="unfinished"></translation>
+        <translation>Dauer</translation>
     </message>
     <message id="alerting.asItIs">
         <source>Until it was to end anyway</source>
-        <translation type="unfinished"></translation>
+        <translation>Bis zum bisherigen Ende</translation>
     </message>
     <message id="alerting.endsAt">
         <source>Ends %1</source>
         <extracomment>%1: date and time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Endet %1</translation>
     </message>
     <message id="alerting.affects" numerus="yes">
         <source>Silences %n alerts that fire now.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Schaltet %n gerade ausgelösten Alarm stumm.</numerusform>
+            <numerusform>Schaltet %n gerade ausgelöste Alarme stumm.</numerusform>
         </translation>
         <extra-one>Silences %n alert that fires now.</extra-one>
         <extra-other>Silences %n alerts that fire now.</extra-other>
     </message>
     <message id="alerting.affectsLater">
         <source>The alerts that it silences show here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Hier erscheinen die Alarme, die sie stummschaltet.</translation>
     </message>
     <message id="alerting.silenceMade">
         <source>Silenced</source>
-        <translation type="unfinished"></translation>
+        <translation>Stummgeschaltet</translation>
     </message>
     <message id="alerting.silenceChanged">
         <source>The silence was changed</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Stummschaltung wurde geändert</translation>
     </message>
     <message id="alerting.nothingToWatch">
         <source>This panel has no query that a rule could watch.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Panel hat keine Abfrage, die eine Regel überwachen könnte.</translation>
     </message>
     <message id="alerting.newFromPanel">
         <source>New alert rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Neue Alarmregel</translation>
     </message>
     <message id="alerting.export">
         <source>Export</source>
-        <translation type="unfinished"></translation>
+        <translation>Exportieren</translation>
     </message>
     <message id="alerting.asOfTitle">
         <source>Alerting as of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarmierung, Stand %1</translation>
     </message>
     <message id="alerting.truncatedWord">
         <source>This is not all.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist nicht alles.</translation>
     </message>
     <message id="alerting.truncated">
         <source>There was more than one answer holds. The page of a rule explains its alerts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es gab mehr, als in eine Antwort passt. Die Seite einer Regel erklärt deren Alarme.</translation>
     </message>
     <message id="alerting.noSilenceThen">
         <source>Nothing was silenced.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts war stummgeschaltet.</translation>
     </message>
     <message id="alerting.noMessageThen">
         <source>Nobody was told anything.</source>
-        <translation type="unfinished"></translation>
+        <translation>Niemand wurde benachrichtigt.</translation>
     </message>
     <message id="alerting.policyVersion">
         <source>Policies, version %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Richtlinien, Version %1</translation>
     </message>
     <message id="alerting.editNamed">
         <source>Edit “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ bearbeiten</translation>
     </message>
     <message id="alerting.unsaved">
         <source>Not saved yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Noch nicht gespeichert</translation>
     </message>
     <message id="alerting.shortForm">
         <source>Short form</source>
-        <translation type="unfinished"></translation>
+        <translation>Kurzform</translation>
     </message>
     <message id="alerting.tooLong">
         <source>The short form has one query and one threshold.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Kurzform hat eine Abfrage und einen Schwellenwert.</translation>
     </message>
     <message id="alerting.longForm">
         <source>Long form</source>
-        <translation type="unfinished"></translation>
+        <translation>Langform</translation>
     </message>
     <message id="alerting.conflictWord">
         <source>%1 saved this rule meanwhile.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat diese Regel inzwischen gespeichert.</translation>
     </message>
     <message id="alerting.somebody">
         <source>Somebody</source>
-        <translation type="unfinished"></translation>
+        <translation>Jemand</translation>
     </message>
     <message id="alerting.overwrite">
         <source>Save mine over it</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit meiner überschreiben</translation>
     </message>
     <message id="alerting.conflict">
         <source>What you typed is still here. Their version stays in the history.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihre Eingaben sind noch da. Die andere Version bleibt im Verlauf.</translation>
     </message>
     <message id="alerting.upperEnd">
         <source>Upper end</source>
-        <translation type="unfinished"></translation>
+        <translation>Obergrenze</translation>
     </message>
     <message id="alerting.firesWhen">
         <source>Fires when it</source>
-        <translation type="unfinished"></translation>
+        <translation>Löst aus: Wert</translation>
     </message>
     <message id="alerting.ownRecovery">
         <source>Recover at another value, so that it does not flap</source>
-        <translation type="unfinished"></translation>
+        <translation>Bei einem anderen Wert entwarnen, damit der Alarm nicht flattert</translation>
     </message>
     <message id="alerting.recoversWhen">
         <source>Recovers when it</source>
-        <translation type="unfinished"></translation>
+        <translation>Entwarnt: Wert</translation>
     </message>
     <message id="alerting.recoveryValue">
         <source>Recovery value</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert der Entwarnung</translation>
     </message>
     <message id="alerting.take">
         <source>Take</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwende</translation>
     </message>
     <message id="alerting.input">
         <source>Input</source>
-        <translation type="unfinished"></translation>
+        <translation>Eingabe</translation>
     </message>
     <message id="alerting.inputMissing">
         <source>Expected a query or an expression of this rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Abfrage oder ein Ausdruck dieser Regel</translation>
     </message>
     <message id="alerting.gaps">
         <source>Gaps</source>
-        <translation type="unfinished"></translation>
+        <translation>Lücken</translation>
     </message>
     <message id="alerting.classicAbout">
         <source>One alert for all series</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Alarm für alle Serien</translation>
     </message>
     <message id="alerting.addCondition">
         <source>Add condition</source>
-        <translation type="unfinished"></translation>
+        <translation>Bedingung hinzufügen</translation>
     </message>
     <message id="alerting.join">
         <source>Joined by</source>
-        <translation type="unfinished"></translation>
+        <translation>Verknüpft mit</translation>
     </message>
     <message id="alerting.formula">
         <source>Formula</source>
-        <translation type="unfinished"></translation>
+        <translation>Formel</translation>
     </message>
     <message id="alerting.formulaHelp">
         <source>Such as $A / $B &gt; 0.05. Series are paired by their labels.</source>
-        <translation type="unfinished"></translation>
+        <translation>Etwa $A / $B &gt; 0.05. Serien werden anhand ihrer Labels einander zugeordnet.</translation>
     </message>
     <message id="alerting.asJson">
         <source>As JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>Als JSON</translation>
     </message>
     <message id="alerting.summaryHelp">
         <source>{{ $labels.instance }} and {{ $values.B }} are replaced for each alert.</source>
-        <translation type="unfinished"></translation>
+        <translation>{{ $labels.instance }} und {{ $values.B }} werden für jeden Alarm ersetzt.</translation>
     </message>
     <message id="alerting.runbookAddress">
         <source>Address of the runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>Adresse des Runbooks</translation>
     </message>
     <message id="alerting.annotations">
         <source>Other annotations</source>
-        <translation type="unfinished"></translation>
+        <translation>Weitere Annotationen</translation>
     </message>
     <message id="alerting.annotation">
         <source>Annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotation</translation>
     </message>
     <message id="alerting.addAnnotation">
         <source>Add annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotation hinzufügen</translation>
     </message>
     <message id="alerting.none">
         <source>None</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine</translation>
     </message>
     <message id="alerting.panel">
         <source>Panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel</translation>
     </message>
     <message id="alerting.nobody">
         <source>Nobody</source>
-        <translation type="unfinished"></translation>
+        <translation>Niemand</translation>
     </message>
     <message id="alerting.preview">
         <source>Preview</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorschau</translation>
     </message>
     <message id="alerting.wouldFire">
         <source>The condition holds for %1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bedingung gilt für %1 von %2</translation>
     </message>
     <message id="alerting.whoIsTold">
         <source>Who would be told</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer benachrichtigt würde</translation>
     </message>
     <message id="alerting.ofFirst">
         <source>of the first %1 alerts</source>
-        <translation type="unfinished"></translation>
+        <translation>von den ersten %1 Alarmen</translation>
     </message>
     <message id="alerting.queryNamed">
         <source>Query %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfrage %1</translation>
     </message>
     <message id="alerting.chartLater">
         <source>The query shows here as you type</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Abfrage erscheint hier, während Sie tippen</translation>
     </message>
     <message id="alerting.randomWalk">
         <source>Random walk</source>
-        <translation type="unfinished"></translation>
+        <translation>Zufallspfad</translation>
     </message>
     <message id="alerting.givenValues">
         <source>Given values</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorgegebene Werte</translation>
     </message>
     <message id="alerting.asksFor">
         <source>Asks for</source>
-        <translation type="unfinished"></translation>
+        <translation>Fragt ab</translation>
     </message>
     <message id="alerting.instant">
         <source>The newest value</source>
-        <translation type="unfinished"></translation>
+        <translation>Den neuesten Wert</translation>
     </message>
     <message id="alerting.range">
         <source>A range of time</source>
-        <translation type="unfinished"></translation>
+        <translation>Einen Zeitraum</translation>
     </message>
     <message id="alerting.leavesOut">
         <source>Leaves out the last</source>
-        <translation type="unfinished"></translation>
+        <translation>Ohne die letzten</translation>
     </message>
     <message id="alerting.scenario">
         <source>Scenario</source>
-        <translation type="unfinished"></translation>
+        <translation>Szenario</translation>
     </message>
     <message id="alerting.values">
         <source>Values</source>
-        <translation type="unfinished"></translation>
+        <translation>Werte</translation>
     </message>
     <message id="alerting.moreSettings">
         <source>More settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Weitere Einstellungen</translation>
     </message>
     <message id="alerting.alertName">
         <source>Its alerts are called %1, as in the file that it came from (alert_name in YAML).</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihre Alarme heißen %1, wie in der Datei, aus der sie stammt (alert_name in YAML).</translation>
     </message>
     <message id="alerting.addPoint">
         <source>Add contact point</source>
-        <translation type="unfinished"></translation>
+        <translation>Kontaktpunkt hinzufügen</translation>
     </message>
     <message id="alerting.name">
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>Name</translation>
     </message>
     <message id="alerting.folderAndLabels">
         <source>Folder and labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner und Labels</translation>
     </message>
     <message id="alerting.messageText">
         <source>Message</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachricht</translation>
     </message>
     <message id="alerting.alertRule">
         <source>Alert rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarmregel</translation>
     </message>
     <message id="alerting.recordingRule">
         <source>Recording rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Aufzeichnungsregel</translation>
     </message>
     <message id="alerting.writtenTo">
         <source>Written to</source>
-        <translation type="unfinished"></translation>
+        <translation>Geschrieben nach</translation>
     </message>
     <message id="alerting.default">
         <source>Default</source>
-        <translation type="unfinished"></translation>
+        <translation>Standard</translation>
     </message>
     <message id="alerting.folderHelp">
         <source>Who may see or edit the folder may see or edit the rule.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer den Ordner sehen oder bearbeiten darf, darf auch die Regel sehen oder bearbeiten.</translation>
     </message>
     <message id="alerting.folderMissing">
         <source>Expected a folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird ein Ordner</translation>
     </message>
     <message id="alerting.newFolder">
         <source>New folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Neuer Ordner</translation>
     </message>
     <message id="alerting.firesAfterHelp">
         <source>Until then it is pending.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bis dahin ist der Alarm ausstehend.</translation>
     </message>
     <message id="alerting.intervalSharedWord">
         <source>This changes the whole group.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ändert die ganze Gruppe.</translation>
     </message>
     <message id="alerting.intervalShared">
         <source>Its other rules are evaluated every %1 so far.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihre anderen Regeln werden bisher alle %1 ausgewertet.</translation>
     </message>
     <message id="alerting.keepLast">
         <source>The state before</source>
-        <translation type="unfinished"></translation>
+        <translation>Der vorige Zustand</translation>
     </message>
     <message id="alerting.missingSeries">
         <source>Evaluations until a missing series resolves</source>
-        <translation type="unfinished"></translation>
+        <translation>Auswertungen, bis eine fehlende Serie als behoben gilt</translation>
     </message>
     <message id="alerting.onNoData">
         <source>State without data</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustand ohne Daten</translation>
     </message>
     <message id="alerting.onError">
         <source>State when the query fails</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustand, wenn die Abfrage fehlschlägt</translation>
     </message>
     <message id="alerting.copyOf">
         <source>%1 (copy)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (Kopie)</translation>
     </message>
     <message id="alerting.provisionedRule">
         <source>This rule is provisioned: change it where it comes from.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Regel ist provisioniert: Ändern Sie sie dort, wo sie herkommt.</translation>
     </message>
     <message id="alerting.queryMissing">
         <source>Expected a query</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Abfrage</translation>
     </message>
     <message id="alerting.removeNamed">
         <source>Remove %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 entfernen</translation>
     </message>
     <message id="alerting.addQuery">
         <source>Add query</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfrage hinzufügen</translation>
     </message>
     <message id="alerting.addExpression">
         <source>Add expression</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausdruck hinzufügen</translation>
     </message>
     <message id="alerting.recorded">
         <source>What is recorded</source>
-        <translation type="unfinished"></translation>
+        <translation>Was aufgezeichnet wird</translation>
     </message>
     <message id="alerting.condition">
         <source>Condition</source>
-        <translation type="unfinished"></translation>
+        <translation>Bedingung</translation>
     </message>
     <message id="alerting.conditionHelp">
         <source>An alert fires for each of its series that is not 0.</source>
-        <translation type="unfinished"></translation>
+        <translation>Für jede ihrer Serien, die nicht 0 ist, löst ein Alarm aus.</translation>
     </message>
     <message id="alerting.reduce">
         <source>Reduce</source>
-        <translation type="unfinished"></translation>
+        <translation>Reduzieren</translation>
     </message>
     <message id="alerting.math">
         <source>Maths</source>
-        <translation type="unfinished"></translation>
+        <translation>Rechnen</translation>
     </message>
     <message id="alerting.threshold">
         <source>Threshold</source>
-        <translation type="unfinished"></translation>
+        <translation>Schwellenwert</translation>
     </message>
     <message id="alerting.resample">
         <source>Resample</source>
-        <translation type="unfinished"></translation>
+        <translation>Neu abtasten</translation>
     </message>
     <message id="alerting.classic">
         <source>Classic conditions</source>
-        <translation type="unfinished"></translation>
+        <translation>Klassische Bedingungen</translation>
     </message>
     <message id="alerting.last">
         <source>Last value</source>
-        <translation type="unfinished"></translation>
+        <translation>Letzter Wert</translation>
     </message>
     <message id="alerting.min">
         <source>Minimum</source>
-        <translation type="unfinished"></translation>
+        <translation>Minimum</translation>
     </message>
     <message id="alerting.max">
         <source>Maximum</source>
-        <translation type="unfinished"></translation>
+        <translation>Maximum</translation>
     </message>
     <message id="alerting.sum">
         <source>Sum</source>
-        <translation type="unfinished"></translation>
+        <translation>Summe</translation>
     </message>
     <message id="alerting.mean">
         <source>Mean</source>
-        <translation type="unfinished"></translation>
+        <translation>Mittelwert</translation>
     </message>
     <message id="alerting.median">
         <source>Median</source>
-        <translation type="unfinished"></translation>
+        <translation>Median</translation>
     </message>
     <message id="alerting.count">
         <source>Count</source>
-        <translation type="unfinished"></translation>
+        <translation>Anzahl</translation>
     </message>
     <message id="alerting.countValues">
         <source>Count without gaps</source>
-        <translation type="unfinished"></translation>
+        <translation>Anzahl ohne Lücken</translation>
     </message>
     <message id="alerting.diff">
         <source>Difference</source>
-        <translation type="unfinished"></translation>
+        <translation>Differenz</translation>
     </message>
     <message id="alerting.diffAbs">
         <source>Absolute difference</source>
-        <translation type="unfinished"></translation>
+        <translation>Absolute Differenz</translation>
     </message>
     <message id="alerting.percentDiff">
         <source>Difference in percent</source>
-        <translation type="unfinished"></translation>
+        <translation>Differenz in Prozent</translation>
     </message>
     <message id="alerting.percentDiffAbs">
         <source>Absolute difference in percent</source>
-        <translation type="unfinished"></translation>
+        <translation>Absolute Differenz in Prozent</translation>
     </message>
     <message id="alerting.leaveEmpty">
         <source>Stay empty</source>
-        <translation type="unfinished"></translation>
+        <translation>Bleiben leer</translation>
     </message>
     <message id="alerting.pad">
         <source>Get the value before</source>
-        <translation type="unfinished"></translation>
+        <translation>Erhalten den vorigen Wert</translation>
     </message>
     <message id="alerting.backfill">
         <source>Get the value after</source>
-        <translation type="unfinished"></translation>
+        <translation>Erhalten den nächsten Wert</translation>
     </message>
     <message id="alerting.strict">
         <source>Spoil the result</source>
-        <translation type="unfinished"></translation>
+        <translation>Machen das Ergebnis ungültig</translation>
     </message>
     <message id="alerting.dropGaps">
         <source>Are left out</source>
-        <translation type="unfinished"></translation>
+        <translation>Werden ausgelassen</translation>
     </message>
     <message id="alerting.replaceGaps">
         <source>Are replaced</source>
-        <translation type="unfinished"></translation>
+        <translation>Werden ersetzt</translation>
     </message>
     <message id="alerting.above">
         <source>is above</source>
-        <translation type="unfinished"></translation>
+        <translation>liegt über</translation>
     </message>
     <message id="alerting.below">
         <source>is below</source>
-        <translation type="unfinished"></translation>
+        <translation>liegt unter</translation>
     </message>
     <message id="alerting.inRange">
         <source>is between</source>
-        <translation type="unfinished"></translation>
+        <translation>liegt zwischen</translation>
     </message>
     <message id="alerting.outOfRange">
         <source>is outside</source>
-        <translation type="unfinished"></translation>
+        <translation>liegt außerhalb von</translation>
     </message>
     <message id="alerting.atLeast">
         <source>is at least</source>
-        <translation type="unfinished"></translation>
+        <translation>ist mindestens</translation>
     </message>
     <message id="alerting.atMost">
         <source>is at most</source>
-        <translation type="unfinished"></translation>
+        <translation>ist höchstens</translation>
     </message>
     <message id="alerting.equals">
         <source>equals</source>
-        <translation type="unfinished"></translation>
+        <translation>ist gleich</translation>
     </message>
     <message id="alerting.differs">
         <source>is not</source>
-        <translation type="unfinished"></translation>
+        <translation>ist ungleich</translation>
     </message>
     <message id="alerting.inRangeOrOn">
         <source>is between or on</source>
-        <translation type="unfinished"></translation>
+        <translation>liegt zwischen oder auf</translation>
     </message>
     <message id="alerting.outOfRangeOrOn">
         <source>is outside or on</source>
-        <translation type="unfinished"></translation>
+        <translation>liegt außerhalb oder auf</translation>
     </message>
     <message id="alerting.noValue">
         <source>has no value</source>
-        <translation type="unfinished"></translation>
+        <translation>hat keinen Wert</translation>
     </message>
     <message id="alerting.and">
         <source>and</source>
-        <translation type="unfinished"></translation>
+        <translation>und</translation>
     </message>
     <message id="alerting.or">
         <source>or</source>
-        <translation type="unfinished"></translation>
+        <translation>oder</translation>
     </message>
     <message id="alerting.reduced">
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2</translation>
     </message>
     <message id="alerting.resampled">
         <source>%1 of %2 for each %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2 je %3</translation>
     </message>
     <message id="alerting.untilRecovered">
         <source>%1, until %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, bis %2</translation>
     </message>
     <message id="alerting.expectedIn">
         <source>Expected %1 in %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird %1 in %2</translation>
     </message>
     <message id="alerting.asYaml">
         <source>The rule as YAML</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Regel als YAML</translation>
     </message>
     <message id="alerting.choose">
         <source>Choose…</source>
-        <translation type="unfinished"></translation>
+        <translation>Auswählen…</translation>
     </message>
     <message id="alerting.numberExpected">
         <source>Expected a number like 0.95</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Zahl wie 0.95</translation>
     </message>
     <message id="alerting.durationExpected">
         <source>Expected a duration like 30s, 5m or 1h</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Dauer wie 30s, 5m oder 1h</translation>
     </message>
     <message id="alerting.labelsExpected">
         <source>Expected labels like team=core, with commas between them</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet werden Labels wie team=core, durch Kommas getrennt</translation>
     </message>
     <message id="alerting.jsonExpected">
         <source>Expected JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird JSON</translation>
     </message>
     <message id="alerting.at">
         <source>At</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitpunkt</translation>
     </message>
     <message id="alerting.atExamples">
         <source>now, 03:12, now-2h</source>
-        <translation type="unfinished"></translation>
+        <translation>now, 03:12, now-2h</translation>
     </message>
     <message id="alerting.momentExpected">
         <source>Expected a time like 03:12, now-2h or 2026-01-31 03:12</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Zeit wie 03:12, now-2h oder 2026-01-31 03:12</translation>
     </message>
     <message id="alerting.nameMissing">
         <source>Expected a name</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird ein Name</translation>
     </message>
     <message id="alerting.addLabel">
         <source>Add label</source>
-        <translation type="unfinished"></translation>
+        <translation>Label hinzufügen</translation>
     </message>
     <message id="alerting.nameTaken">
         <source>This name is taken</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Name ist schon vergeben</translation>
     </message>
     <message id="alerting.remove">
         <source>Remove</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen</translation>
     </message>
     <message id="alerting.deleteTitle">
         <source>Delete “%1”?</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ löschen?</translation>
     </message>
     <message id="alerting.delete">
         <source>Delete</source>
-        <translation type="unfinished"></translation>
+        <translation>Löschen</translation>
     </message>
     <message id="alerting.discardTitle">
         <source>Discard your changes?</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihre Änderungen verwerfen?</translation>
     </message>
     <message id="alerting.discardEffect">
         <source>They have not been saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie wurden nicht gespeichert.</translation>
     </message>
     <message id="alerting.discard">
         <source>Discard</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwerfen</translation>
     </message>
     <message id="alerting.onlyOfRule">
         <source>Only the notifications of one rule.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur die Benachrichtigungen einer Regel.</translation>
     </message>
     <message id="alerting.onlyResult">
         <source>Only notifications with the result “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur Benachrichtigungen mit dem Ergebnis „%1“.</translation>
     </message>
     <message id="alerting.inPlaceOf">
         <source>in place of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>anstelle von %1</translation>
     </message>
     <message id="alerting.contactPoints">
         <source>Contact points</source>
-        <translation type="unfinished"></translation>
+        <translation>Kontaktpunkte</translation>
     </message>
     <message id="alerting.policies">
         <source>Policies</source>
-        <translation type="unfinished"></translation>
+        <translation>Richtlinien</translation>
     </message>
     <message id="alerting.templates">
         <source>Templates</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorlagen</translation>
     </message>
     <message id="alerting.asOf">
         <source>As of</source>
-        <translation type="unfinished"></translation>
+        <translation>Rückblick</translation>
     </message>
     <message id="alerting.import">
         <source>Import</source>
-        <translation type="unfinished"></translation>
+        <translation>Importieren</translation>
     </message>
     <message id="alerting.trial">
         <source>Trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Probebetrieb</translation>
     </message>
     <message id="alerting.byFile">
         <source>Provisioned by a file</source>
-        <translation type="unfinished"></translation>
+        <translation>Per Datei provisioniert</translation>
     </message>
     <message id="alerting.byApi">
         <source>Provisioned by the API</source>
-        <translation type="unfinished"></translation>
+        <translation>Per API provisioniert</translation>
     </message>
     <message id="alerting.byDashboard">
         <source>Part of a dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Teil eines Dashboards</translation>
     </message>
     <message id="alerting.provisioned">
         <source>Provisioned</source>
-        <translation type="unfinished"></translation>
+        <translation>Provisioniert</translation>
     </message>
-    <message id="alerting.showMore">
+    <message id="alerting.showMore" numerus="yes">
         <source>Show more (%n left)</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>Mehr anzeigen (noch %n)</numerusform>
+            <numerusform>Mehr anzeigen (noch %n)</numerusform>
+        </translation>
         <extra-one>Show more (%n left)</extra-one>
         <extra-other>Show more (%n left)</extra-other>
     </message>
     <message id="alerting.rehearse">
         <source>Rehearse</source>
-        <translation type="unfinished"></translation>
+        <translation>Simulieren</translation>
     </message>
     <message id="alerting.rehearsal">
         <source>Rehearsal</source>
-        <translation type="unfinished"></translation>
+        <translation>Simulation</translation>
     </message>
     <message id="alerting.rehearsalAbout">
         <source>Your edit, run over the past. Nothing is saved or sent.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihre Änderung, auf die Vergangenheit angewendet. Nichts wird gespeichert oder gesendet.</translation>
     </message>
     <message id="alerting.lookBack">
         <source>Looks back</source>
-        <translation type="unfinished"></translation>
+        <translation>Blickt zurück</translation>
     </message>
-    <message id="alerting.wouldSend">
+    <message id="alerting.wouldSend" numerus="yes">
         <source>%n messages with your edit,</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Nachricht mit Ihrer Änderung,</numerusform>
+            <numerusform>%n Nachrichten mit Ihrer Änderung,</numerusform>
+        </translation>
         <extra-one>%n message with your edit,</extra-one>
         <extra-other>%n messages with your edit,</extra-other>
     </message>
     <message id="alerting.withoutEdit">
         <source>%1 without it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ohne sie.</translation>
     </message>
     <message id="alerting.onlyDifferent">
         <source>Only what differs</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur Unterschiede</translation>
     </message>
     <message id="alerting.before">
         <source>Before</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorher</translation>
     </message>
     <message id="alerting.dropped">
         <source>Dropped</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfällt</translation>
     </message>
     <message id="alerting.after">
         <source>After</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachher</translation>
     </message>
     <message id="alerting.added">
         <source>New</source>
-        <translation type="unfinished"></translation>
+        <translation>Neu</translation>
     </message>
     <message id="alerting.configConflict">
         <source>Somebody changed this meanwhile. What you typed is still here; saving again replaces their change.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jemand hat das inzwischen geändert. Ihre Eingaben sind noch da; erneutes Speichern ersetzt die andere Änderung.</translation>
     </message>
     <message id="alerting.searchPoints">
         <source>Search contact points</source>
-        <translation type="unfinished"></translation>
+        <translation>Kontaktpunkte suchen</translation>
     </message>
     <message id="alerting.newPoint">
         <source>New contact point</source>
-        <translation type="unfinished"></translation>
+        <translation>Neuer Kontaktpunkt</translation>
     </message>
     <message id="alerting.noPointFits">
         <source>No contact point fits the search</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Kontaktpunkt passt zur Suche</translation>
     </message>
     <message id="alerting.noIntegrations">
         <source>Without an integration it tells nobody.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ohne Integration benachrichtigt er niemanden.</translation>
     </message>
     <message id="alerting.usedBy">
         <source>Used by</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwendet von</translation>
     </message>
     <message id="alerting.unused">
         <source>Not used</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht verwendet</translation>
     </message>
-    <message id="alerting.policyCount">
+    <message id="alerting.policyCount" numerus="yes">
         <source>%n policies</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Richtlinie</numerusform>
+            <numerusform>%n Richtlinien</numerusform>
+        </translation>
         <extra-one>%n policy</extra-one>
         <extra-other>%n policies</extra-other>
     </message>
-    <message id="alerting.ruleCount">
+    <message id="alerting.ruleCount" numerus="yes">
         <source>%n rules</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Regel</numerusform>
+            <numerusform>%n Regeln</numerusform>
+        </translation>
         <extra-one>%n rule</extra-one>
         <extra-other>%n rules</extra-other>
     </message>
     <message id="alerting.asFallback">
         <source>%1, as its fallback</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, als Fallback</translation>
     </message>
     <message id="alerting.sendsNothing">
         <source>Stored only: it sends nothing</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur gespeichert: Sie sendet nichts</translation>
     </message>
     <message id="alerting.lastDelivery">
         <source>Last delivery</source>
-        <translation type="unfinished"></translation>
+        <translation>Letzte Zustellung</translation>
     </message>
     <message id="alerting.fallsBackTo">
         <source>After %1, %2 is told in its place.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach %1 wird stattdessen %2 benachrichtigt.</translation>
     </message>
     <message id="alerting.fallsBack">
         <source>After %1, the next one is told in its place.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach %1 wird stattdessen die nächste benachrichtigt.</translation>
     </message>
     <message id="alerting.deleteEffect">
         <source>This holds on all nodes at once and cannot be undone.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das gilt sofort auf allen Knoten und lässt sich nicht rückgängig machen.</translation>
     </message>
     <message id="alerting.inUse">
         <source>It is in use.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird noch verwendet.</translation>
     </message>
     <message id="alerting.groupBy">
         <source>Group by</source>
-        <translation type="unfinished"></translation>
+        <translation>Gruppieren nach</translation>
     </message>
     <message id="alerting.groupByHelp">
         <source>Alerts that agree in these labels share a message. Three dots stand for all labels.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarme, die in diesen Labels übereinstimmen, teilen sich eine Nachricht. Drei Punkte stehen für alle Labels.</translation>
     </message>
     <message id="alerting.groupWait">
         <source>Group wait</source>
-        <translation type="unfinished"></translation>
+        <translation>Gruppenwartezeit</translation>
     </message>
     <message id="alerting.groupWaitHelp">
         <source>Before the first message</source>
-        <translation type="unfinished"></translation>
+        <translation>Vor der ersten Nachricht</translation>
     </message>
     <message id="alerting.groupInterval">
         <source>Group interval</source>
-        <translation type="unfinished"></translation>
+        <translation>Gruppenintervall</translation>
     </message>
     <message id="alerting.groupIntervalHelp">
         <source>Between messages about changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Zwischen Nachrichten über Änderungen</translation>
     </message>
     <message id="alerting.repeatInterval">
         <source>Repeat interval</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederholungsintervall</translation>
     </message>
     <message id="alerting.repeatIntervalHelp">
         <source>Between reminders</source>
-        <translation type="unfinished"></translation>
+        <translation>Zwischen Erinnerungen</translation>
     </message>
     <message id="alerting.mutedDuring">
         <source>Muted during</source>
-        <translation type="unfinished"></translation>
+        <translation>Stumm während</translation>
     </message>
     <message id="alerting.activeDuring">
         <source>Active only during</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur aktiv während</translation>
     </message>
     <message id="alerting.rootPolicy">
         <source>Default policy</source>
-        <translation type="unfinished"></translation>
+        <translation>Standardrichtlinie</translation>
     </message>
     <message id="alerting.policyNumbered">
         <source>Policy %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Richtlinie %1</translation>
     </message>
     <message id="alerting.ownSettings">
         <source>The rule’s own settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Die eigenen Einstellungen der Regel</translation>
     </message>
     <message id="alerting.inhibitions">
         <source>Inhibit rules</source>
-        <translation type="unfinished"></translation>
+        <translation>Unterdrückungsregeln</translation>
     </message>
     <message id="alerting.newInhibition">
         <source>New inhibit rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Neue Unterdrückungsregel</translation>
     </message>
     <message id="alerting.noInhibitions">
         <source>An inhibit rule holds back some alerts while another one fires.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Unterdrückungsregel hält manche Alarme zurück, solange ein anderer ausgelöst ist.</translation>
     </message>
     <message id="alerting.whileFiring">
         <source>While this fires</source>
-        <translation type="unfinished"></translation>
+        <translation>Solange dies ausgelöst ist</translation>
     </message>
     <message id="alerting.holdBack">
         <source>Hold back</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurückhalten</translation>
     </message>
     <message id="alerting.equalIn">
         <source>If equal in</source>
-        <translation type="unfinished"></translation>
+        <translation>Wenn gleich in</translation>
     </message>
     <message id="alerting.sourceMissing">
         <source>Name a label of the alert that holds back the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nennen Sie ein Label des Alarms, der die anderen zurückhält.</translation>
     </message>
     <message id="alerting.inhibition">
         <source>Inhibit rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Unterdrückungsregel</translation>
     </message>
     <message id="alerting.integrations">
         <source>Integrations</source>
-        <translation type="unfinished"></translation>
+        <translation>Integrationen</translation>
     </message>
     <message id="alerting.addIntegration">
         <source>Add integration</source>
-        <translation type="unfinished"></translation>
+        <translation>Integration hinzufügen</translation>
     </message>
     <message id="alerting.type">
         <source>Type</source>
-        <translation type="unfinished"></translation>
+        <translation>Typ</translation>
     </message>
     <message id="alerting.sendTest">
         <source>Send a test</source>
-        <translation type="unfinished"></translation>
+        <translation>Test senden</translation>
     </message>
     <message id="alerting.testAccepted">
         <source>The test was accepted</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Test wurde angenommen</translation>
     </message>
     <message id="alerting.deliveryAndFallback">
         <source>Delivery and fallback</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustellung und Fallback</translation>
     </message>
     <message id="alerting.tellResolved">
         <source>Tell when alerts resolve</source>
-        <translation type="unfinished"></translation>
+        <translation>Melden, wenn Alarme behoben sind</translation>
     </message>
     <message id="alerting.atLeastOnce">
         <source>Send again when nobody knows whether it arrived</source>
-        <translation type="unfinished"></translation>
+        <translation>Erneut senden, wenn unklar ist, ob die Nachricht ankam</translation>
     </message>
     <message id="alerting.mayRepeat">
         <source>%1 cannot recognise a second copy, and would show both.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 erkennt eine zweite Kopie nicht und würde beide anzeigen.</translation>
     </message>
     <message id="alerting.fallbackAfter">
         <source>Fall back after</source>
-        <translation type="unfinished"></translation>
+        <translation>Fallback nach</translation>
     </message>
     <message id="alerting.fallbackHelp">
         <source>Such as 5m. The fallback is told only of what this one has not accepted by then.</source>
-        <translation type="unfinished"></translation>
+        <translation>Etwa 5m. Der Fallback erfährt nur, was diese Integration bis dahin nicht angenommen hat.</translation>
     </message>
     <message id="alerting.fallbackTo">
         <source>Fall back to</source>
-        <translation type="unfinished"></translation>
+        <translation>Fallback auf</translation>
     </message>
     <message id="alerting.nextIntegration">
         <source>The next integration</source>
-        <translation type="unfinished"></translation>
+        <translation>Die nächste Integration</translation>
     </message>
     <message id="alerting.secretStored">
         <source>Stored, and not shown</source>
-        <translation type="unfinished"></translation>
+        <translation>Gespeichert, wird nicht angezeigt</translation>
     </message>
     <message id="alerting.clearSecret">
         <source>Clear</source>
-        <translation type="unfinished"></translation>
+        <translation>Leeren</translation>
     </message>
     <message id="alerting.policiesAbout">
         <source>An alert follows the first policy that fits it, as deep as it can.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Alarm folgt der ersten passenden Richtlinie, so tief er kann.</translation>
     </message>
     <message id="alerting.whoTakes">
         <source>Who takes this alert?</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer übernimmt diesen Alarm?</translation>
     </message>
     <message id="alerting.itsLabels">
         <source>Its labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Seine Labels</translation>
     </message>
     <message id="alerting.moveUp">
         <source>Move up</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach oben</translation>
     </message>
     <message id="alerting.moveDown">
         <source>Move down</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach unten</translation>
     </message>
     <message id="alerting.addPolicy">
         <source>Add policy</source>
-        <translation type="unfinished"></translation>
+        <translation>Richtlinie hinzufügen</translation>
     </message>
     <message id="alerting.apply">
         <source>Apply</source>
-        <translation type="unfinished"></translation>
+        <translation>Anwenden</translation>
     </message>
     <message id="alerting.asAbove">
         <source>As above: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Wie oben: %1</translation>
     </message>
     <message id="alerting.continue">
         <source>Continue with the policies after this one</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit den nachfolgenden Richtlinien fortfahren</translation>
     </message>
     <message id="alerting.allAlerts">
         <source>All alerts</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Alarme</translation>
     </message>
     <message id="alerting.continues">
         <source>Continues</source>
-        <translation type="unfinished"></translation>
+        <translation>Fährt fort</translation>
     </message>
     <message id="alerting.takesIt">
         <source>Takes this alert</source>
-        <translation type="unfinished"></translation>
+        <translation>Übernimmt diesen Alarm</translation>
     </message>
     <message id="alerting.templatesAbout">
         <source>A contact point uses what is defined here as {{ template &quot;name&quot; . }}.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Kontaktpunkt verwendet, was hier definiert ist, als {{ template &quot;name&quot; . }}.</translation>
     </message>
     <message id="alerting.newTemplate">
         <source>New template</source>
-        <translation type="unfinished"></translation>
+        <translation>Neue Vorlage</translation>
     </message>
     <message id="alerting.noTemplates">
         <source>No templates</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Vorlagen</translation>
     </message>
     <message id="alerting.noTemplatesDo">
         <source>Messages have the built-in text.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachrichten haben den eingebauten Text.</translation>
     </message>
     <message id="alerting.template">
         <source>Template</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorlage</translation>
     </message>
     <message id="alerting.templatePreview">
         <source>Preview, with an example alert</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorschau mit einem Beispielalarm</translation>
     </message>
     <message id="alerting.always">
         <source>Always</source>
-        <translation type="unfinished"></translation>
+        <translation>Immer</translation>
     </message>
     <message id="alerting.timings">
         <source>Timings</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitpläne</translation>
     </message>
     <message id="alerting.newTiming">
         <source>New timing</source>
-        <translation type="unfinished"></translation>
+        <translation>Neuer Zeitplan</translation>
     </message>
     <message id="alerting.noTimings">
         <source>A timing names times, such as weekends, during which a policy is muted or active.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Zeitplan nennt Zeiten, etwa Wochenenden, in denen eine Richtlinie stumm oder aktiv ist.</translation>
     </message>
     <message id="alerting.when">
         <source>When</source>
-        <translation type="unfinished"></translation>
+        <translation>Wann</translation>
     </message>
     <message id="alerting.periods">
         <source>During any of these; an empty field fits always</source>
-        <translation type="unfinished"></translation>
+        <translation>In jeder dieser Perioden; ein leeres Feld passt immer</translation>
     </message>
     <message id="alerting.addPeriod">
         <source>Add period</source>
-        <translation type="unfinished"></translation>
+        <translation>Periode hinzufügen</translation>
     </message>
     <message id="alerting.times">
         <source>Times of day</source>
-        <translation type="unfinished"></translation>
+        <translation>Uhrzeiten</translation>
     </message>
     <message id="alerting.timesExpected">
         <source>Expected times like 09:00-17:00</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet werden Zeiten wie 09:00-17:00</translation>
     </message>
     <message id="alerting.weekdays">
         <source>Weekdays</source>
-        <translation type="unfinished"></translation>
+        <translation>Wochentage</translation>
     </message>
     <message id="alerting.zone">
         <source>Time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitzone</translation>
     </message>
     <message id="alerting.days">
         <source>Days of the month</source>
-        <translation type="unfinished"></translation>
+        <translation>Tage des Monats</translation>
     </message>
     <message id="alerting.months">
         <source>Months</source>
-        <translation type="unfinished"></translation>
+        <translation>Monate</translation>
     </message>
     <message id="alerting.years">
         <source>Years</source>
-        <translation type="unfinished"></translation>
+        <translation>Jahre</translation>
     </message>
     <message id="alerting.purgeEffect">
         <source>The rule and its versions cannot be brought back.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Regel und ihre Versionen lassen sich nicht wiederherstellen.</translation>
     </message>
     <message id="alerting.deleted">
         <source>Deleted</source>
-        <translation type="unfinished"></translation>
+        <translation>Gelöscht</translation>
     </message>
     <message id="alerting.binAbout">
         <source>Deleted rules are kept for 30 days.</source>
-        <translation type="unfinished"></translation>
+        <translation>Gelöschte Regeln werden 30 Tage aufbewahrt.</translation>
     </message>
     <message id="alerting.binEmpty">
         <source>The bin is empty.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Papierkorb ist leer.</translation>
     </message>
     <message id="alerting.restore">
         <source>Restore</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederherstellen</translation>
     </message>
     <message id="alerting.purge">
         <source>Delete for good</source>
-        <translation type="unfinished"></translation>
+        <translation>Endgültig löschen</translation>
     </message>
     <message id="alerting.restoreTitle">
         <source>Restore “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ wiederherstellen</translation>
     </message>
     <message id="alerting.whereItWas">
         <source>Where it was</source>
-        <translation type="unfinished"></translation>
+        <translation>Wo sie war</translation>
     </message>
-    <message id="alerting.rulesChanged">
+    <message id="alerting.rulesChanged" numerus="yes">
         <source>%n rules were changed</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Regel wurde geändert</numerusform>
+            <numerusform>%n Regeln wurden geändert</numerusform>
+        </translation>
         <extra-one>%n rule was changed</extra-one>
         <extra-other>%n rules were changed</extra-other>
     </message>
-    <message id="alerting.rulesChosen">
+    <message id="alerting.rulesChosen" numerus="yes">
         <source>%n rules selected</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Regel ausgewählt</numerusform>
+            <numerusform>%n Regeln ausgewählt</numerusform>
+        </translation>
         <extra-one>%n rule selected</extra-one>
         <extra-other>%n rules selected</extra-other>
     </message>
     <message id="alerting.selectAll">
         <source>Select all %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle %1 auswählen</translation>
     </message>
     <message id="alerting.pause">
         <source>Pause</source>
-        <translation type="unfinished"></translation>
+        <translation>Pausieren</translation>
     </message>
     <message id="alerting.resume">
         <source>Resume</source>
-        <translation type="unfinished"></translation>
+        <translation>Fortsetzen</translation>
     </message>
     <message id="alerting.editMany">
         <source>Edit…</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearbeiten…</translation>
     </message>
     <message id="alerting.selectNone">
         <source>Select none</source>
-        <translation type="unfinished"></translation>
+        <translation>Auswahl aufheben</translation>
     </message>
-    <message id="alerting.editRules">
+    <message id="alerting.editRules" numerus="yes">
         <source>Edit %n rules</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Regel bearbeiten</numerusform>
+            <numerusform>%n Regeln bearbeiten</numerusform>
+        </translation>
         <extra-one>Edit %n rule</extra-one>
         <extra-other>Edit %n rules</extra-other>
     </message>
     <message id="alerting.setLabels">
         <source>Set labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Labels setzen</translation>
     </message>
     <message id="alerting.removeLabels">
         <source>Remove labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Labels entfernen</translation>
     </message>
     <message id="alerting.replaceSource">
         <source>Replace the data source</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenquelle ersetzen</translation>
     </message>
     <message id="alerting.any">
         <source>Any</source>
-        <translation type="unfinished"></translation>
+        <translation>Beliebig</translation>
     </message>
     <message id="alerting.replaceWith">
         <source>With</source>
-        <translation type="unfinished"></translation>
+        <translation>Durch</translation>
     </message>
     <message id="alerting.unchanged">
         <source>Leave as it is</source>
-        <translation type="unfinished"></translation>
+        <translation>Unverändert lassen</translation>
     </message>
     <message id="alerting.byPolicies">
         <source>As the policies say</source>
-        <translation type="unfinished"></translation>
+        <translation>Gemäß den Richtlinien</translation>
     </message>
-    <message id="alerting.wouldChange">
+    <message id="alerting.wouldChange" numerus="yes">
         <source>This changes %n rules.</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>Das ändert %n Regel.</numerusform>
+            <numerusform>Das ändert %n Regeln.</numerusform>
+        </translation>
         <extra-one>This changes %n rule.</extra-one>
         <extra-other>This changes %n rules.</extra-other>
     </message>
     <message id="alerting.queryAndCondition">
         <source>Query and condition</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfrage und Bedingung</translation>
     </message>
     <message id="alerting.keepsFiring">
         <source>Keeps firing for</source>
-        <translation type="unfinished"></translation>
+        <translation>Bleibt ausgelöst für</translation>
     </message>
     <message id="alerting.metric">
         <source>Metric</source>
-        <translation type="unfinished"></translation>
+        <translation>Metrik</translation>
     </message>
     <message id="alerting.openPanel">
         <source>Open the panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel öffnen</translation>
     </message>
     <message id="alerting.summary">
         <source>Summary</source>
-        <translation type="unfinished"></translation>
+        <translation>Zusammenfassung</translation>
     </message>
     <message id="alerting.description">
         <source>Description</source>
-        <translation type="unfinished"></translation>
+        <translation>Beschreibung</translation>
     </message>
     <message id="alerting.bin">
         <source>Bin</source>
-        <translation type="unfinished"></translation>
+        <translation>Papierkorb</translation>
     </message>
     <message id="alerting.newRule">
         <source>New rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Neue Regel</translation>
     </message>
     <message id="alerting.rulesAbout">
         <source>A rule watches a query, and somebody is told when its condition holds.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Regel überwacht eine Abfrage; trifft ihre Bedingung zu, wird jemand benachrichtigt.</translation>
     </message>
     <message id="alerting.folder">
         <source>Folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner</translation>
     </message>
     <message id="alerting.dashboard">
         <source>Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard</translation>
     </message>
     <message id="alerting.contactPoint">
         <source>Contact point</source>
-        <translation type="unfinished"></translation>
+        <translation>Kontaktpunkt</translation>
     </message>
     <message id="alerting.noMorePages">
         <source>There are no more rules this way.</source>
-        <translation type="unfinished"></translation>
+        <translation>In dieser Richtung gibt es keine weiteren Regeln.</translation>
     </message>
     <message id="alerting.pageOf">
         <source>%1 to %2 of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 bis %2 von %3</translation>
     </message>
     <message id="alerting.previous">
         <source>Previous</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurück</translation>
     </message>
     <message id="alerting.next">
         <source>Next</source>
-        <translation type="unfinished"></translation>
+        <translation>Weiter</translation>
     </message>
     <message id="alerting.every">
         <source>Every</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle</translation>
     </message>
     <message id="alerting.duplicate">
         <source>Duplicate</source>
-        <translation type="unfinished"></translation>
+        <translation>Duplizieren</translation>
     </message>
     <message id="alerting.deleteRuleEffect">
         <source>Its alerts resolve. It stays in the bin for 30 days.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihre Alarme gelten als behoben. Sie bleibt 30 Tage im Papierkorb.</translation>
     </message>
     <message id="alerting.inBin">
         <source>The rule is in the bin</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Regel liegt im Papierkorb</translation>
     </message>
     <message id="alerting.saved">
         <source>Saved</source>
-        <translation type="unfinished"></translation>
+        <translation>Gespeichert</translation>
     </message>
     <message id="alerting.edit">
         <source>Edit</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearbeiten</translation>
     </message>
     <message id="alerting.history">
         <source>History</source>
-        <translation type="unfinished"></translation>
+        <translation>Verlauf</translation>
     </message>
-    <message id="alerting.transitions">
+    <message id="alerting.transitions" numerus="yes">
         <source>%n changes of state</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Zustandswechsel</numerusform>
+            <numerusform>%n Zustandswechsel</numerusform>
+        </translation>
         <extra-one>%n change of state</extra-one>
         <extra-other>%n changes of state</extra-other>
     </message>
     <message id="alerting.newestTransitions">
         <source>The newest %1 changes of state</source>
-        <translation type="unfinished"></translation>
+        <translation>Die neuesten %1 Zustandswechsel</translation>
     </message>
     <message id="alerting.noTransitions">
         <source>Nothing changed in this time.</source>
-        <translation type="unfinished"></translation>
+        <translation>In dieser Zeit hat sich nichts geändert.</translation>
     </message>
     <message id="alerting.explain">
         <source>Explain</source>
-        <translation type="unfinished"></translation>
+        <translation>Erklären</translation>
     </message>
     <message id="alerting.restoreVersion">
         <source>Restore version %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>Version %1 wiederherstellen?</translation>
     </message>
     <message id="alerting.restoreEffect">
         <source>It is saved as a new version and holds on all nodes at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie wird als neue Version gespeichert und gilt sofort auf allen Knoten.</translation>
     </message>
     <message id="alerting.versions">
         <source>Versions</source>
-        <translation type="unfinished"></translation>
+        <translation>Versionen</translation>
     </message>
     <message id="alerting.noVersions">
         <source>No earlier version is kept.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es gibt keine frühere Version.</translation>
     </message>
     <message id="alerting.version">
         <source>Version</source>
-        <translation type="unfinished"></translation>
+        <translation>Version</translation>
     </message>
     <message id="alerting.changes">
         <source>Changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderungen</translation>
     </message>
     <message id="alerting.current">
         <source>Current</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktuell</translation>
     </message>
     <message id="alerting.otherLength">
         <source>Another length</source>
-        <translation type="unfinished"></translation>
+        <translation>Andere Dauer</translation>
     </message>
     <message id="alerting.length">
         <source>Length</source>
-        <translation type="unfinished"></translation>
+        <translation>Dauer</translation>
     </message>
     <message id="alerting.taken">
         <source>What was taken over</source>
-        <translation type="unfinished"></translation>
+        <translation>Was übernommen wurde</translation>
     </message>
     <message id="alerting.importMore">
         <source>Import more</source>
-        <translation type="unfinished"></translation>
+        <translation>Mehr importieren</translation>
     </message>
     <message id="alerting.fromFiles">
         <source>From files</source>
-        <translation type="unfinished"></translation>
+        <translation>Aus Dateien</translation>
     </message>
     <message id="alerting.importAbout">
         <source>What is imported runs and sends at once. A trial compares first, and sends nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Was importiert wird, läuft und sendet sofort. Ein Probebetrieb vergleicht erst und sendet nichts.</translation>
     </message>
     <message id="alerting.fromDashboards">
         <source>From dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Aus Dashboards</translation>
     </message>
     <message id="alerting.legacyAbout">
         <source>Alerts within the panels of dashboards run as they are. As rules of their own they are edited here, and no longer follow their panels.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarme in den Panels von Dashboards laufen, wie sie sind. Als eigene Regeln werden sie hier bearbeitet und folgen ihren Panels nicht mehr.</translation>
     </message>
     <message id="alerting.legacyImport">
         <source>Make them rules</source>
-        <translation type="unfinished"></translation>
+        <translation>In Regeln umwandeln</translation>
     </message>
-    <message id="alerting.rulesMade">
+    <message id="alerting.rulesMade" numerus="yes">
         <source>%n rules were made</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Regel wurde erstellt</numerusform>
+            <numerusform>%n Regeln wurden erstellt</numerusform>
+        </translation>
         <extra-one>%n rule was made</extra-one>
         <extra-other>%n rules were made</extra-other>
     </message>
     <message id="alerting.recordingRules">
         <source>Recording rules</source>
-        <translation type="unfinished"></translation>
+        <translation>Aufzeichnungsregeln</translation>
     </message>
-    <message id="alerting.noteCount">
+    <message id="alerting.noteCount" numerus="yes">
         <source>%n notes</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Hinweis</numerusform>
+            <numerusform>%n Hinweise</numerusform>
+        </translation>
         <extra-one>%n note</extra-one>
         <extra-other>%n notes</extra-other>
     </message>
     <message id="alerting.whole">
         <source>Complete</source>
-        <translation type="unfinished"></translation>
+        <translation>Vollständig</translation>
     </message>
     <message id="alerting.trialTitle">
         <source>Try it beside your old system</source>
-        <translation type="unfinished"></translation>
+        <translation>Neben Ihrem alten System erproben</translation>
     </message>
     <message id="alerting.trialAbout">
         <source>It gets the same alerts, sends nothing, and compares what it would have sent with what the old system did send.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Probebetrieb erhält dieselben Alarme, sendet nichts und vergleicht, was er gesendet hätte, mit dem, was das alte System gesendet hat.</translation>
     </message>
     <message id="alerting.startTrial">
         <source>Start the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Probebetrieb starten</translation>
     </message>
     <message id="alerting.compared">
         <source>Messages since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachrichten seit %1</translation>
     </message>
     <message id="alerting.paired">
         <source>The same in both</source>
-        <translation type="unfinished"></translation>
+        <translation>In beiden gleich</translation>
     </message>
     <message id="alerting.awaited">
         <source>Waiting for their twin</source>
-        <translation type="unfinished"></translation>
+        <translation>Warten auf ihr Gegenstück</translation>
     </message>
     <message id="alerting.onlyOurs">
         <source>Only here</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur hier</translation>
     </message>
     <message id="alerting.onlyTheirs">
         <source>Only in the old system</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur im alten System</translation>
     </message>
     <message id="alerting.endRealEffect">
         <source>What it brought stays and goes on sending. The comparison is deleted.</source>
-        <translation type="unfinished"></translation>
+        <translation>Was er mitgebracht hat, bleibt und sendet weiter. Der Vergleich wird gelöscht.</translation>
     </message>
     <message id="alerting.endTrialEffect">
         <source>What it brought is removed, and the comparison with it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Was er mitgebracht hat, wird entfernt, der Vergleich ebenfalls.</translation>
     </message>
     <message id="alerting.endTrial">
         <source>End the trial</source>
-        <translation type="unfinished"></translation>
+        <translation>Probebetrieb beenden</translation>
     </message>
     <message id="alerting.revert">
         <source>Take it back</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurücknehmen</translation>
     </message>
     <message id="alerting.promote">
         <source>Make it real</source>
-        <translation type="unfinished"></translation>
+        <translation>Produktiv schalten</translation>
     </message>
     <message id="alerting.realWord">
         <source>It is real.</source>
-        <translation type="unfinished"></translation>
+        <translation>Produktiv geschaltet.</translation>
     </message>
     <message id="alerting.runningWord">
         <source>The trial runs.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Probebetrieb läuft.</translation>
     </message>
     <message id="alerting.real">
         <source>Messages are sent from here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachrichten werden von hier gesendet.</translation>
     </message>
     <message id="alerting.running">
         <source>Messages are decided and withheld.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachrichten werden beschlossen und zurückgehalten.</translation>
     </message>
     <message id="alerting.wiring">
         <source>Add this to the old system</source>
-        <translation type="unfinished"></translation>
+        <translation>Ergänzen Sie dies im alten System</translation>
     </message>
     <message id="alerting.wiringAbout">
         <source>Copy it now: the token in it is shown only once.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopieren Sie es jetzt: Das Token darin wird nur einmal angezeigt.</translation>
     </message>
     <message id="alerting.copy">
         <source>Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopieren</translation>
     </message>
     <message id="alerting.copied">
         <source>Copied</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopiert</translation>
     </message>
     <message id="alerting.noDifference">
         <source>None so far.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bisher keine.</translation>
     </message>
     <message id="alerting.unreadable">
         <source>%1 cannot be read.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann nicht gelesen werden.</translation>
     </message>
     <message id="alerting.files">
         <source>Files</source>
-        <translation type="unfinished"></translation>
+        <translation>Dateien</translation>
     </message>
     <message id="alerting.filesHelp">
         <source>Prometheus rule files, alertmanager.yml with its templates, or an exported configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Prometheus-Regeldateien, alertmanager.yml mit ihren Vorlagen oder eine exportierte Konfiguration</translation>
     </message>
     <message id="alerting.pasted">
         <source>Or the text of one</source>
-        <translation type="unfinished"></translation>
+        <translation>Oder der Text einer Datei</translation>
     </message>
     <message id="alerting.filesMissing">
         <source>Choose a file first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie zuerst eine Datei.</translation>
     </message>
     <message id="alerting.wouldTake">
         <source>What would be taken over</source>
-        <translation type="unfinished"></translation>
+        <translation>Was übernommen würde</translation>
     </message>
     <message id="alerting.reportLater">
         <source>Files are checked as you add them. Nothing changes by that.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dateien werden beim Hinzufügen geprüft. Dadurch ändert sich nichts.</translation>
     </message>
     <message id="alerting.undeliveredWord">
         <source>Not everybody was told.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht alle wurden benachrichtigt.</translation>
     </message>
     <message id="alerting.undelivered">
         <source>Messages to %1 need a look.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachrichten an %1 sollten geprüft werden.</translation>
     </message>
     <message id="alerting.whoWasTold">
         <source>Who was told, and why</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer benachrichtigt wurde, und warum</translation>
     </message>
     <message id="alerting.allMessages">
         <source>All its notifications</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle ihre Benachrichtigungen</translation>
     </message>
     <message id="alerting.nothingFired">
         <source>No alert is pending or firing at this moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu diesem Zeitpunkt ist kein Alarm ausstehend oder ausgelöst.</translation>
     </message>
     <message id="alerting.acknowledge">
         <source>Acknowledge</source>
-        <translation type="unfinished"></translation>
+        <translation>Quittieren</translation>
     </message>
     <message id="alerting.told">
         <source>Told</source>
-        <translation type="unfinished"></translation>
+        <translation>Gemeldet</translation>
     </message>
     <message id="alerting.notTold">
         <source>Not told</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht gemeldet</translation>
     </message>
     <message id="alerting.acknowledgeTitle">
         <source>Acknowledge the alert</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarm quittieren</translation>
     </message>
     <message id="alerting.acknowledgeAbout">
         <source>Nobody is told again until it resolves or gets worse.</source>
-        <translation type="unfinished"></translation>
+        <translation>Niemand wird erneut benachrichtigt, bis er behoben ist oder schlimmer wird.</translation>
     </message>
     <message id="alerting.worseBy">
         <source>Ends when worse by (%)</source>
-        <translation type="unfinished"></translation>
+        <translation>Endet bei Verschlechterung um (%)</translation>
     </message>
     <message id="alerting.idleFor">
         <source>Ends when gone for (min)</source>
-        <translation type="unfinished"></translation>
+        <translation>Endet nach Ruhe von (min)</translation>
     </message>
     <message id="alerting.recording">
         <source>Recording</source>
-        <translation type="unfinished"></translation>
+        <translation>Aufzeichnung</translation>
     </message>
     <message id="alerting.withheld">
         <source>Withheld</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurückgehalten</translation>
     </message>
     <message id="alerting.noAlertFits">
         <source>No alert fits the filter</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Alarm passt zum Filter</translation>
     </message>
-    <message id="alerting.andMore">
+    <message id="alerting.andMore" numerus="yes">
         <source>and %n more</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>und %n weiterer</numerusform>
+            <numerusform>und %n weitere</numerusform>
+        </translation>
         <extra-one>and %n more</extra-one>
         <extra-other>and %n more</extra-other>
     </message>
     <message id="apidocs.title">
         <source>HTTP API</source>
-        <translation type="unfinished"></translation>
+        <translation>HTTP-API</translation>
     </message>
     <message id="apidocs.download">
         <source>Download OpenAPI</source>
-        <translation type="unfinished"></translation>
+        <translation>OpenAPI herunterladen</translation>
     </message>
     <message id="apidocs.credentials">
         <source>Programs send the token of a service account in the header Authorization: Bearer TOKEN.</source>
-        <translation type="unfinished"></translation>
+        <translation>Programme senden das Token eines Dienstkontos im Header Authorization: Bearer TOKEN.</translation>
     </message>
     <message id="apidocs.search">
         <source>Find a route</source>
-        <translation type="unfinished"></translation>
+        <translation>Route suchen</translation>
     </message>
     <message id="apidocs.none">
         <source>No route has these words.</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Route enthält diese Wörter.</translation>
     </message>
     <message id="apidocs.who">
         <source>Who may ask</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer anfragen darf</translation>
     </message>
     <message id="apidocs.query">
         <source>Query parameters</source>
-        <translation type="unfinished"></translation>
+        <translation>Query-Parameter</translation>
     </message>
     <message id="apidocs.body">
         <source>Request body</source>
-        <translation type="unfinished"></translation>
+        <translation>Body der Anfrage</translation>
     </message>
     <message id="apidocs.answer">
         <source>Answer %1</source>
         <extracomment>%1: an HTTP status</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Antwort %1</translation>
     </message>
     <message id="apidocs.otherwise">
         <source>Other answers</source>
-        <translation type="unfinished"></translation>
+        <translation>Andere Antworten</translation>
     </message>
     <message id="apidocs.noBody">
         <source>No body</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Body</translation>
     </message>
     <message id="cluster.here">
         <source>You are here</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie sind hier</translation>
     </message>
     <message id="cluster.notPermitted">
         <source>The cluster page is for server administrators.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Cluster-Seite ist für Serveradministratoren.</translation>
     </message>
     <message id="cluster.pause">
         <source>Pause</source>
-        <translation type="unfinished"></translation>
+        <translation>Pausieren</translation>
     </message>
     <message id="cluster.resumeLive">
         <source>Go on</source>
-        <translation type="unfinished"></translation>
+        <translation>Fortsetzen</translation>
     </message>
     <message id="cluster.liveAge">
         <source>live, %1 s old</source>
         <extracomment>%1: seconds since the page heard of the cluster</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>live, %1 s alt</translation>
     </message>
     <message id="cluster.pausedAge">
         <source>paused, %1 s old</source>
-        <translation type="unfinished"></translation>
+        <translation>pausiert, %1 s alt</translation>
     </message>
     <message id="cluster.oldWord">
         <source>Old data.</source>
         <extracomment>first word of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Alte Daten.</translation>
     </message>
     <message id="cluster.old">
         <source>%1. What stands below is from before; the page asks again by itself.</source>
         <extracomment>%1: why, such as &quot;No node answers&quot;</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1. Was unten steht, ist von vorher; die Seite fragt von selbst erneut.</translation>
     </message>
     <message id="cluster.healthUp">
         <source>Up.</source>
         <extracomment>first word of the banner about the cluster&apos;s health</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>In Betrieb.</translation>
     </message>
     <message id="cluster.healthDegraded">
         <source>Degraded.</source>
-        <translation type="unfinished"></translation>
+        <translation>Beeinträchtigt.</translation>
     </message>
     <message id="cluster.healthDown">
         <source>Down.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgefallen.</translation>
     </message>
     <message id="cluster.topology">
         <source>Nodes and their database</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten und ihre Datenbank</translation>
     </message>
     <message id="cluster.latency">
         <source>answers %2 in %1 ms</source>
         <extracomment>%1: milliseconds, %2: name of the node that asked</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>antwortet %2 in %1 ms</translation>
     </message>
     <message id="cluster.databaseSince">
         <source>without a break for %1</source>
         <extracomment>how long the database has answered without a break; %1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>ohne Unterbrechung seit %1</translation>
     </message>
     <message id="cluster.leases" numerus="yes">
         <source>%n leases held</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Lease vergeben</numerusform>
+            <numerusform>%n Leases vergeben</numerusform>
         </translation>
         <extra-one>%n lease held</extra-one>
         <extra-other>%n leases held</extra-other>
@@ -3554,6760 +3590,6791 @@
     <message id="cluster.upGone">
         <source>%1 up, %2 gone</source>
         <extracomment>%1, %2: numbers of nodes</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 in Betrieb, %2 weg</translation>
     </message>
     <message id="cluster.findings">
         <source>Findings</source>
-        <translation type="unfinished"></translation>
+        <translation>Befunde</translation>
     </message>
     <message id="cluster.noFindings">
         <source>Nothing is wrong with the set-up of the cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>An der Einrichtung des Clusters ist nichts auszusetzen.</translation>
     </message>
     <message id="cluster.severe">
         <source>Severe: </source>
         <extracomment>spoken before a finding</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Schwer: </translation>
     </message>
     <message id="cluster.mild">
         <source>Mild: </source>
         <extracomment>spoken before a finding</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Leicht: </translation>
     </message>
     <message id="cluster.sinceFor">
         <source>for %1</source>
         <extracomment>%1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>seit %1</translation>
     </message>
     <message id="cluster.jobs">
         <source>Jobs</source>
-        <translation type="unfinished"></translation>
+        <translation>Jobs</translation>
     </message>
     <message id="cluster.noJobs">
         <source>No job has been registered yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bisher ist kein Job registriert.</translation>
     </message>
     <message id="cluster.events">
         <source>Events</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignisse</translation>
     </message>
     <message id="cluster.allEvents">
         <source>All</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle</translation>
     </message>
     <message id="cluster.fewEvents">
         <source>Fewer</source>
-        <translation type="unfinished"></translation>
+        <translation>Weniger</translation>
     </message>
     <message id="cluster.noEvents">
         <source>Nothing has happened yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bisher ist nichts geschehen.</translation>
     </message>
     <message id="cluster.history">
         <source>History</source>
-        <translation type="unfinished"></translation>
+        <translation>Verlauf</translation>
     </message>
     <message id="cluster.lastHour">
         <source>1 hour</source>
-        <translation type="unfinished"></translation>
+        <translation>1 Stunde</translation>
     </message>
     <message id="cluster.lastSixHours">
         <source>6 hours</source>
-        <translation type="unfinished"></translation>
+        <translation>6 Stunden</translation>
     </message>
     <message id="cluster.lastDay">
         <source>24 hours</source>
-        <translation type="unfinished"></translation>
+        <translation>24 Stunden</translation>
     </message>
     <message id="cluster.latencyP95">
         <source>Latency, p95</source>
-        <translation type="unfinished"></translation>
+        <translation>Latenz, p95</translation>
     </message>
     <message id="cluster.memory">
         <source>Memory</source>
-        <translation type="unfinished"></translation>
+        <translation>Speicher</translation>
     </message>
     <message id="node.node">
         <source>Node</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten</translation>
     </message>
     <message id="node.state">
         <source>State</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustand</translation>
     </message>
     <message id="node.ready">
         <source>Ready</source>
-        <translation type="unfinished"></translation>
+        <translation>Bereit</translation>
     </message>
     <message id="node.starting">
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>Startet</translation>
     </message>
     <message id="node.draining">
         <source>Draining</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird entlastet</translation>
     </message>
     <message id="node.gone">
         <source>Gone</source>
-        <translation type="unfinished"></translation>
+        <translation>Weg</translation>
     </message>
     <message id="node.heartbeat">
         <source>heartbeat %1 ago</source>
         <extracomment>%1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Heartbeat vor %1</translation>
     </message>
     <message id="node.heartbeatShort">
         <source>Heartbeat</source>
         <extracomment>column: how long ago the last heartbeat was</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Heartbeat</translation>
     </message>
     <message id="node.silentFor">
         <source>no heartbeat for %1</source>
         <extracomment>%1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>kein Heartbeat seit %1</translation>
     </message>
     <message id="node.lastHeard">
         <source>Last heard of %1.</source>
         <extracomment>%1: a moment</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Letztes Lebenszeichen: %1.</translation>
     </message>
     <message id="node.waitsFor">
         <source>Not ready: %1</source>
         <extracomment>%1: why a node does not serve, in the server&apos;s words</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Nicht bereit: %1</translation>
     </message>
     <message id="node.requests">
         <source>Requests</source>
-        <translation type="unfinished"></translation>
+        <translation>Anfragen</translation>
     </message>
     <message id="node.requestsPerSecond">
         <source>Requests/s</source>
-        <translation type="unfinished"></translation>
+        <translation>Anfragen/s</translation>
     </message>
     <message id="node.cpu">
         <source>CPU</source>
-        <translation type="unfinished"></translation>
+        <translation>CPU</translation>
     </message>
     <message id="node.cpuPercent">
         <source>CPU, %</source>
-        <translation type="unfinished"></translation>
+        <translation>CPU, %</translation>
     </message>
     <message id="node.memory">
         <source>Memory, MB</source>
-        <translation type="unfinished"></translation>
+        <translation>Speicher, MB</translation>
     </message>
     <message id="node.sessions">
         <source>Sessions</source>
-        <translation type="unfinished"></translation>
+        <translation>Sitzungen</translation>
     </message>
     <message id="node.leases">
         <source>Leases</source>
-        <translation type="unfinished"></translation>
+        <translation>Leases</translation>
     </message>
     <message id="node.clock">
         <source>Clock, ms</source>
         <extracomment>how far a node&apos;s clock is from the database&apos;s</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Uhr, ms</translation>
     </message>
     <message id="node.upFor">
         <source>Up for</source>
         <extracomment>how long the node has been running</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Laufzeit</translation>
     </message>
     <message id="node.acts">
         <source>Actions</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktionen</translation>
     </message>
     <message id="node.actsOf">
         <source>Actions for %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktionen für %1</translation>
     </message>
     <message id="node.settings">
         <source>Configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Konfiguration</translation>
     </message>
     <message id="node.drainAsk">
         <source>Drain…</source>
-        <translation type="unfinished"></translation>
+        <translation>Entlasten…</translation>
     </message>
     <message id="node.drainTitle">
         <source>Drain %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 entlasten</translation>
     </message>
     <message id="node.drainEffect">
         <source>It finishes what it does, gives its leases to other nodes and takes no new requests. It keeps running until it is resumed or stopped.</source>
-        <translation type="unfinished"></translation>
+        <translation>Er bringt zu Ende, was er tut, gibt seine Leases an andere Knoten ab und nimmt keine neuen Anfragen an. Er läuft weiter, bis er fortgesetzt oder gestoppt wird.</translation>
     </message>
     <message id="node.drainLast">
         <source>It is the last node that serves: nobody can use the cluster until a node is resumed or started.</source>
-        <translation type="unfinished"></translation>
+        <translation>Er ist der letzte Knoten in Betrieb: Niemand kann den Cluster nutzen, bis ein Knoten fortgesetzt oder gestartet wird.</translation>
     </message>
     <message id="node.drain">
         <source>Drain</source>
-        <translation type="unfinished"></translation>
+        <translation>Entlasten</translation>
     </message>
     <message id="node.drainAsked">
         <source>%1 has been asked to drain</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Entlastung von %1 ist angeordnet</translation>
     </message>
     <message id="node.resumeAsk">
         <source>Resume…</source>
-        <translation type="unfinished"></translation>
+        <translation>Fortsetzen…</translation>
     </message>
     <message id="node.resumeTitle">
         <source>Resume %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 fortsetzen</translation>
     </message>
     <message id="node.resumeEffect">
         <source>It takes requests and leases again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Er nimmt wieder Anfragen und Leases an.</translation>
     </message>
     <message id="node.resume">
         <source>Resume</source>
-        <translation type="unfinished"></translation>
+        <translation>Fortsetzen</translation>
     </message>
     <message id="node.resumeAsked">
         <source>%1 has been asked to resume</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Fortsetzung von %1 ist angeordnet</translation>
     </message>
     <message id="setting.of">
         <source>Configuration of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Konfiguration von %1</translation>
     </message>
     <message id="setting.key">
         <source>Setting</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellung</translation>
     </message>
     <message id="setting.value">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert</translation>
     </message>
     <message id="setting.origin">
         <source>Origin</source>
         <extracomment>where a value comes from: a file, the environment, the default</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Herkunft</translation>
     </message>
     <message id="setting.others">
         <source>Other nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Andere Knoten</translation>
     </message>
     <message id="setting.differs">
         <source>Differs</source>
-        <translation type="unfinished"></translation>
+        <translation>Weicht ab</translation>
     </message>
     <message id="setting.same">
         <source>the same</source>
-        <translation type="unfinished"></translation>
+        <translation>gleich</translation>
     </message>
     <message id="setting.search">
         <source>Search settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellungen suchen</translation>
     </message>
     <message id="setting.onlyDiffering">
         <source>Only what differs from other nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur Abweichungen von anderen Knoten</translation>
     </message>
     <message id="setting.allSame">
         <source>Every node has the same settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Knoten haben dieselben Einstellungen</translation>
     </message>
     <message id="job.job">
         <source>Job</source>
-        <translation type="unfinished"></translation>
+        <translation>Job</translation>
     </message>
     <message id="job.running">
         <source>Running</source>
-        <translation type="unfinished"></translation>
+        <translation>Läuft</translation>
     </message>
     <message id="job.never">
         <source>Never ran</source>
-        <translation type="unfinished"></translation>
+        <translation>Lief nie</translation>
     </message>
     <message id="job.done">
         <source>Done</source>
-        <translation type="unfinished"></translation>
+        <translation>Erledigt</translation>
     </message>
     <message id="job.failed">
         <source>Failed</source>
-        <translation type="unfinished"></translation>
+        <translation>Fehlgeschlagen</translation>
     </message>
     <message id="job.runningOn">
         <source>for %1 on %2</source>
         <extracomment>%1: a length of time, %2: a node</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>seit %1 auf %2</translation>
     </message>
     <message id="job.last">
         <source>%1 ago on %2, took %3</source>
         <extracomment>%1: a length of time, %2: a node, %3: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>vor %1 auf %2, Dauer %3</translation>
     </message>
     <message id="job.due">
         <source>Next</source>
         <extracomment>column: when a job runs next</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Fällig</translation>
     </message>
     <message id="job.dueNow">
         <source>now</source>
-        <translation type="unfinished"></translation>
+        <translation>jetzt</translation>
     </message>
     <message id="job.dueIn">
         <source>in %1</source>
         <extracomment>%1: a length of time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>in %1</translation>
     </message>
     <message id="job.run">
         <source>Run now</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten</translation>
     </message>
     <message id="job.runNamed">
         <source>Run now: %1</source>
         <extracomment>spoken name of the button; %1: a job</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Starten: %1</translation>
     </message>
     <message id="job.asked">
         <source>%1 has been started</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wurde gestartet</translation>
     </message>
     <message id="job.runsAlready">
         <source>%1 is running already.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.node-joined">
-        <source>%1 started (%2).</source>
-        <extracomment>%1: a node, %2: its version</extracomment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.node-restarted">
-        <source>%1 started again (%2); it had ended without a word.</source>
-        <extracomment>%1: a node, %2: its version</extracomment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.node-left">
-        <source>%1 ended.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.node-lost">
-        <source>%1 has not been heard of for 15 s.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.node-returned">
-        <source>%1 is back after a silence.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.node-id-copied">
-        <source>%1 had the identity of a node that runs elsewhere, and got a new one.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.licence-installed">
-        <source>%1 installed a licence for %2.</source>
-        <extracomment>%1: a user, or a node and its setting, %2: the customer of the licence</extracomment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.licence-removed">
-        <source>%1 removed the licence.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.drain-ordered">
-        <source>%2 had %1 drained.</source>
-        <extracomment>%1: a node, %2: who ordered it</extracomment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.resume-ordered">
-        <source>%2 had %1 serve again.</source>
-        <extracomment>%1: a node, %2: who ordered it</extracomment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.lease-taken-over">
-        <source>%1 took over %2.</source>
-        <extracomment>%1: a node, %2: what it does now</extracomment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.schema-made">
-        <source>%1 made the tables of release %2.</source>
-        <extracomment>%1: a node, %2: number of a release</extracomment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.schema-migrated">
-        <source>%1 migrated the schema from release %2 to %3.</source>
-        <extracomment>%1: a node, %2 and %3: numbers of releases</extracomment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.schema-contracted">
-        <source>%1 removes from the schema what releases before %2 need.</source>
-        <extracomment>%1: a node, %2: number of a release</extracomment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message id="server.cluster.event.session-replayed">
-        <source>A session of %1 was ended: an old token of it came from %2, so somebody may have copied the cookie.</source>
-        <extracomment>%1: who was signed in, %2: an address</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 läuft bereits.</translation>
     </message>
     <message id="dash.ready">
         <source>Dashboard ready, %1</source>
         <extracomment>%1: counts of panels and errors; spoken when the page can be used</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard bereit, %1</translation>
     </message>
-    <message id="dash.panels">
+    <message id="dash.panels" numerus="yes">
         <source>%n panels</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Panel</numerusform>
+            <numerusform>%n Panels</numerusform>
+        </translation>
         <extra-one>%n panel</extra-one>
         <extra-other>%n panels</extra-other>
     </message>
-    <message id="dash.errors">
+    <message id="dash.errors" numerus="yes">
         <source>%n errors</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Fehler</numerusform>
+            <numerusform>%n Fehler</numerusform>
+        </translation>
         <extra-one>%n error</extra-one>
         <extra-other>%n errors</extra-other>
     </message>
     <message id="dash.panelsErrors">
         <source>%1, %2</source>
         <extracomment>%1: count of panels, %2: count of errors</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1, %2</translation>
     </message>
     <message id="dash.age">
         <source>Data %1 s old</source>
         <extracomment>%1: seconds</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Daten %1 s alt</translation>
     </message>
     <message id="dash.more">
         <source>More</source>
         <extracomment>name of the menu with further acts</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Mehr</translation>
     </message>
     <message id="dash.links">
         <source>Links of this dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Links dieses Dashboards</translation>
     </message>
     <message id="dash.keys">
         <source>Keyboard shortcuts</source>
-        <translation type="unfinished"></translation>
+        <translation>Tastenkürzel</translation>
     </message>
     <message id="dash.kiosk">
         <source>Kiosk mode</source>
-        <translation type="unfinished"></translation>
+        <translation>Kioskmodus</translation>
     </message>
     <message id="dash.kioskFull">
         <source>Panels only</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur Panels</translation>
     </message>
     <message id="dash.bottomBar">
         <source>Time and refresh</source>
         <extracomment>name of the bar at the foot of a phone&apos;s screen</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Zeit und Aktualisierung</translation>
     </message>
     <message id="dash.empty">
         <source>This dashboard has no panels</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Dashboard hat keine Panels</translation>
     </message>
     <message id="dash.emptyDo">
         <source>Panels that are added to it stand here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Hinzugefügte Panels erscheinen hier.</translation>
     </message>
     <message id="dash.noPanel">
         <source>This dashboard has no such panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Dashboard hat kein solches Panel</translation>
     </message>
     <message id="dash.toList">
         <source>All dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Dashboards</translation>
     </message>
     <message id="dash.asSaved">
         <source>Open it as it was saved</source>
         <extracomment>opens a dashboard without the range and the values that its address asked for</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>So öffnen, wie es gespeichert wurde</translation>
     </message>
     <message id="row.untitled">
         <source>Row</source>
         <extracomment>a row of panels without a title</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Zeile</translation>
     </message>
-    <message id="row.panels">
+    <message id="row.panels" numerus="yes">
         <source>%n panels</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Panel</numerusform>
+            <numerusform>%n Panels</numerusform>
+        </translation>
         <extra-one>%n panel</extra-one>
         <extra-other>%n panels</extra-other>
     </message>
     <message id="notice.error">
         <source>Error.</source>
         <extracomment>word before the sentence of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Fehler.</translation>
     </message>
     <message id="notice.warning">
         <source>Warning.</source>
         <extracomment>word before the sentence of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Warnung.</translation>
     </message>
     <message id="notice.info">
         <source>Note.</source>
         <extracomment>word before the sentence of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Hinweis.</translation>
     </message>
     <message id="notice.old">
         <source>Old copy.</source>
         <extracomment>word before the sentence of a banner</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Alte Kopie.</translation>
     </message>
     <message id="notice.oldSince">
         <source>The database does not answer. The dashboard is shown as it was at %1.</source>
         <extracomment>%1: date and time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Die Datenbank antwortet nicht. Das Dashboard zeigt den Stand vom %1.</translation>
     </message>
     <message id="notice.somebody">
         <source>somebody</source>
         <extracomment>who saved or deleted the dashboard, where no name is known</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>jemandem</translation>
     </message>
     <message id="notice.changedBy">
         <source>Changed by %1.</source>
         <extracomment>banner; %1: name of who saved the dashboard that is open</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Geändert von %1.</translation>
     </message>
     <message id="notice.reload">
         <source>Reload</source>
         <extracomment>button in that banner: shows the dashboard as it is now</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Neu laden</translation>
     </message>
     <message id="notice.deletedBy">
         <source>Deleted by %1.</source>
         <extracomment>banner; %1: name of who deleted the dashboard that is open</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Gelöscht von %1.</translation>
     </message>
     <message id="notice.deleted">
         <source>The page keeps what it shows.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Seite behält, was sie zeigt.</translation>
     </message>
-    <message id="notice.more">
+    <message id="notice.more" numerus="yes">
         <source>%n more</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n weitere</numerusform>
+            <numerusform>%n weitere</numerusform>
+        </translation>
         <extra-one>%n more</extra-one>
         <extra-other>%n more</extra-other>
     </message>
     <message id="panel.noData">
         <source>No data in this range</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Daten in diesem Zeitraum</translation>
     </message>
     <message id="panel.failed">
         <source>The data could not be fetched.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Daten konnten nicht abgerufen werden.</translation>
     </message>
     <message id="panel.failedTitle">
         <source>No data was fetched</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Daten abgerufen</translation>
     </message>
     <message id="panel.queryFailed">
         <source>Query %1 was not answered</source>
         <extracomment>%1: letter of the query</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Abfrage %1 wurde nicht beantwortet</translation>
     </message>
     <message id="panel.unanswered">
         <source>The node gave no answer for this panel. Retry, or load the page again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten hat für dieses Panel nicht geantwortet. Versuchen Sie es erneut oder laden Sie die Seite neu.</translation>
     </message>
     <message id="panel.retry">
         <source>Retry</source>
-        <translation type="unfinished"></translation>
+        <translation>Erneut versuchen</translation>
     </message>
     <message id="panel.details">
         <source>Details</source>
-        <translation type="unfinished"></translation>
+        <translation>Details</translation>
     </message>
     <message id="panel.old">
         <source>%1 s old</source>
         <extracomment>%1: seconds</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 s alt</translation>
     </message>
     <message id="list.none">
         <source>No dashboards found.</source>
         <extracomment>panel that lists dashboards</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Keine Dashboards gefunden.</translation>
     </message>
     <message id="list.noAnnotations">
         <source>No annotations in this range</source>
         <extracomment>panel that lists annotations</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Keine Annotationen in diesem Zeitraum</translation>
     </message>
     <message id="panel.unsupported">
         <source>panels cannot be drawn here.</source>
         <extracomment>follows the name of a panel type</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>kann hier nicht gezeichnet werden.</translation>
     </message>
     <message id="panel.notDrawn">
         <source>Not drawn</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht gezeichnet</translation>
     </message>
     <message id="menu.of">
         <source>Menu of %1</source>
         <extracomment>%1: title of a panel</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Menü von %1</translation>
     </message>
     <message id="menu.view">
         <source>View</source>
-        <translation type="unfinished"></translation>
+        <translation>Ansehen</translation>
     </message>
     <message id="menu.back">
         <source>Back to the dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurück zum Dashboard</translation>
     </message>
     <message id="menu.inspect">
         <source>Inspect data</source>
-        <translation type="unfinished"></translation>
+        <translation>Daten untersuchen</translation>
     </message>
     <message id="menu.asTable">
         <source>Show as table</source>
-        <translation type="unfinished"></translation>
+        <translation>Als Tabelle anzeigen</translation>
     </message>
     <message id="menu.asDrawing">
         <source>Show as drawn</source>
         <extracomment>the panel as it is usually drawn</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Als Grafik anzeigen</translation>
     </message>
     <message id="menu.copyLink">
         <source>Copy link</source>
-        <translation type="unfinished"></translation>
+        <translation>Link kopieren</translation>
     </message>
     <message id="menu.csv">
         <source>Download CSV</source>
-        <translation type="unfinished"></translation>
+        <translation>CSV herunterladen</translation>
     </message>
     <message id="menu.picture">
         <source>Download PNG</source>
-        <translation type="unfinished"></translation>
+        <translation>PNG herunterladen</translation>
     </message>
     <message id="menu.noPicture">
         <source>This browser cannot make a picture of this panel.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Browser kann kein Bild dieses Panels erzeugen.</translation>
     </message>
     <message id="panelType.timeseries">
         <source>Time series</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitreihe</translation>
     </message>
     <message id="panelType.stat">
         <source>Stat</source>
-        <translation type="unfinished"></translation>
+        <translation>Kennzahl</translation>
     </message>
     <message id="panelType.gauge">
         <source>Gauge</source>
-        <translation type="unfinished"></translation>
+        <translation>Messuhr</translation>
     </message>
     <message id="panelType.bargauge">
         <source>Bar gauge</source>
-        <translation type="unfinished"></translation>
+        <translation>Balkenanzeige</translation>
     </message>
     <message id="panelType.table">
         <source>Table</source>
-        <translation type="unfinished"></translation>
+        <translation>Tabelle</translation>
     </message>
     <message id="panelType.text">
         <source>Text</source>
-        <translation type="unfinished"></translation>
+        <translation>Text</translation>
     </message>
     <message id="panelType.piechart">
         <source>Pie chart</source>
-        <translation type="unfinished"></translation>
+        <translation>Kreisdiagramm</translation>
     </message>
     <message id="panelType.barchart">
         <source>Bar chart</source>
-        <translation type="unfinished"></translation>
+        <translation>Balkendiagramm</translation>
     </message>
     <message id="panelType.histogram">
         <source>Histogram</source>
-        <translation type="unfinished"></translation>
+        <translation>Histogramm</translation>
     </message>
     <message id="panelType.heatmap">
         <source>Heatmap</source>
-        <translation type="unfinished"></translation>
+        <translation>Heatmap</translation>
     </message>
     <message id="panelType.stateTimeline">
         <source>State timeline</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustandszeitleiste</translation>
     </message>
     <message id="panelType.statusHistory">
         <source>Status history</source>
-        <translation type="unfinished"></translation>
+        <translation>Statusverlauf</translation>
     </message>
     <message id="panelType.logs">
         <source>Logs</source>
-        <translation type="unfinished"></translation>
+        <translation>Logs</translation>
     </message>
     <message id="panelType.nodeGraph">
         <source>Node graph</source>
-        <translation type="unfinished"></translation>
+        <translation>Knotengraph</translation>
     </message>
     <message id="panelType.geomap">
         <source>Map</source>
-        <translation type="unfinished"></translation>
+        <translation>Karte</translation>
     </message>
     <message id="panelType.canvas">
         <source>Canvas</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeichenfläche</translation>
     </message>
     <message id="panelType.dashlist">
         <source>Dashboard list</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard-Liste</translation>
     </message>
     <message id="panelType.alertlist">
         <source>Alert list</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarmliste</translation>
     </message>
     <message id="panelType.annolist">
         <source>Annotation list</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotationsliste</translation>
     </message>
     <message id="panelType.news">
         <source>News</source>
-        <translation type="unfinished"></translation>
+        <translation>Neuigkeiten</translation>
     </message>
     <message id="panelType.trend">
         <source>Trend</source>
-        <translation type="unfinished"></translation>
+        <translation>Trend</translation>
     </message>
     <message id="panelType.xychart">
         <source>XY chart</source>
-        <translation type="unfinished"></translation>
+        <translation>XY-Diagramm</translation>
     </message>
     <message id="panelType.candlestick">
         <source>Candlestick</source>
-        <translation type="unfinished"></translation>
+        <translation>Kerzendiagramm</translation>
     </message>
     <message id="panelType.traces">
         <source>Traces</source>
-        <translation type="unfinished"></translation>
+        <translation>Traces</translation>
     </message>
     <message id="panelType.flamegraph">
         <source>Flame graph</source>
-        <translation type="unfinished"></translation>
+        <translation>Flamegraph</translation>
     </message>
     <message id="chart.role">
         <source>chart</source>
         <extracomment>spoken kind of a chart that has the focus</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Diagramm</translation>
     </message>
     <message id="chart.spoken">
         <source>%1, %2: %3</source>
         <extracomment>%1: series, %2: time, %3: value; spoken as the cursor moves</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1, %2: %3</translation>
     </message>
-    <message id="chart.summary">
+    <message id="chart.summary" numerus="yes">
         <source>%n series from %1 to %2.</source>
         <extracomment>%1 and %2: first and last moment of the chart</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Serie von %1 bis %2.</numerusform>
+            <numerusform>%n Serien von %1 bis %2.</numerusform>
+        </translation>
         <extra-one>%n series from %1 to %2.</extra-one>
         <extra-other>%n series from %1 to %2.</extra-other>
     </message>
     <message id="chart.seriesSummary">
         <source>%1: last %2, from %3 to %4.</source>
         <extracomment>%1: series, %2: last, %3: least, %4: greatest value</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1: zuletzt %2, von %3 bis %4.</translation>
     </message>
-    <message id="chart.summaryMore">
+    <message id="chart.summaryMore" numerus="yes">
         <source>%n more series.</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n weitere Serie.</numerusform>
+            <numerusform>%n weitere Serien.</numerusform>
+        </translation>
         <extra-one>%n more series.</extra-one>
         <extra-other>%n more series.</extra-other>
     </message>
     <message id="heatmap.summary">
         <source>Heatmap of %1 columns and %2 rows, values from %3 to %4.</source>
         <extracomment>%1: columns, %2: rows, %3 and %4: least and greatest value</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Heatmap mit %1 Spalten und %2 Zeilen, Werte von %3 bis %4.</translation>
     </message>
-    <message id="spans.summary">
+    <message id="spans.summary" numerus="yes">
         <source>%n lanes. Last states: %1</source>
         <extracomment>%1: the last state of each of the first lanes</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Spur. Letzter Zustand: %1</numerusform>
+            <numerusform>%n Spuren. Letzte Zustände: %1</numerusform>
+        </translation>
         <extra-one>%n lane. Last states: %1</extra-one>
         <extra-other>%n lanes. Last states: %1</extra-other>
     </message>
     <message id="bars.of">
         <source>%1, %2 categories, %3 series</source>
         <extracomment>%1: title, %2: count of categories, %3: count of series</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1, %2 Kategorien, %3 Serien</translation>
     </message>
     <message id="legend.of">
         <source>Legend of %1</source>
         <extracomment>%1: title of a panel</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Legende von %1</translation>
     </message>
     <message id="legend.name">
         <source>Name</source>
         <extracomment>heading of the column with the names of series</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Name</translation>
     </message>
     <message id="legend.off">
         <source>switched off</source>
         <extracomment>a series that has been switched off</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>ausgeblendet</translation>
     </message>
     <message id="legend.search">
         <source>Search series</source>
-        <translation type="unfinished"></translation>
+        <translation>Serien suchen</translation>
     </message>
-    <message id="legend.more">
+    <message id="legend.more" numerus="yes">
         <source>%n more series, search to find them</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n weitere Serie, über die Suche zu finden</numerusform>
+            <numerusform>%n weitere Serien, über die Suche zu finden</numerusform>
+        </translation>
         <extra-one>%n more series, search to find it</extra-one>
         <extra-other>%n more series, search to find them</extra-other>
     </message>
     <message id="tip.count">
         <source>%1 of %2</source>
         <extracomment>%1 of %2 series are listed</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2</translation>
     </message>
-    <message id="tip.more">
+    <message id="tip.more" numerus="yes">
         <source>%n more</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n weitere</numerusform>
+            <numerusform>%n weitere</numerusform>
+        </translation>
         <extra-one>%n more</extra-one>
         <extra-other>%n more</extra-other>
     </message>
     <message id="table.of">
         <source>Table of %1</source>
         <extracomment>%1: title of a panel</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Tabelle von %1</translation>
     </message>
     <message id="table.filter">
         <source>Filter %1</source>
         <extracomment>%1: name of a column</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 filtern</translation>
     </message>
     <message id="table.filterShort">
         <source>Filter</source>
         <extracomment>placeholder of a filter field</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Filter</translation>
     </message>
     <message id="table.cut">
         <source>%1 of %2 rows</source>
         <extracomment>%1 of %2 rows</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2 Zeilen</translation>
     </message>
     <message id="table.before">
         <source>Previous</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurück</translation>
     </message>
     <message id="table.next">
         <source>Next</source>
-        <translation type="unfinished"></translation>
+        <translation>Weiter</translation>
     </message>
     <message id="table.page">
         <source>Page %1 of %2</source>
         <extracomment>%1 of %2</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Seite %1 von %2</translation>
     </message>
     <message id="logs.detail">
         <source>Detail</source>
-        <translation type="unfinished"></translation>
+        <translation>Detail</translation>
     </message>
-    <message id="logs.more">
+    <message id="logs.more" numerus="yes">
         <source>%n more lines</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n weitere Zeile</numerusform>
+            <numerusform>%n weitere Zeilen</numerusform>
+        </translation>
         <extra-one>%n more line</extra-one>
         <extra-other>%n more lines</extra-other>
     </message>
     <message id="time.range">
         <source>Time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitraum</translation>
     </message>
     <message id="time.from">
         <source>From</source>
-        <translation type="unfinished"></translation>
+        <translation>Von</translation>
     </message>
     <message id="time.to">
         <source>To</source>
-        <translation type="unfinished"></translation>
+        <translation>Bis</translation>
     </message>
     <message id="time.apply">
         <source>Apply</source>
-        <translation type="unfinished"></translation>
+        <translation>Anwenden</translation>
     </message>
     <message id="time.copy">
         <source>Copy time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitraum kopieren</translation>
     </message>
     <message id="time.paste">
         <source>Paste time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitraum einfügen</translation>
     </message>
     <message id="time.nothingToPaste">
         <source>The clipboard holds no time range.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Zwischenablage enthält keinen Zeitraum.</translation>
     </message>
     <message id="time.recent">
         <source>Recent</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuletzt verwendet</translation>
     </message>
     <message id="time.quick">
         <source>Quick ranges</source>
-        <translation type="unfinished"></translation>
+        <translation>Schnellauswahl</translation>
     </message>
     <message id="time.searchQuick">
         <source>Search quick ranges</source>
-        <translation type="unfinished"></translation>
+        <translation>Schnellauswahl durchsuchen</translation>
     </message>
     <message id="time.zone">
         <source>Time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitzone</translation>
     </message>
     <message id="time.zoomOut">
         <source>Zoom out</source>
-        <translation type="unfinished"></translation>
+        <translation>Herauszoomen</translation>
     </message>
     <message id="time.expectedFrom">
         <source>Expected a time like now-6h, now/d or 2026-11-24 10:00</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Zeit wie now-6h, now/d oder 2026-11-24 10:00</translation>
     </message>
     <message id="time.expectedTo">
         <source>Expected a time like now, now/d or 2026-11-24 11:00</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Zeit wie now, now/d oder 2026-11-24 11:00</translation>
     </message>
     <message id="time.expectedOrder">
         <source>Expected a time after the beginning</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Zeit nach dem Beginn</translation>
     </message>
     <message id="time.expectedZone">
         <source>Expected a zone like Europe/Berlin or utc</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Zone wie Europe/Berlin oder utc</translation>
     </message>
-    <message id="time.lastSeconds">
+    <message id="time.lastSeconds" numerus="yes">
         <source>Last %n seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>Letzte Sekunde</numerusform>
+            <numerusform>Letzte %n Sekunden</numerusform>
+        </translation>
         <extra-one>Last %n second</extra-one>
         <extra-other>Last %n seconds</extra-other>
     </message>
-    <message id="time.lastMinutes">
+    <message id="time.lastMinutes" numerus="yes">
         <source>Last %n minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>Letzte Minute</numerusform>
+            <numerusform>Letzte %n Minuten</numerusform>
+        </translation>
         <extra-one>Last %n minute</extra-one>
         <extra-other>Last %n minutes</extra-other>
     </message>
-    <message id="time.lastHours">
+    <message id="time.lastHours" numerus="yes">
         <source>Last %n hours</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>Letzte Stunde</numerusform>
+            <numerusform>Letzte %n Stunden</numerusform>
+        </translation>
         <extra-one>Last %n hour</extra-one>
         <extra-other>Last %n hours</extra-other>
     </message>
-    <message id="time.lastDays">
+    <message id="time.lastDays" numerus="yes">
         <source>Last %n days</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>Letzter Tag</numerusform>
+            <numerusform>Letzte %n Tage</numerusform>
+        </translation>
         <extra-one>Last %n day</extra-one>
         <extra-other>Last %n days</extra-other>
     </message>
-    <message id="time.lastWeeks">
+    <message id="time.lastWeeks" numerus="yes">
         <source>Last %n weeks</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>Letzte Woche</numerusform>
+            <numerusform>Letzte %n Wochen</numerusform>
+        </translation>
         <extra-one>Last %n week</extra-one>
         <extra-other>Last %n weeks</extra-other>
     </message>
-    <message id="time.lastMonths">
+    <message id="time.lastMonths" numerus="yes">
         <source>Last %n months</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>Letzter Monat</numerusform>
+            <numerusform>Letzte %n Monate</numerusform>
+        </translation>
         <extra-one>Last %n month</extra-one>
         <extra-other>Last %n months</extra-other>
     </message>
-    <message id="time.lastYears">
+    <message id="time.lastYears" numerus="yes">
         <source>Last %n years</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>Letztes Jahr</numerusform>
+            <numerusform>Letzte %n Jahre</numerusform>
+        </translation>
         <extra-one>Last %n year</extra-one>
         <extra-other>Last %n years</extra-other>
     </message>
     <message id="time.yesterday">
         <source>Yesterday</source>
-        <translation type="unfinished"></translation>
+        <translation>Gestern</translation>
     </message>
     <message id="time.beforeYesterday">
         <source>Day before yesterday</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorgestern</translation>
     </message>
     <message id="time.weekAgo">
         <source>This day last week</source>
-        <translation type="unfinished"></translation>
+        <translation>Heute vor einer Woche</translation>
     </message>
     <message id="time.lastWeek">
         <source>Previous week</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorwoche</translation>
     </message>
     <message id="time.lastMonth">
         <source>Previous month</source>
-        <translation type="unfinished"></translation>
+        <translation>Vormonat</translation>
     </message>
     <message id="time.lastYear">
         <source>Previous year</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorjahr</translation>
     </message>
     <message id="time.today">
         <source>Today</source>
-        <translation type="unfinished"></translation>
+        <translation>Heute</translation>
     </message>
     <message id="time.todaySoFar">
         <source>Today so far</source>
-        <translation type="unfinished"></translation>
+        <translation>Heute bis jetzt</translation>
     </message>
     <message id="time.thisWeek">
         <source>This week</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Woche</translation>
     </message>
     <message id="time.weekSoFar">
         <source>This week so far</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Woche bis jetzt</translation>
     </message>
     <message id="time.thisMonth">
         <source>This month</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Monat</translation>
     </message>
     <message id="time.monthSoFar">
         <source>This month so far</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Monat bis jetzt</translation>
     </message>
     <message id="time.thisYear">
         <source>This year</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Jahr</translation>
     </message>
     <message id="time.yearSoFar">
         <source>This year so far</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Jahr bis jetzt</translation>
     </message>
     <message id="refresh.now">
         <source>Refresh</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktualisieren</translation>
     </message>
     <message id="refresh.every">
         <source>Refresh period</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktualisierungsintervall</translation>
     </message>
     <message id="refresh.everyNow">
         <source>Refresh period: %1</source>
         <extracomment>%1: period, such as 10s, or Off</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Aktualisierungsintervall: %1</translation>
     </message>
     <message id="refresh.off">
         <source>Off</source>
-        <translation type="unfinished"></translation>
+        <translation>Aus</translation>
     </message>
     <message id="refresh.offShort">
         <source>Off</source>
         <extracomment>on the button, when nothing is refreshed by itself</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Aus</translation>
     </message>
     <message id="variable.bar">
         <source>Variables</source>
-        <translation type="unfinished"></translation>
+        <translation>Variablen</translation>
     </message>
     <message id="variable.all">
         <source>All</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle</translation>
     </message>
     <message id="variable.none">
         <source>None</source>
         <extracomment>a variable without a value</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Keine</translation>
     </message>
     <message id="filter.add">
         <source>Add filter</source>
-        <translation type="unfinished"></translation>
+        <translation>Filter hinzufügen</translation>
     </message>
     <message id="filter.change">
         <source>Change filter %1</source>
         <extracomment>%1: the filter, such as job = api</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Filter %1 ändern</translation>
     </message>
     <message id="filter.remove">
         <source>Remove filter %1</source>
         <extracomment>%1: the filter, such as job = api</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Filter %1 entfernen</translation>
     </message>
     <message id="filter.label">
         <source>Label</source>
         <extracomment>the name of a label of the data, such as job</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Label</translation>
     </message>
     <message id="filter.comparison">
         <source>Comparison</source>
         <extracomment>how a label is compared with a value</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Vergleich</translation>
     </message>
     <message id="filter.equals">
         <source>equals</source>
-        <translation type="unfinished"></translation>
+        <translation>ist gleich</translation>
     </message>
     <message id="filter.differs">
         <source>differs from</source>
-        <translation type="unfinished"></translation>
+        <translation>ist ungleich</translation>
     </message>
     <message id="filter.matches">
         <source>matches</source>
         <extracomment>a regular expression</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>passt auf</translation>
     </message>
     <message id="filter.notMatches">
         <source>does not match</source>
         <extracomment>a regular expression</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>passt nicht auf</translation>
     </message>
     <message id="filter.value">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert</translation>
     </message>
     <message id="filter.expectedLabel">
         <source>Expected the name of a label, such as job</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird der Name eines Labels, etwa job</translation>
     </message>
     <message id="filter.noList">
         <source>The data source did not list what there is. A typed name works too.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datenquelle hat keine Auswahl geliefert. Ein eingetippter Name geht auch.</translation>
     </message>
     <message id="filter.apply">
         <source>Apply</source>
-        <translation type="unfinished"></translation>
+        <translation>Anwenden</translation>
     </message>
     <message id="share.open">
         <source>Share</source>
-        <translation type="unfinished"></translation>
+        <translation>Teilen</translation>
     </message>
     <message id="share.title">
         <source>Share this dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Dashboard teilen</translation>
     </message>
     <message id="share.link">
         <source>Link</source>
-        <translation type="unfinished"></translation>
+        <translation>Link</translation>
     </message>
     <message id="share.locked">
         <source>Keep the range as it is now</source>
-        <translation type="unfinished"></translation>
+        <translation>Den jetzigen Zeitraum festhalten</translation>
     </message>
     <message id="share.theme">
         <source>Theme</source>
-        <translation type="unfinished"></translation>
+        <translation>Design</translation>
     </message>
     <message id="share.themeTheirs">
         <source>As the reader has chosen</source>
-        <translation type="unfinished"></translation>
+        <translation>Wie vom Leser gewählt</translation>
     </message>
     <message id="share.copy">
         <source>Copy link</source>
-        <translation type="unfinished"></translation>
+        <translation>Link kopieren</translation>
     </message>
     <message id="share.cancel">
         <source>Cancel</source>
-        <translation type="unfinished"></translation>
+        <translation>Abbrechen</translation>
     </message>
     <message id="share.copied">
         <source>The link is in the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Link ist in der Zwischenablage.</translation>
     </message>
     <message id="share.notCopied">
         <source>The browser does not let this page write to the clipboard. Copy this:</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Browser lässt diese Seite nicht in die Zwischenablage schreiben. Kopieren Sie dies:</translation>
     </message>
     <message id="share.pasteHere">
         <source>The browser does not let this page read the clipboard. Paste here:</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Browser lässt diese Seite die Zwischenablage nicht lesen. Fügen Sie hier ein:</translation>
     </message>
     <message id="dash.export">
         <source>Export as JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>Als JSON exportieren</translation>
     </message>
     <message id="menu.nothingToExplore">
         <source>This panel gave no query that Explore can ask.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Panel hat keine Abfrage, die Explore stellen kann.</translation>
     </message>
     <message id="inspect.title">
         <source>Data of %1</source>
         <extracomment>%1: title of a panel</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Daten von %1</translation>
     </message>
     <message id="inspect.queries">
         <source>Queries</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfragen</translation>
     </message>
     <message id="inspect.facts">
         <source>%1, %2 ms, %3 points</source>
         <extracomment>%1: data source, %2: milliseconds, %3: count of points</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1, %2 ms, %3 Punkte</translation>
     </message>
     <message id="keys.time">
         <source>Time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitraum</translation>
     </message>
     <message id="keys.dashboard">
         <source>Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard</translation>
     </message>
     <message id="keys.panel">
         <source>Panel with the focus or under the pointer</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel mit dem Fokus oder unter dem Mauszeiger</translation>
     </message>
     <message id="keys.zoomIn">
         <source>Zoom in</source>
-        <translation type="unfinished"></translation>
+        <translation>Hineinzoomen</translation>
     </message>
     <message id="keys.earlier">
         <source>Earlier</source>
-        <translation type="unfinished"></translation>
+        <translation>Früher</translation>
     </message>
     <message id="keys.later">
         <source>Later</source>
-        <translation type="unfinished"></translation>
+        <translation>Später</translation>
     </message>
     <message id="keys.absolute">
         <source>Make the range absolute</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitraum absolut machen</translation>
     </message>
     <message id="keys.leave">
         <source>Leave the full view or kiosk mode</source>
-        <translation type="unfinished"></translation>
+        <translation>Vollansicht oder Kioskmodus verlassen</translation>
     </message>
     <message id="keys.noPanel">
         <source>Point at a panel first, or move the focus into one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeigen Sie zuerst auf ein Panel oder setzen Sie den Fokus hinein.</translation>
     </message>
     <message id="keys.sharing">
         <source>Crosshair: alone, shared, with tooltips</source>
-        <translation type="unfinished"></translation>
+        <translation>Fadenkreuz: einzeln, gemeinsam, mit Tooltips</translation>
     </message>
     <message id="keys.openRows">
         <source>Open all rows</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Zeilen aufklappen</translation>
     </message>
     <message id="keys.closeRows">
         <source>Close all rows</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Zeilen zuklappen</translation>
     </message>
     <message id="keys.sharingOff">
         <source>Crosshair not shared</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein gemeinsames Fadenkreuz</translation>
     </message>
     <message id="keys.sharingCross">
         <source>Crosshair shared</source>
-        <translation type="unfinished"></translation>
+        <translation>Gemeinsames Fadenkreuz</translation>
     </message>
     <message id="keys.sharingTips">
         <source>Tooltips shared</source>
-        <translation type="unfinished"></translation>
+        <translation>Gemeinsame Tooltips</translation>
     </message>
     <message id="sources.word">
         <source>Other data sources.</source>
-        <translation type="unfinished"></translation>
+        <translation>Andere Datenquellen.</translation>
     </message>
     <message id="sources.shownFrom">
         <source>“%1” is not here; its data is shown from “%2”.</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ gibt es hier nicht; die Daten kommen aus „%2“.</translation>
     </message>
     <message id="sources.severalFit">
         <source>“%1” is not here. Which data source is meant? Somebody who may edit the dashboard can choose.</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ gibt es hier nicht. Welche Datenquelle ist gemeint? Wer das Dashboard bearbeiten darf, kann wählen.</translation>
     </message>
     <message id="sources.noneFits">
         <source>“%1” is not here, nor any other data source of the kind %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ gibt es hier nicht, und auch keine andere Datenquelle der Art %2.</translation>
     </message>
     <message id="sources.unnamed">
         <source>default</source>
         <extracomment>in the place of a name, where a dashboard means the default data source</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Standard</translation>
     </message>
     <message id="sources.choose">
         <source>Choose data sources</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenquellen wählen</translation>
     </message>
     <message id="sources.insteadOf">
         <source>Instead of “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>Statt „%1“</translation>
     </message>
     <message id="sources.effect">
         <source>This holds for all panels and for everybody, also for later versions of the dashboard. Its JSON stays as it is.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das gilt für alle Panels und für alle Personen, auch für spätere Versionen des Dashboards. Sein JSON bleibt unverändert.</translation>
     </message>
     <message id="sources.keep">
         <source>Use these</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese verwenden</translation>
     </message>
     <message id="edit.addPanel">
         <source>Add panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel hinzufügen</translation>
     </message>
     <message id="edit.newPanel">
         <source>New panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Panel</translation>
     </message>
     <message id="edit.nothingCopied">
         <source>No panel has been copied.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es wurde kein Panel kopiert.</translation>
     </message>
     <message id="edit.duplicateNamed">
         <source>Duplicate “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ duplizieren</translation>
     </message>
     <message id="edit.removeNamed">
         <source>Remove “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ entfernen</translation>
     </message>
     <message id="edit.removedSaid">
         <source>“%1” is removed. Ctrl+Z brings it back.</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ ist entfernt. Strg+Z holt es zurück.</translation>
     </message>
     <message id="edit.resizeNamed">
         <source>Resize “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>Größe von „%1“ ändern</translation>
     </message>
     <message id="edit.moveNamed">
         <source>Move “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ verschieben</translation>
     </message>
     <message id="edit.toV2">
         <source>Change to schema v2</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu Schema v2 wechseln</translation>
     </message>
     <message id="edit.toV2Effect">
         <source>Tabs, the automatic grid, rules that show a part and variables of a section exist in schema v2 only. The dashboard will be saved in that form, without members that it has no place for; tools that know only the classic form get a simplified view.</source>
-        <translation type="unfinished"></translation>
+        <translation>Tabs, das automatische Raster, Anzeigeregeln und Variablen eines Abschnitts gibt es nur in Schema v2. Das Dashboard wird in dieser Form gespeichert, ohne Angaben, für die sie keinen Platz hat; Werkzeuge, die nur die klassische Form kennen, erhalten eine vereinfachte Ansicht.</translation>
     </message>
     <message id="edit.tabNumber">
         <source>Tab %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Tab %1</translation>
     </message>
     <message id="edit.rowNumber">
         <source>Row %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeile %1</translation>
     </message>
     <message id="edit.addTab">
         <source>Add tab</source>
-        <translation type="unfinished"></translation>
+        <translation>Tab hinzufügen</translation>
     </message>
     <message id="edit.addRow">
         <source>Add row</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeile hinzufügen</translation>
     </message>
     <message id="edit.copied">
         <source>“%1” is copied. Paste it while editing any dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ ist kopiert. Fügen Sie es beim Bearbeiten eines beliebigen Dashboards ein.</translation>
     </message>
     <message id="edit.placeOf">
         <source>%1: column %2, line %3, %4 wide, %5 high</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: Spalte %2, Reihe %3, %4 breit, %5 hoch</translation>
     </message>
     <message id="edit.panel">
         <source>Panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel</translation>
     </message>
     <message id="edit.tab">
         <source>Tab</source>
-        <translation type="unfinished"></translation>
+        <translation>Tab</translation>
     </message>
     <message id="edit.row">
         <source>Row</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeile</translation>
     </message>
     <message id="edit.variable">
         <source>Variable</source>
-        <translation type="unfinished"></translation>
+        <translation>Variable</translation>
     </message>
     <message id="edit.annotation">
         <source>Annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotation</translation>
     </message>
     <message id="edit.link">
         <source>Link</source>
-        <translation type="unfinished"></translation>
+        <translation>Link</translation>
     </message>
     <message id="edit.settings">
         <source>Settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellungen</translation>
     </message>
     <message id="edit.place">
         <source>place</source>
-        <translation type="unfinished"></translation>
+        <translation>Position</translation>
     </message>
     <message id="edit.panelNumber">
         <source>Panel %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel %1</translation>
     </message>
     <message id="edit.dashboard">
         <source>Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard</translation>
     </message>
     <message id="edit.schemaMissing">
         <source>%1 is missing: expected %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 fehlt: Erwartet wird %2.</translation>
     </message>
     <message id="edit.schemaWrong">
         <source>%1 is %2: expected %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist %2: Erwartet wird %3.</translation>
     </message>
     <message id="edit.schemaText">
         <source>text</source>
-        <translation type="unfinished"></translation>
+        <translation>Text</translation>
     </message>
     <message id="edit.schemaWord">
         <source>text that is not empty</source>
-        <translation type="unfinished"></translation>
+        <translation>ein nicht leerer Text</translation>
     </message>
     <message id="edit.schemaFlag">
         <source>true or false</source>
-        <translation type="unfinished"></translation>
+        <translation>true oder false</translation>
     </message>
     <message id="edit.schemaNumber">
         <source>a number</source>
-        <translation type="unfinished"></translation>
+        <translation>eine Zahl</translation>
     </message>
     <message id="edit.schemaBetween">
         <source>a number from %1 to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>eine Zahl von %1 bis %2</translation>
     </message>
     <message id="edit.schemaOneOf">
         <source>one of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>eines von %1</translation>
     </message>
     <message id="edit.schemaList">
         <source>a list</source>
-        <translation type="unfinished"></translation>
+        <translation>eine Liste</translation>
     </message>
     <message id="edit.schemaEntry">
         <source>an entry</source>
-        <translation type="unfinished"></translation>
+        <translation>ein Eintrag</translation>
     </message>
     <message id="edit.schemaObject">
         <source>an object</source>
-        <translation type="unfinished"></translation>
+        <translation>ein Objekt</translation>
     </message>
     <message id="edit.schemaTwice">
         <source>%1 is %2 more than once: expected each to have its own.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist mehrmals %2: Jeder Wert darf nur einmal vorkommen.</translation>
     </message>
     <message id="edit.schemaDeep">
         <source>The JSON is nested deeper than %1 levels.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das JSON ist tiefer als %1 Ebenen verschachtelt.</translation>
     </message>
     <message id="edit.schemaElement">
         <source>the panel that the layout names</source>
-        <translation type="unfinished"></translation>
+        <translation>das Panel, das im Layout genannt ist</translation>
     </message>
     <message id="edit.takeDraft">
         <source>Continue the draft</source>
-        <translation type="unfinished"></translation>
+        <translation>Entwurf fortsetzen</translation>
     </message>
     <message id="edit.undone">
         <source>Undone: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Rückgängig gemacht: %1</translation>
     </message>
     <message id="edit.redone">
         <source>Redone: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederholt: %1</translation>
     </message>
     <message id="edit.pasteKey">
         <source>Paste panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel einfügen</translation>
     </message>
     <message id="edit.held">
         <source>Held. Arrows move, Shift with arrows resizes, Enter puts down, Esc cancels.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aufgenommen. Pfeiltasten verschieben, Umschalt mit Pfeiltasten ändert die Größe, Eingabe legt ab, Esc bricht ab.</translation>
     </message>
     <message id="edit.putDown">
         <source>Put down.</source>
-        <translation type="unfinished"></translation>
+        <translation>Abgelegt.</translation>
     </message>
     <message id="edit.putBack">
         <source>Put back.</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurückgelegt.</translation>
     </message>
     <message id="edit.autoSized">
         <source>The automatic grid sets the size of its panels.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das automatische Raster bestimmt die Größe seiner Panels.</translation>
     </message>
     <message id="edit.heldAt">
         <source>Column %1, line %2, %3 wide, %4 high</source>
-        <translation type="unfinished"></translation>
+        <translation>Spalte %1, Reihe %2, %3 breit, %4 hoch</translation>
     </message>
     <message id="edit.move">
         <source>Move</source>
-        <translation type="unfinished"></translation>
+        <translation>Verschieben</translation>
     </message>
     <message id="edit.section">
         <source>Row or tab</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeile oder Tab</translation>
     </message>
     <message id="edit.edit">
         <source>Edit</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearbeiten</translation>
     </message>
     <message id="edit.duplicate">
         <source>Duplicate</source>
-        <translation type="unfinished"></translation>
+        <translation>Duplizieren</translation>
     </message>
     <message id="edit.copy">
         <source>Copy panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel kopieren</translation>
     </message>
     <message id="edit.moveTo">
         <source>Move to a row or tab…</source>
-        <translation type="unfinished"></translation>
+        <translation>In Zeile oder Tab verschieben…</translation>
     </message>
     <message id="edit.rules">
         <source>Show or hide by a rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Per Regel ein- oder ausblenden</translation>
     </message>
     <message id="edit.unlink">
         <source>Unlink from the library</source>
-        <translation type="unfinished"></translation>
+        <translation>Von der Bibliothek lösen</translation>
     </message>
     <message id="edit.toLibrary">
         <source>Make a library panel…</source>
-        <translation type="unfinished"></translation>
+        <translation>Zum Bibliothekspanel machen…</translation>
     </message>
     <message id="edit.remove">
         <source>Remove</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen</translation>
     </message>
     <message id="edit.fromQuestion">
         <source>From a question…</source>
-        <translation type="unfinished"></translation>
+        <translation>Aus einer Frage…</translation>
     </message>
     <message id="edit.fromLibrary">
         <source>Library panel…</source>
-        <translation type="unfinished"></translation>
+        <translation>Bibliothekspanel…</translation>
     </message>
     <message id="edit.paste">
         <source>Copied panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopiertes Panel</translation>
     </message>
     <message id="edit.rowInside">
         <source>Add a row inside</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeile darin hinzufügen</translation>
     </message>
     <message id="edit.tabInside">
         <source>Add a tab inside</source>
-        <translation type="unfinished"></translation>
+        <translation>Tab darin hinzufügen</translation>
     </message>
     <message id="edit.sectionSettings">
         <source>Title and settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Titel und Einstellungen</translation>
     </message>
     <message id="edit.moveLeft">
         <source>Move left</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach links</translation>
     </message>
     <message id="edit.moveUp">
         <source>Move up</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach oben</translation>
     </message>
     <message id="edit.moveRight">
         <source>Move right</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach rechts</translation>
     </message>
     <message id="edit.moveDown">
         <source>Move down</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach unten</translation>
     </message>
     <message id="edit.copyOf">
         <source>%1 (copy)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (Kopie)</translation>
     </message>
     <message id="edit.dissolve">
         <source>Remove, keep its panels</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen, Panels behalten</translation>
     </message>
     <message id="edit.removeAll">
         <source>Remove with its panels</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit den Panels entfernen</translation>
     </message>
     <message id="edit.untitled">
         <source>Untitled</source>
-        <translation type="unfinished"></translation>
+        <translation>Ohne Titel</translation>
     </message>
     <message id="edit.sectionMenu">
         <source>Change “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ ändern</translation>
     </message>
     <message id="edit.hideHeader">
         <source>Header hidden</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopfzeile ausgeblendet</translation>
     </message>
     <message id="edit.collapse">
         <source>Closed at first</source>
-        <translation type="unfinished"></translation>
+        <translation>Anfangs zugeklappt</translation>
     </message>
     <message id="edit.repeats">
         <source>Repeats by %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederholt nach %1</translation>
     </message>
     <message id="edit.hasRule">
         <source>Shown by a rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Per Regel angezeigt</translation>
     </message>
     <message id="edit.grip">
         <source>Move or resize “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ verschieben oder Größe ändern</translation>
     </message>
     <message id="edit.editNamed">
         <source>Edit “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ bearbeiten</translation>
     </message>
     <message id="edit.libraryPanel">
         <source>Library panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Bibliothekspanel</translation>
     </message>
     <message id="edit.discardTitle">
         <source>Discard the draft</source>
-        <translation type="unfinished"></translation>
+        <translation>Entwurf verwerfen</translation>
     </message>
     <message id="edit.discardEffect">
         <source>All changes since the last save are lost.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Änderungen seit dem letzten Speichern gehen verloren.</translation>
     </message>
     <message id="edit.undo">
         <source>Undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Rückgängig</translation>
     </message>
     <message id="edit.redo">
         <source>Redo</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederholen</translation>
     </message>
     <message id="edit.editing">
         <source>Editing</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearbeitung</translation>
     </message>
     <message id="edit.close">
         <source>Close editor</source>
-        <translation type="unfinished"></translation>
+        <translation>Editor schließen</translation>
     </message>
     <message id="edit.back">
         <source>Back to the panels</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurück zu den Panels</translation>
     </message>
     <message id="edit.undoNamed">
         <source>Undo: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Rückgängig: %1</translation>
     </message>
     <message id="edit.noUndo">
         <source>Nothing to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts rückgängig zu machen</translation>
     </message>
     <message id="edit.redoNamed">
         <source>Redo: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederholen: %1</translation>
     </message>
     <message id="edit.noRedo">
         <source>Nothing to redo</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts zu wiederholen</translation>
     </message>
     <message id="edit.draftFailed">
         <source>Draft, which this browser cannot keep</source>
-        <translation type="unfinished"></translation>
+        <translation>Entwurf, den dieser Browser nicht aufbewahren kann</translation>
     </message>
     <message id="edit.draft">
         <source>Draft, kept in this browser</source>
-        <translation type="unfinished"></translation>
+        <translation>Entwurf, in diesem Browser aufbewahrt</translation>
     </message>
     <message id="edit.saveDots">
         <source>Save…</source>
-        <translation type="unfinished"></translation>
+        <translation>Speichern…</translation>
     </message>
     <message id="edit.makeLibraryPanel">
         <source>Make a library panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Zum Bibliothekspanel machen</translation>
     </message>
     <message id="edit.addToLibrary">
         <source>Add to the library</source>
-        <translation type="unfinished"></translation>
+        <translation>Zur Bibliothek hinzufügen</translation>
     </message>
     <message id="edit.name">
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>Name</translation>
     </message>
     <message id="edit.libraryEffect">
         <source>It is in the library at once. A change to it shows on every dashboard that uses it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es ist sofort in der Bibliothek. Eine Änderung daran erscheint in jedem Dashboard, das es verwendet.</translation>
     </message>
     <message id="edit.kind">
         <source>Kind</source>
-        <translation type="unfinished"></translation>
+        <translation>Art</translation>
     </message>
     <message id="edit.add">
         <source>Add</source>
-        <translation type="unfinished"></translation>
+        <translation>Hinzufügen</translation>
     </message>
     <message id="edit.addNamed">
         <source>Add “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ hinzufügen</translation>
     </message>
     <message id="edit.addLibraryPanel">
         <source>Add a library panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Bibliothekspanel hinzufügen</translation>
     </message>
     <message id="edit.search">
         <source>Search</source>
-        <translation type="unfinished"></translation>
+        <translation>Suchen</translation>
     </message>
     <message id="edit.shownOf">
         <source>%1 of %2 are shown.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2 werden angezeigt.</translation>
     </message>
     <message id="edit.libraryNone">
         <source>No library panel was found. The menu of a panel makes one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Bibliothekspanel gefunden. Im Menü eines Panels können Sie eines erstellen.</translation>
     </message>
     <message id="edit.libraryClash">
         <source>Somebody else changed %2 of the library panel “%1”. Undo that change, or unlink the panel to keep yours.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jemand anderes hat %2 des Bibliothekspanels „%1“ geändert. Machen Sie diese Änderung rückgängig oder lösen Sie das Panel von der Bibliothek, um Ihre zu behalten.</translation>
     </message>
     <message id="edit.otherDraft">
         <source>Unsaved draft of %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ungespeicherter Entwurf vom %1.</translation>
     </message>
     <message id="edit.otherDraftFrom">
         <source>It is from another tab, or from one that was closed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Er stammt aus einem anderen oder einem geschlossenen Tab.</translation>
     </message>
     <message id="edit.willMerge">
         <source>Saving shows those changes and merges them with yours.</source>
-        <translation type="unfinished"></translation>
+        <translation>Beim Speichern werden diese Änderungen angezeigt und mit Ihren zusammengeführt.</translation>
     </message>
     <message id="edit.lockedWord">
         <source>Not saved here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Hier nicht gespeichert.</translation>
     </message>
     <message id="edit.provisionedWord">
         <source>Provisioned.</source>
-        <translation type="unfinished"></translation>
+        <translation>Provisioniert.</translation>
     </message>
     <message id="edit.provisioned">
         <source>The next change of the file %1 replaces what is saved here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die nächste Änderung der Datei %1 ersetzt, was hier gespeichert wird.</translation>
     </message>
     <message id="edit.twiceWord">
         <source>A panel stands in several places.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Panel steht an mehreren Stellen.</translation>
     </message>
     <message id="edit.twice">
         <source>Saving gives each place a copy of its own.</source>
-        <translation type="unfinished"></translation>
+        <translation>Beim Speichern erhält jede Stelle eine eigene Kopie.</translation>
     </message>
     <message id="edit.upgradedWord">
         <source>Older form.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ältere Form.</translation>
     </message>
     <message id="edit.upgraded">
         <source>Its panels lack ids or places on the grid. Saving writes the whole dashboard in today’s classic form.</source>
-        <translation type="unfinished"></translation>
+        <translation>Seinen Panels fehlen IDs oder Positionen im Raster. Beim Speichern wird das ganze Dashboard in der heutigen klassischen Form geschrieben.</translation>
     </message>
     <message id="edit.libraryWord">
         <source>Library panel “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bibliothekspanel „%1“.</translation>
     </message>
     <message id="edit.libraryUsers" numerus="yes">
         <source>Saving changes it wherever it is used: on %n dashboards so far.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Speichern ändert es überall, wo es verwendet wird: bisher in %n Dashboard.</numerusform>
+            <numerusform>Speichern ändert es überall, wo es verwendet wird: bisher in %n Dashboards.</numerusform>
         </translation>
         <extra-one>Saving changes it wherever it is used: on %n dashboard so far.</extra-one>
         <extra-other>Saving changes it wherever it is used: on %n dashboards so far.</extra-other>
     </message>
     <message id="edit.lockedRight">
         <source>You may not change this dashboard. You can save a copy.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie dürfen dieses Dashboard nicht ändern. Sie können eine Kopie speichern.</translation>
     </message>
     <message id="edit.lockedFile">
         <source>This dashboard is provisioned from the file %1. Download the JSON to replace that file, or save a copy.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Dashboard wird aus der Datei %1 provisioniert. Laden Sie das JSON herunter, um diese Datei zu ersetzen, oder speichern Sie eine Kopie.</translation>
     </message>
     <message id="edit.lockedTool">
         <source>This dashboard is managed by %1. Download the JSON to change it there, or save a copy.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Dashboard wird von %1 verwaltet. Laden Sie das JSON herunter, um es dort zu ändern, oder speichern Sie eine Kopie.</translation>
     </message>
     <message id="edit.tooLarge">
         <source>Too large to arrange here</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu groß, um es hier anzuordnen</translation>
     </message>
     <message id="edit.tooLargeDo">
         <source>The grid takes %1 panels, rows and tabs; this dashboard has %2. Edit a panel from its menu on the dashboard, or change the JSON in the settings.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Raster fasst %1 Panels, Zeilen und Tabs; dieses Dashboard hat %2. Bearbeiten Sie ein Panel über sein Menü im Dashboard oder ändern Sie das JSON in den Einstellungen.</translation>
     </message>
     <message id="edit.makeEditable">
         <source>Make editable</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearbeitbar machen</translation>
     </message>
     <message id="edit.readOnly">
         <source>This dashboard is marked as read-only</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Dashboard ist als schreibgeschützt markiert</translation>
     </message>
     <message id="edit.notPermitted">
         <source>Changing this dashboard takes the right to edit it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Zum Ändern dieses Dashboards ist das Recht zum Bearbeiten nötig.</translation>
     </message>
     <message id="edit.questionTitle">
         <source>Add panels from a question</source>
-        <translation type="unfinished"></translation>
+        <translation>Panels aus einer Frage hinzufügen</translation>
     </message>
     <message id="edit.noMetric" numerus="yes">
         <source>None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Die %n Metrik der Datenquelle passt nicht zu „%1“. Versuchen Sie weniger Wörter oder Wörter aus dem Namen einer Metrik.</numerusform>
+            <numerusform>Keine der %n Metriken der Datenquelle passt zu „%1“. Versuchen Sie weniger Wörter oder Wörter aus dem Namen einer Metrik.</numerusform>
         </translation>
         <extra-one>The source has %n metric, and it does not fit “%1”.</extra-one>
         <extra-other>None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name.</extra-other>
     </message>
     <message id="edit.noneTicked">
         <source>Ask a question, and tick at least one panel.</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie eine Frage und wählen Sie mindestens ein Panel.</translation>
     </message>
     <message id="edit.question">
         <source>Question</source>
-        <translation type="unfinished"></translation>
+        <translation>Frage</translation>
     </message>
     <message id="edit.questionHelp">
         <source>In English, such as “CPU by host”, “p99 latency by route” or “top 5 memory by pod”.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf Englisch, etwa „CPU by host“, „p99 latency by route“ oder „top 5 memory by pod“.</translation>
     </message>
     <message id="edit.suggested">
         <source>Panels</source>
-        <translation type="unfinished"></translation>
+        <translation>Panels</translation>
     </message>
     <message id="edit.noLabel">
         <source>It has no label for “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es gibt kein Label für „%1“.</translation>
     </message>
     <message id="edit.cpuBusy">
         <source>CPU busy</source>
-        <translation type="unfinished"></translation>
+        <translation>CPU-Auslastung</translation>
     </message>
     <message id="edit.cpuCores">
         <source>CPU cores used</source>
-        <translation type="unfinished"></translation>
+        <translation>Genutzte CPU-Kerne</translation>
     </message>
     <message id="edit.memoryUsed">
         <source>Memory used</source>
-        <translation type="unfinished"></translation>
+        <translation>Belegter Speicher</translation>
     </message>
     <message id="edit.diskUsed">
         <source>Disk space used</source>
-        <translation type="unfinished"></translation>
+        <translation>Belegter Plattenplatz</translation>
     </message>
     <message id="edit.received">
         <source>Network received</source>
-        <translation type="unfinished"></translation>
+        <translation>Netzwerk empfangen</translation>
     </message>
     <message id="edit.sent">
         <source>Network sent</source>
-        <translation type="unfinished"></translation>
+        <translation>Netzwerk gesendet</translation>
     </message>
     <message id="edit.targetsUp">
         <source>Targets up</source>
-        <translation type="unfinished"></translation>
+        <translation>Erreichbare Targets</translation>
     </message>
     <message id="edit.titleBy">
         <source>%1 by %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 nach %2</translation>
     </message>
     <message id="edit.added">
         <source>Added</source>
-        <translation type="unfinished"></translation>
+        <translation>Hinzugefügt</translation>
     </message>
     <message id="edit.removed">
         <source>Removed</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernt</translation>
     </message>
     <message id="edit.changed">
         <source>Changed</source>
-        <translation type="unfinished"></translation>
+        <translation>Geändert</translation>
     </message>
     <message id="edit.moved">
         <source>Moved</source>
-        <translation type="unfinished"></translation>
+        <translation>Verschoben</translation>
     </message>
     <message id="edit.noDifference">
         <source>Nothing differs.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es gibt keine Unterschiede.</translation>
     </message>
     <message id="edit.bothChanged">
         <source>Both changed %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Beide haben %1 geändert</translation>
     </message>
     <message id="edit.mine">
         <source>Keep mine</source>
-        <translation type="unfinished"></translation>
+        <translation>Meine behalten</translation>
     </message>
     <message id="edit.theirs">
         <source>Take the saved one</source>
-        <translation type="unfinished"></translation>
+        <translation>Die gespeicherte nehmen</translation>
     </message>
     <message id="edit.discard">
         <source>Discard</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwerfen</translation>
     </message>
     <message id="edit.savedCopy">
         <source>Saved as “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>Als „%1“ gespeichert.</translation>
     </message>
     <message id="edit.copyTitle">
         <source>Save as a new dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Als neues Dashboard speichern</translation>
     </message>
     <message id="edit.title">
         <source>Title</source>
-        <translation type="unfinished"></translation>
+        <translation>Titel</translation>
     </message>
     <message id="edit.copyLibrary">
         <source>Changes to library panels stay in the draft of this dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderungen an Bibliothekspanels bleiben im Entwurf dieses Dashboards.</translation>
     </message>
     <message id="edit.libraryUnsaved">
         <source>The dashboard is saved, the library panel “%1” is not. %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Dashboard ist gespeichert, das Bibliothekspanel „%1“ nicht. %2</translation>
     </message>
     <message id="edit.takeSaved">
         <source>Take over what was saved</source>
-        <translation type="unfinished"></translation>
+        <translation>Gespeichertes übernehmen</translation>
     </message>
     <message id="edit.download">
         <source>Download JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON herunterladen</translation>
     </message>
     <message id="edit.saveAs">
         <source>Save as…</source>
-        <translation type="unfinished"></translation>
+        <translation>Speichern unter…</translation>
     </message>
     <message id="edit.youSaved">
         <source>You saved version %1 elsewhere.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie haben Version %1 an anderer Stelle gespeichert.</translation>
     </message>
     <message id="edit.theySaved">
         <source>%1 saved version %2 meanwhile.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat inzwischen Version %2 gespeichert.</translation>
     </message>
     <message id="edit.choose" numerus="yes">
         <source>Both changed %n things: choose what holds. The rest is merged.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Beide haben %n Stelle geändert: Wählen Sie, was gilt. Der Rest wird zusammengeführt.</numerusform>
+            <numerusform>Beide haben %n Stellen geändert: Wählen Sie, was gilt. Der Rest wird zusammengeführt.</numerusform>
         </translation>
         <extra-one>Both changed %n thing: choose what holds. The rest is merged.</extra-one>
         <extra-other>Both changed %n things: choose what holds. The rest is merged.</extra-other>
     </message>
     <message id="edit.mergedWell">
         <source>The changes of both are kept.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Änderungen beider bleiben erhalten.</translation>
     </message>
     <message id="edit.theirChanges">
         <source>Saved meanwhile</source>
-        <translation type="unfinished"></translation>
+        <translation>Inzwischen gespeichert</translation>
     </message>
     <message id="edit.saveTitle">
         <source>Save dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard speichern</translation>
     </message>
     <message id="edit.mergeAndSave">
         <source>Merge and save</source>
-        <translation type="unfinished"></translation>
+        <translation>Zusammenführen und speichern</translation>
     </message>
     <message id="edit.save">
         <source>Save</source>
-        <translation type="unfinished"></translation>
+        <translation>Speichern</translation>
     </message>
     <message id="edit.saved">
         <source>Saved as version %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Als Version %1 gespeichert.</translation>
     </message>
     <message id="edit.message">
         <source>Message</source>
-        <translation type="unfinished"></translation>
+        <translation>Notiz</translation>
     </message>
     <message id="edit.messageHint">
         <source>What changed, and why</source>
-        <translation type="unfinished"></translation>
+        <translation>Was sich geändert hat, und warum</translation>
     </message>
     <message id="edit.keepView">
         <source>Open with the time range and the variables that are chosen now</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit dem jetzt gewählten Zeitraum und den jetzigen Variablen öffnen</translation>
     </message>
     <message id="edit.otherForm">
         <source>Another form.</source>
-        <translation type="unfinished"></translation>
+        <translation>Andere Form.</translation>
     </message>
     <message id="edit.savedAsV2">
         <source>The dashboard is saved as schema v2 from now on.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Dashboard wird ab jetzt als Schema v2 gespeichert.</translation>
     </message>
     <message id="edit.savedAsClassic">
         <source>The dashboard is saved in the classic form from now on.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Dashboard wird ab jetzt in der klassischen Form gespeichert.</translation>
     </message>
     <message id="edit.myChanges">
         <source>What this save changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Was dieses Speichern ändert</translation>
     </message>
     <message id="edit.gone">
         <source>This dashboard has been deleted. Your draft can be saved as a new one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Dashboard wurde gelöscht. Ihr Entwurf lässt sich als neues speichern.</translation>
     </message>
     <message id="edit.colour">
         <source>Colour</source>
-        <translation type="unfinished"></translation>
+        <translation>Farbe</translation>
     </message>
     <message id="edit.enabled">
         <source>Enabled</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktiviert</translation>
     </message>
     <message id="edit.storedHere">
         <source>Annotations stored here</source>
-        <translation type="unfinished"></translation>
+        <translation>Hier gespeicherte Annotationen</translation>
     </message>
     <message id="edit.which">
         <source>Which ones</source>
-        <translation type="unfinished"></translation>
+        <translation>Welche</translation>
     </message>
     <message id="edit.ofDashboard">
         <source>Those of this dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Die dieses Dashboards</translation>
     </message>
     <message id="edit.withTags">
         <source>Those with tags</source>
-        <translation type="unfinished"></translation>
+        <translation>Die mit Tags</translation>
     </message>
     <message id="edit.limit">
         <source>At most</source>
-        <translation type="unfinished"></translation>
+        <translation>Höchstens</translation>
     </message>
     <message id="edit.tags">
         <source>Tags</source>
-        <translation type="unfinished"></translation>
+        <translation>Tags</translation>
     </message>
     <message id="edit.matchAny">
         <source>One of the tags is enough</source>
-        <translation type="unfinished"></translation>
+        <translation>Eines der Tags genügt</translation>
     </message>
     <message id="edit.text">
         <source>Text</source>
-        <translation type="unfinished"></translation>
+        <translation>Text</translation>
     </message>
     <message id="edit.tagKeys">
         <source>Labels as tags</source>
-        <translation type="unfinished"></translation>
+        <translation>Labels als Tags</translation>
     </message>
     <message id="edit.onPanels">
         <source>Only on these panels</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur in diesen Panels</translation>
     </message>
     <message id="edit.exceptPanels">
         <source>On all but these instead</source>
-        <translation type="unfinished"></translation>
+        <translation>Stattdessen in allen außer diesen</translation>
     </message>
     <message id="edit.editAnnotations">
         <source>Edit annotations</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotationen bearbeiten</translation>
     </message>
     <message id="edit.addAnnotation">
         <source>Add annotation query</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotationsabfrage hinzufügen</translation>
     </message>
     <message id="edit.standard">
         <source>Standard</source>
-        <translation type="unfinished"></translation>
+        <translation>Standard</translation>
     </message>
     <message id="edit.inPixels">
         <source>In pixels</source>
-        <translation type="unfinished"></translation>
+        <translation>In Pixeln</translation>
     </message>
     <message id="edit.fillScreen">
         <source>Fill the screen</source>
-        <translation type="unfinished"></translation>
+        <translation>Bildschirm füllen</translation>
     </message>
     <message id="edit.columns">
         <source>Columns at most</source>
-        <translation type="unfinished"></translation>
+        <translation>Höchstzahl der Spalten</translation>
     </message>
     <message id="edit.columnWidth">
         <source>Least width</source>
-        <translation type="unfinished"></translation>
+        <translation>Mindestbreite</translation>
     </message>
     <message id="edit.narrow">
         <source>Narrow</source>
-        <translation type="unfinished"></translation>
+        <translation>Schmal</translation>
     </message>
     <message id="edit.wide">
         <source>Wide</source>
-        <translation type="unfinished"></translation>
+        <translation>Breit</translation>
     </message>
     <message id="edit.widthPixels">
         <source>Width in pixels</source>
-        <translation type="unfinished"></translation>
+        <translation>Breite in Pixeln</translation>
     </message>
     <message id="edit.rowHeight">
         <source>Height</source>
-        <translation type="unfinished"></translation>
+        <translation>Höhe</translation>
     </message>
     <message id="edit.short">
         <source>Short</source>
-        <translation type="unfinished"></translation>
+        <translation>Niedrig</translation>
     </message>
     <message id="edit.tall">
         <source>Tall</source>
-        <translation type="unfinished"></translation>
+        <translation>Hoch</translation>
     </message>
     <message id="edit.heightPixels">
         <source>Height in pixels</source>
-        <translation type="unfinished"></translation>
+        <translation>Höhe in Pixeln</translation>
     </message>
     <message id="edit.editLayout">
         <source>Edit layout</source>
-        <translation type="unfinished"></translation>
+        <translation>Layout bearbeiten</translation>
     </message>
     <message id="edit.classicWord">
         <source>Classic dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Klassisches Dashboard.</translation>
     </message>
     <message id="edit.classicLacks">
         <source>Tabs, the automatic grid, rules that show a part and variables of a section need schema v2.</source>
-        <translation type="unfinished"></translation>
+        <translation>Tabs, das automatische Raster, Anzeigeregeln und Variablen eines Abschnitts brauchen Schema v2.</translation>
     </message>
     <message id="edit.grid">
         <source>Grid of 24 columns</source>
-        <translation type="unfinished"></translation>
+        <translation>Raster mit 24 Spalten</translation>
     </message>
     <message id="edit.autoGrid">
         <source>Automatic grid</source>
-        <translation type="unfinished"></translation>
+        <translation>Automatisches Raster</translation>
     </message>
     <message id="edit.rows">
         <source>Rows</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeilen</translation>
     </message>
     <message id="edit.tabs">
         <source>Tabs</source>
-        <translation type="unfinished"></translation>
+        <translation>Tabs</translation>
     </message>
     <message id="edit.arrangedIn">
         <source>Arranged in</source>
-        <translation type="unfinished"></translation>
+        <translation>Anordnung</translation>
     </message>
     <message id="edit.flattens">
         <source>A grid takes all panels; the rows or tabs go, with their rules and variables.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Raster nimmt alle Panels auf; die Zeilen oder Tabs entfallen samt ihren Regeln und Variablen.</translation>
     </message>
     <message id="edit.onVariable">
         <source>A variable</source>
-        <translation type="unfinished"></translation>
+        <translation>Einer Variablen</translation>
     </message>
     <message id="edit.onRange">
         <source>The time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Dem Zeitraum</translation>
     </message>
     <message id="edit.onData">
         <source>The panel’s data</source>
-        <translation type="unfinished"></translation>
+        <translation>Den Daten des Panels</translation>
     </message>
     <message id="edit.dependsOn">
         <source>Depends on</source>
-        <translation type="unfinished"></translation>
+        <translation>Abhängig von</translation>
     </message>
     <message id="edit.comparison">
         <source>Comparison</source>
-        <translation type="unfinished"></translation>
+        <translation>Vergleich</translation>
     </message>
     <message id="edit.equals">
         <source>is</source>
-        <translation type="unfinished"></translation>
+        <translation>ist</translation>
     </message>
     <message id="edit.notEquals">
         <source>is not</source>
-        <translation type="unfinished"></translation>
+        <translation>ist ungleich</translation>
     </message>
     <message id="edit.matches">
         <source>matches</source>
-        <translation type="unfinished"></translation>
+        <translation>passt auf</translation>
     </message>
     <message id="edit.notMatches">
         <source>does not match</source>
-        <translation type="unfinished"></translation>
+        <translation>passt nicht auf</translation>
     </message>
     <message id="edit.hasData">
         <source>There is data</source>
-        <translation type="unfinished"></translation>
+        <translation>Es gibt Daten</translation>
     </message>
     <message id="edit.shorterThan">
         <source>Shorter than</source>
-        <translation type="unfinished"></translation>
+        <translation>Kürzer als</translation>
     </message>
     <message id="edit.conditions">
         <source>Conditions</source>
-        <translation type="unfinished"></translation>
+        <translation>Bedingungen</translation>
     </message>
     <message id="edit.addCondition">
         <source>Add condition</source>
-        <translation type="unfinished"></translation>
+        <translation>Bedingung hinzufügen</translation>
     </message>
     <message id="edit.then">
         <source>Then</source>
-        <translation type="unfinished"></translation>
+        <translation>Dann</translation>
     </message>
     <message id="edit.showIt">
         <source>Show it</source>
-        <translation type="unfinished"></translation>
+        <translation>Einblenden</translation>
     </message>
     <message id="edit.hideIt">
         <source>Hide it</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausblenden</translation>
     </message>
     <message id="edit.when">
         <source>When</source>
-        <translation type="unfinished"></translation>
+        <translation>Wann</translation>
     </message>
     <message id="edit.allHold">
         <source>All conditions hold</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Bedingungen gelten</translation>
     </message>
     <message id="edit.oneHolds">
         <source>One condition holds</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Bedingung gilt</translation>
     </message>
     <message id="edit.fixedWord">
         <source>Fixed place.</source>
-        <translation type="unfinished"></translation>
+        <translation>Feste Position.</translation>
     </message>
     <message id="edit.useAutoGrid">
         <source>Use an automatic grid</source>
-        <translation type="unfinished"></translation>
+        <translation>Automatisches Raster verwenden</translation>
     </message>
     <message id="edit.rulesNeedAuto">
         <source>A single panel comes and goes only in an automatic grid. Whole rows and tabs can have rules in any layout.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein einzelnes Panel lässt sich nur in einem automatischen Raster ein- und ausblenden. Ganze Zeilen und Tabs können in jedem Layout Regeln haben.</translation>
     </message>
     <message id="edit.rulesOf">
         <source>When “%1” is shown</source>
-        <translation type="unfinished"></translation>
+        <translation>Wann „%1“ angezeigt wird</translation>
     </message>
     <message id="edit.noSection">
         <source>This row or tab is no longer there.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Zeile oder diesen Tab gibt es nicht mehr.</translation>
     </message>
     <message id="edit.repeat">
         <source>Repeat for each value of</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederholen für jeden Wert von</translation>
     </message>
     <message id="edit.noRepeat">
         <source>No variable</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Variable</translation>
     </message>
     <message id="edit.ownVariables">
         <source>Variables that hold only here</source>
-        <translation type="unfinished"></translation>
+        <translation>Variablen, die nur hier gelten</translation>
     </message>
     <message id="edit.cursor">
         <source>Charts share</source>
-        <translation type="unfinished"></translation>
+        <translation>Diagramme teilen</translation>
     </message>
     <message id="edit.cursorOff">
         <source>Nothing</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts</translation>
     </message>
     <message id="edit.cursorLine">
         <source>The crosshair</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Fadenkreuz</translation>
     </message>
     <message id="edit.cursorTips">
         <source>Crosshair and tooltip</source>
-        <translation type="unfinished"></translation>
+        <translation>Fadenkreuz und Tooltip</translation>
     </message>
     <message id="edit.editable">
         <source>Editable</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearbeitbar</translation>
     </message>
     <message id="edit.zone">
         <source>Time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitzone</translation>
     </message>
     <message id="edit.readers">
         <source>The reader’s</source>
-        <translation type="unfinished"></translation>
+        <translation>Wie beim Leser</translation>
     </message>
     <message id="edit.browsers">
         <source>The browser’s</source>
-        <translation type="unfinished"></translation>
+        <translation>Wie im Browser</translation>
     </message>
     <message id="edit.weekStart">
         <source>First day of the week</source>
-        <translation type="unfinished"></translation>
+        <translation>Erster Tag der Woche</translation>
     </message>
     <message id="edit.monday">
         <source>Monday</source>
-        <translation type="unfinished"></translation>
+        <translation>Montag</translation>
     </message>
     <message id="edit.saturday">
         <source>Saturday</source>
-        <translation type="unfinished"></translation>
+        <translation>Samstag</translation>
     </message>
     <message id="edit.sunday">
         <source>Sunday</source>
-        <translation type="unfinished"></translation>
+        <translation>Sonntag</translation>
     </message>
     <message id="edit.fiscal">
         <source>First month of the fiscal year</source>
-        <translation type="unfinished"></translation>
+        <translation>Erster Monat des Geschäftsjahres</translation>
     </message>
     <message id="edit.refreshChoices">
         <source>Refresh periods to choose from</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählbare Aktualisierungsintervalle</translation>
     </message>
     <message id="edit.hidePicker">
         <source>Hide the time picker</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitauswahl ausblenden</translation>
     </message>
     <message id="edit.editSettings">
         <source>Edit settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellungen bearbeiten</translation>
     </message>
     <message id="edit.momentExpected">
         <source>Expected a time such as now-6h or 2026-01-31 08:00.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Zeit wie now-6h oder 2026-01-31 08:00.</translation>
     </message>
     <message id="edit.periodExpected">
         <source>Expected a period such as 30s or 5m, or nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird ein Intervall wie 30s oder 5m, oder nichts.</translation>
     </message>
     <message id="edit.time">
         <source>Time</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeit</translation>
     </message>
     <message id="edit.refresh">
         <source>Refresh every</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktualisieren alle</translation>
     </message>
     <message id="edit.nowDelay">
         <source>Leave out the last</source>
-        <translation type="unfinished"></translation>
+        <translation>Ohne die letzten</translation>
     </message>
     <message id="edit.noJson">
         <source>This is not JSON: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist kein JSON: %1</translation>
     </message>
     <message id="edit.editJson">
         <source>Edit JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON bearbeiten</translation>
     </message>
     <message id="edit.jsonV2">
         <source>Schema v2. What passes the check is in the draft at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>Schema v2. Was die Prüfung besteht, ist sofort im Entwurf.</translation>
     </message>
     <message id="edit.jsonClassic">
         <source>Classic schema. What passes the check is in the draft at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>Klassisches Schema. Was die Prüfung besteht, ist sofort im Entwurf.</translation>
     </message>
     <message id="edit.jsonLabel">
         <source>JSON of the dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON des Dashboards</translation>
     </message>
     <message id="edit.problems" numerus="yes">
         <source>Not in the draft: %n problems</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Nicht im Entwurf: %n Problem</numerusform>
+            <numerusform>Nicht im Entwurf: %n Probleme</numerusform>
         </translation>
         <extra-one>Not in the draft: %n problem</extra-one>
         <extra-other>Not in the draft: %n problems</extra-other>
     </message>
     <message id="edit.leadsTo">
         <source>Leads to</source>
-        <translation type="unfinished"></translation>
+        <translation>Führt zu</translation>
     </message>
     <message id="edit.anAddress">
         <source>An address</source>
-        <translation type="unfinished"></translation>
+        <translation>Einer Adresse</translation>
     </message>
     <message id="edit.taggedDashboards">
         <source>Dashboards with tags</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards mit Tags</translation>
     </message>
     <message id="edit.address">
         <source>Address</source>
-        <translation type="unfinished"></translation>
+        <translation>Adresse</translation>
     </message>
     <message id="edit.tooltip">
         <source>Tooltip</source>
-        <translation type="unfinished"></translation>
+        <translation>Tooltip</translation>
     </message>
     <message id="edit.asMenu">
         <source>As a menu</source>
-        <translation type="unfinished"></translation>
+        <translation>Als Menü</translation>
     </message>
     <message id="edit.keepTime">
         <source>With the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit dem Zeitraum</translation>
     </message>
     <message id="edit.includeVars">
         <source>With the variables</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit den Variablen</translation>
     </message>
     <message id="edit.newTab">
         <source>In a new tab</source>
-        <translation type="unfinished"></translation>
+        <translation>In neuem Tab</translation>
     </message>
     <message id="edit.editLinks">
         <source>Edit links</source>
-        <translation type="unfinished"></translation>
+        <translation>Links bearbeiten</translation>
     </message>
     <message id="edit.addLink">
         <source>Add link</source>
-        <translation type="unfinished"></translation>
+        <translation>Link hinzufügen</translation>
     </message>
     <message id="edit.general">
         <source>General</source>
-        <translation type="unfinished"></translation>
+        <translation>Allgemein</translation>
     </message>
     <message id="edit.variables">
         <source>Variables</source>
-        <translation type="unfinished"></translation>
+        <translation>Variablen</translation>
     </message>
     <message id="edit.annotations">
         <source>Annotations</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotationen</translation>
     </message>
     <message id="edit.links">
         <source>Links</source>
-        <translation type="unfinished"></translation>
+        <translation>Links</translation>
     </message>
     <message id="edit.permissions">
         <source>Permissions</source>
-        <translation type="unfinished"></translation>
+        <translation>Berechtigungen</translation>
     </message>
     <message id="edit.json">
         <source>JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON</translation>
     </message>
     <message id="edit.label">
         <source>Label</source>
-        <translation type="unfinished"></translation>
+        <translation>Beschriftung</translation>
     </message>
     <message id="edit.display">
         <source>Shown</source>
-        <translation type="unfinished"></translation>
+        <translation>Anzeige</translation>
     </message>
     <message id="edit.withLabel">
         <source>With its label</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit Beschriftung</translation>
     </message>
     <message id="edit.withoutLabel">
         <source>Without a label</source>
-        <translation type="unfinished"></translation>
+        <translation>Ohne Beschriftung</translation>
     </message>
     <message id="edit.notShown">
         <source>Not at all</source>
-        <translation type="unfinished"></translation>
+        <translation>Gar nicht</translation>
     </message>
     <message id="edit.description">
         <source>Description</source>
-        <translation type="unfinished"></translation>
+        <translation>Beschreibung</translation>
     </message>
     <message id="edit.multi">
         <source>Several values at once</source>
-        <translation type="unfinished"></translation>
+        <translation>Mehrere Werte zugleich</translation>
     </message>
     <message id="edit.includeAll">
         <source>Offer “All”</source>
-        <translation type="unfinished"></translation>
+        <translation>„Alle“ anbieten</translation>
     </message>
     <message id="edit.allValue">
         <source>Value of “All”</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert von „Alle“</translation>
     </message>
     <message id="edit.regex">
         <source>Keep what matches</source>
-        <translation type="unfinished"></translation>
+        <translation>Behalten, was passt</translation>
     </message>
     <message id="edit.sort">
         <source>Order</source>
-        <translation type="unfinished"></translation>
+        <translation>Reihenfolge</translation>
     </message>
     <message id="edit.sortNone">
         <source>As they come</source>
-        <translation type="unfinished"></translation>
+        <translation>Wie geliefert</translation>
     </message>
     <message id="edit.sortAz">
         <source>A to Z</source>
-        <translation type="unfinished"></translation>
+        <translation>A bis Z</translation>
     </message>
     <message id="edit.sortZa">
         <source>Z to A</source>
-        <translation type="unfinished"></translation>
+        <translation>Z bis A</translation>
     </message>
     <message id="edit.sortUp">
         <source>Numbers, rising</source>
-        <translation type="unfinished"></translation>
+        <translation>Zahlen, aufsteigend</translation>
     </message>
     <message id="edit.sortDown">
         <source>Numbers, falling</source>
-        <translation type="unfinished"></translation>
+        <translation>Zahlen, absteigend</translation>
     </message>
     <message id="edit.sortAzCase">
         <source>A to Z, whatever the case</source>
-        <translation type="unfinished"></translation>
+        <translation>A bis Z, Groß/klein egal</translation>
     </message>
     <message id="edit.sortZaCase">
         <source>Z to A, whatever the case</source>
-        <translation type="unfinished"></translation>
+        <translation>Z bis A, Groß/klein egal</translation>
     </message>
     <message id="edit.sortNatural">
         <source>Natural, rising</source>
-        <translation type="unfinished"></translation>
+        <translation>Natürlich, aufsteigend</translation>
     </message>
     <message id="edit.sortNaturalDown">
         <source>Natural, falling</source>
-        <translation type="unfinished"></translation>
+        <translation>Natürlich, absteigend</translation>
     </message>
     <message id="edit.query">
         <source>Query</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfrage</translation>
     </message>
     <message id="edit.values">
         <source>Values, separated by commas</source>
-        <translation type="unfinished"></translation>
+        <translation>Werte, durch Kommas getrennt</translation>
     </message>
     <message id="edit.kindQuery">
         <source>Values of a query</source>
-        <translation type="unfinished"></translation>
+        <translation>Werte einer Abfrage</translation>
     </message>
     <message id="edit.kindCustom">
         <source>List of values</source>
-        <translation type="unfinished"></translation>
+        <translation>Liste von Werten</translation>
     </message>
     <message id="edit.kindText">
         <source>Text box</source>
-        <translation type="unfinished"></translation>
+        <translation>Textfeld</translation>
     </message>
     <message id="edit.value">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert</translation>
     </message>
     <message id="edit.kindConstant">
         <source>Constant</source>
-        <translation type="unfinished"></translation>
+        <translation>Konstante</translation>
     </message>
     <message id="edit.kindSource">
         <source>Data source</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenquelle</translation>
     </message>
     <message id="edit.sourceType">
         <source>Type of source</source>
-        <translation type="unfinished"></translation>
+        <translation>Typ der Datenquelle</translation>
     </message>
     <message id="edit.kindInterval">
         <source>Interval</source>
-        <translation type="unfinished"></translation>
+        <translation>Intervall</translation>
     </message>
     <message id="edit.auto">
         <source>Offer “auto”</source>
-        <translation type="unfinished"></translation>
+        <translation>„auto“ anbieten</translation>
     </message>
     <message id="edit.autoCount">
         <source>Steps in the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Schritte im Zeitraum</translation>
     </message>
     <message id="edit.autoMin">
         <source>Shortest step</source>
-        <translation type="unfinished"></translation>
+        <translation>Kürzester Schritt</translation>
     </message>
     <message id="edit.kindFilters">
         <source>Label filters</source>
-        <translation type="unfinished"></translation>
+        <translation>Label-Filter</translation>
     </message>
     <message id="edit.kindGroupBy">
         <source>Group by</source>
-        <translation type="unfinished"></translation>
+        <translation>Gruppieren nach</translation>
     </message>
     <message id="edit.kindSwitch">
         <source>Switch</source>
-        <translation type="unfinished"></translation>
+        <translation>Schalter</translation>
     </message>
     <message id="edit.whenOn">
         <source>Value when on</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert für Ein</translation>
     </message>
     <message id="edit.whenOff">
         <source>Value when off</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert für Aus</translation>
     </message>
     <message id="edit.preview" numerus="yes">
         <source>Preview: %n values</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Vorschau: %n Wert</numerusform>
+            <numerusform>Vorschau: %n Werte</numerusform>
         </translation>
         <extra-one>Preview: %n value</extra-one>
         <extra-other>Preview: %n values</extra-other>
     </message>
     <message id="edit.nameExpected">
         <source>Expected letters, digits and _, with no digit or __ in front.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet werden Buchstaben, Ziffern und _, am Anfang keine Ziffer und kein __.</translation>
     </message>
     <message id="edit.nameTaken">
         <source>Another variable has this name.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine andere Variable hat diesen Namen.</translation>
     </message>
     <message id="edit.nameHelp">
         <source>Written as %1. Its uses follow a new name.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird als %1 geschrieben. Ihre Verwendungen folgen einem neuen Namen.</translation>
     </message>
     <message id="edit.rename">
         <source>Rename “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ umbenennen</translation>
     </message>
     <message id="edit.layout">
         <source>Layout</source>
-        <translation type="unfinished"></translation>
+        <translation>Layout</translation>
     </message>
     <message id="edit.usedBy" numerus="yes">
         <source>%n parts use it: %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Stelle verwendet sie: %1</numerusform>
+            <numerusform>%n Stellen verwenden sie: %1</numerusform>
         </translation>
         <extra-one>%n part uses it: %1</extra-one>
         <extra-other>%n parts use it: %1</extra-other>
     </message>
     <message id="edit.editVariables">
         <source>Edit variables</source>
-        <translation type="unfinished"></translation>
+        <translation>Variablen bearbeiten</translation>
     </message>
     <message id="edit.addVariable">
         <source>Add variable</source>
-        <translation type="unfinished"></translation>
+        <translation>Variable hinzufügen</translation>
     </message>
     <message id="edit.restoreNumber">
         <source>Restore version %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Version %1 wiederherstellen</translation>
     </message>
     <message id="edit.restoreOverDraft">
         <source>It is saved at once as a new version, and takes the place of your unsaved changes. Undo brings those back.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie wird sofort als neue Version gespeichert und ersetzt Ihre ungespeicherten Änderungen. „Rückgängig“ holt diese zurück.</translation>
     </message>
     <message id="edit.restoreEffect">
         <source>It is saved at once as a new version. The versions in between stay.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie wird sofort als neue Version gespeichert. Die Versionen dazwischen bleiben.</translation>
     </message>
     <message id="edit.restore">
         <source>Restore</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederherstellen</translation>
     </message>
     <message id="edit.compareTitle">
         <source>Compare versions</source>
-        <translation type="unfinished"></translation>
+        <translation>Versionen vergleichen</translation>
     </message>
     <message id="edit.from">
         <source>From</source>
-        <translation type="unfinished"></translation>
+        <translation>Von</translation>
     </message>
     <message id="edit.to">
         <source>To</source>
-        <translation type="unfinished"></translation>
+        <translation>Bis</translation>
     </message>
     <message id="edit.between">
         <source>From version %1 to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Von Version %1 zu %2</translation>
     </message>
     <message id="edit.compare">
         <source>Compare</source>
-        <translation type="unfinished"></translation>
+        <translation>Vergleichen</translation>
     </message>
     <message id="edit.compareNumber">
         <source>Compare version %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Version %1 vergleichen</translation>
     </message>
     <message id="edit.version">
         <source>Version</source>
-        <translation type="unfinished"></translation>
+        <translation>Version</translation>
     </message>
     <message id="edit.savedAt">
         <source>Saved</source>
-        <translation type="unfinished"></translation>
+        <translation>Gespeichert</translation>
     </message>
     <message id="edit.savedBy">
         <source>By</source>
-        <translation type="unfinished"></translation>
+        <translation>Von</translation>
     </message>
     <message id="edit.versions">
         <source>Versions</source>
-        <translation type="unfinished"></translation>
+        <translation>Versionen</translation>
     </message>
     <message id="edit.older">
         <source>Show older ones</source>
-        <translation type="unfinished"></translation>
+        <translation>Ältere anzeigen</translation>
     </message>
     <message id="edit.startWith">
         <source>Begin with</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgangspunkt</translation>
     </message>
     <message id="edit.startEmpty">
         <source>An empty dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein leeres Dashboard</translation>
     </message>
     <message id="edit.startEmptyAbout">
         <source>You add the panels in the editor.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Panels fügen Sie im Editor hinzu.</translation>
     </message>
     <message id="edit.startQuestion">
         <source>A question</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Frage</translation>
     </message>
     <message id="edit.startQuestionAbout">
         <source>Panels are made of the metrics that your source has.</source>
-        <translation type="unfinished"></translation>
+        <translation>Panels entstehen aus den Metriken Ihrer Datenquelle.</translation>
     </message>
     <message id="edit.startHost">
         <source>Linux host</source>
-        <translation type="unfinished"></translation>
+        <translation>Linux-Host</translation>
     </message>
     <message id="edit.startHostAbout">
         <source>Template for a Prometheus that scrapes node exporters.</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorlage für einen Prometheus, der Node Exporter abfragt.</translation>
     </message>
     <message id="edit.startPrometheus">
         <source>Prometheus server</source>
-        <translation type="unfinished"></translation>
+        <translation>Prometheus-Server</translation>
     </message>
     <message id="edit.startPrometheusAbout">
         <source>Template for a Prometheus that scrapes itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorlage für einen Prometheus, der sich selbst abfragt.</translation>
     </message>
     <message id="edit.startCluster">
         <source>Nodes of this cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten dieses Clusters</translation>
     </message>
     <message id="edit.startClusterAbout">
         <source>Template that needs no data source.</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorlage, die keine Datenquelle braucht.</translation>
     </message>
     <message id="edit.timeField">
         <source>Field of the time</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für die Zeit</translation>
     </message>
     <message id="edit.endField">
         <source>Field of the end</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für das Ende</translation>
     </message>
     <message id="edit.textField">
         <source>Field of the text</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für den Text</translation>
     </message>
     <message id="edit.tagsField">
         <source>Field of the tags</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für die Tags</translation>
     </message>
     <message id="edit.notInLinks">
         <source>Leave it out of links</source>
-        <translation type="unfinished"></translation>
+        <translation>In Links weglassen</translation>
     </message>
     <message id="edit.fixedValues">
         <source>Fixed values</source>
-        <translation type="unfinished"></translation>
+        <translation>Feste Werte</translation>
     </message>
     <message id="edit.addValue">
         <source>Add value</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert hinzufügen</translation>
     </message>
     <message id="edit.fixedStand">
         <source>Fixed values stand</source>
-        <translation type="unfinished"></translation>
+        <translation>Feste Werte stehen</translation>
     </message>
     <message id="edit.first">
         <source>First</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuerst</translation>
     </message>
     <message id="edit.last">
         <source>Last</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuletzt</translation>
     </message>
     <message id="edit.sortedIn">
         <source>In order among the others</source>
-        <translation type="unfinished"></translation>
+        <translation>Einsortiert zwischen den anderen</translation>
     </message>
     <message id="edit.writtenAs">
         <source>Written as</source>
-        <translation type="unfinished"></translation>
+        <translation>Geschrieben als</translation>
     </message>
     <message id="edit.rangeChoices">
         <source>Time ranges to choose from</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählbare Zeiträume</translation>
     </message>
     <message id="edit.addRange">
         <source>Add time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitraum hinzufügen</translation>
     </message>
     <message id="login.documentTitle">
         <source>Sign in – Metrics Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Anmelden – Metrics Dashboard</translation>
     </message>
     <message id="login.title">
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>Anmelden</translation>
     </message>
     <message id="login.titleOf">
         <source>Sign in to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Bei %1 anmelden</translation>
     </message>
     <message id="login.user">
         <source>User name or e-mail</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzername oder E-Mail</translation>
     </message>
     <message id="login.password">
         <source>Password</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort</translation>
     </message>
     <message id="login.submit">
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>Anmelden</translation>
     </message>
     <message id="login.userMissing">
         <source>Type your user name or e-mail address.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie Ihren Benutzernamen oder Ihre E-Mail-Adresse ein.</translation>
     </message>
     <message id="login.passwordMissing">
         <source>Type your password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie Ihr Passwort ein.</translation>
     </message>
     <message id="login.notSignedIn">
         <source>Not signed in.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht angemeldet.</translation>
     </message>
     <message id="login.codeUsed">
         <source>This sign-in link does not work any more. Sign in with your password, or make another link.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Anmeldelink gilt nicht mehr. Melden Sie sich mit Ihrem Passwort an oder erzeugen Sie einen neuen Link.</translation>
     </message>
     <message id="login.wrong">
         <source>User name and password do not fit together.</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzername und Passwort passen nicht zusammen.</translation>
     </message>
     <message id="login.disabled">
         <source>Signing in with a password is switched off here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Anmeldung mit Passwort ist hier abgeschaltet.</translation>
     </message>
     <message id="login.throttled">
         <source>Too many tries. Wait a moment, then try again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu viele Versuche. Warten Sie einen Moment und versuchen Sie es dann erneut.</translation>
     </message>
     <message id="login.throttledFor">
         <source>Too many tries. Wait %1 s, then try again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu viele Versuche. Warten Sie %1 s und versuchen Sie es dann erneut.</translation>
     </message>
     <message id="login.noDatabase">
         <source>The node cannot reach its database. Try again in a moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten erreicht seine Datenbank nicht. Versuchen Sie es gleich noch einmal.</translation>
     </message>
     <message id="login.unreachable">
         <source>No node answers. Try again in a moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Knoten antwortet. Versuchen Sie es gleich noch einmal.</translation>
     </message>
     <message id="login.broken">
         <source>Something failed in the node. Try again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Knoten ist etwas fehlgeschlagen. Versuchen Sie es erneut.</translation>
     </message>
     <message id="login.forgotten">
         <source>Forgotten the password? An administrator can set a new one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort vergessen? Ein Administrator kann ein neues setzen.</translation>
     </message>
     <message id="login.stateUp">
         <source>This node is up, sign-in works</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Knoten ist in Betrieb, die Anmeldung funktioniert</translation>
     </message>
     <message id="login.stateNodes">
         <source>%1 of %2 nodes are up, sign-in works</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2 Knoten in Betrieb, die Anmeldung funktioniert</translation>
     </message>
     <message id="login.stateAsking">
         <source>Asking the node</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten wird gefragt</translation>
     </message>
     <message id="login.stateAway">
         <source>No node answers</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Knoten antwortet</translation>
     </message>
     <message id="login.stateNoDatabase">
         <source>The node waits for its database</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten wartet auf seine Datenbank</translation>
     </message>
     <message id="reset.forgotten">
         <source>Forgot your password?</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort vergessen?</translation>
     </message>
     <message id="reset.send">
         <source>Send a link</source>
-        <translation type="unfinished"></translation>
+        <translation>Link senden</translation>
     </message>
     <message id="reset.underWay">
         <source>Asked for.</source>
-        <translation type="unfinished"></translation>
+        <translation>Angefordert.</translation>
     </message>
     <message id="reset.sent">
         <source>If there is such a user with an e-mail address, a link is on its way. It works for 20 minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wenn es einen solchen Benutzer mit E-Mail-Adresse gibt, ist ein Link unterwegs. Er gilt 20 Minuten.</translation>
     </message>
     <message id="reset.back">
         <source>Back to sign-in</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurück zur Anmeldung</translation>
     </message>
     <message id="reset.title">
         <source>Choose a new password</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Passwort wählen</translation>
     </message>
     <message id="reset.help">
         <source>All browsers are signed out when the password changes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wenn sich das Passwort ändert, werden alle Browser abgemeldet.</translation>
     </message>
     <message id="reset.done">
         <source>Sign in with it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Melden Sie sich damit an.</translation>
     </message>
     <message id="reset.unchanged">
         <source>Not changed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht geändert.</translation>
     </message>
     <message id="reset.expired">
         <source>This link does not work any more.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Link gilt nicht mehr.</translation>
     </message>
     <message id="reset.again">
         <source>Ask for a new link</source>
-        <translation type="unfinished"></translation>
+        <translation>Neuen Link anfordern</translation>
     </message>
     <message id="invitation.title">
         <source>Accept the invitation</source>
-        <translation type="unfinished"></translation>
+        <translation>Einladung annehmen</translation>
     </message>
     <message id="invitation.by">
         <source>%1 invites you.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 lädt Sie ein.</translation>
     </message>
     <message id="invitation.name">
         <source>Your name</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihr Name</translation>
     </message>
     <message id="invitation.login">
         <source>User name</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzername</translation>
     </message>
     <message id="invitation.accept">
         <source>Accept and sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>Annehmen und anmelden</translation>
     </message>
     <message id="invitation.notOpen">
         <source>Not open.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht mehr offen.</translation>
     </message>
     <message id="invitation.notAccepted">
         <source>Not accepted.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht angenommen.</translation>
     </message>
     <message id="invitation.gone">
         <source>This invitation does not work any more. Ask who sent it for another.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Einladung gilt nicht mehr. Bitten Sie den Absender um eine neue.</translation>
     </message>
     <message id="start.title">
         <source>First steps</source>
         <extracomment>heading over what a new installation needs next</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Erste Schritte</translation>
     </message>
     <message id="start.hide">
         <source>Hide</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausblenden</translation>
     </message>
     <message id="start.look">
         <source>See it work</source>
-        <translation type="unfinished"></translation>
+        <translation>In Aktion sehen</translation>
     </message>
     <message id="start.lookText">
         <source>This server measures itself: live figures, with no other program.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Server misst sich selbst: Live-Werte, ohne ein weiteres Programm.</translation>
     </message>
     <message id="start.lookDo">
         <source>Open “This cluster”</source>
-        <translation type="unfinished"></translation>
+        <translation>„This cluster“ öffnen</translation>
     </message>
     <message id="start.connect">
         <source>Connect your data</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihre Daten anbinden</translation>
     </message>
     <message id="start.connectText">
         <source>Say where your Prometheus, Loki, database or other source answers. The address is tested at once.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie an, wo Ihr Prometheus, Loki, Ihre Datenbank oder eine andere Quelle antwortet. Die Adresse wird sofort getestet.</translation>
     </message>
     <message id="start.bring">
         <source>Bring your dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihre Dashboards mitbringen</translation>
     </message>
     <message id="start.bringText">
         <source>Import the JSON of dashboards that you have. You see beforehand what will be missing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Importieren Sie das JSON vorhandener Dashboards. Sie sehen vorher, was fehlen wird.</translation>
     </message>
     <message id="start.bringDo">
         <source>Import a dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard importieren</translation>
     </message>
     <message id="home.attention">
         <source>Needs attention</source>
-        <translation type="unfinished"></translation>
+        <translation>Braucht Aufmerksamkeit</translation>
     </message>
     <message id="home.quiet">
         <source>Nothing needs attention.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts braucht Aufmerksamkeit.</translation>
     </message>
     <message id="home.sourceDown">
         <source>Data source “%1” does not work</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datenquelle „%1“ funktioniert nicht</translation>
     </message>
     <message id="home.firing" numerus="yes">
         <source>%n alert rule(s) firing</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Alarmregel ausgelöst</numerusform>
+            <numerusform>%n Alarmregeln ausgelöst</numerusform>
         </translation>
         <extra-one>%n alert rule is firing</extra-one>
         <extra-other>%n alert rules are firing</extra-other>
     </message>
     <message id="home.nodesGone">
         <source>The other nodes do the work. Look at why one is gone.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die anderen Knoten übernehmen die Arbeit. Prüfen Sie, warum einer weg ist.</translation>
     </message>
     <message id="home.recent">
         <source>Recent dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuletzt geöffnete Dashboards</translation>
     </message>
     <message id="home.dashboards">
         <source>Dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards</translation>
     </message>
     <message id="home.all">
         <source>All dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Dashboards</translation>
     </message>
     <message id="home.opened">
         <source>You opened</source>
-        <translation type="unfinished"></translation>
+        <translation>Von Ihnen geöffnet</translation>
     </message>
     <message id="home.starred">
         <source>Starred</source>
-        <translation type="unfinished"></translation>
+        <translation>Favoriten</translation>
     </message>
     <message id="home.noStars">
         <source>Star a dashboard to find it here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Markieren Sie ein Dashboard als Favorit, um es hier zu finden.</translation>
     </message>
     <message id="home.none">
         <source>No dashboards yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Noch keine Dashboards</translation>
     </message>
     <message id="home.noneEditor">
         <source>Import one from a file, or add a data source first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Importieren Sie eines aus einer Datei oder fügen Sie zuerst eine Datenquelle hinzu.</translation>
     </message>
     <message id="home.noneViewer">
         <source>Nobody has made one that you may see.</source>
-        <translation type="unfinished"></translation>
+        <translation>Niemand hat eines erstellt, das Sie sehen dürfen.</translation>
     </message>
     <message id="browse.root">
         <source>Dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards</translation>
     </message>
     <message id="browse.folders">
         <source>Folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner</translation>
     </message>
     <message id="browse.crumbs">
         <source>Where this is</source>
-        <translation type="unfinished"></translation>
+        <translation>Pfad</translation>
     </message>
     <message id="browse.import">
         <source>Import</source>
-        <translation type="unfinished"></translation>
+        <translation>Importieren</translation>
     </message>
     <message id="browse.newFolder">
         <source>New folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Neuer Ordner</translation>
     </message>
     <message id="browse.create">
         <source>Create folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner erstellen</translation>
     </message>
     <message id="browse.created">
         <source>Created %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 erstellt</translation>
     </message>
     <message id="browse.folderMenu">
         <source>More for this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Mehr zu diesem Ordner</translation>
     </message>
     <message id="browse.rename">
         <source>Rename…</source>
-        <translation type="unfinished"></translation>
+        <translation>Umbenennen…</translation>
     </message>
     <message id="browse.renameTitle">
         <source>Rename folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner umbenennen</translation>
     </message>
     <message id="browse.renameAct">
         <source>Rename</source>
-        <translation type="unfinished"></translation>
+        <translation>Umbenennen</translation>
     </message>
     <message id="browse.renamed">
         <source>Renamed to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Umbenannt in %1</translation>
     </message>
     <message id="browse.nameMissing">
         <source>A folder needs a name.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Ordner braucht einen Namen.</translation>
     </message>
     <message id="browse.move">
         <source>Move…</source>
-        <translation type="unfinished"></translation>
+        <translation>Verschieben…</translation>
     </message>
     <message id="browse.moveTitle" numerus="yes">
         <source>Move %n items</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Eintrag verschieben</numerusform>
+            <numerusform>%n Einträge verschieben</numerusform>
         </translation>
         <extra-one>Move %n item</extra-one>
         <extra-other>Move %n items</extra-other>
     </message>
     <message id="browse.moveFolder">
         <source>Move %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 verschieben</translation>
     </message>
     <message id="browse.moveTo">
         <source>To: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach: %1</translation>
     </message>
     <message id="browse.moveHere">
         <source>Move here</source>
-        <translation type="unfinished"></translation>
+        <translation>Hierher verschieben</translation>
     </message>
     <message id="browse.moveMessage">
         <source>Moved to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach %1 verschoben</translation>
     </message>
     <message id="browse.moved" numerus="yes">
         <source>Moved %n items to %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Eintrag nach %1 verschoben</numerusform>
+            <numerusform>%n Einträge nach %1 verschoben</numerusform>
         </translation>
         <extra-one>Moved %n item to %1</extra-one>
         <extra-other>Moved %n items to %1</extra-other>
     </message>
     <message id="browse.delete">
         <source>Delete</source>
-        <translation type="unfinished"></translation>
+        <translation>Löschen</translation>
     </message>
     <message id="browse.deleteAsk">
         <source>Delete…</source>
-        <translation type="unfinished"></translation>
+        <translation>Löschen…</translation>
     </message>
     <message id="browse.deleteFolder">
         <source>Delete folder…</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner löschen…</translation>
     </message>
     <message id="browse.deleteFolderTitle">
         <source>Delete folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner %1 löschen</translation>
     </message>
     <message id="browse.deleteTitle" numerus="yes">
         <source>Delete %n items</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Eintrag löschen</numerusform>
+            <numerusform>%n Einträge löschen</numerusform>
         </translation>
         <extra-one>Delete %n item</extra-one>
         <extra-other>Delete %n items</extra-other>
     </message>
     <message id="browse.deleteEffect">
         <source>Dashboards and their versions are deleted for everybody.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards und ihre Versionen werden für alle gelöscht.</translation>
     </message>
     <message id="browse.deleteEffectFolders">
         <source>Everything inside the folders is deleted too, for everybody.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auch alles in den Ordnern wird gelöscht, für alle.</translation>
     </message>
     <message id="browse.deleted" numerus="yes">
         <source>Deleted %n items</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Eintrag gelöscht</numerusform>
+            <numerusform>%n Einträge gelöscht</numerusform>
         </translation>
         <extra-one>Deleted %n item</extra-one>
         <extra-other>Deleted %n items</extra-other>
     </message>
     <message id="browse.someFailed" numerus="yes">
         <source>%n were left as they are, first %1. %2</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Eintrag blieb unverändert: %1. %2</numerusform>
+            <numerusform>%n Einträge blieben unverändert, zuerst %1. %2</numerusform>
         </translation>
         <extra-one>%n was left as it is: %1. %2</extra-one>
         <extra-other>%n were left as they are, first %1. %2</extra-other>
     </message>
     <message id="browse.bulk">
         <source>Actions for the selected</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktionen für die Auswahl</translation>
     </message>
     <message id="browse.selected" numerus="yes">
         <source>%n selected</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n ausgewählt</numerusform>
+            <numerusform>%n ausgewählt</numerusform>
         </translation>
         <extra-one>%n selected</extra-one>
         <extra-other>%n selected</extra-other>
     </message>
     <message id="browse.unselect">
         <source>Select none</source>
-        <translation type="unfinished"></translation>
+        <translation>Auswahl aufheben</translation>
     </message>
     <message id="browse.search">
         <source>Search here</source>
-        <translation type="unfinished"></translation>
+        <translation>Hier suchen</translation>
     </message>
     <message id="browse.searchAll">
         <source>Search all dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Dashboards durchsuchen</translation>
     </message>
     <message id="browse.searchIn">
         <source>Search in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>In %1 suchen</translation>
     </message>
     <message id="browse.clear">
         <source>Clear the search</source>
-        <translation type="unfinished"></translation>
+        <translation>Suche leeren</translation>
     </message>
     <message id="browse.clearFilter">
         <source>Show everything</source>
-        <translation type="unfinished"></translation>
+        <translation>Alles anzeigen</translation>
     </message>
     <message id="browse.noneFound">
         <source>Nothing found</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts gefunden</translation>
     </message>
     <message id="browse.noneFoundDo">
         <source>No title or tag fits. Type less, or take a filter away.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Titel und kein Tag passt. Tippen Sie weniger oder entfernen Sie einen Filter.</translation>
     </message>
     <message id="browse.emptyFolder">
         <source>This folder is empty</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Ordner ist leer</translation>
     </message>
     <message id="browse.said" numerus="yes">
         <source>%1, %n items</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%1, %n Eintrag</numerusform>
+            <numerusform>%1, %n Einträge</numerusform>
         </translation>
         <extra-one>%1, %n item</extra-one>
         <extra-other>%1, %n items</extra-other>
     </message>
     <message id="newDashboard.title">
         <source>New dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Dashboard</translation>
     </message>
     <message id="newDashboard.about">
         <source>Name and place</source>
-        <translation type="unfinished"></translation>
+        <translation>Name und Ort</translation>
     </message>
     <message id="newDashboard.create">
         <source>Create dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard erstellen</translation>
     </message>
     <message id="newDashboard.failed">
         <source>Not created.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht erstellt.</translation>
     </message>
     <message id="newDashboard.panels">
         <source>It begins with the panel that you brought.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es beginnt mit dem Panel, das Sie mitgebracht haben.</translation>
     </message>
     <message id="newDashboard.notPermitted">
         <source>Making dashboards takes the role Editor.</source>
-        <translation type="unfinished"></translation>
+        <translation>Zum Erstellen von Dashboards ist die Rolle Bearbeiter nötig.</translation>
     </message>
     <message id="datasources.add">
         <source>Add data source</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenquelle hinzufügen</translation>
     </message>
     <message id="datasources.addTest">
         <source>Add and test</source>
-        <translation type="unfinished"></translation>
+        <translation>Hinzufügen und testen</translation>
     </message>
     <message id="datasources.saveTest">
         <source>Save and test</source>
-        <translation type="unfinished"></translation>
+        <translation>Speichern und testen</translation>
     </message>
     <message id="datasources.saved">
         <source>Saved %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 gespeichert</translation>
     </message>
     <message id="datasources.test">
         <source>Test</source>
-        <translation type="unfinished"></translation>
+        <translation>Test</translation>
     </message>
     <message id="datasources.kind">
         <source>Kind</source>
-        <translation type="unfinished"></translation>
+        <translation>Art</translation>
     </message>
     <message id="datasources.url">
         <source>Address</source>
-        <translation type="unfinished"></translation>
+        <translation>Adresse</translation>
     </message>
     <message id="datasources.urlHelp">
         <source>As the node reaches it, not your browser.</source>
-        <translation type="unfinished"></translation>
+        <translation>So, wie der Knoten sie erreicht, nicht Ihr Browser.</translation>
     </message>
     <message id="datasources.urlExpected">
         <source>Expected an address like http://localhost:9090.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Adresse wie http://localhost:9090.</translation>
     </message>
     <message id="datasources.origin">
         <source>Origin</source>
-        <translation type="unfinished"></translation>
+        <translation>Herkunft</translation>
     </message>
     <message id="datasources.fromFile">
         <source>Provisioning file</source>
-        <translation type="unfinished"></translation>
+        <translation>Provisioning-Datei</translation>
     </message>
     <message id="datasources.byHand">
         <source>Made here</source>
-        <translation type="unfinished"></translation>
+        <translation>Hier erstellt</translation>
     </message>
     <message id="datasources.default">
         <source>Default</source>
-        <translation type="unfinished"></translation>
+        <translation>Standard</translation>
     </message>
     <message id="datasources.isDefault">
         <source>Use it where a panel names no data source</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwenden, wenn ein Panel keine Datenquelle nennt</translation>
     </message>
     <message id="datasources.noneDo">
         <source>A data source tells where the data of dashboards comes from.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Datenquelle gibt an, woher die Daten der Dashboards kommen.</translation>
     </message>
     <message id="datasources.connection">
         <source>Connection</source>
-        <translation type="unfinished"></translation>
+        <translation>Verbindung</translation>
     </message>
     <message id="datasources.credentials">
         <source>Credentials</source>
-        <translation type="unfinished"></translation>
+        <translation>Zugangsdaten</translation>
     </message>
     <message id="datasources.basicAuth">
         <source>Sign in with user name and password</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit Benutzername und Passwort anmelden</translation>
     </message>
     <message id="datasources.passwordKept">
         <source>A password is stored. Leave this empty to keep it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Passwort ist gespeichert. Lassen Sie das Feld leer, um es zu behalten.</translation>
     </message>
     <message id="datasources.skipTls">
         <source>Accept any certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Jedes Zertifikat akzeptieren</translation>
     </message>
     <message id="datasources.queries">
         <source>Queries</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfragen</translation>
     </message>
     <message id="datasources.language">
         <source>Query language</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfragesprache</translation>
     </message>
     <message id="datasources.database">
         <source>Database</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenbank</translation>
     </message>
     <message id="datasources.organization">
         <source>Organisation</source>
-        <translation type="unfinished"></translation>
+        <translation>Organisation</translation>
     </message>
     <message id="datasources.bucket">
         <source>Default bucket</source>
         <extracomment>where InfluxDB 2 keeps series</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>Standard-Bucket</translation>
     </message>
     <message id="datasources.token">
         <source>Token</source>
-        <translation type="unfinished"></translation>
+        <translation>Token</translation>
     </message>
     <message id="datasources.tokenKept">
         <source>A token is stored. Leave this empty to keep it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Token ist gespeichert. Lassen Sie das Feld leer, um es zu behalten.</translation>
     </message>
     <message id="datasources.valueKept">
         <source>Stored. Leave this empty to keep it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Gespeichert. Lassen Sie das Feld leer, um den Wert zu behalten.</translation>
     </message>
     <message id="datasources.again">
         <source>The address leads to another server: enter this again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Adresse führt zu einem anderen Server: Geben Sie dies erneut ein.</translation>
     </message>
     <message id="datasources.header">
         <source>Header</source>
-        <translation type="unfinished"></translation>
+        <translation>Header</translation>
     </message>
     <message id="datasources.headerValue">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert</translation>
     </message>
     <message id="datasources.headerExpected">
         <source>Expected the name of a header, such as X-Scope-OrgID.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird der Name eines Headers, etwa X-Scope-OrgID.</translation>
     </message>
     <message id="datasources.addHeader">
         <source>Add a header</source>
-        <translation type="unfinished"></translation>
+        <translation>Header hinzufügen</translation>
     </message>
     <message id="datasources.removeHeader">
         <source>Remove the header %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Header %1 entfernen</translation>
     </message>
     <message id="datasources.bearer">
         <source>Bearer token</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearer-Token</translation>
     </message>
     <message id="datasources.addBearer">
         <source>Add a bearer token</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearer-Token hinzufügen</translation>
     </message>
     <message id="datasources.withCa">
         <source>Trust a certificate authority of your own</source>
-        <translation type="unfinished"></translation>
+        <translation>Einer eigenen Zertifizierungsstelle vertrauen</translation>
     </message>
     <message id="datasources.caCertificate">
         <source>CA certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>CA-Zertifikat</translation>
     </message>
     <message id="datasources.withClient">
         <source>Show a client certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Client-Zertifikat vorlegen</translation>
     </message>
     <message id="datasources.clientCertificate">
         <source>Client certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Client-Zertifikat</translation>
     </message>
     <message id="datasources.clientKey">
         <source>Client key</source>
-        <translation type="unfinished"></translation>
+        <translation>Client-Schlüssel</translation>
     </message>
     <message id="datasources.serverName">
         <source>Host in the server&apos;s certificate, if it is another</source>
-        <translation type="unfinished"></translation>
+        <translation>Host im Zertifikat des Servers, falls abweichend</translation>
     </message>
     <message id="datasources.pemExpected">
         <source>Expected PEM text, which has a line that starts with -----BEGIN.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird PEM-Text mit einer Zeile, die mit -----BEGIN beginnt.</translation>
     </message>
     <message id="datasources.interval">
         <source>Scrape interval</source>
-        <translation type="unfinished"></translation>
+        <translation>Scrape-Intervall</translation>
     </message>
     <message id="datasources.intervalHelp">
         <source>How often the values are collected. The smallest step of a query.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wie oft die Werte gesammelt werden. Der kleinste Schritt einer Abfrage.</translation>
     </message>
     <message id="datasources.intervalExpected">
         <source>Expected a duration like 15s or 1m.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Dauer wie 15s oder 1m.</translation>
     </message>
     <message id="datasources.method">
         <source>Method</source>
-        <translation type="unfinished"></translation>
+        <translation>Methode</translation>
     </message>
     <message id="datasources.methodHelp">
         <source>POST takes longer queries.</source>
-        <translation type="unfinished"></translation>
+        <translation>POST erlaubt längere Abfragen.</translation>
     </message>
     <message id="datasources.mend">
         <source>Some fields need another value.</source>
-        <translation type="unfinished"></translation>
+        <translation>Einige Felder brauchen einen anderen Wert.</translation>
     </message>
     <message id="datasources.works">
         <source>It answers.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie antwortet.</translation>
     </message>
     <message id="datasources.worksWord">
         <source>Works.</source>
-        <translation type="unfinished"></translation>
+        <translation>Funktioniert.</translation>
     </message>
     <message id="datasources.failsWord">
         <source>Does not work.</source>
-        <translation type="unfinished"></translation>
+        <translation>Funktioniert nicht.</translation>
     </message>
     <message id="datasources.readOnlyWord">
         <source>Read only.</source>
-        <translation type="unfinished"></translation>
+        <translation>Schreibgeschützt.</translation>
     </message>
     <message id="datasources.readOnly">
         <source>A provisioning file keeps this data source. Change it there.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Provisioning-Datei verwaltet diese Datenquelle. Ändern Sie sie dort.</translation>
     </message>
     <message id="datasources.unknownKind">
         <source>This release cannot ask data sources of this kind.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Release kann Datenquellen dieser Art nicht abfragen.</translation>
     </message>
     <message id="datasources.deleteAsk">
         <source>Delete…</source>
-        <translation type="unfinished"></translation>
+        <translation>Löschen…</translation>
     </message>
     <message id="datasources.deleteTitle">
         <source>Delete %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 löschen</translation>
     </message>
     <message id="datasources.deleteEffect">
         <source>Panels that ask it will show an error. The data itself stays where it is.</source>
-        <translation type="unfinished"></translation>
+        <translation>Panels, die sie abfragen, zeigen dann einen Fehler. Die Daten selbst bleiben, wo sie sind.</translation>
     </message>
     <message id="datasources.deleted">
         <source>Deleted %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 gelöscht</translation>
     </message>
     <message id="kind.prometheus">
         <source>Metrics by PromQL; also servers that speak it</source>
-        <translation type="unfinished"></translation>
+        <translation>Metriken per PromQL; auch Server, die es verstehen</translation>
     </message>
     <message id="kind.loki">
         <source>Logs by LogQL</source>
-        <translation type="unfinished"></translation>
+        <translation>Logs per LogQL</translation>
     </message>
     <message id="kind.influxdb">
         <source>Series by InfluxQL or Flux</source>
-        <translation type="unfinished"></translation>
+        <translation>Serien per InfluxQL oder Flux</translation>
     </message>
     <message id="kind.testdata">
         <source>Made-up data, to try panels</source>
-        <translation type="unfinished"></translation>
+        <translation>Erfundene Daten, um Panels auszuprobieren</translation>
     </message>
     <message id="preferences.here">
         <source>In this browser</source>
-        <translation type="unfinished"></translation>
+        <translation>In diesem Browser</translation>
     </message>
     <message id="preferences.everywhere">
         <source>Wherever you sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>Überall, wo Sie sich anmelden</translation>
     </message>
     <message id="preferences.density">
         <source>Lists</source>
-        <translation type="unfinished"></translation>
+        <translation>Listen</translation>
     </message>
     <message id="preferences.densityHelp">
         <source>Dashboards are always compact.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards sind immer kompakt.</translation>
     </message>
     <message id="preferences.comfortable">
         <source>Comfortable</source>
-        <translation type="unfinished"></translation>
+        <translation>Luftig</translation>
     </message>
     <message id="preferences.compact">
         <source>Compact</source>
-        <translation type="unfinished"></translation>
+        <translation>Kompakt</translation>
     </message>
     <message id="preferences.theme">
         <source>Theme of a new browser</source>
-        <translation type="unfinished"></translation>
+        <translation>Design in einem neuen Browser</translation>
     </message>
     <message id="preferences.themeHelp">
         <source>A choice made in a browser wins there.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine im Browser getroffene Wahl hat dort Vorrang.</translation>
     </message>
     <message id="preferences.zone">
         <source>Time zone</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitzone</translation>
     </message>
     <message id="preferences.zoneBrowser">
         <source>As the browser</source>
-        <translation type="unfinished"></translation>
+        <translation>Wie im Browser</translation>
     </message>
     <message id="preferences.week">
         <source>First day of the week</source>
-        <translation type="unfinished"></translation>
+        <translation>Erster Tag der Woche</translation>
     </message>
     <message id="preferences.weekDefault">
         <source>Default (Monday)</source>
-        <translation type="unfinished"></translation>
+        <translation>Standard (Montag)</translation>
     </message>
     <message id="preferences.monday">
         <source>Monday</source>
-        <translation type="unfinished"></translation>
+        <translation>Montag</translation>
     </message>
     <message id="preferences.saturday">
         <source>Saturday</source>
-        <translation type="unfinished"></translation>
+        <translation>Samstag</translation>
     </message>
     <message id="preferences.sunday">
         <source>Sunday</source>
-        <translation type="unfinished"></translation>
+        <translation>Sonntag</translation>
     </message>
     <message id="preferences.home">
         <source>Home</source>
-        <translation type="unfinished"></translation>
+        <translation>Start-Dashboard</translation>
     </message>
     <message id="preferences.language">
         <source>Language</source>
-        <translation type="unfinished"></translation>
+        <translation>Sprache</translation>
     </message>
     <message id="preferences.languageHelp">
-        <source>More languages come in a later release.</source>
-        <translation type="unfinished"></translation>
+        <source>Of pages and e-mails. What people wrote, such as titles of dashboards, stays as it is.</source>
+        <oldsource>More languages come in a later release.</oldsource>
+        <translation>Für Seiten und E-Mails. Was Personen geschrieben haben, etwa Titel von Dashboards, bleibt unverändert.</translation>
     </message>
     <message id="preferences.save">
         <source>Save</source>
-        <translation type="unfinished"></translation>
+        <translation>Speichern</translation>
     </message>
     <message id="preferences.saved">
         <source>Preferences saved</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellungen gespeichert</translation>
     </message>
     <message id="password.old">
         <source>Present password</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktuelles Passwort</translation>
     </message>
     <message id="password.new">
         <source>New password</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Passwort</translation>
     </message>
     <message id="password.help">
         <source>Your other sessions end when the password changes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihre anderen Sitzungen enden, wenn sich das Passwort ändert.</translation>
     </message>
     <message id="password.change">
         <source>Change password</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort ändern</translation>
     </message>
     <message id="password.changed">
         <source>Password changed</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort geändert</translation>
     </message>
     <message id="password.wrongOld">
         <source>This is not your present password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist nicht Ihr aktuelles Passwort.</translation>
     </message>
     <message id="sessions.device">
         <source>Device</source>
-        <translation type="unfinished"></translation>
+        <translation>Gerät</translation>
     </message>
     <message id="sessions.browserOn">
         <source>%1 on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 unter %2</translation>
     </message>
     <message id="sessions.unknownDevice">
         <source>Unknown device</source>
-        <translation type="unfinished"></translation>
+        <translation>Unbekanntes Gerät</translation>
     </message>
     <message id="sessions.this">
         <source>This one</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese</translation>
     </message>
     <message id="sessions.address">
         <source>Address</source>
-        <translation type="unfinished"></translation>
+        <translation>Adresse</translation>
     </message>
     <message id="sessions.seen">
         <source>Seen</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuletzt aktiv</translation>
     </message>
     <message id="sessions.created">
         <source>Signed in</source>
-        <translation type="unfinished"></translation>
+        <translation>Angemeldet</translation>
     </message>
     <message id="sessions.end">
         <source>End session</source>
-        <translation type="unfinished"></translation>
+        <translation>Sitzung beenden</translation>
     </message>
     <message id="sessions.endTitle">
         <source>End the session of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Sitzung von %1 beenden</translation>
     </message>
     <message id="sessions.endAllTitle" numerus="yes">
         <source>End %n other sessions</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n andere Sitzung beenden</numerusform>
+            <numerusform>%n andere Sitzungen beenden</numerusform>
         </translation>
         <extra-one>End %n other session</extra-one>
         <extra-other>End %n other sessions</extra-other>
     </message>
     <message id="sessions.endEffect">
         <source>Whoever uses it must sign in again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer sie verwendet, muss sich erneut anmelden.</translation>
     </message>
     <message id="sessions.endOthers">
         <source>End all others…</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle anderen beenden…</translation>
     </message>
     <message id="import.source">
         <source>Source</source>
-        <translation type="unfinished"></translation>
+        <translation>Quelle</translation>
     </message>
     <message id="import.file">
         <source>File</source>
-        <translation type="unfinished"></translation>
+        <translation>Datei</translation>
     </message>
     <message id="import.fileHelp">
         <source>JSON or YAML, classic or schema v2. Or drop a file on this page.</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON oder YAML, klassisch oder Schema v2. Oder ziehen Sie eine Datei auf diese Seite.</translation>
     </message>
     <message id="import.paste">
         <source>Or paste the JSON of a dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Oder fügen Sie das JSON eines Dashboards ein</translation>
     </message>
     <message id="import.notJson">
         <source>This is not JSON: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist kein JSON: %1</translation>
     </message>
     <message id="import.notDashboard">
         <source>This is not a dashboard: it has neither panels nor a title.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist kein Dashboard: Es hat weder Panels noch einen Titel.</translation>
     </message>
     <message id="import.unreadable">
         <source>This cannot be read: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Das kann nicht gelesen werden: %1</translation>
     </message>
     <message id="import.tooLarge">
         <source>The file is larger than 16 MiB.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datei ist größer als 16 MiB.</translation>
     </message>
     <message id="import.report">
         <source>What will work</source>
-        <translation type="unfinished"></translation>
+        <translation>Was funktionieren wird</translation>
     </message>
     <message id="import.allFine" numerus="yes">
         <source>All %n panels and all that they use can be shown.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Panel und alles, was es verwendet, kann angezeigt werden.</numerusform>
+            <numerusform>Alle %n Panels und alles, was sie verwenden, können angezeigt werden.</numerusform>
         </translation>
         <extra-one>The panel and all that it uses can be shown.</extra-one>
         <extra-other>All %n panels and all that they use can be shown.</extra-other>
     </message>
     <message id="import.panelsLost" numerus="yes">
         <source>%n of %1 panels cannot be drawn; their data is shown as a table.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n von %1 Panels kann nicht gezeichnet werden; seine Daten werden als Tabelle angezeigt.</numerusform>
+            <numerusform>%n von %1 Panels können nicht gezeichnet werden; ihre Daten werden als Tabelle angezeigt.</numerusform>
         </translation>
         <extra-one>%n of %1 panels cannot be drawn; its data is shown as a table.</extra-one>
         <extra-other>%n of %1 panels cannot be drawn; their data is shown as a table.</extra-other>
     </message>
     <message id="import.partsLost">
         <source>All panels can be drawn, but some parts that they use are left out.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Panels können gezeichnet werden, aber manches, was sie verwenden, wird ausgelassen.</translation>
     </message>
     <message id="import.panels">
         <source>Panels</source>
-        <translation type="unfinished"></translation>
+        <translation>Panels</translation>
     </message>
     <message id="import.datasources">
         <source>Data sources</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenquellen</translation>
     </message>
     <message id="import.variables">
         <source>Variables</source>
-        <translation type="unfinished"></translation>
+        <translation>Variablen</translation>
     </message>
     <message id="import.transformations">
         <source>Transformations</source>
-        <translation type="unfinished"></translation>
+        <translation>Transformationen</translation>
     </message>
     <message id="import.unsupported">
         <source>not supported</source>
-        <translation type="unfinished"></translation>
+        <translation>nicht unterstützt</translation>
     </message>
     <message id="import.target">
         <source>Where it goes</source>
-        <translation type="unfinished"></translation>
+        <translation>Ziel</translation>
     </message>
     <message id="import.title">
         <source>Title</source>
-        <translation type="unfinished"></translation>
+        <translation>Titel</translation>
     </message>
     <message id="import.choose">
         <source>Choose a data source</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenquelle wählen</translation>
     </message>
     <message id="import.noSource">
         <source>No data source of the kind %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Datenquelle der Art %1</translation>
     </message>
     <message id="import.sourceLacks" numerus="yes">
         <source>The data source “%1” is not here: %n panel(s) will show no data until another is chosen.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Die Datenquelle „%1“ gibt es hier nicht: %n Panel zeigt keine Daten, bis eine andere gewählt ist.</numerusform>
+            <numerusform>Die Datenquelle „%1“ gibt es hier nicht: %n Panels zeigen keine Daten, bis eine andere gewählt ist.</numerusform>
         </translation>
         <extra-one>The data source “%1” is not here: %n panel will show no data until another is chosen.</extra-one>
         <extra-other>The data source “%1” is not here: %n panels will show no data until another is chosen.</extra-other>
     </message>
     <message id="import.encoding">
         <source>The encoding of the file is a code page such as Windows-1252, and it does not tell which. Save it as UTF-8.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datei ist in einer Codepage wie Windows-1252 kodiert und verrät nicht, in welcher. Speichern Sie sie als UTF-8.</translation>
     </message>
     <message id="import.inputMissing">
         <source>Choose a value for %1 first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie zuerst einen Wert für %1.</translation>
     </message>
     <message id="import.overwrite">
         <source>Replace the dashboard that is there</source>
-        <translation type="unfinished"></translation>
+        <translation>Das vorhandene Dashboard ersetzen</translation>
     </message>
     <message id="import.run">
         <source>Import</source>
-        <translation type="unfinished"></translation>
+        <translation>Importieren</translation>
     </message>
     <message id="import.done">
         <source>Imported %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 importiert</translation>
     </message>
     <message id="import.failed">
         <source>Not imported.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht importiert.</translation>
     </message>
     <message id="explore.notPermitted">
         <source>Asking data sources freely needs the role Editor. An administrator can grant it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Für freie Abfragen an Datenquellen ist die Rolle Bearbeiter nötig. Ein Administrator kann sie vergeben.</translation>
     </message>
     <message id="explore.source">
         <source>Data source</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenquelle</translation>
     </message>
     <message id="explore.range">
         <source>Time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitraum</translation>
     </message>
     <message id="explore.custom">
         <source>Own range</source>
-        <translation type="unfinished"></translation>
+        <translation>Eigener Zeitraum</translation>
     </message>
     <message id="explore.rangeExpected">
         <source>Expected a time like now-6h before the end.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Zeit wie now-6h, die vor dem Ende liegt.</translation>
     </message>
     <message id="explore.zoomOut">
         <source>Zoom out</source>
-        <translation type="unfinished"></translation>
+        <translation>Herauszoomen</translation>
     </message>
     <message id="explore.query">
         <source>Query</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfrage</translation>
     </message>
     <message id="explore.run">
         <source>Run</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausführen</translation>
     </message>
     <message id="explore.answer">
         <source>Answer</source>
-        <translation type="unfinished"></translation>
+        <translation>Antwort</translation>
     </message>
     <message id="explore.view">
         <source>Show as</source>
-        <translation type="unfinished"></translation>
+        <translation>Anzeigen als</translation>
     </message>
     <message id="explore.graph">
         <source>Graph</source>
-        <translation type="unfinished"></translation>
+        <translation>Diagramm</translation>
     </message>
     <message id="explore.table">
         <source>Table</source>
-        <translation type="unfinished"></translation>
+        <translation>Tabelle</translation>
     </message>
     <message id="explore.answered" numerus="yes">
         <source>%n series</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Serie</numerusform>
+            <numerusform>%n Serien</numerusform>
         </translation>
         <extra-one>%n series</extra-one>
         <extra-other>%n series</extra-other>
     </message>
     <message id="explore.ask">
         <source>Ask a data source</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Datenquelle abfragen</translation>
     </message>
     <message id="explore.askDo">
         <source>Type a query and run it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie eine Abfrage ein und führen Sie sie aus.</translation>
     </message>
     <message id="explore.nothing">
         <source>No data in this range</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Daten in diesem Zeitraum</translation>
     </message>
     <message id="explore.nothingDo">
         <source>The query was answered, but without values. Choose a longer range or other labels.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Abfrage wurde beantwortet, aber ohne Werte. Wählen Sie einen längeren Zeitraum oder andere Labels.</translation>
     </message>
     <message id="explore.addToDashboard">
         <source>Add to dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu Dashboard hinzufügen</translation>
     </message>
     <message id="explore.bars">
         <source>Bars</source>
-        <translation type="unfinished"></translation>
+        <translation>Balken</translation>
     </message>
     <message id="explore.chooseDashboard">
         <source>Choose a dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie ein Dashboard.</translation>
     </message>
     <message id="explore.closeThisPane">
         <source>Close this pane</source>
-        <translation type="unfinished"></translation>
+        <translation>Diesen Bereich schließen</translation>
     </message>
     <message id="explore.comment">
         <source>Comment</source>
-        <translation type="unfinished"></translation>
+        <translation>Kommentar</translation>
     </message>
     <message id="explore.copyFixed">
         <source>Copy link with fixed time</source>
-        <translation type="unfinished"></translation>
+        <translation>Link mit fester Zeit kopieren</translation>
     </message>
     <message id="explore.copyLink">
         <source>Copy link</source>
-        <translation type="unfinished"></translation>
+        <translation>Link kopieren</translation>
     </message>
     <message id="explore.copyShortFixed">
         <source>Copy short link with fixed time</source>
-        <translation type="unfinished"></translation>
+        <translation>Kurzlink mit fester Zeit kopieren</translation>
     </message>
     <message id="explore.copyShortLink">
         <source>Copy short link</source>
-        <translation type="unfinished"></translation>
+        <translation>Kurzlink kopieren</translation>
     </message>
     <message id="explore.dashboard">
         <source>Dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard</translation>
     </message>
     <message id="explore.delete">
         <source>Delete</source>
-        <translation type="unfinished"></translation>
+        <translation>Löschen</translation>
     </message>
     <message id="explore.findInLines">
         <source>Find in lines</source>
-        <translation type="unfinished"></translation>
+        <translation>In Zeilen suchen</translation>
     </message>
     <message id="explore.history">
         <source>History</source>
-        <translation type="unfinished"></translation>
+        <translation>Verlauf</translation>
     </message>
     <message id="explore.leftPane">
         <source>Left pane</source>
-        <translation type="unfinished"></translation>
+        <translation>Linker Bereich</translation>
     </message>
     <message id="explore.levelAndLabels">
         <source>Level and labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Level und Labels</translation>
     </message>
     <message id="explore.linesOverTime">
         <source>Lines over time</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeilen im Zeitverlauf</translation>
     </message>
     <message id="explore.linesShown">
         <source>Lines: %1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeilen: %1 von %2</translation>
     </message>
     <message id="explore.linkBroken">
         <source>The link is incomplete.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Link ist unvollständig.</translation>
     </message>
     <message id="explore.linkCopied">
         <source>Link copied</source>
-        <translation type="unfinished"></translation>
+        <translation>Link kopiert</translation>
     </message>
     <message id="explore.linkExpected">
         <source>Expected JSON in its parameter “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>In seinem Parameter „%1“ wird JSON erwartet.</translation>
     </message>
     <message id="explore.newDashboard">
         <source>New dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Dashboard</translation>
     </message>
     <message id="explore.newer">
         <source>Newer</source>
-        <translation type="unfinished"></translation>
+        <translation>Neuere</translation>
     </message>
     <message id="explore.noQueriesFound">
         <source>No queries found</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Abfragen gefunden</translation>
     </message>
     <message id="explore.off">
         <source>Off</source>
-        <translation type="unfinished"></translation>
+        <translation>Aus</translation>
     </message>
     <message id="explore.older">
         <source>Older</source>
-        <translation type="unfinished"></translation>
+        <translation>Ältere</translation>
     </message>
     <message id="explore.olderLines">
         <source>Older lines</source>
-        <translation type="unfinished"></translation>
+        <translation>Ältere Zeilen</translation>
     </message>
     <message id="explore.openInEditor">
         <source>Open in the editor</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Editor öffnen</translation>
     </message>
     <message id="explore.points">
         <source>Points</source>
-        <translation type="unfinished"></translation>
+        <translation>Punkte</translation>
     </message>
     <message id="explore.queries">
         <source>Queries</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfragen</translation>
     </message>
     <message id="explore.refresh">
         <source>Refresh</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktualisieren</translation>
     </message>
     <message id="explore.rightPane">
         <source>Right pane</source>
-        <translation type="unfinished"></translation>
+        <translation>Rechter Bereich</translation>
     </message>
     <message id="explore.sameTimeRange">
         <source>Same time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Gleicher Zeitraum</translation>
     </message>
     <message id="explore.search">
         <source>Search</source>
-        <translation type="unfinished"></translation>
+        <translation>Suchen</translation>
     </message>
     <message id="explore.share">
         <source>Share</source>
-        <translation type="unfinished"></translation>
+        <translation>Teilen</translation>
     </message>
     <message id="explore.split">
         <source>Split</source>
-        <translation type="unfinished"></translation>
+        <translation>Zweiteilen</translation>
     </message>
     <message id="explore.stacked">
         <source>Stacked</source>
-        <translation type="unfinished"></translation>
+        <translation>Gestapelt</translation>
     </message>
     <message id="explore.starred">
         <source>Starred</source>
-        <translation type="unfinished"></translation>
+        <translation>Favoriten</translation>
     </message>
     <message id="explore.starredOnly">
         <source>Starred only</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur Favoriten</translation>
     </message>
     <message id="explore.style">
         <source>Style</source>
-        <translation type="unfinished"></translation>
+        <translation>Stil</translation>
     </message>
     <message id="explore.title">
         <source>Title</source>
-        <translation type="unfinished"></translation>
+        <translation>Titel</translation>
     </message>
     <message id="explore.wrapLines">
         <source>Wrap lines</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeilen umbrechen</translation>
     </message>
     <message id="option.absolute">
         <source>Absolute</source>
-        <translation type="unfinished"></translation>
+        <translation>Absolut</translation>
     </message>
     <message id="option.addConnection">
         <source>Add connection</source>
-        <translation type="unfinished"></translation>
+        <translation>Verbindung hinzufügen</translation>
     </message>
     <message id="option.addElement">
         <source>Add element</source>
-        <translation type="unfinished"></translation>
+        <translation>Element hinzufügen</translation>
     </message>
     <message id="option.addFieldFrom">
         <source>Add field from calculation</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld aus Berechnung hinzufügen</translation>
     </message>
     <message id="option.addLayer">
         <source>Add layer</source>
-        <translation type="unfinished"></translation>
+        <translation>Ebene hinzufügen</translation>
     </message>
     <message id="option.addLink">
         <source>Add link</source>
-        <translation type="unfinished"></translation>
+        <translation>Link hinzufügen</translation>
     </message>
     <message id="option.addMapping">
         <source>Add mapping</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuordnung hinzufügen</translation>
     </message>
     <message id="option.addOverride">
         <source>Add override</source>
-        <translation type="unfinished"></translation>
+        <translation>Überschreibung hinzufügen</translation>
     </message>
     <message id="option.addProperty">
         <source>Add property</source>
-        <translation type="unfinished"></translation>
+        <translation>Eigenschaft hinzufügen</translation>
     </message>
     <message id="option.addSeries">
         <source>Add series</source>
-        <translation type="unfinished"></translation>
+        <translation>Serie hinzufügen</translation>
     </message>
     <message id="option.addThreshold">
         <source>Add threshold</source>
-        <translation type="unfinished"></translation>
+        <translation>Schwellenwert hinzufügen</translation>
     </message>
     <message id="option.addTransformation">
         <source>Add transformation</source>
-        <translation type="unfinished"></translation>
+        <translation>Transformation hinzufügen</translation>
     </message>
     <message id="option.africa">
         <source>Africa</source>
-        <translation type="unfinished"></translation>
+        <translation>Afrika</translation>
     </message>
     <message id="option.after">
         <source>After</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachher</translation>
     </message>
     <message id="option.alignment">
         <source>Alignment</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausrichtung</translation>
     </message>
     <message id="option.allConditions">
         <source>All conditions</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Bedingungen</translation>
     </message>
     <message id="option.allNull">
         <source>All null</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle leer (null)</translation>
     </message>
     <message id="option.allSeries">
         <source>All series</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Serien</translation>
     </message>
     <message id="option.allZero">
         <source>All zero</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle 0</translation>
     </message>
     <message id="option.always">
         <source>Always</source>
-        <translation type="unfinished"></translation>
+        <translation>Immer</translation>
     </message>
     <message id="option.anyCondition">
         <source>Any condition</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine der Bedingungen</translation>
     </message>
     <message id="option.arcs">
         <source>Arcs</source>
-        <translation type="unfinished"></translation>
+        <translation>Bögen</translation>
     </message>
     <message id="option.areas">
         <source>Areas</source>
-        <translation type="unfinished"></translation>
+        <translation>Flächen</translation>
     </message>
     <message id="option.arrow">
         <source>Arrow</source>
-        <translation type="unfinished"></translation>
+        <translation>Pfeil</translation>
     </message>
     <message id="option.asJson">
         <source>As JSON</source>
-        <translation type="unfinished"></translation>
+        <translation>Als JSON</translation>
     </message>
     <message id="option.asLabels">
         <source>As labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Als Labels</translation>
     </message>
     <message id="option.asTable">
         <source>As table</source>
-        <translation type="unfinished"></translation>
+        <translation>Als Tabelle</translation>
     </message>
     <message id="option.australia">
         <source>Australia</source>
-        <translation type="unfinished"></translation>
+        <translation>Australien</translation>
     </message>
     <message id="option.auto">
         <source>Auto</source>
-        <translation type="unfinished"></translation>
+        <translation>Auto</translation>
     </message>
     <message id="option.axis">
         <source>Axis</source>
-        <translation type="unfinished"></translation>
+        <translation>Achse</translation>
     </message>
     <message id="option.axisLabel">
         <source>Axis label</source>
-        <translation type="unfinished"></translation>
+        <translation>Achsenbeschriftung</translation>
     </message>
     <message id="option.axisPlacement">
         <source>Axis placement</source>
-        <translation type="unfinished"></translation>
+        <translation>Position der Achse</translation>
     </message>
     <message id="option.axisWidth">
         <source>Axis width</source>
-        <translation type="unfinished"></translation>
+        <translation>Breite der Achse</translation>
     </message>
     <message id="option.background">
         <source>Background</source>
-        <translation type="unfinished"></translation>
+        <translation>Hintergrund</translation>
     </message>
     <message id="option.barWidth">
         <source>Bar width</source>
-        <translation type="unfinished"></translation>
+        <translation>Balkenbreite</translation>
     </message>
     <message id="option.base">
         <source>Base</source>
-        <translation type="unfinished"></translation>
+        <translation>Basis</translation>
     </message>
     <message id="option.before">
         <source>Before</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorher</translation>
     </message>
     <message id="option.beforeAndAfter">
         <source>Before and after</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorher und nachher</translation>
     </message>
     <message id="option.belowZero">
         <source>Below zero</source>
-        <translation type="unfinished"></translation>
+        <translation>Unter der Nulllinie</translation>
     </message>
     <message id="option.blueYellowRed">
         <source>Blue, yellow, red</source>
-        <translation type="unfinished"></translation>
+        <translation>Blau, Gelb, Rot</translation>
     </message>
     <message id="option.blues">
         <source>Blues</source>
-        <translation type="unfinished"></translation>
+        <translation>Blautöne</translation>
     </message>
     <message id="option.boolean">
         <source>Boolean</source>
-        <translation type="unfinished"></translation>
+        <translation>Wahrheitswert</translation>
     </message>
     <message id="option.borderColour">
         <source>Border colour</source>
-        <translation type="unfinished"></translation>
+        <translation>Rahmenfarbe</translation>
     </message>
     <message id="option.borderWidth">
         <source>Border width</source>
-        <translation type="unfinished"></translation>
+        <translation>Rahmenbreite</translation>
     </message>
     <message id="option.bottom">
         <source>Bottom</source>
-        <translation type="unfinished"></translation>
+        <translation>Unten</translation>
     </message>
     <message id="option.boundsExpected">
         <source>Expected a number from %1 to %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Zahl von %1 bis %2.</translation>
     </message>
     <message id="option.bucketCount">
         <source>Bucket count</source>
-        <translation type="unfinished"></translation>
+        <translation>Anzahl der Buckets</translation>
     </message>
     <message id="option.bucketOffset">
         <source>Bucket offset</source>
-        <translation type="unfinished"></translation>
+        <translation>Versatz der Buckets</translation>
     </message>
     <message id="option.bucketSize">
         <source>Bucket size</source>
-        <translation type="unfinished"></translation>
+        <translation>Größe der Buckets</translation>
     </message>
     <message id="option.buckets">
         <source>Buckets</source>
-        <translation type="unfinished"></translation>
+        <translation>Buckets</translation>
     </message>
     <message id="option.calculateFromData">
         <source>Calculate from data</source>
-        <translation type="unfinished"></translation>
+        <translation>Aus den Daten berechnen</translation>
     </message>
     <message id="option.calculation">
         <source>Calculation</source>
-        <translation type="unfinished"></translation>
+        <translation>Berechnung</translation>
     </message>
     <message id="option.calculations">
         <source>Calculations</source>
-        <translation type="unfinished"></translation>
+        <translation>Berechnungen</translation>
     </message>
     <message id="option.candles">
         <source>Candles</source>
-        <translation type="unfinished"></translation>
+        <translation>Kerzen</translation>
     </message>
     <message id="option.cellType">
         <source>Cell type</source>
-        <translation type="unfinished"></translation>
+        <translation>Zellentyp</translation>
     </message>
     <message id="option.cells">
         <source>Cells</source>
-        <translation type="unfinished"></translation>
+        <translation>Zellen</translation>
     </message>
     <message id="option.centre">
         <source>Centre</source>
-        <translation type="unfinished"></translation>
+        <translation>Mitte</translation>
     </message>
     <message id="option.changes">
         <source>Changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderungen</translation>
     </message>
     <message id="option.circle">
         <source>Circle</source>
-        <translation type="unfinished"></translation>
+        <translation>Kreis</translation>
     </message>
     <message id="option.closeField">
         <source>Close field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für den Schlusskurs</translation>
     </message>
     <message id="option.cloud">
         <source>Cloud</source>
-        <translation type="unfinished"></translation>
+        <translation>Wolke</translation>
     </message>
     <message id="option.code">
         <source>Code</source>
-        <translation type="unfinished"></translation>
+        <translation>Code</translation>
     </message>
     <message id="option.colour">
         <source>Colour</source>
-        <translation type="unfinished"></translation>
+        <translation>Farbe</translation>
     </message>
     <message id="option.colourByChange">
         <source>Colour by change</source>
-        <translation type="unfinished"></translation>
+        <translation>Farbe nach Änderung</translation>
     </message>
     <message id="option.colourField">
         <source>Colour field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für die Farbe</translation>
     </message>
     <message id="option.colourMode">
         <source>Colour mode</source>
-        <translation type="unfinished"></translation>
+        <translation>Farbmodus</translation>
     </message>
     <message id="option.colourOfLeast">
         <source>Colour of the least value</source>
-        <translation type="unfinished"></translation>
+        <translation>Farbe des kleinsten Werts</translation>
     </message>
     <message id="option.colourScheme">
         <source>Colour scheme</source>
-        <translation type="unfinished"></translation>
+        <translation>Farbschema</translation>
     </message>
     <message id="option.colourWholeRow">
         <source>Colour the whole row</source>
-        <translation type="unfinished"></translation>
+        <translation>Ganze Zeile einfärben</translation>
     </message>
     <message id="option.colouredBackground">
         <source>Coloured background</source>
-        <translation type="unfinished"></translation>
+        <translation>Farbiger Hintergrund</translation>
     </message>
     <message id="option.colouredText">
         <source>Coloured text</source>
-        <translation type="unfinished"></translation>
+        <translation>Farbiger Text</translation>
     </message>
     <message id="option.colours">
         <source>Colours</source>
-        <translation type="unfinished"></translation>
+        <translation>Farben</translation>
     </message>
     <message id="option.columnFilter">
         <source>Column filter</source>
-        <translation type="unfinished"></translation>
+        <translation>Spaltenfilter</translation>
     </message>
     <message id="option.columnWidth">
         <source>Column width</source>
-        <translation type="unfinished"></translation>
+        <translation>Spaltenbreite</translation>
     </message>
     <message id="option.combineSeries">
         <source>Combine series</source>
-        <translation type="unfinished"></translation>
+        <translation>Serien kombinieren</translation>
     </message>
     <message id="option.concatenateFields">
         <source>Concatenate fields</source>
-        <translation type="unfinished"></translation>
+        <translation>Felder aneinanderfügen</translation>
     </message>
     <message id="option.connectNullValues">
         <source>Connect null values</source>
-        <translation type="unfinished"></translation>
+        <translation>Lücken verbinden</translation>
     </message>
     <message id="option.connections">
         <source>Connections</source>
-        <translation type="unfinished"></translation>
+        <translation>Verbindungen</translation>
     </message>
     <message id="option.constant">
         <source>Constant</source>
-        <translation type="unfinished"></translation>
+        <translation>Konstante</translation>
     </message>
     <message id="option.contains">
         <source>contains</source>
-        <translation type="unfinished"></translation>
+        <translation>enthält</translation>
     </message>
     <message id="option.content">
         <source>Content</source>
-        <translation type="unfinished"></translation>
+        <translation>Inhalt</translation>
     </message>
     <message id="option.convertFieldType">
         <source>Convert field type</source>
-        <translation type="unfinished"></translation>
+        <translation>Feldtyp umwandeln</translation>
     </message>
     <message id="option.coordinates">
         <source>Coordinates</source>
-        <translation type="unfinished"></translation>
+        <translation>Koordinaten</translation>
     </message>
     <message id="option.countries">
         <source>Countries</source>
-        <translation type="unfinished"></translation>
+        <translation>Länder</translation>
     </message>
     <message id="option.cross">
         <source>Cross</source>
-        <translation type="unfinished"></translation>
+        <translation>Kreuz</translation>
     </message>
     <message id="option.cumulative">
         <source>Cumulative</source>
-        <translation type="unfinished"></translation>
+        <translation>Kumulativ</translation>
     </message>
     <message id="option.dashed">
         <source>Dashed</source>
-        <translation type="unfinished"></translation>
+        <translation>Gestrichelt</translation>
     </message>
     <message id="option.dashedAndAreas">
         <source>Dashed and areas</source>
-        <translation type="unfinished"></translation>
+        <translation>Gestrichelt und Flächen</translation>
     </message>
     <message id="option.dataLinks">
         <source>Data links</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenlinks</translation>
     </message>
     <message id="option.decimals">
         <source>Decimals</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachkommastellen</translation>
     </message>
     <message id="option.decimalsOfAxis">
         <source>Decimals of the axis</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachkommastellen der Achse</translation>
     </message>
     <message id="option.degree">
         <source>Degree</source>
-        <translation type="unfinished"></translation>
+        <translation>Grad</translation>
     </message>
     <message id="option.description">
         <source>Description</source>
-        <translation type="unfinished"></translation>
+        <translation>Beschreibung</translation>
     </message>
     <message id="option.difference">
         <source>Difference</source>
-        <translation type="unfinished"></translation>
+        <translation>Differenz</translation>
     </message>
     <message id="option.differenceInPercent">
         <source>Difference in percent</source>
-        <translation type="unfinished"></translation>
+        <translation>Differenz in Prozent</translation>
     </message>
     <message id="option.direction">
         <source>Direction</source>
-        <translation type="unfinished"></translation>
+        <translation>Richtung</translation>
     </message>
     <message id="option.display">
         <source>Display</source>
-        <translation type="unfinished"></translation>
+        <translation>Darstellung</translation>
     </message>
     <message id="option.displayName">
         <source>Display name</source>
-        <translation type="unfinished"></translation>
+        <translation>Anzeigename</translation>
     </message>
     <message id="option.displayText">
         <source>Display text</source>
-        <translation type="unfinished"></translation>
+        <translation>Anzeigetext</translation>
     </message>
     <message id="option.distance">
         <source>Distance</source>
-        <translation type="unfinished"></translation>
+        <translation>Abstand</translation>
     </message>
     <message id="option.distinctValues">
         <source>Distinct values</source>
-        <translation type="unfinished"></translation>
+        <translation>Verschiedene Werte</translation>
     </message>
     <message id="option.diverging">
         <source>Diverging</source>
-        <translation type="unfinished"></translation>
+        <translation>Divergierend</translation>
     </message>
     <message id="option.doesNotContain">
         <source>does not contain</source>
-        <translation type="unfinished"></translation>
+        <translation>enthält nicht</translation>
     </message>
     <message id="option.donut">
         <source>Donut</source>
-        <translation type="unfinished"></translation>
+        <translation>Ring</translation>
     </message>
     <message id="option.dotted">
         <source>Dotted</source>
-        <translation type="unfinished"></translation>
+        <translation>Gepunktet</translation>
     </message>
     <message id="option.drawOtherFields">
         <source>Draw other fields</source>
-        <translation type="unfinished"></translation>
+        <translation>Andere Felder zeichnen</translation>
     </message>
     <message id="option.eastAsia">
         <source>East Asia</source>
-        <translation type="unfinished"></translation>
+        <translation>Ostasien</translation>
     </message>
     <message id="option.elements">
         <source>Elements</source>
-        <translation type="unfinished"></translation>
+        <translation>Elemente</translation>
     </message>
     <message id="option.ellipse">
         <source>Ellipse</source>
-        <translation type="unfinished"></translation>
+        <translation>Ellipse</translation>
     </message>
     <message id="option.error">
         <source>Error</source>
-        <translation type="unfinished"></translation>
+        <translation>Fehler</translation>
     </message>
     <message id="option.europe">
         <source>Europe</source>
-        <translation type="unfinished"></translation>
+        <translation>Europa</translation>
     </message>
     <message id="option.exclude">
         <source>Exclude</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausschließen</translation>
     </message>
     <message id="option.exponent">
         <source>Exponent</source>
-        <translation type="unfinished"></translation>
+        <translation>Exponent</translation>
     </message>
     <message id="option.exponential">
         <source>Exponential</source>
-        <translation type="unfinished"></translation>
+        <translation>Exponentiell</translation>
     </message>
     <message id="option.extractFields">
         <source>Extract fields</source>
-        <translation type="unfinished"></translation>
+        <translation>Felder extrahieren</translation>
     </message>
     <message id="option.falling">
         <source>Falling</source>
-        <translation type="unfinished"></translation>
+        <translation>Fallend</translation>
     </message>
     <message id="option.fieldsBy">
         <source>Fields by</source>
-        <translation type="unfinished"></translation>
+        <translation>Felder nach</translation>
     </message>
     <message id="option.fillDownTo">
         <source>Fill down to</source>
-        <translation type="unfinished"></translation>
+        <translation>Füllen bis hinab zu</translation>
     </message>
     <message id="option.fillOpacity">
         <source>Fill opacity</source>
-        <translation type="unfinished"></translation>
+        <translation>Deckkraft der Füllung</translation>
     </message>
     <message id="option.filterByQuery">
         <source>Filter by query</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach Abfrage filtern</translation>
     </message>
     <message id="option.filterFieldsBy">
         <source>Filter fields by name</source>
-        <translation type="unfinished"></translation>
+        <translation>Felder nach Name filtern</translation>
     </message>
     <message id="option.filterRowsBy">
         <source>Filter rows by value</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeilen nach Wert filtern</translation>
     </message>
     <message id="option.findOption">
         <source>Find an option</source>
-        <translation type="unfinished"></translation>
+        <translation>Option suchen</translation>
     </message>
     <message id="option.firing">
         <source>Firing</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgelöst</translation>
     </message>
     <message id="option.first">
         <source>First</source>
-        <translation type="unfinished"></translation>
+        <translation>Erster</translation>
     </message>
     <message id="option.firstRows">
         <source>At most the first 100 rows are shown.</source>
-        <translation type="unfinished"></translation>
+        <translation>Höchstens die ersten 100 Zeilen werden angezeigt.</translation>
     </message>
     <message id="option.firstValue">
         <source>First value</source>
-        <translation type="unfinished"></translation>
+        <translation>Erster Wert</translation>
     </message>
     <message id="option.fitToData">
         <source>Fit to data</source>
-        <translation type="unfinished"></translation>
+        <translation>An die Daten anpassen</translation>
     </message>
     <message id="option.formatText">
         <source>Format text</source>
-        <translation type="unfinished"></translation>
+        <translation>Text formatieren</translation>
     </message>
     <message id="option.formatTime">
         <source>Format time</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeit formatieren</translation>
     </message>
     <message id="option.forward">
         <source>Forward</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorwärts</translation>
     </message>
     <message id="option.frame">
         <source>Frame</source>
-        <translation type="unfinished"></translation>
+        <translation>Frame</translation>
     </message>
     <message id="option.framePerSeries">
         <source>A frame per series</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Frame je Serie</translation>
     </message>
     <message id="option.from">
         <source>From</source>
-        <translation type="unfinished"></translation>
+        <translation>Von</translation>
     </message>
     <message id="option.fromThresholds">
         <source>From thresholds</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach Schwellenwerten</translation>
     </message>
     <message id="option.gaugeStyle">
         <source>Gauge style</source>
-        <translation type="unfinished"></translation>
+        <translation>Stil der Messuhr</translation>
     </message>
     <message id="option.geohash">
         <source>Geohash</source>
-        <translation type="unfinished"></translation>
+        <translation>Geohash</translation>
     </message>
     <message id="option.gradient">
         <source>Gradient</source>
-        <translation type="unfinished"></translation>
+        <translation>Farbverlauf</translation>
     </message>
     <message id="option.graph">
         <source>Graph</source>
-        <translation type="unfinished"></translation>
+        <translation>Diagramm</translation>
     </message>
     <message id="option.graphStyles">
         <source>Graph styles</source>
-        <translation type="unfinished"></translation>
+        <translation>Diagrammstile</translation>
     </message>
     <message id="option.greatestSize">
         <source>Greatest size</source>
-        <translation type="unfinished"></translation>
+        <translation>Maximale Größe</translation>
     </message>
     <message id="option.greenYellowRed">
         <source>Green, yellow, red</source>
-        <translation type="unfinished"></translation>
+        <translation>Grün, Gelb, Rot</translation>
     </message>
     <message id="option.greens">
         <source>Greens</source>
-        <translation type="unfinished"></translation>
+        <translation>Grüntöne</translation>
     </message>
     <message id="option.grid">
         <source>Grid</source>
-        <translation type="unfinished"></translation>
+        <translation>Raster</translation>
     </message>
     <message id="option.gridLines">
         <source>Grid lines</source>
-        <translation type="unfinished"></translation>
+        <translation>Rasterlinien</translation>
     </message>
     <message id="option.groupToNested">
         <source>Group to nested tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu verschachtelten Tabellen gruppieren</translation>
     </message>
     <message id="option.groupWidth">
         <source>Group width</source>
-        <translation type="unfinished"></translation>
+        <translation>Gruppenbreite</translation>
     </message>
     <message id="option.groupingLabels">
         <source>Grouping labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Labels zum Gruppieren</translation>
     </message>
     <message id="option.groupingToMatrix">
         <source>Grouping to matrix</source>
-        <translation type="unfinished"></translation>
+        <translation>Zur Matrix gruppieren</translation>
     </message>
     <message id="option.headings">
         <source>Headings</source>
-        <translation type="unfinished"></translation>
+        <translation>Überschriften</translation>
     </message>
     <message id="option.height">
         <source>Height</source>
-        <translation type="unfinished"></translation>
+        <translation>Höhe</translation>
     </message>
     <message id="option.hideFrom">
         <source>Hide from</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausblenden ab</translation>
     </message>
     <message id="option.hideInDrawing">
         <source>Hide in the drawing</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Diagramm ausblenden</translation>
     </message>
     <message id="option.hideInLegend">
         <source>Hide in the legend</source>
-        <translation type="unfinished"></translation>
+        <translation>In der Legende ausblenden</translation>
     </message>
     <message id="option.hideInTable">
         <source>Hide in the table</source>
-        <translation type="unfinished"></translation>
+        <translation>In der Tabelle ausblenden</translation>
     </message>
     <message id="option.hideInTooltip">
         <source>Hide in the tooltip</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Tooltip ausblenden</translation>
     </message>
     <message id="option.hideTimeInfo">
         <source>Hide time info</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitangabe ausblenden</translation>
     </message>
     <message id="option.hideUpTo">
         <source>Hide up to</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausblenden bis</translation>
     </message>
     <message id="option.highField">
         <source>High field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für den Höchstkurs</translation>
     </message>
     <message id="option.horizontal">
         <source>Horizontal</source>
-        <translation type="unfinished"></translation>
+        <translation>Horizontal</translation>
     </message>
     <message id="option.html">
         <source>HTML</source>
-        <translation type="unfinished"></translation>
+        <translation>HTML</translation>
     </message>
     <message id="option.hue">
         <source>Hue</source>
-        <translation type="unfinished"></translation>
+        <translation>Farbton</translation>
     </message>
     <message id="option.ignored">
         <source>Ignored</source>
-        <translation type="unfinished"></translation>
+        <translation>Ignoriert</translation>
     </message>
     <message id="option.image">
         <source>Image</source>
-        <translation type="unfinished"></translation>
+        <translation>Bild</translation>
     </message>
     <message id="option.importance">
         <source>Importance</source>
-        <translation type="unfinished"></translation>
+        <translation>Wichtigkeit</translation>
     </message>
     <message id="option.include">
         <source>Include</source>
-        <translation type="unfinished"></translation>
+        <translation>Einschließen</translation>
     </message>
     <message id="option.increase">
         <source>Increase</source>
-        <translation type="unfinished"></translation>
+        <translation>Zunahme</translation>
     </message>
     <message id="option.inner">
         <source>Inner</source>
-        <translation type="unfinished"></translation>
+        <translation>Inner Join</translation>
     </message>
     <message id="option.interpolation">
         <source>Interpolation</source>
-        <translation type="unfinished"></translation>
+        <translation>Interpolation</translation>
     </message>
     <message id="option.isNotNull">
         <source>is not null</source>
-        <translation type="unfinished"></translation>
+        <translation>ist nicht leer (null)</translation>
     </message>
     <message id="option.isNull">
         <source>is null</source>
-        <translation type="unfinished"></translation>
+        <translation>ist leer (null)</translation>
     </message>
     <message id="option.itIsFirst">
         <source>It is the first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Steht schon am Anfang.</translation>
     </message>
     <message id="option.itIsLast">
         <source>It is the last.</source>
-        <translation type="unfinished"></translation>
+        <translation>Steht schon am Ende.</translation>
     </message>
     <message id="option.joinByField">
         <source>Join by field</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach Feld verknüpfen</translation>
     </message>
     <message id="option.joinByLabels">
         <source>Join by labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach Labels verknüpfen</translation>
     </message>
     <message id="option.keepFields">
         <source>Keep fields</source>
-        <translation type="unfinished"></translation>
+        <translation>Felder behalten</translation>
     </message>
     <message id="option.keepTime">
         <source>Keep time</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeit behalten</translation>
     </message>
     <message id="option.keepTimeRange">
         <source>Keep the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitraum beibehalten</translation>
     </message>
     <message id="option.keepVariables">
         <source>Keep the variables</source>
-        <translation type="unfinished"></translation>
+        <translation>Variablen beibehalten</translation>
     </message>
     <message id="option.keysAndValues">
         <source>Keys and values</source>
-        <translation type="unfinished"></translation>
+        <translation>Schlüssel und Werte</translation>
     </message>
     <message id="option.kindOfPanel">
         <source>Kind of panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Art des Panels</translation>
     </message>
     <message id="option.label">
         <source>Label</source>
-        <translation type="unfinished"></translation>
+        <translation>Label</translation>
     </message>
     <message id="option.labelThatNames">
         <source>Label that names values</source>
-        <translation type="unfinished"></translation>
+        <translation>Label, das die Werte benennt</translation>
     </message>
     <message id="option.labelsToFields">
         <source>Labels to fields</source>
-        <translation type="unfinished"></translation>
+        <translation>Labels zu Feldern</translation>
     </message>
     <message id="option.large">
         <source>Large</source>
-        <translation type="unfinished"></translation>
+        <translation>Groß</translation>
     </message>
     <message id="option.last">
         <source>Last</source>
-        <translation type="unfinished"></translation>
+        <translation>Letzter</translation>
     </message>
     <message id="option.lastValue">
         <source>Last value</source>
-        <translation type="unfinished"></translation>
+        <translation>Letzter Wert</translation>
     </message>
     <message id="option.latitude">
         <source>Latitude</source>
-        <translation type="unfinished"></translation>
+        <translation>Breitengrad</translation>
     </message>
     <message id="option.layers">
         <source>Layers</source>
-        <translation type="unfinished"></translation>
+        <translation>Ebenen</translation>
     </message>
     <message id="option.layout">
         <source>Layout</source>
-        <translation type="unfinished"></translation>
+        <translation>Layout</translation>
     </message>
     <message id="option.leastColumnWidth">
         <source>Least column width</source>
-        <translation type="unfinished"></translation>
+        <translation>Mindestbreite der Spalten</translation>
     </message>
     <message id="option.leastSize">
         <source>Least size</source>
-        <translation type="unfinished"></translation>
+        <translation>Minimale Größe</translation>
     </message>
     <message id="option.left">
         <source>Left</source>
-        <translation type="unfinished"></translation>
+        <translation>Links</translation>
     </message>
     <message id="option.leftOperand">
         <source>Left operand</source>
-        <translation type="unfinished"></translation>
+        <translation>Linker Operand</translation>
     </message>
     <message id="option.legendMode">
         <source>Legend mode</source>
-        <translation type="unfinished"></translation>
+        <translation>Art der Legende</translation>
     </message>
     <message id="option.legendOrder">
         <source>Order legend by</source>
-        <translation type="unfinished"></translation>
+        <translation>Legende sortieren nach</translation>
     </message>
     <message id="option.legendPlacement">
         <source>Legend placement</source>
-        <translation type="unfinished"></translation>
+        <translation>Position der Legende</translation>
     </message>
     <message id="option.legendValues">
         <source>Legend values</source>
-        <translation type="unfinished"></translation>
+        <translation>Werte in der Legende</translation>
     </message>
     <message id="option.legendWidth">
         <source>Legend width</source>
-        <translation type="unfinished"></translation>
+        <translation>Breite der Legende</translation>
     </message>
     <message id="option.lineStyle">
         <source>Line style</source>
-        <translation type="unfinished"></translation>
+        <translation>Linienstil</translation>
     </message>
     <message id="option.lineWidth">
         <source>Line width</source>
-        <translation type="unfinished"></translation>
+        <translation>Linienbreite</translation>
     </message>
     <message id="option.linear">
         <source>Linear</source>
-        <translation type="unfinished"></translation>
+        <translation>Linear</translation>
     </message>
     <message id="option.linesAndAreas">
         <source>Lines and areas</source>
-        <translation type="unfinished"></translation>
+        <translation>Linien und Flächen</translation>
     </message>
     <message id="option.links">
         <source>Links</source>
-        <translation type="unfinished"></translation>
+        <translation>Links</translation>
     </message>
     <message id="option.list">
         <source>List</source>
-        <translation type="unfinished"></translation>
+        <translation>Liste</translation>
     </message>
     <message id="option.listOfNames">
         <source>List of names</source>
-        <translation type="unfinished"></translation>
+        <translation>Liste von Namen</translation>
     </message>
     <message id="option.location">
         <source>Location</source>
-        <translation type="unfinished"></translation>
+        <translation>Ort</translation>
     </message>
     <message id="option.logarithmic">
         <source>Logarithmic</source>
-        <translation type="unfinished"></translation>
+        <translation>Logarithmisch</translation>
     </message>
     <message id="option.long">
         <source>Long</source>
-        <translation type="unfinished"></translation>
+        <translation>Lang</translation>
     </message>
     <message id="option.longitude">
         <source>Longitude</source>
-        <translation type="unfinished"></translation>
+        <translation>Längengrad</translation>
     </message>
     <message id="option.lookUpPlaces">
         <source>Look up places</source>
-        <translation type="unfinished"></translation>
+        <translation>Orte nachschlagen</translation>
     </message>
     <message id="option.lowField">
         <source>Low field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für den Tiefstkurs</translation>
     </message>
     <message id="option.magma">
         <source>Magma</source>
-        <translation type="unfinished"></translation>
+        <translation>Magma</translation>
     </message>
     <message id="option.manual">
         <source>Manual</source>
-        <translation type="unfinished"></translation>
+        <translation>Manuell</translation>
     </message>
     <message id="option.map">
         <source>Map</source>
-        <translation type="unfinished"></translation>
+        <translation>Karte</translation>
     </message>
     <message id="option.mappings">
         <source>Mappings</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuordnungen</translation>
     </message>
     <message id="option.markdown">
         <source>Markdown</source>
-        <translation type="unfinished"></translation>
+        <translation>Markdown</translation>
     </message>
     <message id="option.markers">
         <source>Markers</source>
-        <translation type="unfinished"></translation>
+        <translation>Markierungen</translation>
     </message>
     <message id="option.matches">
         <source>matches</source>
-        <translation type="unfinished"></translation>
+        <translation>passt auf</translation>
     </message>
     <message id="option.maxDataPoints">
         <source>Max data points</source>
-        <translation type="unfinished"></translation>
+        <translation>Max. Datenpunkte</translation>
     </message>
     <message id="option.mean">
         <source>Mean</source>
-        <translation type="unfinished"></translation>
+        <translation>Mittelwert</translation>
     </message>
     <message id="option.median">
         <source>Median</source>
-        <translation type="unfinished"></translation>
+        <translation>Median</translation>
     </message>
     <message id="option.medium">
         <source>Medium</source>
-        <translation type="unfinished"></translation>
+        <translation>Mittel</translation>
     </message>
     <message id="option.mergeEqualValues">
         <source>Merge equal values</source>
-        <translation type="unfinished"></translation>
+        <translation>Gleiche Werte zusammenführen</translation>
     </message>
     <message id="option.mergeSeriesAnd">
         <source>Merge series and tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Serien und Tabellen zusammenführen</translation>
     </message>
     <message id="option.minAndMax">
         <source>Min and max per field</source>
-        <translation type="unfinished"></translation>
+        <translation>Min. und Max. je Feld</translation>
     </message>
     <message id="option.minInterval">
         <source>Min interval</source>
-        <translation type="unfinished"></translation>
+        <translation>Min. Intervall</translation>
     </message>
     <message id="option.mode">
         <source>Mode</source>
-        <translation type="unfinished"></translation>
+        <translation>Modus</translation>
     </message>
     <message id="option.mostInRow">
         <source>Most in a row</source>
-        <translation type="unfinished"></translation>
+        <translation>Höchstzahl je Zeile</translation>
     </message>
     <message id="option.moveDown">
         <source>Move %1 down</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 nach unten</translation>
     </message>
     <message id="option.moveUp">
         <source>Move %1 up</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 nach oben</translation>
     </message>
     <message id="option.movingWindow">
         <source>Moving window</source>
-        <translation type="unfinished"></translation>
+        <translation>Gleitendes Fenster</translation>
     </message>
     <message id="option.nameOfFirst">
         <source>Name of the first field</source>
-        <translation type="unfinished"></translation>
+        <translation>Name des ersten Felds</translation>
     </message>
     <message id="option.nameOfFrame">
         <source>Name of the frame</source>
-        <translation type="unfinished"></translation>
+        <translation>Name des Frames</translation>
     </message>
     <message id="option.nameOfOthers">
         <source>Name of the others</source>
-        <translation type="unfinished"></translation>
+        <translation>Name der übrigen</translation>
     </message>
     <message id="option.nameOfPlace">
         <source>Name of a place</source>
-        <translation type="unfinished"></translation>
+        <translation>Name eines Orts</translation>
     </message>
     <message id="option.never">
         <source>Never</source>
-        <translation type="unfinished"></translation>
+        <translation>Nie</translation>
     </message>
     <message id="option.noData">
         <source>No data</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Daten</translation>
     </message>
     <message id="option.noOptionFits">
         <source>No option fits.</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Option passt.</translation>
     </message>
     <message id="option.noValue">
         <source>No value</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Wert</translation>
     </message>
     <message id="option.normal">
         <source>Normal</source>
-        <translation type="unfinished"></translation>
+        <translation>Normal</translation>
     </message>
     <message id="option.northAmerica">
         <source>North America</source>
-        <translation type="unfinished"></translation>
+        <translation>Nordamerika</translation>
     </message>
     <message id="option.number">
         <source>Number</source>
-        <translation type="unfinished"></translation>
+        <translation>Zahl</translation>
     </message>
     <message id="option.oceania">
         <source>Oceania</source>
-        <translation type="unfinished"></translation>
+        <translation>Ozeanien</translation>
     </message>
     <message id="option.ofThisDashboard">
         <source>Of this dashboard only</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur dieses Dashboards</translation>
     </message>
     <message id="option.oneSeries">
         <source>One series</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Serie</translation>
     </message>
     <message id="option.onlyChangedOptions">
         <source>Only changed options, %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur geänderte Optionen, %1</translation>
     </message>
     <message id="option.onlyForQueries">
         <source>Only for queries</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur für Abfragen</translation>
     </message>
     <message id="option.onlyInTimeRange">
         <source>Only in the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur im Zeitraum</translation>
     </message>
     <message id="option.opacity">
         <source>Opacity</source>
-        <translation type="unfinished"></translation>
+        <translation>Deckkraft</translation>
     </message>
     <message id="option.openField">
         <source>Open field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für den Eröffnungskurs</translation>
     </message>
     <message id="option.openInNew">
         <source>Open in a new tab</source>
-        <translation type="unfinished"></translation>
+        <translation>In neuem Tab öffnen</translation>
     </message>
     <message id="option.optionsFromQuery">
         <source>Options from query results</source>
-        <translation type="unfinished"></translation>
+        <translation>Optionen aus Abfrageergebnissen</translation>
     </message>
     <message id="option.organizeFields">
         <source>Organize fields</source>
-        <translation type="unfinished"></translation>
+        <translation>Felder ordnen</translation>
     </message>
     <message id="option.orientation">
         <source>Orientation</source>
-        <translation type="unfinished"></translation>
+        <translation>Orientierung</translation>
     </message>
     <message id="option.outerOfTables">
         <source>Outer, of tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Outer Join, für Tabellen</translation>
     </message>
     <message id="option.outerOfTime">
         <source>Outer, of time series</source>
-        <translation type="unfinished"></translation>
+        <translation>Outer Join, für Zeitreihen</translation>
     </message>
     <message id="option.override">
         <source>Override %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Überschreibung %1</translation>
     </message>
     <message id="option.overrides">
         <source>Overrides</source>
-        <translation type="unfinished"></translation>
+        <translation>Überschreibungen</translation>
     </message>
     <message id="option.ownColour">
         <source>Own colour</source>
-        <translation type="unfinished"></translation>
+        <translation>Eigene Farbe</translation>
     </message>
     <message id="option.ownUnit">
         <source>Own unit</source>
-        <translation type="unfinished"></translation>
+        <translation>Eigene Einheit</translation>
     </message>
     <message id="option.pages">
         <source>Pages</source>
-        <translation type="unfinished"></translation>
+        <translation>Seiten</translation>
     </message>
     <message id="option.palette">
         <source>Palette</source>
-        <translation type="unfinished"></translation>
+        <translation>Palette</translation>
     </message>
     <message id="option.paletteBySeries">
         <source>Palette by series name</source>
-        <translation type="unfinished"></translation>
+        <translation>Palette nach Serienname</translation>
     </message>
     <message id="option.paletteForColour">
         <source>Palette for colour blindness</source>
-        <translation type="unfinished"></translation>
+        <translation>Palette für Farbenblindheit</translation>
     </message>
     <message id="option.panel">
         <source>Panel</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel</translation>
     </message>
     <message id="option.panelLinks">
         <source>Panel links</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel-Links</translation>
     </message>
     <message id="option.panelOptions">
         <source>Panel options</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel-Optionen</translation>
     </message>
     <message id="option.parallelogram">
         <source>Parallelogram</source>
-        <translation type="unfinished"></translation>
+        <translation>Parallelogramm</translation>
     </message>
     <message id="option.partitionByValues">
         <source>Partition by values</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach Werten aufteilen</translation>
     </message>
     <message id="option.path">
         <source>Path</source>
-        <translation type="unfinished"></translation>
+        <translation>Pfad</translation>
     </message>
     <message id="option.pattern">
         <source>Pattern</source>
-        <translation type="unfinished"></translation>
+        <translation>Muster</translation>
     </message>
     <message id="option.pending">
         <source>Pending</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausstehend</translation>
     </message>
     <message id="option.percentage">
         <source>Percentage</source>
-        <translation type="unfinished"></translation>
+        <translation>Prozent</translation>
     </message>
     <message id="option.pie">
         <source>Pie</source>
-        <translation type="unfinished"></translation>
+        <translation>Kreis</translation>
     </message>
     <message id="option.places">
         <source>Places</source>
-        <translation type="unfinished"></translation>
+        <translation>Orte</translation>
     </message>
     <message id="option.pointShape">
         <source>Point shape</source>
-        <translation type="unfinished"></translation>
+        <translation>Punktform</translation>
     </message>
     <message id="option.pointSize">
         <source>Point size</source>
-        <translation type="unfinished"></translation>
+        <translation>Punktgröße</translation>
     </message>
     <message id="option.polynomial">
         <source>Polynomial</source>
-        <translation type="unfinished"></translation>
+        <translation>Polynom</translation>
     </message>
     <message id="option.prepareTimeSeries">
         <source>Prepare time series</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitreihen vorbereiten</translation>
     </message>
     <message id="option.preview">
         <source>Preview</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorschau</translation>
     </message>
     <message id="option.queryOptions">
         <source>Query options</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfrageoptionen</translation>
     </message>
     <message id="option.radius">
         <source>Radius</source>
-        <translation type="unfinished"></translation>
+        <translation>Radius</translation>
     </message>
     <message id="option.recentlyViewed">
         <source>Recently viewed</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuletzt angesehen</translation>
     </message>
     <message id="option.rectangle">
         <source>Rectangle</source>
-        <translation type="unfinished"></translation>
+        <translation>Rechteck</translation>
     </message>
     <message id="option.redYellowGreen">
         <source>Red, yellow, green</source>
-        <translation type="unfinished"></translation>
+        <translation>Rot, Gelb, Grün</translation>
     </message>
     <message id="option.reds">
         <source>Reds</source>
-        <translation type="unfinished"></translation>
+        <translation>Rottöne</translation>
     </message>
     <message id="option.reduce">
         <source>Reduce</source>
-        <translation type="unfinished"></translation>
+        <translation>Reduzieren</translation>
     </message>
     <message id="option.reduceEachRow">
         <source>Reduce each row</source>
-        <translation type="unfinished"></translation>
+        <translation>Jede Zeile reduzieren</translation>
     </message>
     <message id="option.reduceFields">
         <source>Reduce fields</source>
-        <translation type="unfinished"></translation>
+        <translation>Felder reduzieren</translation>
     </message>
     <message id="option.regression">
         <source>Regression</source>
-        <translation type="unfinished"></translation>
+        <translation>Regression</translation>
     </message>
     <message id="option.regularExpression">
         <source>Regular expression</source>
-        <translation type="unfinished"></translation>
+        <translation>Regulärer Ausdruck</translation>
     </message>
     <message id="option.relativeTime">
         <source>Relative time</source>
-        <translation type="unfinished"></translation>
+        <translation>Relative Zeit</translation>
     </message>
     <message id="option.remove">
         <source>Remove %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 entfernen</translation>
     </message>
     <message id="option.renameByPattern">
         <source>Rename by pattern</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach Muster umbenennen</translation>
     </message>
     <message id="option.renameTo">
         <source>Rename to</source>
-        <translation type="unfinished"></translation>
+        <translation>Umbenennen in</translation>
     </message>
     <message id="option.repeat">
         <source>Repeat</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederholen</translation>
     </message>
     <message id="option.repeatByVariable">
         <source>Repeat by variable</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach Variable wiederholen</translation>
     </message>
     <message id="option.replaceAllFields">
         <source>Replace all fields</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Felder ersetzen</translation>
     </message>
     <message id="option.reset">
         <source>Reset %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 zurücksetzen</translation>
     </message>
     <message id="option.reverse">
         <source>Reverse</source>
-        <translation type="unfinished"></translation>
+        <translation>Umgekehrt</translation>
     </message>
     <message id="option.right">
         <source>Right</source>
-        <translation type="unfinished"></translation>
+        <translation>Rechts</translation>
     </message>
     <message id="option.rightOperand">
         <source>Right operand</source>
-        <translation type="unfinished"></translation>
+        <translation>Rechter Operand</translation>
     </message>
     <message id="option.rising">
         <source>Rising</source>
-        <translation type="unfinished"></translation>
+        <translation>Steigend</translation>
     </message>
     <message id="option.rotation">
         <source>Rotation</source>
-        <translation type="unfinished"></translation>
+        <translation>Drehung</translation>
     </message>
     <message id="option.route">
         <source>Route</source>
-        <translation type="unfinished"></translation>
+        <translation>Route</translation>
     </message>
     <message id="option.rowHeight">
         <source>Row height</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeilenhöhe</translation>
     </message>
     <message id="option.rowNumber">
         <source>Row number</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeilennummer</translation>
     </message>
     <message id="option.rows">
         <source>Rows</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeilen</translation>
     </message>
     <message id="option.rowsToFields">
         <source>Rows to fields</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeilen zu Feldern</translation>
     </message>
     <message id="option.rule">
         <source>Rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Regel</translation>
     </message>
     <message id="option.runQueries">
         <source>Run queries</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfragen ausführen</translation>
     </message>
     <message id="option.scale">
         <source>Scale</source>
-        <translation type="unfinished"></translation>
+        <translation>Skala</translation>
     </message>
     <message id="option.secondUnitOfEdges">
         <source>Second unit of edges</source>
-        <translation type="unfinished"></translation>
+        <translation>Zweite Einheit der Kanten</translation>
     </message>
     <message id="option.secondUnitOfNodes">
         <source>Second unit of nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Zweite Einheit der Knoten</translation>
     </message>
     <message id="option.segments">
         <source>Segments</source>
-        <translation type="unfinished"></translation>
+        <translation>Segmente</translation>
     </message>
     <message id="option.sequential">
         <source>Sequential</source>
-        <translation type="unfinished"></translation>
+        <translation>Sequenziell</translation>
     </message>
     <message id="option.seriesMapping">
         <source>Series mapping</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuordnung der Serien</translation>
     </message>
     <message id="option.seriesToRows">
         <source>Series to rows</source>
-        <translation type="unfinished"></translation>
+        <translation>Serien zu Zeilen</translation>
     </message>
     <message id="option.server">
         <source>Server</source>
-        <translation type="unfinished"></translation>
+        <translation>Server</translation>
     </message>
     <message id="option.shadesOfColour">
         <source>Shades of a colour</source>
-        <translation type="unfinished"></translation>
+        <translation>Abstufungen einer Farbe</translation>
     </message>
     <message id="option.shareOfAll">
         <source>Share of all rows</source>
-        <translation type="unfinished"></translation>
+        <translation>Anteil an allen Zeilen</translation>
     </message>
     <message id="option.showChangeIn">
         <source>Show change in percent</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderung in Prozent anzeigen</translation>
     </message>
     <message id="option.showEveryRow">
         <source>Show every row</source>
-        <translation type="unfinished"></translation>
+        <translation>Jede Zeile anzeigen</translation>
     </message>
     <message id="option.showFooter">
         <source>Show footer</source>
-        <translation type="unfinished"></translation>
+        <translation>Fußzeile anzeigen</translation>
     </message>
     <message id="option.showHeader">
         <source>Show header</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopfzeile anzeigen</translation>
     </message>
     <message id="option.showLegend">
         <source>Show legend</source>
-        <translation type="unfinished"></translation>
+        <translation>Legende anzeigen</translation>
     </message>
     <message id="option.showMore">
         <source>Show more</source>
-        <translation type="unfinished"></translation>
+        <translation>Mehr anzeigen</translation>
     </message>
     <message id="option.showPoints">
         <source>Show points</source>
-        <translation type="unfinished"></translation>
+        <translation>Punkte anzeigen</translation>
     </message>
     <message id="option.showThresholds">
         <source>Show thresholds</source>
-        <translation type="unfinished"></translation>
+        <translation>Schwellenwerte anzeigen</translation>
     </message>
     <message id="option.showUnfilledArea">
         <source>Show unfilled area</source>
-        <translation type="unfinished"></translation>
+        <translation>Ungefüllten Bereich anzeigen</translation>
     </message>
     <message id="option.showValues">
         <source>Show values</source>
-        <translation type="unfinished"></translation>
+        <translation>Werte anzeigen</translation>
     </message>
     <message id="option.sinceOpen">
         <source>Since open</source>
-        <translation type="unfinished"></translation>
+        <translation>Seit Eröffnung</translation>
     </message>
     <message id="option.sincePriorClose">
         <source>Since prior close</source>
-        <translation type="unfinished"></translation>
+        <translation>Seit vorigem Schluss</translation>
     </message>
     <message id="option.singleColour">
         <source>Single colour</source>
-        <translation type="unfinished"></translation>
+        <translation>Einzelne Farbe</translation>
     </message>
     <message id="option.size">
         <source>Size</source>
-        <translation type="unfinished"></translation>
+        <translation>Größe</translation>
     </message>
     <message id="option.sizeField">
         <source>Size field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für die Größe</translation>
     </message>
     <message id="option.sizeIn">
         <source>Size in</source>
-        <translation type="unfinished"></translation>
+        <translation>Größe in</translation>
     </message>
     <message id="option.sizeOfNames">
         <source>Size of names</source>
-        <translation type="unfinished"></translation>
+        <translation>Größe der Namen</translation>
     </message>
     <message id="option.sizeOfValues">
         <source>Size of values</source>
-        <translation type="unfinished"></translation>
+        <translation>Größe der Werte</translation>
     </message>
     <message id="option.small">
         <source>Small</source>
-        <translation type="unfinished"></translation>
+        <translation>Klein</translation>
     </message>
     <message id="option.smooth">
         <source>Smooth</source>
-        <translation type="unfinished"></translation>
+        <translation>Geglättet</translation>
     </message>
     <message id="option.smoothing">
         <source>Smoothing</source>
-        <translation type="unfinished"></translation>
+        <translation>Glättung</translation>
     </message>
     <message id="option.softMax">
         <source>Soft max</source>
-        <translation type="unfinished"></translation>
+        <translation>Weiches Max.</translation>
     </message>
     <message id="option.softMin">
         <source>Soft min</source>
-        <translation type="unfinished"></translation>
+        <translation>Weiches Min.</translation>
     </message>
     <message id="option.solid">
         <source>Solid</source>
-        <translation type="unfinished"></translation>
+        <translation>Durchgezogen</translation>
     </message>
     <message id="option.solidBackground">
         <source>Solid background</source>
-        <translation type="unfinished"></translation>
+        <translation>Einfarbiger Hintergrund</translation>
     </message>
     <message id="option.sortBy">
         <source>Sort by</source>
-        <translation type="unfinished"></translation>
+        <translation>Sortieren nach</translation>
     </message>
     <message id="option.southAmerica">
         <source>South America</source>
-        <translation type="unfinished"></translation>
+        <translation>Südamerika</translation>
     </message>
     <message id="option.southAsia">
         <source>South Asia</source>
-        <translation type="unfinished"></translation>
+        <translation>Südasien</translation>
     </message>
     <message id="option.southEastAsia">
         <source>Southeast Asia</source>
-        <translation type="unfinished"></translation>
+        <translation>Südostasien</translation>
     </message>
     <message id="option.sparkline">
         <source>Sparkline</source>
-        <translation type="unfinished"></translation>
+        <translation>Sparkline</translation>
     </message>
     <message id="option.spatialOperations">
         <source>Spatial operations</source>
-        <translation type="unfinished"></translation>
+        <translation>Räumliche Operationen</translation>
     </message>
     <message id="option.special">
         <source>Special</source>
-        <translation type="unfinished"></translation>
+        <translation>Sonderwert</translation>
     </message>
     <message id="option.square">
         <source>Square</source>
-        <translation type="unfinished"></translation>
+        <translation>Quadrat</translation>
     </message>
     <message id="option.stacking">
         <source>Stacking</source>
-        <translation type="unfinished"></translation>
+        <translation>Stapeln</translation>
     </message>
     <message id="option.stackingGroup">
         <source>Stacking group</source>
-        <translation type="unfinished"></translation>
+        <translation>Stapelgruppe</translation>
     </message>
     <message id="option.standardDeviation">
         <source>Standard deviation</source>
-        <translation type="unfinished"></translation>
+        <translation>Standardabweichung</translation>
     </message>
     <message id="option.standardOptions">
         <source>Standard options</source>
-        <translation type="unfinished"></translation>
+        <translation>Standardoptionen</translation>
     </message>
     <message id="option.star">
         <source>Star</source>
-        <translation type="unfinished"></translation>
+        <translation>Stern</translation>
     </message>
     <message id="option.states">
         <source>States</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustände</translation>
     </message>
     <message id="option.statesOfUsa">
         <source>States of the USA</source>
-        <translation type="unfinished"></translation>
+        <translation>Bundesstaaten der USA</translation>
     </message>
     <message id="option.stepAfter">
         <source>Step after</source>
-        <translation type="unfinished"></translation>
+        <translation>Stufe danach</translation>
     </message>
     <message id="option.stepBefore">
         <source>Step before</source>
-        <translation type="unfinished"></translation>
+        <translation>Stufe davor</translation>
     </message>
     <message id="option.switchOff">
         <source>Switch %1 off</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ausschalten</translation>
     </message>
     <message id="option.symmetricLogarithm">
         <source>Symmetric logarithm</source>
-        <translation type="unfinished"></translation>
+        <translation>Symmetrischer Logarithmus</translation>
     </message>
     <message id="option.tags">
         <source>Tags</source>
-        <translation type="unfinished"></translation>
+        <translation>Tags</translation>
     </message>
     <message id="option.textColour">
         <source>Text colour</source>
-        <translation type="unfinished"></translation>
+        <translation>Textfarbe</translation>
     </message>
     <message id="option.textField">
         <source>Text field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für den Text</translation>
     </message>
     <message id="option.textSize">
         <source>Text size</source>
-        <translation type="unfinished"></translation>
+        <translation>Textgröße</translation>
     </message>
     <message id="option.thatMeet">
         <source>That meet</source>
-        <translation type="unfinished"></translation>
+        <translation>Erfüllt sein muss</translation>
     </message>
     <message id="option.thresholdLabels">
         <source>Threshold labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Beschriftung der Schwellenwerte</translation>
     </message>
     <message id="option.thresholdMarkers">
         <source>Threshold markers</source>
-        <translation type="unfinished"></translation>
+        <translation>Markierung der Schwellenwerte</translation>
     </message>
     <message id="option.thresholdSteps">
         <source>Threshold steps</source>
-        <translation type="unfinished"></translation>
+        <translation>Stufen der Schwellenwerte</translation>
     </message>
     <message id="option.thresholds">
         <source>Thresholds</source>
-        <translation type="unfinished"></translation>
+        <translation>Schwellenwerte</translation>
     </message>
     <message id="option.thresholdsMode">
         <source>Thresholds mode</source>
-        <translation type="unfinished"></translation>
+        <translation>Modus der Schwellenwerte</translation>
     </message>
     <message id="option.time">
         <source>Time</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeit</translation>
     </message>
     <message id="option.timeBuckets">
         <source>Time buckets</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeit-Buckets</translation>
     </message>
     <message id="option.timeBucketsBy">
         <source>Time buckets by</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeit-Buckets nach</translation>
     </message>
     <message id="option.timeSeriesTo">
         <source>Time series to table</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitreihen zu Tabelle</translation>
     </message>
     <message id="option.timeShift">
         <source>Time shift</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitverschiebung</translation>
     </message>
     <message id="option.to">
         <source>To</source>
-        <translation type="unfinished"></translation>
+        <translation>Bis</translation>
     </message>
     <message id="option.tooltip">
         <source>Tooltip</source>
-        <translation type="unfinished"></translation>
+        <translation>Tooltip</translation>
     </message>
     <message id="option.tooltipMode">
         <source>Tooltip mode</source>
-        <translation type="unfinished"></translation>
+        <translation>Art des Tooltips</translation>
     </message>
     <message id="option.tooltipOrder">
         <source>Tooltip order</source>
-        <translation type="unfinished"></translation>
+        <translation>Reihenfolge im Tooltip</translation>
     </message>
     <message id="option.top">
         <source>Top</source>
-        <translation type="unfinished"></translation>
+        <translation>Oben</translation>
     </message>
     <message id="option.total">
         <source>Total</source>
-        <translation type="unfinished"></translation>
+        <translation>Gesamt</translation>
     </message>
     <message id="option.trailing">
         <source>Trailing</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachlaufend</translation>
     </message>
     <message id="option.transform">
         <source>Transform</source>
-        <translation type="unfinished"></translation>
+        <translation>Umformen</translation>
     </message>
     <message id="option.transformations">
         <source>Transformations</source>
-        <translation type="unfinished"></translation>
+        <translation>Transformationen</translation>
     </message>
     <message id="option.transformationsAbout">
         <source>Transformations join, filter, rename and calculate what the queries return, before it is drawn.</source>
-        <translation type="unfinished"></translation>
+        <translation>Transformationen verknüpfen, filtern, benennen und berechnen, was die Abfragen liefern, bevor es gezeichnet wird.</translation>
     </message>
     <message id="option.transparentBackground">
         <source>Transparent background</source>
-        <translation type="unfinished"></translation>
+        <translation>Transparenter Hintergrund</translation>
     </message>
     <message id="option.transpose">
         <source>Transpose</source>
-        <translation type="unfinished"></translation>
+        <translation>Transponieren</translation>
     </message>
     <message id="option.triangle">
         <source>Triangle</source>
-        <translation type="unfinished"></translation>
+        <translation>Dreieck</translation>
     </message>
     <message id="option.twoOperands">
         <source>Two operands</source>
-        <translation type="unfinished"></translation>
+        <translation>Zwei Operanden</translation>
     </message>
     <message id="option.uidOfFolder">
         <source>UID of the folder</source>
-        <translation type="unfinished"></translation>
+        <translation>UID des Ordners</translation>
     </message>
     <message id="option.unit">
         <source>Unit</source>
-        <translation type="unfinished"></translation>
+        <translation>Einheit</translation>
     </message>
     <message id="option.unitOfAxis">
         <source>Unit of the axis</source>
-        <translation type="unfinished"></translation>
+        <translation>Einheit der Achse</translation>
     </message>
     <message id="option.unitOfEdges">
         <source>Unit of edges</source>
-        <translation type="unfinished"></translation>
+        <translation>Einheit der Kanten</translation>
     </message>
     <message id="option.unitOfNodes">
         <source>Unit of nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Einheit der Knoten</translation>
     </message>
     <message id="option.url">
         <source>URL</source>
-        <translation type="unfinished"></translation>
+        <translation>URL</translation>
     </message>
     <message id="option.useAs">
         <source>Use as</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwenden als</translation>
     </message>
     <message id="option.valueAndName">
         <source>Value and name</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert und Name</translation>
     </message>
     <message id="option.valueBuckets">
         <source>Value buckets</source>
-        <translation type="unfinished"></translation>
+        <translation>Werte-Buckets</translation>
     </message>
     <message id="option.valueBucketsBy">
         <source>Value buckets by</source>
-        <translation type="unfinished"></translation>
+        <translation>Werte-Buckets nach</translation>
     </message>
     <message id="option.valueMappings">
         <source>Value mappings</source>
-        <translation type="unfinished"></translation>
+        <translation>Wertzuordnungen</translation>
     </message>
     <message id="option.valueOptions">
         <source>Value options</source>
-        <translation type="unfinished"></translation>
+        <translation>Wertoptionen</translation>
     </message>
     <message id="option.variance">
         <source>Variance</source>
-        <translation type="unfinished"></translation>
+        <translation>Varianz</translation>
     </message>
     <message id="option.vertical">
         <source>Vertical</source>
-        <translation type="unfinished"></translation>
+        <translation>Vertikal</translation>
     </message>
     <message id="option.view">
         <source>View</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausschnitt</translation>
     </message>
     <message id="option.viridis">
         <source>Viridis</source>
-        <translation type="unfinished"></translation>
+        <translation>Viridis</translation>
     </message>
     <message id="option.volume">
         <source>Volume</source>
-        <translation type="unfinished"></translation>
+        <translation>Volumen</translation>
     </message>
     <message id="option.volumeField">
         <source>Volume field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für das Volumen</translation>
     </message>
     <message id="option.weightField">
         <source>Weight field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld für das Gewicht</translation>
     </message>
     <message id="option.westAsia">
         <source>West Asia</source>
-        <translation type="unfinished"></translation>
+        <translation>Westasien</translation>
     </message>
     <message id="option.wide">
         <source>Wide</source>
-        <translation type="unfinished"></translation>
+        <translation>Breit</translation>
     </message>
     <message id="option.width">
         <source>Width</source>
-        <translation type="unfinished"></translation>
+        <translation>Breite</translation>
     </message>
     <message id="option.world">
         <source>World</source>
-        <translation type="unfinished"></translation>
+        <translation>Welt</translation>
     </message>
     <message id="option.xField">
         <source>X field</source>
-        <translation type="unfinished"></translation>
+        <translation>X-Feld</translation>
     </message>
     <message id="option.yField">
         <source>Y field</source>
-        <translation type="unfinished"></translation>
+        <translation>Y-Feld</translation>
     </message>
     <message id="option.zeroInCentre">
         <source>Zero in the centre</source>
-        <translation type="unfinished"></translation>
+        <translation>Null in der Mitte</translation>
     </message>
     <message id="option.zoom">
         <source>Zoom</source>
-        <translation type="unfinished"></translation>
+        <translation>Zoom</translation>
     </message>
     <message id="option.zoomButtons">
         <source>Zoom buttons</source>
-        <translation type="unfinished"></translation>
+        <translation>Zoom-Schaltflächen</translation>
     </message>
     <message id="query.addColumn">
         <source>Add column</source>
-        <translation type="unfinished"></translation>
+        <translation>Spalte hinzufügen</translation>
     </message>
     <message id="query.addExpression">
         <source>Add expression</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausdruck hinzufügen</translation>
     </message>
     <message id="query.addField">
         <source>Add field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld hinzufügen</translation>
     </message>
     <message id="query.addFilter">
         <source>Add filter</source>
-        <translation type="unfinished"></translation>
+        <translation>Filter hinzufügen</translation>
     </message>
     <message id="query.addFunction">
         <source>Add function</source>
-        <translation type="unfinished"></translation>
+        <translation>Funktion hinzufügen</translation>
     </message>
     <message id="query.addGrouping">
         <source>Add grouping</source>
-        <translation type="unfinished"></translation>
+        <translation>Gruppierung hinzufügen</translation>
     </message>
     <message id="query.addMetric">
         <source>Add metric</source>
-        <translation type="unfinished"></translation>
+        <translation>Metrik hinzufügen</translation>
     </message>
     <message id="query.addQuery">
         <source>Add query</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfrage hinzufügen</translation>
     </message>
     <message id="query.addVariable">
         <source>Add variable</source>
-        <translation type="unfinished"></translation>
+        <translation>Variable hinzufügen</translation>
     </message>
     <message id="query.aggregation">
         <source>Aggregation</source>
-        <translation type="unfinished"></translation>
+        <translation>Aggregation</translation>
     </message>
     <message id="query.alias">
         <source>Alias</source>
-        <translation type="unfinished"></translation>
+        <translation>Alias</translation>
     </message>
     <message id="query.arguments">
         <source>Arguments</source>
-        <translation type="unfinished"></translation>
+        <translation>Argumente</translation>
     </message>
     <message id="query.ascending">
         <source>Ascending</source>
-        <translation type="unfinished"></translation>
+        <translation>Aufsteigend</translation>
     </message>
     <message id="query.beyondBuilder">
         <source>The builder cannot show this query.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Builder kann diese Abfrage nicht darstellen.</translation>
     </message>
     <message id="query.both">
         <source>Both</source>
-        <translation type="unfinished"></translation>
+        <translation>Beides</translation>
     </message>
     <message id="query.builder">
         <source>Builder</source>
-        <translation type="unfinished"></translation>
+        <translation>Builder</translation>
     </message>
     <message id="query.chooseFirst">
         <source>Choose a metric or the value of a label.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie eine Metrik oder den Wert eines Labels.</translation>
     </message>
     <message id="query.clear">
         <source>Clear</source>
-        <translation type="unfinished"></translation>
+        <translation>Leeren</translation>
     </message>
     <message id="query.close">
         <source>Close</source>
-        <translation type="unfinished"></translation>
+        <translation>Schließen</translation>
     </message>
     <message id="query.column">
         <source>Column</source>
-        <translation type="unfinished"></translation>
+        <translation>Spalte</translation>
     </message>
     <message id="query.columns">
         <source>Columns</source>
-        <translation type="unfinished"></translation>
+        <translation>Spalten</translation>
     </message>
     <message id="query.condition">
         <source>Condition</source>
-        <translation type="unfinished"></translation>
+        <translation>Bedingung</translation>
     </message>
     <message id="query.conditions">
         <source>Conditions</source>
-        <translation type="unfinished"></translation>
+        <translation>Bedingungen</translation>
     </message>
     <message id="query.count">
         <source>Count</source>
-        <translation type="unfinished"></translation>
+        <translation>Anzahl</translation>
     </message>
     <message id="query.csv">
         <source>CSV</source>
-        <translation type="unfinished"></translation>
+        <translation>CSV</translation>
     </message>
     <message id="query.delay">
         <source>Delay</source>
-        <translation type="unfinished"></translation>
+        <translation>Verzögerung</translation>
     </message>
     <message id="query.descending">
         <source>Descending</source>
-        <translation type="unfinished"></translation>
+        <translation>Absteigend</translation>
     </message>
     <message id="query.duplicate">
         <source>Duplicate %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 duplizieren</translation>
     </message>
     <message id="query.editWith">
         <source>Edit with</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearbeiten mit</translation>
     </message>
     <message id="query.expression">
         <source>Expression</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausdruck</translation>
     </message>
     <message id="query.facts">
         <source>Points: %1, in %2 ms</source>
-        <translation type="unfinished"></translation>
+        <translation>Punkte: %1, in %2 ms</translation>
     </message>
     <message id="query.field">
         <source>Field</source>
-        <translation type="unfinished"></translation>
+        <translation>Feld</translation>
     </message>
     <message id="query.fields">
         <source>Fields</source>
-        <translation type="unfinished"></translation>
+        <translation>Felder</translation>
     </message>
     <message id="query.filters">
         <source>Filters</source>
-        <translation type="unfinished"></translation>
+        <translation>Filter</translation>
     </message>
     <message id="query.format">
         <source>Format</source>
-        <translation type="unfinished"></translation>
+        <translation>Format</translation>
     </message>
     <message id="query.frames">
         <source>Frames</source>
-        <translation type="unfinished"></translation>
+        <translation>Frames</translation>
     </message>
     <message id="query.function">
         <source>Function</source>
-        <translation type="unfinished"></translation>
+        <translation>Funktion</translation>
     </message>
     <message id="query.functions">
         <source>Functions</source>
-        <translation type="unfinished"></translation>
+        <translation>Funktionen</translation>
     </message>
     <message id="query.furtherCondition">
         <source>Further condition</source>
-        <translation type="unfinished"></translation>
+        <translation>Weitere Bedingung</translation>
     </message>
     <message id="query.groupBy">
         <source>Group by</source>
-        <translation type="unfinished"></translation>
+        <translation>Gruppieren nach</translation>
     </message>
     <message id="query.hidden">
         <source>Hidden</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgeblendet</translation>
     </message>
     <message id="query.hide">
         <source>Hide</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausblenden</translation>
     </message>
     <message id="query.hideNamed">
         <source>Hide %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ausblenden</translation>
     </message>
     <message id="query.idOfInput">
         <source>Id of the input</source>
-        <translation type="unfinished"></translation>
+        <translation>ID der Eingabe</translation>
     </message>
     <message id="query.inspect">
         <source>Inspect %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 untersuchen</translation>
     </message>
     <message id="query.instant">
         <source>Instant</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitpunkt</translation>
     </message>
     <message id="query.interval">
         <source>Interval</source>
-        <translation type="unfinished"></translation>
+        <translation>Intervall</translation>
     </message>
     <message id="query.joinedBy">
         <source>Joined by</source>
-        <translation type="unfinished"></translation>
+        <translation>Verknüpft mit</translation>
     </message>
     <message id="query.keepText">
         <source>Keep the text</source>
-        <translation type="unfinished"></translation>
+        <translation>Text behalten</translation>
     </message>
     <message id="query.labelBrowser">
         <source>Label browser</source>
-        <translation type="unfinished"></translation>
+        <translation>Label-Browser</translation>
     </message>
     <message id="query.labels">
         <source>Labels</source>
-        <translation type="unfinished"></translation>
+        <translation>Labels</translation>
     </message>
     <message id="query.legend">
         <source>Legend</source>
-        <translation type="unfinished"></translation>
+        <translation>Legende</translation>
     </message>
     <message id="query.limit">
         <source>Limit</source>
-        <translation type="unfinished"></translation>
+        <translation>Limit</translation>
     </message>
     <message id="query.lineLimit">
         <source>Line limit</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeilenlimit</translation>
     </message>
     <message id="query.lines">
         <source>Lines</source>
-        <translation type="unfinished"></translation>
+        <translation>Linien</translation>
     </message>
     <message id="query.listed">
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2</translation>
     </message>
     <message id="query.luceneQuery">
         <source>Lucene query</source>
-        <translation type="unfinished"></translation>
+        <translation>Lucene-Abfrage</translation>
     </message>
     <message id="query.max">
         <source>Max</source>
-        <translation type="unfinished"></translation>
+        <translation>Max.</translation>
     </message>
     <message id="query.measurement">
         <source>Measurement</source>
-        <translation type="unfinished"></translation>
+        <translation>Measurement</translation>
     </message>
     <message id="query.metrics">
         <source>Metrics</source>
-        <translation type="unfinished"></translation>
+        <translation>Metriken</translation>
     </message>
     <message id="query.metricsBrowser">
         <source>Metrics browser</source>
-        <translation type="unfinished"></translation>
+        <translation>Metrik-Browser</translation>
     </message>
     <message id="query.min">
         <source>Min</source>
-        <translation type="unfinished"></translation>
+        <translation>Min.</translation>
     </message>
     <message id="query.minStep">
         <source>Min step</source>
-        <translation type="unfinished"></translation>
+        <translation>Min. Schritt</translation>
     </message>
     <message id="query.name">
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>Name</translation>
     </message>
     <message id="query.nameExpected">
         <source>Expected an unused name.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird ein noch nicht verwendeter Name.</translation>
     </message>
     <message id="query.named">
         <source>Query %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Abfrage %1</translation>
     </message>
     <message id="query.newestFirst">
         <source>Newest first</source>
-        <translation type="unfinished"></translation>
+        <translation>Neueste zuerst</translation>
     </message>
     <message id="query.none">
         <source>None</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine</translation>
     </message>
     <message id="query.oldestFirst">
         <source>Oldest first</source>
-        <translation type="unfinished"></translation>
+        <translation>Älteste zuerst</translation>
     </message>
     <message id="query.operation">
         <source>Operation</source>
-        <translation type="unfinished"></translation>
+        <translation>Operation</translation>
     </message>
     <message id="query.operator">
         <source>Operator</source>
-        <translation type="unfinished"></translation>
+        <translation>Operator</translation>
     </message>
     <message id="query.order">
         <source>Order</source>
-        <translation type="unfinished"></translation>
+        <translation>Reihenfolge</translation>
     </message>
     <message id="query.orderBy">
         <source>Order by</source>
-        <translation type="unfinished"></translation>
+        <translation>Sortieren nach</translation>
     </message>
     <message id="query.percentiles">
         <source>Percentiles</source>
-        <translation type="unfinished"></translation>
+        <translation>Perzentile</translation>
     </message>
     <message id="query.precision">
         <source>Precision</source>
-        <translation type="unfinished"></translation>
+        <translation>Genauigkeit</translation>
     </message>
     <message id="query.range">
         <source>Range</source>
-        <translation type="unfinished"></translation>
+        <translation>Bereich</translation>
     </message>
     <message id="query.replaceText">
         <source>Replace the text</source>
-        <translation type="unfinished"></translation>
+        <translation>Text ersetzen</translation>
     </message>
     <message id="query.retentionPolicy">
         <source>Retention policy</source>
-        <translation type="unfinished"></translation>
+        <translation>Retention Policy</translation>
     </message>
     <message id="query.scenario">
         <source>Scenario</source>
-        <translation type="unfinished"></translation>
+        <translation>Szenario</translation>
     </message>
     <message id="query.script">
         <source>Script</source>
-        <translation type="unfinished"></translation>
+        <translation>Skript</translation>
     </message>
     <message id="query.sentTo">
         <source>Sent to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Gesendet an %1</translation>
     </message>
     <message id="query.series">
         <source>Series</source>
-        <translation type="unfinished"></translation>
+        <translation>Serien</translation>
     </message>
     <message id="query.spread">
         <source>Spread</source>
-        <translation type="unfinished"></translation>
+        <translation>Streuung</translation>
     </message>
     <message id="query.standsIn">
         <source>The data source %1 is not here; %2 answers in its place.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datenquelle %1 gibt es hier nicht; stattdessen antwortet %2.</translation>
     </message>
     <message id="query.startValue">
         <source>Start value</source>
-        <translation type="unfinished"></translation>
+        <translation>Startwert</translation>
     </message>
     <message id="query.step">
         <source>Step</source>
-        <translation type="unfinished"></translation>
+        <translation>Schritt</translation>
     </message>
     <message id="query.stepsOff">
         <source>Steps off</source>
-        <translation type="unfinished"></translation>
+        <translation>Schritte aus</translation>
     </message>
     <message id="query.stepsOn">
         <source>Steps on</source>
-        <translation type="unfinished"></translation>
+        <translation>Schritte ein</translation>
     </message>
     <message id="query.switchToBuilder">
         <source>Switch to the builder</source>
-        <translation type="unfinished"></translation>
+        <translation>Zum Builder wechseln</translation>
     </message>
     <message id="query.table">
         <source>Table</source>
-        <translation type="unfinished"></translation>
+        <translation>Tabelle</translation>
     </message>
     <message id="query.tag">
         <source>Tag</source>
-        <translation type="unfinished"></translation>
+        <translation>Tag</translation>
     </message>
     <message id="query.text">
         <source>Text</source>
-        <translation type="unfinished"></translation>
+        <translation>Text</translation>
     </message>
     <message id="query.textIsLost">
         <source>The builder writes the query anew. What was changed as text is lost.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Builder schreibt die Abfrage neu. Was als Text geändert wurde, geht verloren.</translation>
     </message>
     <message id="query.timeColumn">
         <source>Time column</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitspalte</translation>
     </message>
     <message id="query.type">
         <source>Type</source>
-        <translation type="unfinished"></translation>
+        <translation>Typ</translation>
     </message>
     <message id="query.use">
         <source>Use</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwenden</translation>
     </message>
     <message id="query.useAsRate">
         <source>Use as rate</source>
-        <translation type="unfinished"></translation>
+        <translation>Als Rate verwenden</translation>
     </message>
     <message id="query.useResultsOf">
         <source>Use the results of</source>
-        <translation type="unfinished"></translation>
+        <translation>Ergebnisse verwenden von</translation>
     </message>
     <message id="query.value">
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert</translation>
     </message>
     <message id="query.valueOff">
         <source>Value off</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert für Aus</translation>
     </message>
     <message id="query.valueOn">
         <source>Value on</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert für Ein</translation>
     </message>
     <message id="query.values">
         <source>Values</source>
-        <translation type="unfinished"></translation>
+        <translation>Werte</translation>
     </message>
     <message id="query.valuesOf">
         <source>Values of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Werte von %1</translation>
     </message>
     <message id="query.variables">
         <source>Variables</source>
-        <translation type="unfinished"></translation>
+        <translation>Variablen</translation>
     </message>
     <message id="query.window">
         <source>Window</source>
-        <translation type="unfinished"></translation>
+        <translation>Fenster</translation>
     </message>
     <message id="query.withItsTransformations">
         <source>With its transformations</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit seinen Transformationen</translation>
     </message>
-    <message id="figure.summary">
+    <message id="figure.summary" numerus="yes">
         <source>%n items. The arrow keys lead from one to the next; Alt+T shows them as a table.</source>
         <extracomment>spoken; points, places, nodes, edges or elements</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Element. Alt+T zeigt es als Tabelle.</numerusform>
+            <numerusform>%n Elemente. Die Pfeiltasten führen von einem zum nächsten; Alt+T zeigt sie als Tabelle.</numerusform>
+        </translation>
         <extra-one>%n item. An arrow key leads to it; Alt+T shows it as a table.</extra-one>
         <extra-other>%n items. The arrow keys lead from one to the next; Alt+T shows them as a table.</extra-other>
     </message>
     <message id="figure.zoomIn">
         <source>Zoom into %1</source>
         <extracomment>%1: title of a panel</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>In %1 hineinzoomen</translation>
     </message>
     <message id="figure.zoomOut">
         <source>Zoom out of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Aus %1 herauszoomen</translation>
     </message>
     <message id="figure.reset">
         <source>Reset the view of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ansicht von %1 zurücksetzen</translation>
     </message>
     <message id="figure.colours">
         <source>Colours of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Farben von %1</translation>
     </message>
     <message id="figure.mapCredit">
         <source>Made with Natural Earth</source>
-        <translation type="unfinished"></translation>
+        <translation>Erstellt mit Natural Earth</translation>
     </message>
-    <message id="table.nested">
+    <message id="table.nested" numerus="yes">
         <source>%n rows</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>%n Zeile</numerusform>
+            <numerusform>%n Zeilen</numerusform>
+        </translation>
         <extra-one>%n row</extra-one>
         <extra-other>%n rows</extra-other>
     </message>
     <message id="table.allGroups">
         <source>Back to all groups</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurück zu allen Gruppen</translation>
     </message>
     <message id="tab.list">
         <source>Tabs</source>
-        <translation type="unfinished"></translation>
+        <translation>Tabs</translation>
     </message>
     <message id="tab.untitled">
         <source>Tab %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Tab %1</translation>
     </message>
     <message id="tab.empty">
         <source>This tab has no panels to show.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Tab hat keine Panels zum Anzeigen.</translation>
     </message>
     <message id="exportAs.open">
         <source>Export in another form…</source>
-        <translation type="unfinished"></translation>
+        <translation>In anderer Form exportieren…</translation>
     </message>
     <message id="exportAs.title">
         <source>Export the dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard exportieren</translation>
     </message>
     <message id="exportAs.form">
         <source>Form</source>
-        <translation type="unfinished"></translation>
+        <translation>Form</translation>
     </message>
     <message id="exportAs.v2">
         <source>Schema v2</source>
-        <translation type="unfinished"></translation>
+        <translation>Schema v2</translation>
     </message>
     <message id="exportAs.classic">
         <source>Classic</source>
-        <translation type="unfinished"></translation>
+        <translation>Klassisch</translation>
     </message>
     <message id="exportAs.lost">
         <source>The file will differ.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datei wird abweichen.</translation>
     </message>
     <message id="exportAs.download">
         <source>Download</source>
-        <translation type="unfinished"></translation>
+        <translation>Herunterladen</translation>
     </message>
     <message id="sharing.ways">
         <source>Ways to share</source>
-        <translation type="unfinished"></translation>
+        <translation>Arten des Teilens</translation>
     </message>
     <message id="sharing.embed">
         <source>Embed</source>
-        <translation type="unfinished"></translation>
+        <translation>Einbetten</translation>
     </message>
     <message id="sharing.snapshot">
         <source>Snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>Snapshot</translation>
     </message>
     <message id="sharing.public">
         <source>Public</source>
-        <translation type="unfinished"></translation>
+        <translation>Öffentlich</translation>
     </message>
     <message id="sharing.short">
         <source>Shorten it</source>
-        <translation type="unfinished"></translation>
+        <translation>Kürzen</translation>
     </message>
     <message id="sharing.what">
         <source>What</source>
-        <translation type="unfinished"></translation>
+        <translation>Was</translation>
     </message>
     <message id="sharing.whole">
         <source>The whole dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ganze Dashboard</translation>
     </message>
     <message id="sharing.untitled">
         <source>Panel %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel %1</translation>
     </message>
     <message id="sharing.html">
         <source>HTML</source>
-        <translation type="unfinished"></translation>
+        <translation>HTML</translation>
     </message>
     <message id="sharing.copyHtml">
         <source>Copy HTML</source>
-        <translation type="unfinished"></translation>
+        <translation>HTML kopieren</translation>
     </message>
     <message id="sharing.embedNeeds">
         <source>Readers of the other page must be allowed to see this dashboard, and the server needs [security] allow_embedding.</source>
-        <translation type="unfinished"></translation>
+        <translation>Leser der anderen Seite müssen dieses Dashboard sehen dürfen, und der Server braucht [security] allow_embedding.</translation>
     </message>
     <message id="sharing.picture">
         <source>Picture (PNG)</source>
-        <translation type="unfinished"></translation>
+        <translation>Bild (PNG)</translation>
     </message>
     <message id="sharing.report">
         <source>Report (PDF)</source>
-        <translation type="unfinished"></translation>
+        <translation>Bericht (PDF)</translation>
     </message>
     <message id="sharing.snapshotIs">
         <source>A snapshot keeps the data as it is now, without the queries. Anyone with its link sees it without signing in.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot hält die Daten fest, wie sie jetzt sind, ohne die Abfragen. Wer seinen Link hat, sieht ihn ohne Anmeldung.</translation>
     </message>
     <message id="sharing.name">
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>Name</translation>
     </message>
     <message id="sharing.expires">
         <source>Expires</source>
-        <translation type="unfinished"></translation>
+        <translation>Läuft ab</translation>
     </message>
     <message id="sharing.afterHour">
         <source>After an hour</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach einer Stunde</translation>
     </message>
-    <message id="sharing.afterDays">
+    <message id="sharing.afterDays" numerus="yes">
         <source>After %n days</source>
-        <translation type="unfinished"></translation>
+        <translation>
+            <numerusform>Nach %n Tag</numerusform>
+            <numerusform>Nach %n Tagen</numerusform>
+        </translation>
         <extra-one>After %n day</extra-one>
         <extra-other>After %n days</extra-other>
     </message>
     <message id="sharing.never">
         <source>Never</source>
-        <translation type="unfinished"></translation>
+        <translation>Nie</translation>
     </message>
     <message id="sharing.take">
         <source>Take snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>Snapshot erstellen</translation>
     </message>
     <message id="sharing.deleteSnapshot">
         <source>Delete snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>Snapshot löschen</translation>
     </message>
     <message id="sharing.snapshotDeleted">
         <source>The snapshot is deleted.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Snapshot ist gelöscht.</translation>
     </message>
     <message id="sharing.publicIs">
         <source>Anyone with the public link sees this dashboard with live data, without signing in. Visitors run the saved queries with the saved values of variables, and do not see their text.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wer den öffentlichen Link hat, sieht dieses Dashboard mit Live-Daten, ohne sich anzumelden. Besucher führen die gespeicherten Abfragen mit den gespeicherten Werten der Variablen aus und sehen deren Text nicht.</translation>
     </message>
     <message id="sharing.publish">
         <source>Make public</source>
-        <translation type="unfinished"></translation>
+        <translation>Veröffentlichen</translation>
     </message>
     <message id="sharing.selectsTime">
         <source>Visitors may choose the time range</source>
-        <translation type="unfinished"></translation>
+        <translation>Besucher dürfen den Zeitraum wählen</translation>
     </message>
     <message id="sharing.showsAnnotations">
         <source>Visitors see annotations</source>
-        <translation type="unfinished"></translation>
+        <translation>Besucher sehen Annotationen</translation>
     </message>
     <message id="sharing.paused">
         <source>Pause sharing</source>
-        <translation type="unfinished"></translation>
+        <translation>Teilen pausieren</translation>
     </message>
     <message id="sharing.revoke">
         <source>Revoke link</source>
-        <translation type="unfinished"></translation>
+        <translation>Link widerrufen</translation>
     </message>
     <message id="sharing.revokeTitle">
         <source>Revoke the public link?</source>
-        <translation type="unfinished"></translation>
+        <translation>Öffentlichen Link widerrufen?</translation>
     </message>
     <message id="sharing.revokeEffect">
         <source>It stops working for everybody who has it. The dashboard stays; made public again, it gets another link.</source>
-        <translation type="unfinished"></translation>
+        <translation>Er funktioniert dann für niemanden mehr. Das Dashboard bleibt; wird es wieder veröffentlicht, erhält es einen anderen Link.</translation>
     </message>
     <message id="sharing.revoked">
         <source>The dashboard is no longer public.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Dashboard ist nicht mehr öffentlich.</translation>
     </message>
     <message id="sharing.publicDashboard">
         <source>Public dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Öffentliches Dashboard</translation>
     </message>
     <message id="sharing.range">
         <source>%1 to %2 (%3)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 bis %2 (%3)</translation>
     </message>
     <message id="sharing.pausedTitle">
         <source>Sharing is paused</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Teilen ist pausiert</translation>
     </message>
     <message id="sharing.askSender">
         <source>Ask the person who gave you the link.</source>
-        <translation type="unfinished"></translation>
+        <translation>Fragen Sie die Person, von der Sie den Link haben.</translation>
     </message>
     <message id="sharing.goneTitle">
         <source>Nothing is shared under this link</source>
-        <translation type="unfinished"></translation>
+        <translation>Unter diesem Link wird nichts geteilt</translation>
     </message>
     <message id="sharing.gone">
         <source>It has expired, was revoked, or is not complete.</source>
-        <translation type="unfinished"></translation>
+        <translation>Er ist abgelaufen, wurde widerrufen oder ist unvollständig.</translation>
     </message>
     <message id="sharing.membersOnly">
         <source>This list is not shared</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Liste wird nicht geteilt</translation>
     </message>
     <message id="player.playlist">
         <source>Playlist</source>
-        <translation type="unfinished"></translation>
+        <translation>Playlist</translation>
     </message>
     <message id="player.turn">
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2</translation>
     </message>
     <message id="player.previous">
         <source>Previous dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Voriges Dashboard</translation>
     </message>
     <message id="player.next">
         <source>Next dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Nächstes Dashboard</translation>
     </message>
     <message id="player.pause">
         <source>Pause</source>
-        <translation type="unfinished"></translation>
+        <translation>Pausieren</translation>
     </message>
     <message id="player.resume">
         <source>Resume</source>
-        <translation type="unfinished"></translation>
+        <translation>Fortsetzen</translation>
     </message>
     <message id="player.stop">
         <source>Stop</source>
-        <translation type="unfinished"></translation>
+        <translation>Beenden</translation>
     </message>
     <message id="player.emptyTitle">
         <source>Nothing to play</source>
-        <translation type="unfinished"></translation>
+        <translation>Nichts abzuspielen</translation>
     </message>
     <message id="player.empty">
         <source>This playlist names no dashboard that you may see.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Playlist nennt kein Dashboard, das Sie sehen dürfen.</translation>
     </message>
     <message id="annotations.open">
         <source>Annotate</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotieren</translation>
     </message>
     <message id="annotations.add">
         <source>Add annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotation hinzufügen</translation>
     </message>
     <message id="annotations.edit">
         <source>Edit annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotation bearbeiten</translation>
     </message>
     <message id="annotations.which">
         <source>Annotation</source>
-        <translation type="unfinished"></translation>
+        <translation>Annotation</translation>
     </message>
     <message id="annotations.new">
         <source>A new one</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine neue</translation>
     </message>
     <message id="annotations.text">
         <source>Text</source>
-        <translation type="unfinished"></translation>
+        <translation>Text</translation>
     </message>
     <message id="annotations.tags">
         <source>Tags</source>
-        <translation type="unfinished"></translation>
+        <translation>Tags</translation>
     </message>
     <message id="annotations.tagsHelp">
         <source>Separated by commas.</source>
-        <translation type="unfinished"></translation>
+        <translation>Durch Kommas getrennt.</translation>
     </message>
     <message id="annotations.from">
         <source>Time</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeit</translation>
     </message>
     <message id="annotations.to">
         <source>Until</source>
-        <translation type="unfinished"></translation>
+        <translation>Bis</translation>
     </message>
     <message id="annotations.toHelp">
         <source>Makes it a region. Empty for a moment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Macht daraus einen Zeitraum. Leer für einen Zeitpunkt.</translation>
     </message>
     <message id="annotations.noTime">
         <source>Expected a time like 2025-03-01 14:30 or now-5m.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird eine Zeit wie 2025-03-01 14:30 oder now-5m.</translation>
     </message>
     <message id="annotations.ofAll">
         <source>Show it on all panels</source>
-        <translation type="unfinished"></translation>
+        <translation>In allen Panels anzeigen</translation>
     </message>
     <message id="annotations.saved">
         <source>The annotation is saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Annotation ist gespeichert.</translation>
     </message>
     <message id="annotations.deleted">
         <source>The annotation is deleted.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Annotation ist gelöscht.</translation>
     </message>
     <message id="annotations.deleteEffect">
         <source>It goes from every dashboard that shows it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie verschwindet aus jedem Dashboard, das sie anzeigt.</translation>
     </message>
 </context>
 <context>
     <name>Alerting</name>
     <message>
         <source>Sent</source>
-        <translation type="unfinished"></translation>
+        <translation>Gesendet</translation>
     </message>
     <message>
         <source>Queued</source>
-        <translation type="unfinished"></translation>
+        <translation>Wartet</translation>
     </message>
     <message>
         <source>About to be sent</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird gleich gesendet</translation>
     </message>
     <message>
         <source>Being sent</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird gesendet</translation>
     </message>
     <message>
         <source>Delivery unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustellung unbekannt</translation>
     </message>
     <message>
         <source>Dead</source>
-        <translation type="unfinished"></translation>
+        <translation>Aufgegeben</translation>
     </message>
     <message>
         <source>Superseded</source>
-        <translation type="unfinished"></translation>
+        <translation>Ersetzt</translation>
     </message>
     <message>
         <source>Firing</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgelöst</translation>
     </message>
     <message>
         <source>Resolved</source>
-        <translation type="unfinished"></translation>
+        <translation>Behoben</translation>
     </message>
     <message>
         <source>Still firing</source>
-        <translation type="unfinished"></translation>
+        <translation>Weiter ausgelöst</translation>
     </message>
     <message>
         <source>Test</source>
-        <translation type="unfinished"></translation>
+        <translation>Test</translation>
     </message>
     <message>
         <source>Delivered</source>
-        <translation type="unfinished"></translation>
+        <translation>Zugestellt</translation>
     </message>
     <message>
         <source>Not delivered</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht zugestellt</translation>
     </message>
     <message>
         <source>Rejected</source>
-        <translation type="unfinished"></translation>
+        <translation>Abgelehnt</translation>
     </message>
     <message>
         <source>No clear answer</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine klare Antwort</translation>
     </message>
     <message>
         <source>The node fell silent</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten ist verstummt</translation>
     </message>
     <message>
         <source>Settled by a person</source>
-        <translation type="unfinished"></translation>
+        <translation>Von einer Person geklärt</translation>
     </message>
     <message>
         <source>Node</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten</translation>
     </message>
     <message>
         <source>State</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustand</translation>
     </message>
     <message>
         <source>Rules evaluated</source>
-        <translation type="unfinished"></translation>
+        <translation>Regeln</translation>
     </message>
     <message>
         <source>Shards written</source>
-        <translation type="unfinished"></translation>
+        <translation>Shards</translation>
     </message>
     <message>
         <source>Heartbeat</source>
-        <translation type="unfinished"></translation>
+        <translation>Heartbeat</translation>
     </message>
     <message>
         <source>Group of rules</source>
-        <translation type="unfinished"></translation>
+        <translation>Regelgruppe</translation>
     </message>
     <message>
         <source>Rules</source>
-        <translation type="unfinished"></translation>
+        <translation>Regeln</translation>
     </message>
     <message>
         <source>States written by</source>
-        <translation type="unfinished"></translation>
+        <translation>Geschrieben von</translation>
     </message>
     <message>
         <source>Evaluated</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgewertet</translation>
     </message>
     <message>
         <source>nobody yet</source>
-        <translation type="unfinished"></translation>
+        <translation>noch niemand</translation>
     </message>
     <message>
         <source>%1 ago</source>
-        <translation type="unfinished"></translation>
+        <translation>vor %1</translation>
     </message>
     <message>
         <source>%1, perhaps twice</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, vielleicht doppelt</translation>
     </message>
     <message>
         <source>Decided</source>
-        <translation type="unfinished"></translation>
+        <translation>Beschlossen</translation>
     </message>
     <message>
         <source>Message</source>
-        <translation type="unfinished"></translation>
+        <translation>Nachricht</translation>
     </message>
     <message>
         <source>Kind</source>
-        <translation type="unfinished"></translation>
+        <translation>Art</translation>
     </message>
     <message>
         <source>Receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Empfänger</translation>
     </message>
     <message>
         <source>Sent by</source>
-        <translation type="unfinished"></translation>
+        <translation>Gesendet von</translation>
     </message>
     <message>
         <source>Tries</source>
-        <translation type="unfinished"></translation>
+        <translation>Versuche</translation>
     </message>
     <message>
         <source>Result</source>
-        <translation type="unfinished"></translation>
+        <translation>Ergebnis</translation>
     </message>
     <message>
         <source>Try</source>
-        <translation type="unfinished"></translation>
+        <translation>Versuch</translation>
     </message>
     <message>
         <source>Sent at</source>
-        <translation type="unfinished"></translation>
+        <translation>Gesendet um</translation>
     </message>
     <message>
         <source>Outcome</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgang</translation>
     </message>
 </context>
 <context>
     <name>Canvas</name>
     <message>
         <source>%1 more</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 weitere</translation>
     </message>
     <message>
         <source>No data</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Daten</translation>
     </message>
     <message>
         <source>This list is shown in the browser only.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Liste wird nur im Browser angezeigt.</translation>
     </message>
     <message>
         <source>%1 of %2 rows</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2 Zeilen</translation>
     </message>
 </context>
 <context>
     <name>ClusterRows</name>
     <message>
         <source>Ready</source>
-        <translation type="unfinished"></translation>
+        <translation>Bereit</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>Startet</translation>
     </message>
     <message>
         <source>Draining</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird entlastet</translation>
     </message>
     <message>
         <source>Gone, %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Weg, %1</translation>
     </message>
     <message>
         <source>Node</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten</translation>
     </message>
     <message>
         <source>State</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustand</translation>
     </message>
     <message>
         <source>Shards</source>
-        <translation type="unfinished"></translation>
+        <translation>Shards</translation>
     </message>
     <message>
         <source>CPU, %</source>
-        <translation type="unfinished"></translation>
+        <translation>CPU, %</translation>
     </message>
     <message>
         <source>Memory, MB</source>
-        <translation type="unfinished"></translation>
+        <translation>Speicher, MB</translation>
     </message>
     <message>
         <source>Requests/s</source>
-        <translation type="unfinished"></translation>
+        <translation>Anfragen/s</translation>
     </message>
     <message>
         <source>p95, ms</source>
-        <translation type="unfinished"></translation>
+        <translation>p95, ms</translation>
     </message>
     <message>
         <source>Heartbeat</source>
-        <translation type="unfinished"></translation>
+        <translation>Heartbeat</translation>
     </message>
     <message>
         <source>Clock, ms</source>
-        <translation type="unfinished"></translation>
+        <translation>Uhr, ms</translation>
     </message>
     <message>
         <source>Version</source>
-        <translation type="unfinished"></translation>
+        <translation>Version</translation>
     </message>
     <message>
         <source>Up for</source>
-        <translation type="unfinished"></translation>
+        <translation>Laufzeit</translation>
     </message>
     <message>
         <source>%1. You are here.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. Sie sind hier.</translation>
     </message>
     <message>
         <source>Time</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeit</translation>
     </message>
     <message>
         <source>Event</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignis</translation>
     </message>
     <message>
         <source>Finding</source>
-        <translation type="unfinished"></translation>
+        <translation>Befund</translation>
     </message>
     <message>
         <source>What to do</source>
-        <translation type="unfinished"></translation>
+        <translation>Was zu tun ist</translation>
     </message>
 </context>
 <context>
     <name>CommandLine</name>
+    <message>
+        <source>--%1: %2 cannot be read: %3</source>
+        <translation>--%1: %2 kann nicht gelesen werden: %3</translation>
+    </message>
+    <message>
+        <source>--%1: the first line of %2 is empty</source>
+        <translation>--%1: Die erste Zeile von %2 ist leer</translation>
+    </message>
+    <message>
+        <source>--%1 and --%2: expected one of them</source>
+        <translation>--%1 und --%2: Erwartet wird nur eines von beiden</translation>
+    </message>
+    <message>
+        <source>--code: expected -, since others see the arguments of programs; or use --code-file</source>
+        <translation>--code: Erwartet wird -, da andere die Argumente von Programmen sehen; oder verwenden Sie --code-file</translation>
+    </message>
+    <message>
+        <source>--password-file: expected --user, too</source>
+        <translation>--password-file: Erwartet wird auch --user</translation>
+    </message>
+    <message>
+        <source>--size is &quot;%1&quot;, expected one like 1600x1000</source>
+        <translation>--size ist „%1“, erwartet wird etwa 1600x1000</translation>
+    </message>
+    <message>
+        <source>--look is &quot;%1&quot;, expected light, dark or contrast</source>
+        <translation>--look ist „%1“, erwartet wird light, dark oder contrast</translation>
+    </message>
+    <message>
+        <source>--page is &quot;%1&quot;, expected one of %2</source>
+        <translation>--page ist „%1“, erwartet wird eines von %2</translation>
+    </message>
+    <message>
+        <source>--picture: expected a file, and --connect</source>
+        <translation>--picture: Erwartet werden eine Datei und --connect</translation>
+    </message>
+    <message>
+        <source>unknown argument &quot;%1&quot;, see --help</source>
+        <translation>unbekanntes Argument „%1“, siehe --help</translation>
+    </message>
     <message>
         <source>Usage: metrics-dashboard-console [options]
 
@@ -10323,364 +10390,947 @@ Options:
   --picture FILE         save the page as PNG as soon as its data is there, and end
   --size WIDTHxHEIGHT    of the window, such as 1600x1000
   --look NAME            light, dark or contrast; default: as the desktop
+  --language TAG         %2; default: as chosen in the menu, else as the desktop
   --help, --version
 
 Without a screen: QT_QPA_PLATFORM=offscreen
 </source>
-        <translation type="unfinished"></translation>
+        <translation>Aufruf: metrics-dashboard-console [Optionen]
+
+Zeigt und verwaltet einen Cluster von Metrics Dashboard. Jeder seiner Knoten genügt.
+
+Optionen:
+  --connect URL          ein Knoten, etwa https://node-a:3000
+  --user NAME            wer sich anmeldet, mit --password-file
+  --password-file DATEI  ihre erste Zeile ist das Passwort
+  --token-file DATEI     ihre erste Zeile ist das Token eines Dienstkontos
+  --code-file DATEI      ihre erste Zeile ist ein Einmalcode; --code - liest ihn von der Standardeingabe
+  --page SEITE           %1
+  --picture DATEI        die Seite als PNG speichern, sobald ihre Daten da sind, und beenden
+  --size BREITExHÖHE     des Fensters, etwa 1600x1000
+  --look NAME            light, dark oder contrast; Standard: wie der Desktop
+  --language KÜRZEL      %2; Standard: wie im Menü gewählt, sonst wie der Desktop
+  --help, --version
+
+Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
+</translation>
     </message>
     <message>
-        <source>--%1: %2 cannot be read: %3</source>
-        <translation type="unfinished"></translation>
+        <source>--language is &quot;%1&quot;, expected one of %2</source>
+        <translation>--language ist „%1“, erwartet wird eines von %2</translation>
     </message>
     <message>
-        <source>--%1: the first line of %2 is empty</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--%1 and --%2: expected one of them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--code: expected -, since others see the arguments of programs; or use --code-file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--password-file: expected --user, too</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--size is &quot;%1&quot;, expected one like 1600x1000</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--look is &quot;%1&quot;, expected light, dark or contrast</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--page is &quot;%1&quot;, expected one of %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--picture: expected a file, and --connect</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>unknown argument &quot;%1&quot;, see --help</source>
-        <translation type="unfinished"></translation>
+        <source>%1 See --help.</source>
+        <translation>%1 Siehe --help.</translation>
     </message>
 </context>
 <context>
     <name>DashboardFiles</name>
     <message>
         <source>The answer has no dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Antwort enthält kein Dashboard.</translation>
     </message>
     <message>
         <source>It is no JSON: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist kein JSON: %1</translation>
     </message>
     <message>
         <source>Expected a dashboard with a title.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird ein Dashboard mit einem Titel.</translation>
     </message>
 </context>
 <context>
     <name>Dashboards</name>
     <message>
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>Name</translation>
     </message>
     <message>
         <source>Tags</source>
-        <translation type="unfinished"></translation>
+        <translation>Tags</translation>
     </message>
 </context>
 <context>
     <name>HttpLine</name>
     <message>
         <source>%1 took longer than %2 s.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat länger als %2 s gebraucht.</translation>
     </message>
     <message>
         <source>Nothing listens at %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Unter %1 lauscht nichts.</translation>
     </message>
     <message>
         <source>The name %1 is not known.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Name %1 ist unbekannt.</translation>
     </message>
     <message>
         <source>%1 closed the connection.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat die Verbindung geschlossen.</translation>
     </message>
     <message>
         <source>Nobody vouches for the certificate of %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Niemand bürgt für das Zertifikat von %1.</translation>
     </message>
     <message>
         <source>%1 does not speak TLS as this program does.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 spricht TLS nicht so wie dieses Programm.</translation>
+    </message>
+</context>
+<context>
+    <name>Language</name>
+    <message>
+        <source>The language changes at the next start of the console.</source>
+        <translation>Die Sprache ändert sich beim nächsten Start der Konsole.</translation>
+    </message>
+    <message>
+        <source>English</source>
+        <extracomment>not the word for English, but the name of this file&apos;s language in its own words</extracomment>
+        <translation>Deutsch</translation>
     </message>
 </context>
 <context>
     <name>Licence</name>
     <message>
         <source>No licence.</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Lizenz.</translation>
     </message>
     <message>
         <source>Valid.</source>
-        <translation type="unfinished"></translation>
+        <translation>Gültig.</translation>
     </message>
     <message>
         <source>1 day left</source>
-        <translation type="unfinished"></translation>
+        <translation>noch 1 Tag</translation>
     </message>
     <message>
         <source>%1 days left</source>
-        <translation type="unfinished"></translation>
+        <translation>noch %1 Tage</translation>
     </message>
     <message>
         <source>%1 d</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 d</translation>
     </message>
     <message>
         <source>Not valid yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Noch nicht gültig.</translation>
     </message>
     <message>
         <source>Expired.</source>
-        <translation type="unfinished"></translation>
+        <translation>Abgelaufen.</translation>
     </message>
     <message>
         <source>Not usable.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht verwendbar.</translation>
+    </message>
+</context>
+<context>
+    <name>Mail</name>
+    <message>
+        <source>Hello,</source>
+        <translation>Guten Tag,</translation>
+    </message>
+    <message>
+        <source>Hello %1,</source>
+        <translation>Guten Tag %1,</translation>
+    </message>
+    <message>
+        <source>You are invited to look at the dashboards of %1 at %2.</source>
+        <translation>Sie sind eingeladen, die Dashboards von %1 unter %2 anzusehen.</translation>
+    </message>
+    <message>
+        <source>%1 invites you to look at the dashboards of %2 at %3.</source>
+        <translation>%1 lädt Sie ein, die Dashboards von %2 unter %3 anzusehen.</translation>
+    </message>
+    <message>
+        <source>Invitation to %1</source>
+        <translation>Einladung zu %1</translation>
+    </message>
+    <message>
+        <source>Choose a password to accept the invitation</source>
+        <translation>Wählen Sie ein Passwort, um die Einladung anzunehmen</translation>
+    </message>
+    <message>
+        <source>The link works once, for whoever has it.</source>
+        <translation>Der Link funktioniert einmal, für jeden, der ihn hat.</translation>
+    </message>
+    <message>
+        <source>%1 added you to the organisation %2. Sign in as before to look at its dashboards.</source>
+        <translation>%1 hat Sie zur Organisation %2 hinzugefügt. Melden Sie sich wie bisher an, um deren Dashboards anzusehen.</translation>
+    </message>
+    <message>
+        <source>You were added to %1</source>
+        <translation>Sie wurden zu %1 hinzugefügt</translation>
+    </message>
+    <message>
+        <source>Open the dashboards</source>
+        <translation>Dashboards öffnen</translation>
+    </message>
+    <message>
+        <source>Welcome</source>
+        <translation>Willkommen</translation>
+    </message>
+    <message>
+        <source>you can sign in now. Your user name is %1.</source>
+        <translation>Sie können sich jetzt anmelden. Ihr Benutzername ist %1.</translation>
+    </message>
+    <message>
+        <source>Choose a new password</source>
+        <translation>Neues Passwort wählen</translation>
+    </message>
+    <message>
+        <source>somebody asked for a new password for the user %1 at %2.</source>
+        <translation>jemand hat für den Benutzer %1 unter %2 ein neues Passwort angefordert.</translation>
+    </message>
+    <message>
+        <source>The link works once, for 20 minutes, and signs out all browsers. If it was not you who asked, there is nothing to do: the old password stays.</source>
+        <translation>Der Link funktioniert einmal, 20 Minuten lang, und meldet alle Browser ab. Wenn die Anfrage nicht von Ihnen kam, ist nichts zu tun: Das alte Passwort bleibt gültig.</translation>
+    </message>
+</context>
+<context>
+    <name>NodeAddress</name>
+    <message>
+        <source>The address is &quot;%1&quot;, expected one like https://node-a:3000</source>
+        <translation>Die Adresse ist „%1“, erwartet wird etwa https://node-a:3000</translation>
     </message>
 </context>
 <context>
     <name>People</name>
     <message>
         <source>never</source>
-        <translation type="unfinished"></translation>
+        <translation>nie</translation>
     </message>
     <message>
         <source>now</source>
-        <translation type="unfinished"></translation>
+        <translation>jetzt</translation>
     </message>
     <message>
         <source>Admin</source>
-        <translation type="unfinished"></translation>
+        <translation>Admin</translation>
     </message>
     <message>
         <source>Editor</source>
-        <translation type="unfinished"></translation>
+        <translation>Bearbeiter</translation>
     </message>
     <message>
         <source>Viewer</source>
-        <translation type="unfinished"></translation>
+        <translation>Betrachter</translation>
     </message>
     <message>
         <source>No role</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Rolle</translation>
     </message>
     <message>
         <source>Login</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzername</translation>
     </message>
     <message>
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>Name</translation>
     </message>
     <message>
         <source>E-mail</source>
-        <translation type="unfinished"></translation>
+        <translation>E-Mail</translation>
     </message>
     <message>
         <source>Role</source>
-        <translation type="unfinished"></translation>
+        <translation>Rolle</translation>
     </message>
     <message>
         <source>State</source>
-        <translation type="unfinished"></translation>
+        <translation>Zustand</translation>
     </message>
     <message>
         <source>Last seen</source>
-        <translation type="unfinished"></translation>
+        <translation>Zuletzt aktiv</translation>
     </message>
     <message>
         <source>%1, server administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, Serveradministrator</translation>
     </message>
     <message>
         <source>Disabled</source>
-        <translation type="unfinished"></translation>
+        <translation>Deaktiviert</translation>
     </message>
     <message>
         <source>Active</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktiv</translation>
+    </message>
+</context>
+<context>
+    <name>Server</name>
+    <message>
+        <source>No node is ready.</source>
+        <translation>Kein Knoten ist bereit.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes are ready; not ready: %3.</source>
+        <translation>%1 von %2 Knoten bereit; nicht bereit: %3.</translation>
+    </message>
+    <message>
+        <source>All nodes are ready, but something needs attention.</source>
+        <translation>Alle Knoten sind bereit, aber etwas braucht Aufmerksamkeit.</translation>
+    </message>
+    <message>
+        <source>The node is ready.</source>
+        <translation>Der Knoten ist bereit.</translation>
+    </message>
+    <message>
+        <source>All %1 nodes are ready.</source>
+        <translation>Alle %1 Knoten sind bereit.</translation>
+    </message>
+    <message>
+        <source>%1 started (%2).</source>
+        <extracomment>%1: a node, %2: its version</extracomment>
+        <translation>%1 wurde gestartet (%2).</translation>
+    </message>
+    <message>
+        <source>%1 started again (%2); it had ended without a word.</source>
+        <translation>%1 wurde neu gestartet (%2); er war ohne Abmeldung ausgefallen.</translation>
+    </message>
+    <message>
+        <source>%1 ended.</source>
+        <extracomment>%1: a node</extracomment>
+        <translation>%1 wurde beendet.</translation>
+    </message>
+    <message>
+        <source>%1 has not been heard of for 15 s.</source>
+        <translation>%1 hat sich seit 15 s nicht gemeldet.</translation>
+    </message>
+    <message>
+        <source>%1 is back after a silence.</source>
+        <translation>%1 meldet sich wieder.</translation>
+    </message>
+    <message>
+        <source>%1 had the identity of a node that runs elsewhere, and got a new one.</source>
+        <translation>%1 hatte die Identität eines Knotens, der anderswo läuft, und hat eine neue erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 had %2 drained.</source>
+        <extracomment>%1: a user, %2: a node</extracomment>
+        <translation>%1 hat %2 entlasten lassen.</translation>
+    </message>
+    <message>
+        <source>%1 had %2 serve again.</source>
+        <extracomment>%1: a user, %2: a node</extracomment>
+        <translation>%1 hat %2 fortsetzen lassen.</translation>
+    </message>
+    <message>
+        <source>%1 took over %2.</source>
+        <extracomment>%1: a node, %2: a lease</extracomment>
+        <translation>%1 hat %2 übernommen.</translation>
+    </message>
+    <message>
+        <source>%1 made the tables of release %2.</source>
+        <translation>%1 hat die Tabellen von Release %2 angelegt.</translation>
+    </message>
+    <message>
+        <source>%1 migrated the schema from release %2 to %3.</source>
+        <translation>%1 hat das Schema von Release %2 auf %3 migriert.</translation>
+    </message>
+    <message>
+        <source>%1 removes from the schema what releases before %2 need.</source>
+        <translation>%1 entfernt aus dem Schema, was Releases vor %2 brauchen.</translation>
+    </message>
+    <message>
+        <source>A session of %1 was ended: an old token of it came from %2, so somebody may have copied the cookie.</source>
+        <translation>Eine Sitzung von %1 wurde beendet: Ein altes Token dieser Sitzung kam von %2, vielleicht hat also jemand das Cookie kopiert.</translation>
+    </message>
+    <message>
+        <source>%1 installed a licence for %2.</source>
+        <translation>%1 hat eine Lizenz für %2 installiert.</translation>
+    </message>
+    <message>
+        <source>%1 removed the licence.</source>
+        <translation>%1 hat die Lizenz entfernt.</translation>
+    </message>
+    <message>
+        <source>No longer: %1</source>
+        <extracomment>%1: a finding</extracomment>
+        <translation>Behoben: %1</translation>
+    </message>
+    <message>
+        <source>The clock of %1 differs from the database&apos;s by up to %2 ms.</source>
+        <translation>Die Uhr von %1 weicht um bis zu %2 ms von der Uhr der Datenbank ab.</translation>
+    </message>
+    <message>
+        <source>Synchronise the clocks of nodes and database server, for example with chrony.</source>
+        <translation>Synchronisieren Sie die Uhren der Knoten und des Datenbankservers, zum Beispiel mit chrony.</translation>
+    </message>
+    <message>
+        <source>More than one node is called %1.</source>
+        <translation>Mehr als ein Knoten heißt %1.</translation>
+    </message>
+    <message>
+        <source>Give each node an instance_name of its own.</source>
+        <translation>Geben Sie jedem Knoten einen eigenen instance_name.</translation>
+    </message>
+    <message>
+        <source>Nodes of releases %1 to %2 have run side by side for a day.</source>
+        <translation>Knoten der Releases %1 bis %2 laufen seit einem Tag nebeneinander.</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade: install the same version on all nodes.</source>
+        <translation>Schließen Sie das Upgrade ab: Installieren Sie auf allen Knoten dieselbe Version.</translation>
+    </message>
+    <message>
+        <source>A migration of the schema has made no progress for %1 minutes.</source>
+        <translation>Eine Migration des Schemas kommt seit %1 Minuten nicht voran.</translation>
+    </message>
+    <message>
+        <source>Look for &quot;migration&quot; in the logs of the nodes, and for statements that wait for a lock in the database.</source>
+        <translation>Suchen Sie in den Logs der Knoten nach „migration“ und in der Datenbank nach Anweisungen, die auf eine Sperre warten.</translation>
+    </message>
+    <message>
+        <source>%1 ended without a word.</source>
+        <extracomment>%1: one node or several</extracomment>
+        <translation>Ohne Abmeldung ausgefallen: %1.</translation>
+    </message>
+    <message>
+        <source>Look at the log of its machine, and start it again if it should run.</source>
+        <translation>Sehen Sie ins Log seines Rechners und starten Sie ihn neu, wenn er laufen soll.</translation>
+    </message>
+    <message>
+        <source>The data folder was copied from a node that still runs, so this node got an identity of its own.</source>
+        <translation>Der Datenordner wurde von einem Knoten kopiert, der noch läuft; deshalb hat dieser Knoten eine eigene Identität erhalten.</translation>
+    </message>
+    <message>
+        <source>Give each node a data folder of its own; nothing else is to be done.</source>
+        <translation>Geben Sie jedem Knoten einen eigenen Datenordner; sonst ist nichts zu tun.</translation>
+    </message>
+    <message>
+        <source>The schema of the database needs release %1 or later, so a node of release %2 serves nobody.</source>
+        <translation>Das Schema der Datenbank braucht Release %1 oder neuer; ein Knoten mit Release %2 bedient deshalb niemanden.</translation>
+    </message>
+    <message>
+        <source>Install release %1 or later on it.</source>
+        <translation>Installieren Sie dort Release %1 oder neuer.</translation>
+    </message>
+    <message>
+        <source>secret_key of %1 differs from the one that this cluster was made with, so it does not serve.</source>
+        <translation>Der secret_key von %1 ist nicht der, mit dem dieser Cluster angelegt wurde; der Knoten bedient deshalb niemanden.</translation>
+    </message>
+    <message>
+        <source>Give it the [security] secret_key of the other nodes and restart it. A node where none is set has made its own: the file secret_key in its data folder.</source>
+        <translation>Geben Sie ihm den [security] secret_key der anderen Knoten und starten Sie ihn neu. Ein Knoten, auf dem keiner gesetzt ist, hat einen eigenen erzeugt: die Datei secret_key in seinem Datenordner.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 differs from that of %3.</source>
+        <extracomment>%1: a setting, %2 and %3: nodes</extracomment>
+        <translation>%1 ist auf %2 anders als auf %3.</translation>
+    </message>
+    <message>
+        <source>%1 differs between %2.</source>
+        <extracomment>%1: a setting, %2: nodes</extracomment>
+        <translation>%1 unterscheidet sich zwischen %2.</translation>
+    </message>
+    <message>
+        <source>Make it the same on all nodes, and restart those that had another.</source>
+        <translation>Gleichen Sie den Wert auf allen Knoten an und starten Sie die neu, die einen anderen hatten.</translation>
+    </message>
+    <message>
+        <source>Set %1 to the same value on all nodes, and restart those that had another.</source>
+        <translation>Setzen Sie %1 auf allen Knoten auf denselben Wert und starten Sie die neu, die einen anderen hatten.</translation>
+    </message>
+    <message>
+        <source>The provisioning files of %1 are not those of %2, which are applied.</source>
+        <translation>Die Provisioning-Dateien von %1 sind andere als die von %2, die angewendet werden.</translation>
+    </message>
+    <message>
+        <source>The provisioning files differ between %1, so no change of them is applied.</source>
+        <translation>Die Provisioning-Dateien unterscheiden sich zwischen %1; Änderungen daran werden deshalb nicht angewendet.</translation>
+    </message>
+    <message>
+        <source>Bring the folder [paths] provisioning of all nodes to the same state.</source>
+        <translation>Bringen Sie den Ordner [paths] provisioning auf allen Knoten auf denselben Stand.</translation>
+    </message>
+    <message>
+        <source>The licence of [enterprise] %1 is not used: %2</source>
+        <translation>Die Lizenz aus [enterprise] %1 wird nicht verwendet: %2</translation>
+    </message>
+    <message>
+        <source>Put the licence there that the vendor sent for this address, or take the setting away; what holds goes on.</source>
+        <translation>Hinterlegen Sie dort die Lizenz, die der Hersteller für diese Adresse geschickt hat, oder entfernen Sie die Einstellung; was gilt, gilt weiter.</translation>
+    </message>
+    <message>
+        <source>Nearly everybody signs in through %1, whose word on who asks does not count here, so all seem to be one client and wrong passwords of one slow down the others.</source>
+        <translation>Fast alle melden sich über %1 an, dessen Angabe des Absenders hier nicht zählt. So erscheinen alle als ein Client, und falsche Passwörter einer Person bremsen die anderen.</translation>
+    </message>
+    <message>
+        <source>If that is your balancer, add it to [server] trusted_proxies on all nodes, and restart them.</source>
+        <translation>Wenn das Ihr Loadbalancer ist, tragen Sie ihn auf allen Knoten in [server] trusted_proxies ein und starten Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>Notifications of PostgreSQL do not reach this node, so it sees what others change up to a second later.</source>
+        <translation>Benachrichtigungen von PostgreSQL erreichen diesen Knoten nicht; er sieht Änderungen anderer deshalb bis zu eine Sekunde später.</translation>
+    </message>
+    <message>
+        <source>Let the nodes reach PostgreSQL without a pooler in transaction mode, or use one in session mode.</source>
+        <translation>Verbinden Sie die Knoten ohne Pooler im Transaktionsmodus mit PostgreSQL oder verwenden Sie einen im Sitzungsmodus.</translation>
+    </message>
+    <message>
+        <source>Redis does not answer this node, so it sees what others change up to a second later.</source>
+        <translation>Redis antwortet diesem Knoten nicht; er sieht Änderungen anderer deshalb bis zu eine Sekunde später.</translation>
+    </message>
+    <message>
+        <source>Start Redis, or correct [live] ha_engine_address; nothing is lost meanwhile.</source>
+        <translation>Starten Sie Redis oder korrigieren Sie [live] ha_engine_address; bis dahin geht nichts verloren.</translation>
+    </message>
+    <message>
+        <source>The queries gave data, but the transformations leave none of it.</source>
+        <translation>Die Abfragen haben Daten geliefert, aber die Transformationen lassen nichts davon übrig.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 categories are shown.</source>
+        <translation>Die ersten %1 von %2 Kategorien werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 rows are shown.</source>
+        <translation>Die ersten %1 von %2 Zeilen werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 series are shown.</source>
+        <translation>Die ersten %1 von %2 Serien werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 rows are shown.</source>
+        <translation>Die ersten %1 Zeilen werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lines are shown.</source>
+        <translation>%1 von %2 Zeilen werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>Each candle stands for %1 rows.</source>
+        <translation>Jede Kerze steht für %1 Zeilen.</translation>
+    </message>
+    <message>
+        <source>Icons and figures are drawn as plain shapes, pictures are not loaded, and buttons call nothing.</source>
+        <translation>Symbole und Figuren werden als einfache Formen gezeichnet, Bilder werden nicht geladen, und Schaltflächen rufen nichts auf.</translation>
+    </message>
+    <message>
+        <source>The layer of type %1 is not drawn.</source>
+        <translation>Die Ebene vom Typ %1 wird nicht gezeichnet.</translation>
+    </message>
+    <message>
+        <source>Of the layer of type %1 only the places are drawn.</source>
+        <translation>Von der Ebene vom Typ %1 werden nur die Orte gezeichnet.</translation>
+    </message>
+    <message>
+        <source>Some of the data is not on the map: %1.</source>
+        <translation>Ein Teil der Daten fehlt auf der Karte: %1.</translation>
+    </message>
+    <message>
+        <source>Rows without a known place are left out: %1.</source>
+        <translation>Zeilen ohne bekannten Ort werden ausgelassen: %1.</translation>
+    </message>
+    <message>
+        <source>The series have no names to show; their values are shown.</source>
+        <translation>Die Serien haben keine Namen; stattdessen werden ihre Werte angezeigt.</translation>
+    </message>
+    <message>
+        <source>Of %1 points a series, the least and greatest of each pixel are shown.</source>
+        <translation>Von %1 Punkten je Serie werden der kleinste und der größte jedes Pixels angezeigt.</translation>
+    </message>
+    <message>
+        <source>The series have too many different times to show each point: the least and greatest of short stretches are shown.</source>
+        <translation>Die Serien haben zu viele verschiedene Zeitpunkte, um jeden Punkt zu zeigen: Angezeigt werden Minimum und Maximum kurzer Abschnitte.</translation>
+    </message>
+    <message>
+        <source>%1 value is no finite number and left out.</source>
+        <extracomment>%1: the number 1</extracomment>
+        <translation>%1 Wert ist keine endliche Zahl und wird ausgelassen.</translation>
+    </message>
+    <message>
+        <source>%1 values are no finite number and left out.</source>
+        <translation>%1 Werte sind keine endlichen Zahlen und werden ausgelassen.</translation>
+    </message>
+    <message>
+        <source>The data has no time and number to draw. A table may show it.</source>
+        <translation>Die Daten enthalten keine Zeit und Zahl zum Zeichnen. Eine Tabelle kann sie vielleicht zeigen.</translation>
+    </message>
+    <message>
+        <source>Of rows with the same x the last is shown. An XY chart shows them all.</source>
+        <translation>Von Zeilen mit demselben x wird die letzte angezeigt. Ein XY-Diagramm zeigt alle.</translation>
+    </message>
+    <message>
+        <source>An override is left out: %1</source>
+        <translation>Eine Überschreibung wird ausgelassen: %1</translation>
+    </message>
+    <message>
+        <source>The dashboard has or repeats to more than %1 panels; the rest is left out</source>
+        <translation>Das Dashboard hat, Wiederholungen eingerechnet, mehr als %1 Panels; der Rest wird ausgelassen</translation>
+    </message>
+    <message>
+        <source>Only the first 2,000,000 points are shown: choose a shorter time range or fewer series.</source>
+        <translation>Nur die ersten 2.000.000 Punkte werden angezeigt: Wählen Sie einen kürzeren Zeitraum oder weniger Serien.</translation>
+    </message>
+    <message>
+        <source>The panel&apos;s relative time (timeFrom) &quot;%1&quot; is not applied: expected one like 6h, now/d or now-2y/y.</source>
+        <translation>Die relative Zeit (timeFrom) „%1“ des Panels wird nicht angewendet: Erwartet wird etwa 6h, now/d oder now-2y/y.</translation>
+    </message>
+    <message>
+        <source>The panel&apos;s time shift (timeShift) &quot;%1&quot; is not applied: expected one like 1d or 1M/M.</source>
+        <translation>Die Zeitverschiebung (timeShift) „%1“ des Panels wird nicht angewendet: Erwartet wird etwa 1d oder 1M/M.</translation>
+    </message>
+    <message>
+        <source>The filters are not applied to data sources of type %1.</source>
+        <translation>Die Filter werden auf Datenquellen vom Typ %1 nicht angewendet.</translation>
+    </message>
+    <message>
+        <source>The data of this panel may be incomplete.</source>
+        <translation>Die Daten dieses Panels sind vielleicht unvollständig.</translation>
+    </message>
+    <message>
+        <source>A part of this panel&apos;s data could not be read.</source>
+        <translation>Ein Teil der Daten dieses Panels konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>The answer is partial: some of the data source&apos;s storage nodes did not answer.</source>
+        <translation>Die Antwort ist unvollständig: Einige Speicherknoten der Datenquelle haben nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>%1; the data is shown as a table.</source>
+        <extracomment>%1: one of the reasons that follow</extracomment>
+        <translation>%1; die Daten werden als Tabelle angezeigt.</translation>
+    </message>
+    <message>
+        <source>Bars need a number, and a text or time to stand along</source>
+        <translation>Balken brauchen eine Zahl und einen Text oder eine Zeit als Achse</translation>
+    </message>
+    <message>
+        <source>A histogram needs numbers</source>
+        <translation>Ein Histogramm braucht Zahlen</translation>
+    </message>
+    <message>
+        <source>Candles need a time and a price</source>
+        <translation>Kerzen brauchen eine Zeit und einen Kurs</translation>
+    </message>
+    <message>
+        <source>The canvas has no elements</source>
+        <translation>Die Zeichenfläche hat keine Elemente</translation>
+    </message>
+    <message>
+        <source>No row has a place on the map</source>
+        <translation>Keine Zeile hat einen Ort auf der Karte</translation>
+    </message>
+    <message>
+        <source>A node graph needs edges with the fields source and target, or nodes with the field id</source>
+        <translation>Ein Knotengraph braucht Kanten mit den Feldern source und target oder Knoten mit dem Feld id</translation>
+    </message>
+    <message>
+        <source>A trend needs numbers in one field for x, and in another for y</source>
+        <translation>Ein Trend braucht Zahlen in einem Feld für x und in einem anderen für y</translation>
+    </message>
+    <message>
+        <source>A trend needs numbers in the field %1 for x, and in another for y</source>
+        <translation>Ein Trend braucht Zahlen im Feld %1 für x und in einem anderen für y</translation>
+    </message>
+    <message>
+        <source>An XY chart needs a number for x and one for y in the same row</source>
+        <translation>Ein XY-Diagramm braucht in derselben Zeile eine Zahl für x und eine für y</translation>
+    </message>
+    <message>
+        <source>Panels of type %1 cannot be drawn here</source>
+        <translation>Panels vom Typ %1 können hier nicht gezeichnet werden</translation>
+    </message>
+    <message>
+        <source>Panels of type %1 cannot be drawn here.</source>
+        <translation>Panels vom Typ %1 können hier nicht gezeichnet werden.</translation>
+    </message>
+    <message>
+        <source>The dashboard does not say what kind of panel this is: that of a library panel must be part of it.</source>
+        <translation>Das Dashboard nennt die Art dieses Panels nicht: Die eines Bibliothekspanels muss darin stehen.</translation>
+    </message>
+    <message>
+        <source>The panel whose result is shown here is not there</source>
+        <translation>Das Panel, dessen Ergebnis hier angezeigt wird, fehlt</translation>
+    </message>
+    <message>
+        <source>The query is for data sources of type %1, but its data source is of type %2.</source>
+        <translation>Die Abfrage ist für Datenquellen vom Typ %1, ihre Datenquelle hat aber den Typ %2.</translation>
+    </message>
+    <message>
+        <source>Data sources of type %1 cannot be asked by this version.</source>
+        <translation>Datenquellen vom Typ %1 kann diese Version nicht abfragen.</translation>
+    </message>
+    <message>
+        <source>The data of this panel could not be read.</source>
+        <translation>Die Daten dieses Panels konnten nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Only %1 panels are drawn at once: open fewer rows or choose fewer values.</source>
+        <translation>Nur %1 Panels werden auf einmal gezeichnet: Öffnen Sie weniger Zeilen oder wählen Sie weniger Werte.</translation>
+    </message>
+    <message>
+        <source>The answers for this dashboard are larger than 256 MiB: choose a shorter time range.</source>
+        <translation>Die Antworten für dieses Dashboard sind größer als 256 MiB: Wählen Sie einen kürzeren Zeitraum.</translation>
+    </message>
+    <message>
+        <source>Internal error</source>
+        <translation>Interner Fehler</translation>
+    </message>
+    <message>
+        <source>Data source not found</source>
+        <translation>Datenquelle nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Data source is working</source>
+        <translation>Die Datenquelle funktioniert</translation>
+    </message>
+    <message>
+        <source>Data source successfully connected.</source>
+        <translation>Die Verbindung zur Datenquelle steht.</translation>
+    </message>
+    <message>
+        <source>Database Connection OK</source>
+        <translation>Die Verbindung zur Datenbank steht</translation>
+    </message>
+    <message>
+        <source>The built-in data source is working</source>
+        <translation>Die eingebaute Datenquelle funktioniert</translation>
+    </message>
+    <message>
+        <source>The data source answered HTTP status %1</source>
+        <translation>Die Datenquelle antwortete mit dem HTTP-Status %1</translation>
+    </message>
+    <message>
+        <source>The data source redirects to another address (HTTP status %1): expected a URL that answers itself</source>
+        <translation>Die Datenquelle leitet auf eine andere Adresse um (HTTP-Status %1): Erwartet wird eine URL, die selbst antwortet</translation>
+    </message>
+    <message>
+        <source>The data source refused our credentials (HTTP status %1)</source>
+        <translation>Die Datenquelle hat die Zugangsdaten abgelehnt (HTTP-Status %1)</translation>
+    </message>
+    <message>
+        <source>The data source&apos;s answer is not that of %1 (HTTP status %2)</source>
+        <translation>Die Antwort der Datenquelle passt nicht zu %1 (HTTP-Status %2)</translation>
+    </message>
+    <message>
+        <source>The data source&apos;s answer is not that of a Prometheus API</source>
+        <translation>Die Antwort der Datenquelle ist nicht die einer Prometheus-API</translation>
+    </message>
+    <message>
+        <source>The data source&apos;s answer is not that of an InfluxDB (HTTP status %1)</source>
+        <translation>Die Antwort der Datenquelle ist nicht die einer InfluxDB (HTTP-Status %1)</translation>
+    </message>
+    <message>
+        <source>User with email &apos;%1&apos; or username &apos;%2&apos; already exists</source>
+        <translation>Es gibt schon einen Benutzer mit der E-Mail-Adresse „%1“ oder dem Benutzernamen „%2“</translation>
+    </message>
+    <message>
+        <source>User not found</source>
+        <translation>Benutzer nicht gefunden</translation>
+    </message>
+    <message>
+        <source>User is already added to this team</source>
+        <translation>Der Benutzer gehört schon zu diesem Team</translation>
+    </message>
+    <message>
+        <source>User is already member of this organization</source>
+        <translation>Der Benutzer ist schon Mitglied dieser Organisation</translation>
+    </message>
+    <message>
+        <source>Team name taken</source>
+        <translation>Der Teamname ist schon vergeben</translation>
+    </message>
+    <message>
+        <source>Organization name taken</source>
+        <translation>Der Name der Organisation ist schon vergeben</translation>
+    </message>
+    <message>
+        <source>Cannot assign a role higher than user&apos;s role</source>
+        <translation>Sie können keine höhere Rolle vergeben als Ihre eigene</translation>
+    </message>
+    <message>
+        <source>Cannot change role so that there is no organization admin left</source>
+        <translation>Die Organisation muss mindestens einen Administrator behalten</translation>
+    </message>
+    <message>
+        <source>Cannot remove last organization admin</source>
+        <translation>Der letzte Administrator der Organisation kann nicht entfernt werden</translation>
+    </message>
+    <message>
+        <source>cannot disable last server administrator</source>
+        <translation>Der letzte Serveradministrator kann nicht deaktiviert werden</translation>
+    </message>
+    <message>
+        <source>cannot delete last server administrator</source>
+        <translation>Der letzte Serveradministrator kann nicht gelöscht werden</translation>
+    </message>
+    <message>
+        <source>a folder cannot be moved into itself or a folder inside it</source>
+        <translation>Ein Ordner kann nicht in sich selbst oder einen seiner Unterordner verschoben werden</translation>
+    </message>
+    <message>
+        <source>folder cannot be deleted: folder contains alert rules</source>
+        <translation>Der Ordner kann nicht gelöscht werden: Er enthält Alarmregeln</translation>
+    </message>
+    <message>
+        <source>Passwords do not match</source>
+        <translation>Die Passwörter stimmen nicht überein</translation>
     </message>
 </context>
 <context>
     <name>SignIn</name>
     <message>
         <source>Too many failed tries. Wait some minutes, then sign in again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu viele Fehlversuche. Warten Sie einige Minuten und melden Sie sich dann erneut an.</translation>
     </message>
     <message>
         <source>%1 cannot check who you are now. It is asked again.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann Ihre Identität gerade nicht prüfen. Es wird erneut gefragt.</translation>
     </message>
     <message>
         <source>User or password is wrong.</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzername oder Passwort ist falsch.</translation>
     </message>
     <message>
         <source>The token is not known, or has expired.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Token ist unbekannt oder abgelaufen.</translation>
     </message>
     <message>
         <source>The code was used before, or has expired. Make a new one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Code wurde schon verwendet oder ist abgelaufen. Erzeugen Sie einen neuen.</translation>
     </message>
     <message>
         <source>%1 answered in a way that this program does not know.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat auf eine Art geantwortet, die dieses Programm nicht kennt.</translation>
     </message>
 </context>
 <context>
     <name>Texts</name>
     <message>
         <source>%1 s</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 s</translation>
     </message>
     <message>
         <source>%1 min</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 min</translation>
     </message>
     <message>
         <source>%1 h %2 min</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 h %2 min</translation>
     </message>
     <message>
         <source>%1 d %2 h</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 d %2 h</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::ClusterClient</name>
     <message>
         <source>%1 answered with status %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat mit dem Status %2 geantwortet.</translation>
     </message>
     <message>
         <source>Another cluster was opened.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein anderer Cluster wurde geöffnet.</translation>
     </message>
     <message>
         <source>%1 is not ready, and no other node is.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist nicht bereit, und auch kein anderer Knoten.</translation>
     </message>
     <message>
         <source>The session has ended. Sign in again; what you typed stays.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sitzung ist beendet. Melden Sie sich erneut an; Ihre Eingaben bleiben erhalten.</translation>
     </message>
     <message>
         <source>Sign in first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Melden Sie sich zuerst an.</translation>
     </message>
     <message>
         <source>Nobody knows whether it was done: look before you try again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es ist unklar, ob es ausgeführt wurde: Sehen Sie nach, bevor Sie es erneut versuchen.</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::ClusterMap</name>
     <message>
         <source>%1, you are here</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, Sie sind hier</translation>
     </message>
     <message>
         <source>answers in %1 ms</source>
-        <translation type="unfinished"></translation>
+        <translation>antwortet in %1 ms</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::CommandPalette</name>
     <message>
         <source>Search or run…</source>
-        <translation type="unfinished"></translation>
+        <translation>Suchen oder ausführen…</translation>
     </message>
     <message>
         <source>Search or run</source>
-        <translation type="unfinished"></translation>
+        <translation>Suchen oder ausführen</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::ConnectPanel</name>
     <message>
         <source>&amp;User</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Benutzer</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>Anmelden</translation>
     </message>
     <message>
         <source>Password</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort</translation>
     </message>
     <message>
         <source>Token of a service account</source>
-        <translation type="unfinished"></translation>
+        <translation>Token eines Dienstkontos</translation>
     </message>
     <message>
         <source>One-time code</source>
-        <translation type="unfinished"></translation>
+        <translation>Einmalcode</translation>
     </message>
     <message>
         <source>Any &amp;node of the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein &amp;Knoten des Clusters</translation>
     </message>
     <message>
         <source>Sign in &amp;with</source>
-        <translation type="unfinished"></translation>
+        <translation>Anmelden &amp;mit</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Passwort</translation>
     </message>
     <message>
         <source>&amp;Token</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Token</translation>
     </message>
     <message>
         <source>&amp;Code</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Code</translation>
     </message>
     <message>
         <source>Signing in…</source>
-        <translation type="unfinished"></translation>
+        <translation>Anmeldung läuft…</translation>
     </message>
     <message>
         <source>Another certificate.</source>
-        <translation type="unfinished"></translation>
+        <translation>Anderes Zertifikat.</translation>
     </message>
     <message>
         <source>Unknown certificate.</source>
-        <translation type="unfinished"></translation>
+        <translation>Unbekanntes Zertifikat.</translation>
     </message>
     <message>
         <source>%1 showed another one before. Go on only if you know why it changed.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat zuvor ein anderes vorgelegt. Fahren Sie nur fort, wenn Sie wissen, warum es sich geändert hat.</translation>
     </message>
     <message>
         <source>Nobody vouches for %1. Compare the fingerprint with the one on its machine.</source>
-        <translation type="unfinished"></translation>
+        <translation>Niemand bürgt für %1. Vergleichen Sie den Fingerabdruck mit dem auf seinem Rechner.</translation>
     </message>
     <message>
         <source>Trust it</source>
-        <translation type="unfinished"></translation>
+        <translation>Vertrauen</translation>
     </message>
     <message>
         <source>SHA-256: %1
@@ -10688,704 +11338,716 @@ Issued to: %2
 Issued by: %3
 Valid until: %4
 Problem: %5</source>
-        <translation type="unfinished"></translation>
+        <translation>SHA-256: %1
+Ausgestellt für: %2
+Ausgestellt von: %3
+Gültig bis: %4
+Problem: %5</translation>
     </message>
     <message>
         <source>Retry now</source>
-        <translation type="unfinished"></translation>
+        <translation>Jetzt erneut versuchen</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::DashboardPreview</name>
     <message>
         <source>Preview</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorschau</translation>
     </message>
     <message>
         <source>Choose a dashboard to see it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie ein Dashboard, um es zu sehen.</translation>
     </message>
     <message>
         <source>Loading %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wird geladen</translation>
     </message>
     <message>
         <source>%1 has no panels yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat noch keine Panels.</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::DashboardsPage</name>
     <message>
         <source>%1 and %2 more</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 und %2 weitere</translation>
     </message>
     <message>
         <source>Dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards</translation>
     </message>
     <message>
         <source>Content</source>
-        <translation type="unfinished"></translation>
+        <translation>Inhalt</translation>
     </message>
     <message>
         <source>Filter, such as tag:linux node</source>
-        <translation type="unfinished"></translation>
+        <translation>Filter, etwa tag:linux node</translation>
     </message>
     <message>
         <source>No dashboards. Import one, or drop its file here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Dashboards. Importieren Sie eines oder ziehen Sie seine Datei hierher.</translation>
     </message>
     <message>
         <source>Import…</source>
-        <translation type="unfinished"></translation>
+        <translation>Importieren…</translation>
     </message>
     <message>
         <source>Export…</source>
-        <translation type="unfinished"></translation>
+        <translation>Exportieren…</translation>
     </message>
     <message>
         <source>Delete…</source>
-        <translation type="unfinished"></translation>
+        <translation>Löschen…</translation>
     </message>
     <message>
         <source>Import dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards importieren</translation>
     </message>
     <message>
         <source>Dashboards (*.json)</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards (*.json)</translation>
     </message>
     <message>
         <source>It is longer than 16 MB.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datei ist größer als 16 MB.</translation>
     </message>
     <message>
         <source>Import %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 importieren</translation>
     </message>
     <message>
         <source>There already: %1. The versions that are there stay in their history.</source>
-        <translation type="unfinished"></translation>
+        <translation>Schon vorhanden: %1. Die vorhandenen Versionen bleiben in ihrem Verlauf.</translation>
     </message>
     <message>
         <source>Replace</source>
-        <translation type="unfinished"></translation>
+        <translation>Ersetzen</translation>
     </message>
     <message>
         <source>Export into a folder</source>
-        <translation type="unfinished"></translation>
+        <translation>In einen Ordner exportieren</translation>
     </message>
     <message>
         <source>Export %1 to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 nach %2 exportieren</translation>
     </message>
     <message>
         <source>Delete %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 löschen?</translation>
     </message>
     <message>
         <source>Delete</source>
-        <translation type="unfinished"></translation>
+        <translation>Löschen</translation>
     </message>
     <message>
         <source>Deletion undone</source>
-        <translation type="unfinished"></translation>
+        <translation>Löschen rückgängig gemacht</translation>
     </message>
     <message>
         <source>Delete dashboards</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards löschen</translation>
     </message>
     <message>
         <source>Deleted: %1. Undo brings the newest version back, without its history.</source>
-        <translation type="unfinished"></translation>
+        <translation>Gelöscht: %1. „Rückgängig“ holt die neueste Version zurück, ohne ihren Verlauf.</translation>
     </message>
     <message>
         <source>Undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Rückgängig</translation>
     </message>
     <message>
         <source>Bring deleted dashboards back</source>
-        <translation type="unfinished"></translation>
+        <translation>Gelöschte Dashboards zurückholen</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::FilterBar</name>
     <message>
         <source>Filter</source>
-        <translation type="unfinished"></translation>
+        <translation>Filter</translation>
     </message>
     <message>
         <source>Filter the list</source>
-        <translation type="unfinished"></translation>
+        <translation>Liste filtern</translation>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::HaPage</name>
     <message>
         <source>HA</source>
-        <translation type="unfinished"></translation>
+        <translation>HA</translation>
     </message>
     <message>
         <source>Alerting</source>
-        <translation type="unfinished"></translation>
+        <translation>Alarmierung</translation>
     </message>
     <message>
         <source>Notifications</source>
-        <translation type="unfinished"></translation>
+        <translation>Benachrichtigungen</translation>
     </message>
     <message>
         <source>Nobody was told anything yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bisher wurde niemand benachrichtigt.</translation>
     </message>
     <message>
         <source>Filter notifications, such as receiver:ops result:sent cpu</source>
-        <translation type="unfinished"></translation>
+        <translation>Benachrichtigungen filtern, etwa receiver:ops result:gesendet cpu</translation>
     </message>
     <message>
         <source>Nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten</translation>
     </message>
     <message>
         <source>Groups of rules</source>
-        <translation type="unfinished"></translation>
+        <translation>Regelgruppen</translation>
     </message>
     <message>
         <source>There are no alert rules yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es gibt noch keine Alarmregeln.</translation>
     </message>
     <message>
         <source>Why?</source>
-        <translation type="unfinished"></translation>
+        <translation>Warum?</translation>
     </message>
     <message>
         <source>Choose a notification to see who sent it, and why the other nodes did not.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie eine Benachrichtigung, um zu sehen, wer sie gesendet hat und warum die anderen Knoten nicht.</translation>
     </message>
     <message>
         <source>Tries</source>
-        <translation type="unfinished"></translation>
+        <translation>Versuche</translation>
     </message>
     <message>
         <source>Nobody has tried yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bisher hat es niemand versucht.</translation>
     </message>
     <message>
         <source>Every node evaluates every rule; one of them writes what it found, and one sends each message.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jeder Knoten wertet jede Regel aus; einer schreibt das Ergebnis, und jede Nachricht sendet genau einer.</translation>
     </message>
     <message>
         <source>Each node evaluates its share of the rules, and one sends each message.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jeder Knoten wertet seinen Anteil der Regeln aus, und jede Nachricht sendet genau einer.</translation>
     </message>
     <message>
         <source>One node sends each message.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jede Nachricht sendet genau ein Knoten.</translation>
     </message>
     <message>
         <source>All told.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alles gemeldet.</translation>
     </message>
     <message>
         <source>%1 waiting, %2 unknown, %3 dead.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wartend, %2 unbekannt, %3 aufgegeben.</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::Jobs</name>
     <message>
         <source>Time</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeit</translation>
     </message>
     <message>
         <source>Job</source>
-        <translation type="unfinished"></translation>
+        <translation>Job</translation>
     </message>
     <message>
         <source>Result</source>
-        <translation type="unfinished"></translation>
+        <translation>Ergebnis</translation>
     </message>
     <message>
         <source>Running</source>
-        <translation type="unfinished"></translation>
+        <translation>Läuft</translation>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2</translation>
     </message>
     <message>
         <source>Done</source>
-        <translation type="unfinished"></translation>
+        <translation>Erledigt</translation>
     </message>
     <message>
         <source>Cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>Abgebrochen</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::LicencePage</name>
     <message>
         <source>Licence</source>
-        <translation type="unfinished"></translation>
+        <translation>Lizenz</translation>
     </message>
     <message>
         <source>System</source>
-        <translation type="unfinished"></translation>
+        <translation>System</translation>
     </message>
     <message>
         <source>Customer</source>
-        <translation type="unfinished"></translation>
+        <translation>Kunde</translation>
     </message>
     <message>
         <source>For</source>
-        <translation type="unfinished"></translation>
+        <translation>Für</translation>
     </message>
     <message>
         <source>Valid from</source>
-        <translation type="unfinished"></translation>
+        <translation>Gültig ab</translation>
     </message>
     <message>
         <source>Valid until</source>
-        <translation type="unfinished"></translation>
+        <translation>Gültig bis</translation>
     </message>
     <message>
         <source>Installed</source>
-        <translation type="unfinished"></translation>
+        <translation>Installiert</translation>
     </message>
     <message>
         <source>Number</source>
-        <translation type="unfinished"></translation>
+        <translation>Nummer</translation>
     </message>
     <message>
         <source>Paste the token here, or drop its file on the page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Fügen Sie das Token hier ein oder ziehen Sie seine Datei auf die Seite.</translation>
     </message>
     <message>
         <source>Licence token</source>
-        <translation type="unfinished"></translation>
+        <translation>Lizenz-Token</translation>
     </message>
     <message>
         <source>From a &amp;file…</source>
-        <translation type="unfinished"></translation>
+        <translation>Aus &amp;einer Datei…</translation>
     </message>
     <message>
         <source>&amp;Install</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Installieren</translation>
     </message>
     <message>
         <source>&amp;Remove…</source>
-        <translation type="unfinished"></translation>
+        <translation>Ent&amp;fernen…</translation>
     </message>
     <message>
         <source>A licence that is installed here holds on all nodes. The present one stays until another is accepted.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine hier installierte Lizenz gilt auf allen Knoten. Die aktuelle bleibt, bis eine andere angenommen ist.</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (%2)</translation>
     </message>
     <message>
         <source>%1 by %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 nach %2</translation>
     </message>
     <message>
         <source>Licence file</source>
-        <translation type="unfinished"></translation>
+        <translation>Lizenzdatei</translation>
     </message>
     <message>
         <source>%1 is too long for a licence.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist zu lang für eine Lizenz.</translation>
     </message>
     <message>
         <source>%1 cannot be read: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann nicht gelesen werden: %2</translation>
     </message>
     <message>
         <source>Install a licence</source>
-        <translation type="unfinished"></translation>
+        <translation>Lizenz installieren</translation>
     </message>
     <message>
         <source>Remove the licence of %1 from all nodes?</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Lizenz von %1 von allen Knoten entfernen?</translation>
     </message>
     <message>
         <source>Remove it</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen</translation>
     </message>
     <message>
         <source>Remove the licence</source>
-        <translation type="unfinished"></translation>
+        <translation>Lizenz entfernen</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::MainWindow</name>
     <message>
         <source>Looking for a node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Knoten wird gesucht.</translation>
     </message>
     <message>
         <source>Retry now</source>
-        <translation type="unfinished"></translation>
+        <translation>Jetzt erneut versuchen</translation>
     </message>
     <message>
         <source>Now on %1; %2 stopped answering at %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jetzt auf %1; %2 antwortet seit %3 nicht mehr.</translation>
     </message>
     <message>
         <source>&amp;File</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Datei</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Beenden</translation>
     </message>
     <message>
         <source>&amp;View</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Ansicht</translation>
     </message>
     <message>
         <source>&amp;Refresh</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Aktualisieren</translation>
     </message>
     <message>
         <source>&amp;Pause</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Pausieren</translation>
     </message>
     <message>
         <source>&amp;Go</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Gehe zu</translation>
     </message>
     <message>
         <source>&amp;Back</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Zurück</translation>
     </message>
     <message>
         <source>&amp;Forward</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Vorwärts</translation>
     </message>
     <message>
         <source>&amp;Search or run…</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Suchen oder ausführen…</translation>
     </message>
     <message>
         <source>Colours of the &amp;desktop</source>
-        <translation type="unfinished"></translation>
+        <translation>Farben des D&amp;esktops</translation>
     </message>
     <message>
         <source>&amp;Light</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Hell</translation>
     </message>
     <message>
         <source>D&amp;ark</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Dunkel</translation>
     </message>
     <message>
         <source>Strong &amp;contrast</source>
-        <translation type="unfinished"></translation>
+        <translation>Hoher &amp;Kontrast</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Cluster</translation>
     </message>
     <message>
         <source>Which node answers</source>
-        <translation type="unfinished"></translation>
+        <translation>Welcher Knoten antwortet</translation>
     </message>
     <message>
         <source>Search or run…   Ctrl+K</source>
-        <translation type="unfinished"></translation>
+        <translation>Suchen oder ausführen…   Strg+K</translation>
     </message>
     <message>
         <source>Any node that is ready</source>
-        <translation type="unfinished"></translation>
+        <translation>Jeder Knoten, der bereit ist</translation>
     </message>
     <message>
         <source>Only %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur %1</translation>
     </message>
     <message>
         <source>Jobs</source>
-        <translation type="unfinished"></translation>
+        <translation>Jobs</translation>
     </message>
     <message>
         <source>What you order is listed here with its result.</source>
-        <translation type="unfinished"></translation>
+        <translation>Was Sie anordnen, steht hier mit seinem Ergebnis.</translation>
     </message>
     <message>
         <source>Another version.</source>
-        <translation type="unfinished"></translation>
+        <translation>Andere Version.</translation>
     </message>
     <message>
         <source>Metrics Dashboard Console</source>
-        <translation type="unfinished"></translation>
+        <translation>Metrics Dashboard Console</translation>
     </message>
     <message>
         <source>%1 – Metrics Dashboard Console</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 – Metrics Dashboard Console</translation>
     </message>
     <message>
         <source>No node</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Knoten</translation>
     </message>
     <message>
         <source>not connected</source>
-        <translation type="unfinished"></translation>
+        <translation>nicht verbunden</translation>
     </message>
     <message>
         <source>data %1 old</source>
-        <translation type="unfinished"></translation>
+        <translation>Daten %1 alt</translation>
     </message>
     <message>
         <source>%1 of %2 up</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2 in Betrieb</translation>
     </message>
     <message>
         <source>%1 runs %2, and this program is %3. What one of them does not know is left out.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf %1 läuft %2, dieses Programm ist %3. Was eines von beiden nicht kennt, wird ausgelassen.</translation>
+    </message>
+    <message>
+        <source>La&amp;nguage</source>
+        <translation>&amp;Sprache</translation>
+    </message>
+    <message>
+        <source>Language of the &amp;desktop</source>
+        <translation>Sprache des &amp;Desktops</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::Navigation</name>
     <message>
         <source>Pages</source>
-        <translation type="unfinished"></translation>
+        <translation>Seiten</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::NewUserForm</name>
     <message>
         <source>Add user</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzer hinzufügen</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished"></translation>
+        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>&amp;Login</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Benutzername</translation>
     </message>
     <message>
         <source>&amp;Name</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Name</translation>
     </message>
     <message>
         <source>&amp;E-mail</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;E-Mail</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Passwort</translation>
     </message>
     <message>
         <source>&amp;Role</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Rolle</translation>
     </message>
     <message>
         <source>Expected a login or an e-mail address.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erwartet wird ein Benutzername oder eine E-Mail-Adresse.</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::NodeSearch</name>
     <message>
         <source>%1 sends elsewhere. Use the address it is reached at from outside.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 leitet um. Verwenden Sie die Adresse, unter der er von außen erreichbar ist.</translation>
     </message>
     <message>
         <source>What answers at %1 is not a node of Metrics Dashboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Was unter %1 antwortet, ist kein Knoten von Metrics Dashboard.</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::OverviewPage</name>
     <message>
         <source>Overview</source>
-        <translation type="unfinished"></translation>
+        <translation>Übersicht</translation>
     </message>
     <message>
         <source>Nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten</translation>
     </message>
     <message>
         <source>Events</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignisse</translation>
     </message>
     <message>
         <source>Nothing has happened yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bisher ist nichts geschehen.</translation>
     </message>
     <message>
         <source>Findings</source>
-        <translation type="unfinished"></translation>
+        <translation>Befunde</translation>
     </message>
     <message>
         <source>Requests/s</source>
-        <translation type="unfinished"></translation>
+        <translation>Anfragen/s</translation>
     </message>
     <message>
         <source>Latency p95, ms</source>
-        <translation type="unfinished"></translation>
+        <translation>Latenz p95, ms</translation>
     </message>
     <message>
         <source>CPU, %</source>
-        <translation type="unfinished"></translation>
+        <translation>CPU, %</translation>
     </message>
     <message>
         <source>Memory, MB</source>
-        <translation type="unfinished"></translation>
+        <translation>Speicher, MB</translation>
     </message>
     <message>
         <source>Up.</source>
-        <translation type="unfinished"></translation>
+        <translation>In Betrieb.</translation>
     </message>
     <message>
         <source>Degraded.</source>
-        <translation type="unfinished"></translation>
+        <translation>Beeinträchtigt.</translation>
     </message>
     <message>
         <source>Down.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgefallen.</translation>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::Page</name>
     <message>
         <source>This node does not know what the page asks for. It may run an older version than this program.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Knoten kennt nicht, was die Seite anfragt. Vielleicht läuft dort eine ältere Version als dieses Programm.</translation>
     </message>
     <message>
         <source>Not permitted.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht erlaubt.</translation>
     </message>
     <message>
         <source>Old data.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alte Daten.</translation>
     </message>
     <message>
         <source>No answer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Antwort.</translation>
     </message>
     <message>
         <source>Retry</source>
-        <translation type="unfinished"></translation>
+        <translation>Erneut versuchen</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::PanelCard</name>
     <message>
         <source>Name</source>
-        <translation type="unfinished"></translation>
+        <translation>Name</translation>
     </message>
     <message>
         <source>Value</source>
-        <translation type="unfinished"></translation>
+        <translation>Wert</translation>
     </message>
     <message>
         <source>The node could not work it out.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten konnte es nicht berechnen.</translation>
     </message>
     <message>
         <source>No data in this range</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Daten in diesem Zeitraum</translation>
     </message>
     <message>
         <source>Shown in the browser only: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur im Browser sichtbar: %1</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::Picture</name>
     <message>
         <source>The page had no data after 20 s.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Seite hatte nach 20 s keine Daten.</translation>
     </message>
     <message>
         <source>Nobody vouches for the certificate of %1 (SHA-256 %2). Trust it in the window first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Niemand bürgt für das Zertifikat von %1 (SHA-256 %2). Vertrauen Sie ihm zuerst im Fenster.</translation>
     </message>
     <message>
         <source>Say who asks, see --help.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie an, wer sich anmeldet, siehe --help.</translation>
     </message>
     <message>
         <source>%1 cannot be written.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann nicht geschrieben werden.</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::UsersPage</name>
     <message>
         <source>Users</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzer</translation>
     </message>
     <message>
         <source>Access</source>
-        <translation type="unfinished"></translation>
+        <translation>Zugriff</translation>
     </message>
     <message>
         <source>Filter, such as role:admin -state:disabled ana</source>
-        <translation type="unfinished"></translation>
+        <translation>Filter, etwa role:admin -state:deaktiviert ana</translation>
     </message>
     <message>
         <source>Nobody matches.</source>
-        <translation type="unfinished"></translation>
+        <translation>Niemand passt.</translation>
     </message>
     <message>
         <source>Add user…</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzer hinzufügen…</translation>
     </message>
     <message>
         <source>Set role</source>
-        <translation type="unfinished"></translation>
+        <translation>Rolle festlegen</translation>
     </message>
     <message>
         <source>Disable</source>
-        <translation type="unfinished"></translation>
+        <translation>Deaktivieren</translation>
     </message>
     <message>
         <source>Enable</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktivieren</translation>
     </message>
     <message>
         <source>Sign out everywhere</source>
-        <translation type="unfinished"></translation>
+        <translation>Überall abmelden</translation>
     </message>
     <message>
         <source>Add user %1 as %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzer %1 als %2 hinzufügen</translation>
     </message>
     <message>
         <source>Give %1 the role %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 die Rolle %2 geben</translation>
     </message>
     <message>
         <source>Enable %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 aktivieren</translation>
     </message>
     <message>
         <source>Disable %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 deaktivieren</translation>
     </message>
     <message>
         <source>%1 cannot sign in any more.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann sich nicht mehr anmelden.</translation>
     </message>
     <message>
         <source>Undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Rückgängig</translation>
     </message>
     <message>
         <source>Sign out %1 everywhere</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 überall abmelden</translation>
     </message>
 </context>
 </TS>
