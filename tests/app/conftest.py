@@ -25,8 +25,9 @@ def console(tmp_path):
     """Runs the program with the given arguments; its settings are in a folder of the test."""
     (tmp_path / "password").write_text(PASSWORD + "\n")
 
-    def run(*arguments, **options):
-        environment = {**os.environ, "QT_QPA_PLATFORM": "offscreen", "HOME": str(tmp_path), "XDG_CONFIG_HOME": str(tmp_path / "config")}
+    def run(*arguments, language="en", **options):
+        environment = {**os.environ, "LC_ALL": "C.UTF-8", "LANGUAGE": language,
+                       "QT_QPA_PLATFORM": "offscreen", "HOME": str(tmp_path), "XDG_CONFIG_HOME": str(tmp_path / "config")}
         return subprocess.run([CONSOLE, *map(str, arguments)], env=environment, capture_output=True, text=True, timeout=40, **options)
 
     return run

@@ -1,0 +1,28 @@
+"""The console in German and Chinese."""
+import pytest
+
+
+@pytest.mark.parametrize("desktop, arguments, word", [
+    ("de_AT", [], "Aufruf:"),
+    ("zh_CN", [], "选项"),
+    ("zh_TW", [], "Usage:"),
+    ("zh_CN", ["--language", "de"], "Aufruf:"),
+    ("de", ["--language", "en"], "Usage:"),
+])
+def test_the_language_is_the_desktops_unless_another_is_asked_for(console, desktop, arguments, word):
+    assert word in console(*arguments, "--help", language=desktop).stdout
+
+
+def test_qt_speaks_the_language_too(console):
+    assert "Unbekannte Option" in console("--language", "de", "--nothing").stderr
+
+
+def test_a_language_that_there_is_not_is_said(console):
+    done = console("--language", "tlh")
+    assert done.returncode == 1 and '--language is "tlh", expected one of en, de' in done.stderr
+
+
+def test_the_window_speaks_the_language(console, node, tmp_path):
+    (tmp_path / "wrong").write_text("not this one")
+    done = console("--language", "de", "--connect", node.url, "--user", "admin", "--password-file", tmp_path / "wrong", "--picture", tmp_path / "page.png")
+    assert done.stderr == "metrics-dashboard-console: Benutzername oder Passwort ist falsch.\n"

@@ -1,0 +1,149 @@
+#include "client/servertext.h"
+#include "pages/alerting/hapage.h"
+#include "pages/dashboards/dashboardspage.h"
+#include "pages/licence/licencepage.h"
+#include "pages/overview/overviewpage.h"
+#include "pages/users/userspage.h"
+#include "shell/mainwindow.h"
+#include "shell/spokenlanguage.h"
+
+#include <QAbstractItemModel>
+#include <QAction>
+#include <QApplication>
+#include <QHeaderView>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace mdash;
+using namespace mdash::console;
+
+namespace {
+
+/// English in ⟦…⟧, for what German has: a text stays bare if it is not translated, or under another context than lupdate saw.
+class PseudoLanguage final : public QTranslator
+{
+public:
+    PseudoLanguage() { QCoreApplication::installTranslator(this); }
+    bool isEmpty() const override { return false; }
+    QString translate(const char *context, const char *english, const char *note, int count) const override
+    {
+        const bool isKnown = !m_german.translator().translate(context, english, note, count).isEmpty();
+        return isKnown ? u"⟦%1⟧"_s.arg(QString::fromUtf8(english)) : QString();
+    }
+
+private:
+    mutable Language m_german{{u"de"_s}};
+};
+
+struct WholeConsole
+{
+    WholeConsole()
+    {
+        for (Page *page :
+             std::initializer_list<Page *>{new OverviewPage(client, news), new UsersPage(client, jobs), new DashboardsPage(client, jobs),
+                                           new HaPage(client, news), new LicencePage(client, jobs)})
+            window.add(page);
+    }
+
+    QTemporaryDir folder;
+    ClusterClient client{folder.filePath(u"certificates.json"_s)};
+    ClusterNews news{client};
+    Jobs jobs;
+    Looks looks;
+    MainWindow window{client, news, jobs, looks};
+};
+
+QStringList textsBelow(const QObject &parent)
+{
+    QStringList texts;
+    for (const QObject *object : parent.findChildren<QObject *>()) {
+        if (object->objectName().startsWith("qt_"_L1))
+            continue;
+        for (const char *name : {"text", "title", "windowTitle", "toolTip", "placeholderText", "accessibleName", "currentText"})
+            texts.append(object->property(name).toString());
+    }
+    for (const QHeaderView *header : parent.findChildren<QHeaderView *>()) {
+        for (int i = 0; i < header->count(); ++i)
+            texts.append(header->model()->headerData(i, header->orientation()).toString());
+    }
+    return texts;
+}
+
+QAction *actionCalled(const QWidget &window, const QString &text)
+{
+    const QList<QAction *> actions = window.actions();
+    return actions.value(std::ranges::find(actions, text, &QAction::text) - actions.begin());
+}
+
+} // namespace
+
+class tst_Languages : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        qputenv("XDG_CONFIG_HOME", m_settings.path().toUtf8());
+        qputenv("LC_ALL", "C.UTF-8");
+    }
+    void cleanup() { SpokenLanguage::keep({}); }
+
+    void nearest_hasTheSameLanguageAndScript()
+    {
+        QCOMPARE(Language::nearest(u"de-AT"_s), u"de"_s);
+        QCOMPARE(Language::nearest(u"en-US"_s), u"en"_s);
+        QCOMPARE(Language::nearest(u"zh-Hans"_s), u"zh-CN"_s);
+        for (const QString &other : {u"zh-TW"_s, u"no tag"_s, u"../de"_s, QString()})
+            QVERIFY2(!Language::nearest(other), qPrintable(other));
+    }
+
+    void pseudoLanguage_leavesNoEnglishInTheWindow()
+    {
+        const PseudoLanguage pseudo;
+        const WholeConsole whole;
+        QStringList allowed{QDateTime::currentDateTime().timeZoneAbbreviation(), u"https://node-a:3000"_s};
+        for (const QString &tag : Language::tags())
+            allowed.append(Language({tag}).name());
+        const QStringList texts = textsBelow(whole.window);
+        QVERIFY(texts.filter(u"⟦"_s).size() > 100);
+        QStringList bare;
+        for (QString text : texts) {
+            if (!allowed.contains(text) &&
+                text.remove(QRegularExpression(u"⟦.*⟧|<[^>]*>"_s)).contains(QRegularExpression(u"[A-Za-z]{3}"_s)))
+                bare.append(text);
+        }
+        QVERIFY2(bare.isEmpty(), qPrintable(bare.join(u'\n')));
+    }
+
+    void menu_keepsTheLanguageForTheNextStart()
+    {
+        {
+            const WholeConsole english;
+            QAction *german = actionCalled(english.window, u"Deutsch"_s);
+            QVERIFY(german);
+            german->trigger();
+        }
+        const SpokenLanguage language({});
+        const WholeConsole next;
+        QVERIFY(actionCalled(next.window, u"&Beenden"_s));
+        QCOMPARE(QCoreApplication::translate("QPlatformTheme", "Cancel"), u"Abbrechen"_s);
+    }
+
+    void serverText_isKnownByItsWording()
+    {
+        QCOMPARE(serverText(u"No longer: a, b ended without a word."_s), u"No longer: a, b ended without a word."_s);
+        const SpokenLanguage language(u"de"_s);
+        QCOMPARE(serverText(u"No longer: a, b ended without a word."_s), u"Behoben: Ohne Abmeldung ausgefallen: a, b."_s);
+        QCOMPARE(serverText(u"%2 started (0.1.0)."_s), u"%2 wurde gestartet (0.1.0)."_s);
+        QCOMPARE(serverText(u"Never heard of"_s), u"Never heard of"_s);
+    }
+
+private:
+    QTemporaryDir m_settings;
+};
+
+QTEST_MAIN(tst_Languages)
+#include "tst_languages.moc"

@@ -1,0 +1,141 @@
+// Languages in the browser, against a real node.
+import assert from 'node:assert/strict'
+import { after, before, describe, it } from 'node:test'
+import { startNode } from './node.mjs'
+import { speakPseudo, untranslated } from './pseudolanguage.mjs'
+import { launch, open, picture, ready } from './support.mjs'
+
+const UNDRAWN = {
+  id: 1,
+  type: 'xychart',
+  title: '№1',
+  gridPos: { x: 0, y: 0, w: 12, h: 8 },
+  datasource: { type: 'testdata', uid: 'made' },
+  targets: [{ refId: 'A', scenarioId: 'random_walk' }],
+  timeShift: '?',
+}
+const PANELS = [UNDRAWN, { ...UNDRAWN, id: 2, type: 'timeseries', title: '№2', gridPos: { x: 12, y: 0, w: 12, h: 8 } }]
+
+let browser, node, set
+const api = async (method, path, body) => {
+  const answer = await fetch(node.url + path, {
+    method,
+    body: JSON.stringify(body),
+    headers: { 'Content-Type': 'application/json', Authorization: `Basic ${btoa('admin:admin')}` },
+  })
+  assert.equal(answer.status, 200, await answer.text())
+}
+before(async () => {
+  ;[browser, node] = await Promise.all([
+    launch(),
+    startNode({ settings: { MD_DEFAULT_INSTANCE_NAME: 'n1', MD_USERS_DEFAULT_LANGUAGE: 'de-DE' } }),
+  ])
+  set = { browser, mock: node }
+  await api('POST', '/api/datasources', { name: '№', uid: 'made', type: 'testdata', access: 'proxy' })
+  await api('POST', '/api/dashboards/db', { dashboard: { uid: 'one', title: '№0', schemaVersion: 39, panels: PANELS } })
+})
+after(async () => {
+  await browser?.close()
+  await node?.stop()
+})
+
+const speaks = (page, tag) => page.waitForSelector(`html[lang="${tag}"] main[data-state="ready"]`)
+
+describe('the sign-in page', () => {
+  for (const [locale, tag, button] of [
+    ['de-AT', 'de', 'Anmelden'],
+    ['zh-CN', 'zh-CN', '登录'],
+  ]) {
+    it(`speaks ${tag} to a browser set to ${locale}`, async () => {
+      const { page, context, errors } = await open(set, '/login', { user: null, locale })
+      await speaks(page, tag)
+      await page.getByRole('button', { name: button, exact: true }).waitFor()
+      assert.match(await page.title(), new RegExp(button))
+      assert.deepEqual(errors, [])
+      await context.close()
+    })
+  }
+
+  it('stays English if the catalogue does not come', async () => {
+    const { page, context } = await open(set, '/healthz', { user: null, locale: 'de' })
+    await context.route('**/language-de-*.js', (route) => route.abort())
+    await page.goto(`${node.url}/login`)
+    await speaks(page, 'en')
+    await context.close()
+  })
+})
+
+describe('who is signed in', () => {
+  it('reads the default language, then that of the organisation, then what he chooses', async () => {
+    const { page, context, errors } = await open(set, '/admin/cluster')
+    await speaks(page, 'de')
+    await page.getByText('Der Knoten ist bereit.').first().waitFor()
+    await page.goto(`${node.url}/d/one`)
+    await page.getByText('Letzte 6 Stunden').first().waitFor()
+    await page.locator('[aria-label*="Die Zeitverschiebung (timeShift) „?“"]').first().waitFor()
+
+    await api('PUT', '/api/org/preferences', { language: 'zh-Hans' })
+    await page.goto(`${node.url}/profile`)
+    await speaks(page, 'zh-CN')
+    await picture(page, 'language-zh-CN')
+    const choice = page.getByLabel('语言')
+    assert.deepEqual((await choice.locator('option').allTextContents()).slice(1, 3), ['English', 'Deutsch'])
+    await choice.selectOption('en')
+    await page.locator('form', { has: choice }).getByRole('button', { name: '保存' }).click()
+    await speaks(page, 'en')
+    assert.deepEqual(errors, [])
+    await api('PUT', '/api/user/preferences', { language: 'de' })
+    await context.close()
+  })
+})
+
+const PAGES = {
+  home: '/',
+  dashboard: '/d/one',
+  editor: '/d-edit/one',
+  dashboards: '/dashboards',
+  alerting: '/alerting/new',
+  explore: '/explore',
+  datasource: '/datasources/new',
+  profile: '/profile',
+  admin: '/admin/users',
+  cluster: '/admin/cluster',
+}
+const NO_TEXTS = [
+  /^(Ctrl .*|UTC|YAML|GET|POST|http:.*)$/,
+  /^(Prometheus|Loki|InfluxDB|PostgreSQL|MySQL, MariaDB|Graphite|Elasticsearch|OpenSearch|TestData|SQLite .*)$/,
+  /admin|^[a-z0-9]+[_=-]\S+$|^(alertname, .*|A-series|Self metrics|-- Grafana --|logs|primary|sessions|snapshots|trash)$/, // names that the node gives
+  /^(English|Deutsch|vor .*)$/, // written by Intl
+]
+
+/** As the buttons of the browser do it, which is faster than loading the page. */
+const goTo = (page, path) =>
+  page.evaluate((address) => {
+    history.pushState(null, '', address)
+    dispatchEvent(new PopStateEvent('popstate'))
+  }, path)
+
+describe('a pseudo-language', () => {
+  it('leaves no English on the main pages', async () => {
+    const { page, context } = await open(set, '/healthz', { user: null, locale: 'de' })
+    await speakPseudo(context)
+    const found = []
+    const look = async (name) => {
+      await ready(page, name)
+      await picture(page, `pseudo-${name}`)
+      found.push(
+        ...(await untranslated(page)).filter((text) => !NO_TEXTS.some((known) => known.test(text))).map((text) => `${name}: ${text}`),
+      )
+    }
+    await page.goto(`${node.url}/login`)
+    await look('login')
+    await context.request.post(`${node.url}/login`, { data: { user: 'admin', password: 'admin' } })
+    await page.goto(node.url)
+    for (const [name, path] of Object.entries(PAGES)) {
+      await goTo(page, path)
+      await look(name)
+    }
+    assert.deepEqual(found, [])
+    await context.close()
+  })
+})

@@ -1,0 +1,37 @@
+// A made-up language in the place of German: each text is English in ⟦…⟧ and 40 % longer, so what is not in brackets went past translation.
+import { readCatalogue, shipped } from '../../server/web/tools/catalogue.mjs'
+import { TRANSLATIONS } from '../../server/web/tools/paths.mjs'
+
+const pseudo = (text) => (Array.isArray(text) ? text.map(pseudo) : `⟦${text}${' ~'.repeat(Math.ceil(text.length * 0.2))}⟧`)
+
+export function speakPseudo(context) {
+  const texts = Object.fromEntries([...readCatalogue(TRANSLATIONS)].map(([id, message]) => [id, pseudo(shipped(message))]))
+  const body = `export default { tag: 'de', forms: ['one', 'other'], texts: ${JSON.stringify(texts)}, sentences: (said) => said && '⟦' + said + '⟧' }`
+  return context.route('**/language-de-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body }))
+}
+
+function textsOfPage() {
+  const shown = [...document.body.querySelectorAll('*')].filter((element) => (element.closest('select') ?? element).checkVisibility())
+  const own = (element) =>
+    [...element.childNodes]
+      .filter((child) => child.nodeType === Node.TEXT_NODE)
+      .map((child) => child.data)
+      .join('')
+  return [
+    document.title,
+    ...shown.flatMap((element) => [
+      own(element),
+      ...['aria-label', 'placeholder', 'title', 'alt'].map((name) => element.getAttribute(name) ?? ''),
+    ]),
+  ]
+}
+
+function outsideBrackets(text) {
+  const rest = text.replace(/⟦[^⟦⟧]*⟧/g, ' ')
+  return rest === text ? text.trim() : outsideBrackets(rest)
+}
+
+/** What a page shows or has spoken outside of brackets, where that has a word. */
+export async function untranslated(page) {
+  return [...new Set((await page.evaluate(textsOfPage)).map(outsideBrackets))].filter((text) => /[A-Za-z]{3}/.test(text))
+}
