@@ -48,6 +48,10 @@ describe('budgets', () => {
   it('styles a dashboard within the gate', () => within('style of a dashboard', sum(styles(dashboard)), 15))
   it('ships little in all', () => within('everything but the editor', sum(all) - sum(editor()), 400))
   it('has the code of the dashboard page among what it preloads', () => assert.ok(dashboard.size > index.size))
+  it('opens a dashboard without the code of menus, tips and the clipboard', () => {
+    const code = scripts(dashboard).map((file) => readFileSync(join(DIST, file), 'utf8')).join('')
+    assert.deepEqual(['menu.csv', 'tip.more', 'share.pasteHere'].filter((text) => code.includes(text)), [])
+  })
   it('has no fonts and no pictures to fetch', () => assert.deepEqual(all.filter((file) => !/\.(js|css)$/.test(file)), []))
 })
 

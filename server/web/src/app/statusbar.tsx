@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { useMemo } from 'preact/hooks'
 import { away, lastAnswer } from '../api/connection'
 import { Glyph } from '../ui/glyph'
 import { t } from '../ui/i18n'
@@ -12,10 +13,14 @@ export function zoneText(zone: string, now = new Date()): string {
   return zone === 'UTC' ? 'UTC' : `${zone}, ${offset}`
 }
 
+/** Zones change their offset on quarter hours only. */
+const QUARTER_MS = 900_000
+
 /** Which node answered, how fast, how old the data is, the zone, the version: the same words as in the console. */
 export function StatusLine(): JSX.Element {
   const answer = lastAnswer.value
   const gone = away.value
+  const zone = useMemo(() => zoneText(timeZone.value), [timeZone.value, Math.floor(Date.now() / QUARTER_MS)])
   return (
     <footer class="status">
       <span class="row tight">
@@ -26,7 +31,7 @@ export function StatusLine(): JSX.Element {
       {statusLeft.value.map((part) => <span key={part}>{part}</span>)}
       <span class="grow" />
       {statusRight.value.map((part) => <span key={part} class="hide-narrow">{part}</span>)}
-      <span>{zoneText(timeZone.value)}</span>
+      <span>{zone}</span>
       <span>{settings.value?.buildInfo.productVersion ?? settings.value?.buildInfo.version ?? ''}</span>
     </footer>
   )

@@ -10,6 +10,7 @@ import type { PanelCell } from './cell'
 import { useDashboard } from './context'
 import { useNear } from './near'
 import { Panel } from './panel'
+import { usePanelMenuList } from './panelmenu'
 import { Row } from './row'
 
 /** Reading order: from top to bottom, then from left to right. */
@@ -59,6 +60,8 @@ export function Grid(): JSX.Element {
   const isWaiting = isNested && !Sections
   const fit = kiosk.value === 'full' && !one && !isWaiting
   const rows = Math.max(1, ...cells.map((cell) => cell.placed.value.y + cell.placed.value.h))
+  // Fetched when the panels are drawn: it opens at once, also when the node has gone.
+  usePanelMenuList(session.ready.value)
   useReturn(root, alone)
   useNear(root, session, [cells, one, isWaiting])
   useFit(root, rows, fit)

@@ -1,13 +1,12 @@
 // Keys of the dashboard page, compatible with what people have in their fingers.
 import { useEffect } from 'preact/hooks'
 import { announce } from '../ui/announce'
-import { copyText, pastedText } from '../ui/clipboard'
 import { t } from '../ui/i18n'
 import { useShortcuts, type Shortcut } from '../app/shortcuts'
 import { openDialog } from './dialogs'
 import type { DashboardModel } from './model'
-import { copyPanelLink, isAnnotatable, togglePanelView } from './panelmenu'
-import { absoluteText, parseClipboard, rangeProblem } from './time/range'
+import { isAnnotatable, togglePanelView } from './panelacts'
+import { absoluteText } from './time/range'
 import { isEditable, toEditor } from './toeditor'
 
 /** The panel that keys act on: the one with the focus, else the one under the pointer, else the one shown alone. */
@@ -22,11 +21,7 @@ function onPanel(model: DashboardModel, act: (key: string) => void) {
   else act(key)
 }
 
-async function pasteRange(model: DashboardModel) {
-  const found = parseClipboard(await pastedText())
-  if (found && rangeProblem(found, { now: Date.now(), zone: model.zone.peek() }) === null) model.setRange(found)
-  else announce(t('time.nothingToPaste'))
-}
+const copying = () => import('./copying')
 
 const sharingText = [() => t('keys.sharingOff'), () => t('keys.sharingCross'), () => t('keys.sharingTips')]
 
@@ -52,8 +47,8 @@ function timeKeys(model: DashboardModel): Shortcut[] {
     { keys: 't ←', label: t('keys.earlier'), run: () => model.shiftRange(-1) },
     { keys: 't →', label: t('keys.later'), run: () => model.shiftRange(1) },
     { keys: 't a', label: t('keys.absolute'), run: () => model.setRange(absoluteText(model.instants.peek())) },
-    { keys: 't c', label: t('time.copy'), run: () => { void copyText(JSON.stringify(model.range.peek())) } },
-    { keys: 't v', label: t('time.paste'), run: () => { void pasteRange(model) } },
+    { keys: 't c', label: t('time.copy'), run: () => void copying().then(({ copyRange }) => copyRange(model)) },
+    { keys: 't v', label: t('time.paste'), run: () => void copying().then(({ pasteRange }) => pasteRange(model)) },
   ]
 }
 
@@ -80,6 +75,6 @@ export function useDashboardKeys(model: DashboardModel) {
     { keys: 'i', label: t('menu.inspect'), run: () => onPanel(model, (key) => openDialog(model, 'inspect', key)) },
     { keys: 'p i', label: t('menu.inspect'), run: () => onPanel(model, (key) => openDialog(model, 'inspect', key)) },
     ...(isAnnotatable(model) ? [{ keys: 'p a', label: t('annotations.open'), run: () => onPanel(model, (key) => openDialog(model, 'annotate', key)) }] : []),
-    { keys: 'p s', label: t('menu.copyLink'), run: () => onPanel(model, (key) => copyPanelLink(model, key)) },
+    { keys: 'p s', label: t('menu.copyLink'), run: () => onPanel(model, (key) => void copying().then(({ copyPanelLink }) => copyPanelLink(model, key))) },
   ])
 }

@@ -1,4 +1,4 @@
-import { useComputed, useSignalEffect } from '@preact/signals'
+import { useComputed, useSignalEffect, type ReadonlySignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import { request, withQuery } from '../api/client'
@@ -10,7 +10,6 @@ import { url, type PageProps } from '../app/router'
 import { mayOpen, organisationId, settings, user } from '../app/session'
 import { statusLate, statusLeft, statusRight } from '../app/statusline'
 import { PanelContext } from '../panels/environment'
-import { Tips } from '../panels/tips'
 import { t } from '../ui/i18n'
 import { later } from '../ui/later'
 import { Failed, Loading } from '../ui/states'
@@ -37,13 +36,13 @@ function countWords(model: DashboardModel): string {
 }
 
 /** Says in the status line how old the data is and how many panels there are. */
-function useStatus(model: DashboardModel) {
+function useStatus(model: DashboardModel, count: ReadonlySignal<string>) {
   const { session, environment } = model
   useSignalEffect(() => {
     if (!session.ready.value) return
     const late = session.connection.value === 'lost'
     const age = session.lastGood.value ? Math.max(0, Math.round((now.value - session.lastGood.value) / 1000)) : null
-    statusLeft.value = [...(age === null ? [] : [t('dash.age', age)]), countWords(model)]
+    statusLeft.value = [...(age === null ? [] : [t('dash.age', age)]), count.value]
     statusRight.value = environment.sharing.value ? [environment.sharing.value === 1 ? t('keys.sharingCross') : t('keys.sharingTips')] : []
     statusLate.value = late
   })
@@ -95,6 +94,14 @@ function useHasRules({ uid, session }: DashboardModel): boolean {
   return hasRules
 }
 
+const useTips = later<object>(() => import('../panels/tips').then(({ Tips }) => ({ default: Tips })))
+
+/** Fetched when the panels are drawn, or when one is pointed at before that. */
+function LateTips({ model }: { model: DashboardModel }): JSX.Element | null {
+  const Tips = useTips(model.session.ready.value || model.environment.tips.value.length > 0)
+  return Tips && <Tips />
+}
+
 /** Body of the page once it is known that there is a dashboard. */
 function Body({ model }: { model: DashboardModel }): JSX.Element {
   const dialog = useDialogs(model)
@@ -112,7 +119,7 @@ function Body({ model }: { model: DashboardModel }): JSX.Element {
       {bars && !model.session.dashboard.value?.hideTimePicker && <TimeRail />}
       <Grid />
       <BottomBar />
-      <Tips />
+      <LateTips model={model} />
       {dialog}
       {hasRules && AlertStates && <AlertStates model={model} />}
     </>
@@ -149,7 +156,8 @@ function Dashboard({ uid }: { uid: string }): JSX.Element {
   const model = useMemo(() => openDashboard(uid), [uid])
   useEffect(() => () => model.close(), [model])
   useDashboardKeys(model)
-  useStatus(model)
+  const count = useComputed(() => countWords(model))
+  useStatus(model, count)
   useNews(model)
   useWall(kiosk.value)
   const sharing = useComputed(() => model.session.dashboard.value?.graphTooltip ?? 0)
@@ -161,7 +169,7 @@ function Dashboard({ uid }: { uid: string }): JSX.Element {
   return (
     <DashboardContext.Provider value={model}>
       <PanelContext.Provider value={model.environment}>
-        <Page name="dashboard" state={ready ? 'ready' : 'loading'} title={title} said={t('dash.ready', countWords(model))} data={{ 'data-dashboard-uid': uid }} class={`dash kiosk-${kiosk.value}`}>
+        <Page name="dashboard" state={ready ? 'ready' : 'loading'} title={title} said={t('dash.ready', count.value)} data={{ 'data-dashboard-uid': uid }} class={`dash kiosk-${kiosk.value}`}>
           {error ? <Refused error={error} uid={uid} /> : model.session.dashboard.value ? <Body model={model} /> : <Loading />}
         </Page>
       </PanelContext.Provider>

@@ -60,7 +60,7 @@ function Head({ cell, tabular, onTabular }: { cell: PanelCell; tabular: boolean;
       <span class="grow" />
       <StaleBadge cell={cell} />
       <AskingLine cell={cell} />
-      <PanelMenu cell={cell} title={title || typeWords(cell.placed.value.type)} tabular={tabular} onTabular={onTabular} />
+      <PanelMenu cell={cell} label={t('menu.of', title || typeWords(cell.placed.value.type))} tabular={tabular} onTabular={onTabular} />
     </div>
   )
 }

@@ -25,8 +25,10 @@ export type TriggerProps = {
   onKeyDown: (event: KeyboardEvent) => void
 }
 
-/** A menu button. Arrows, Home, End and the first letters move; Esc closes. */
-export function Menu({ items, align = 'end', label, trigger }: MenuProps): JSX.Element {
+export type Opened = { anchor: HTMLElement | null; onClose: () => void }
+
+/** A button that shows what `list` makes, which is not called while it is closed. */
+export function MenuButton({ trigger, list }: Pick<MenuProps, 'trigger'> & { list: (opened: Opened) => ComponentChildren }): JSX.Element {
   const [open, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement | null>(null)
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -37,13 +39,18 @@ export function Menu({ items, align = 'end', label, trigger }: MenuProps): JSX.E
   return (
     <>
       {trigger({ ref: (element) => { button.current = element }, 'aria-haspopup': 'menu', 'aria-expanded': open ? 'true' : 'false', onClick: () => setOpen(!open), onKeyDown })}
-      {open && <MenuList items={items} align={align} label={label} anchor={button.current} onClose={() => setOpen(false)} />}
+      {open && list({ anchor: button.current, onClose: () => setOpen(false) })}
     </>
   )
 }
 
+/** A menu button. Arrows, Home, End and the first letters move; Esc closes. */
+export function Menu({ items, align = 'end', label, trigger }: MenuProps): JSX.Element {
+  return <MenuButton trigger={trigger} list={(opened) => <MenuList {...opened} items={items} align={align} label={label} />} />
+}
+
 /** The items of a menu, hung on any element: also for menus opened by a key or at the pointer. */
-export function MenuList({ items, align, label, anchor, onClose }: { items: MenuItem[]; align: 'start' | 'end'; label: string; anchor: HTMLElement | null; onClose: () => void }): JSX.Element {
+export function MenuList({ items, align, label, anchor, onClose }: { items: MenuItem[]; align: 'start' | 'end'; label: string } & Opened): JSX.Element {
   const list = useRef<HTMLDivElement>(null)
   const all = (): HTMLElement[] => [...(list.current?.querySelectorAll<HTMLElement>('[role^="menuitem"]') ?? [])]
   useLayoutEffect(() => { all()[0]?.focus() }, [])

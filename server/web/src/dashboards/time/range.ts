@@ -52,13 +52,6 @@ export function between(a: number, b: number): Instants {
   return { from, to: Math.max(a, b, from + limit.least) }
 }
 
-export const quickRanges: RangeText[] = [
-  ...['5m', '15m', '30m', '1h', '3h', '6h', '12h', '24h', '2d', '7d', '30d', '90d', '6M', '1y', '2y', '5y'].map((span) => ({ from: `now-${span}`, to: 'now' })),
-  { from: 'now-1d/d', to: 'now-1d/d' }, { from: 'now-2d/d', to: 'now-2d/d' }, { from: 'now-7d/d', to: 'now-7d/d' }, { from: 'now-1w/w', to: 'now-1w/w' },
-  { from: 'now-1M/M', to: 'now-1M/M' }, { from: 'now-1y/y', to: 'now-1y/y' }, { from: 'now/d', to: 'now/d' }, { from: 'now/d', to: 'now' },
-  { from: 'now/w', to: 'now/w' }, { from: 'now/w', to: 'now' }, { from: 'now/M', to: 'now/M' }, { from: 'now/M', to: 'now' }, { from: 'now/y', to: 'now/y' }, { from: 'now/y', to: 'now' },
-]
-
 /** `{n: 6, unit: 'h'}` of `now-6h … now`; null when the range is of another form. */
 export function lastSpan(range: RangeText): { n: number; unit: Unit } | null {
   const match = /^now\s*-\s*(\d+)\s*([smhdwMQy])$/.exec(range.from.trim())
@@ -73,21 +66,6 @@ export function instantsText(range: Instants, zone: string, now: number): string
   if (first === last) return first === today ? `${from} – ${to}` : `${first} ${from} – ${to}`
   const wholeDays = clockText(range.from, zone, 'ms') === '00:00:00.000' && clockText(range.to, zone, 'ms') === '23:59:59.999'
   return wholeDays ? `${first} – ${last}` : `${first} ${from} – ${last} ${to}`
-}
-
-/** The newest first, without doubles, at most `keep`. */
-export function rememberRange(recent: RangeText[], range: RangeText, keep = 6): RangeText[] {
-  return [range, ...recent.filter((one) => one.from !== range.from || one.to !== range.to)].slice(0, keep)
-}
-
-/** Reads a copied range: `{"from":…,"to":…}` or two times with a separator. */
-export function parseClipboard(text: string): RangeText | null {
-  try {
-    const value: unknown = JSON.parse(text)
-    if (value && typeof value === 'object' && 'from' in value && 'to' in value) return { from: String(value.from), to: String(value.to) }
-  } catch { /* not JSON: two times in a line */ }
-  const parts = text.trim().split(/\s+(?:to|–|—|-)\s+|\s*\.\.\s*|\s+(?=now)/)
-  return parts.length === 2 && parts[0] && parts[1] ? { from: parts[0], to: parts[1] } : null
 }
 
 export const followsNow = (range: RangeText) => isRelative(range.to)

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { between, instantsText, lastSpan, parseClipboard, quickRanges, rangeProblem, rememberRange, resolveRange, shareable, shift, zoomOut } from './range'
+import { parseClipboard, quickRanges, rememberRange } from './offers'
+import { between, instantsText, lastSpan, rangeProblem, resolveRange, shareable, shift, zoomOut } from './range'
 import { tickText, timeTicks } from './ticks'
 import { addTime, resolveTime, startOf } from './timetext'
 import { civilAt, clockText, dateTimeText, instantOf, isZone, momentText, offsetAt, offsetText } from './zone'

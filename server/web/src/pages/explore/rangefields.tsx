@@ -2,16 +2,8 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { timeZone } from '../../app/session'
 import { rangeWords } from '../../dashboards/bar/rangewords'
-import {
-  absoluteText,
-  quickRanges,
-  rangeProblem,
-  resolveRange,
-  shareable,
-  zoomOut,
-  type Instants,
-  type RangeText,
-} from '../../dashboards/time/range'
+import { quickRanges } from '../../dashboards/time/offers'
+import { absoluteText, rangeProblem, resolveRange, shareable, zoomOut, type Instants, type RangeText } from '../../dashboards/time/range'
 import type { TimeContext } from '../../dashboards/time/timetext'
 import { dateTimeText } from '../../dashboards/time/zone'
 import { isSame } from '../../editor/json'
