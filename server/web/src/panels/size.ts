@@ -13,6 +13,16 @@ function shared(): ResizeObserver {
   return observer
 }
 
+/** As the observer will report it: a pixel of difference would draw a chart twice. */
+function measure(element: HTMLElement): Size {
+  const [style, box] = [getComputedStyle(element), element.getBoundingClientRect()]
+  const inner = (outer: number, frame: number, a: string, b: string) => Math.floor(outer - frame - (parseFloat(a) || 0) - (parseFloat(b) || 0))
+  return {
+    width: inner(box.width, element.offsetWidth - element.clientWidth, style.paddingLeft, style.paddingRight),
+    height: inner(box.height, element.offsetHeight - element.clientHeight, style.paddingTop, style.paddingBottom),
+  }
+}
+
 /** Size of an element's content box in whole CSS px; null until it has been laid out. */
 export function useSize(ref: { current: HTMLElement | null }): Size | null {
   const [size, setSize] = useState<Size | null>(null)
@@ -20,12 +30,7 @@ export function useSize(ref: { current: HTMLElement | null }): Size | null {
     const element = ref.current
     if (!element) return undefined
     const update = (next: Size) => setSize((before) => (before && before.width === next.width && before.height === next.height ? before : next))
-    const style = getComputedStyle(element)
-    const padding = (a: string, b: string) => (parseFloat(a) || 0) + (parseFloat(b) || 0)
-    update({
-      width: Math.floor(element.clientWidth - padding(style.paddingLeft, style.paddingRight)),
-      height: Math.floor(element.clientHeight - padding(style.paddingTop, style.paddingBottom)),
-    })
+    update(measure(element))
     listeners.set(element, update)
     shared().observe(element)
     return () => { shared().unobserve(element); listeners.delete(element) }
