@@ -6,8 +6,19 @@ export type JsonObject = { [name: string]: Json | undefined }
 /** `a.b.0`, or its steps where a name may hold a dot. The empty path is the value itself. */
 export type Path = string | readonly (string | number)[]
 
-const stepsOf = (path: Path): readonly (string | number)[] =>
-  typeof path === 'string' ? (path.match(/[^.]+/g) ?? []).map((step) => (/^\d+$/.test(step) ? Number(step) : step)) : path
+const MOST_PATHS = 2000
+/** Each change of a large dashboard reads the same few paths thousands of times. */
+const parsedPaths = new Map<string, (string | number)[]>()
+
+function stepsOf(path: Path): readonly (string | number)[] {
+  if (typeof path !== 'string') return path
+  const known = parsedPaths.get(path)
+  if (known) return known
+  if (parsedPaths.size === MOST_PATHS) parsedPaths.clear()
+  const steps = (path.match(/[^.]+/g) ?? []).map((step) => (/^\d+$/.test(step) ? Number(step) : step))
+  parsedPaths.set(path, steps)
+  return steps
+}
 
 export const isObject = (value: unknown): value is JsonObject => isRecord(value)
 

@@ -13,6 +13,18 @@ const [TOP_EDGE, BOTTOM_EDGE] = [100, 50]
 
 const columnStep = (grid: DOMRect): number => (grid.width + GAP) / COLUMNS
 
+/** In a task of its own, since the browser may paint in that of a pointer's event; but before the next key or press is heard. */
+function afterwards(run: () => void): void {
+  const waiting = new AbortController()
+  const once = (): void => {
+    if (waiting.signal.aborted) return
+    waiting.abort()
+    run()
+  }
+  for (const type of ['keydown', 'pointerdown']) addEventListener(type, once, { signal: waiting.signal, capture: true })
+  setTimeout(once)
+}
+
 /** Calls `follow` each frame from when the pointer has moved; `end` learns where it was let go, or nothing after Esc. */
 function track(down: PointerEvent, follow: (at: PointerEvent) => void, end: (at?: PointerEvent) => void): void {
   const listening = new AbortController()
@@ -27,7 +39,7 @@ function track(down: PointerEvent, follow: (at: PointerEvent) => void, end: (at?
     listening.abort()
     cancelAnimationFrame(frame)
     if (frame && at) follow(at)
-    if (frame) end(at)
+    if (frame) afterwards(() => end(at))
   }
   addEventListener(
     'pointermove',

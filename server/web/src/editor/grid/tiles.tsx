@@ -17,6 +17,7 @@ import { openPart } from '../places'
 import { dragToMove, dragToResize } from './dragging'
 import { held, putDown, steerByKey, toggleHold } from './holding'
 import { panelItems } from './menus'
+import { useTileOrder } from './tileorder'
 import gripIcon from 'icon:grip-vertical'
 import moreIcon from 'icon:ellipsis-vertical'
 import pencilIcon from 'icon:pencil'
@@ -121,6 +122,9 @@ export function Tiles({ steps, isOptional = false }: { steps: Steps; isOptional?
       return { name, box, isLinked, title: panelTitle(board, name), notes: notes.join(' · '), isSized: kindOf(grid) === 'GridLayout' }
     })
   }, [board, grid])
+  const order = useTileOrder(useMemo(() => tiles.map((tile) => tile.name), [tiles]))
+  const places = new Map(order.map((name, at) => [name, at]))
+  const ordered = tiles.toSorted((a, b) => (places.get(a.name) ?? 0) - (places.get(b.name) ?? 0))
   const tried = new Map(hold && isSame(hold.steps, steps) ? boxesOf(withItem(grid, hold.item, hold.box)).map((box) => [box.name, box]) : [])
   const shadow = hold && tried.get(hold.name)
   const touch = (): void => editing.reveal(steps)
@@ -135,7 +139,7 @@ export function Tiles({ steps, isOptional = false }: { steps: Steps; isOptional?
       }}
     >
       {shadow && <div class="tile-shadow" style={areaOf(shadow)} />}
-      {tiles.map((tile) => (
+      {ordered.map((tile) => (
         <Tile
           key={tile.name}
           {...tile}
