@@ -2,7 +2,7 @@
 // Takes MDASH_SERVER and MDASH_WEB_DIST as the browser tests do.
 import { longestTask } from '../web/longesttask.mjs'
 import { startNode } from '../web/node.mjs'
-import { launch, open, picture } from '../web/support.mjs'
+import { launch, open, picture, ready } from '../web/support.mjs'
 
 const KINDS = ['timeseries', 'stat', 'timeseries', 'table', 'timeseries', 'gauge', 'bargauge']
 const several = (length, make) => Array.from({ length }, (_, i) => make(i))
@@ -38,11 +38,15 @@ async function scroll() {
 
 const [browser, node] = await Promise.all([launch(), startNode()])
 try {
-  const { page } = await open({ browser, mock: node }, '/dashboards', { reducedMotion: 'no-preference' })
-  const post = (path, data) => page.request.post(`${node.url}/api/${path}`, { data, failOnStatusCode: true })
+  const { context } = await open({ browser, mock: node }, '/api/health', { reducedMotion: 'no-preference' })
+  const post = (path, data) => context.request.post(`${node.url}/api/${path}`, { data, failOnStatusCode: true })
   await post('datasources', { name: 'test', type: 'grafana-testdata-datasource', access: 'proxy', isDefault: true })
   for (const uid of process.argv.length > 2 ? process.argv.slice(2) : Object.keys(DASHBOARDS)) {
     await post('dashboards/db', { dashboard: { uid, title: uid, schemaVersion: 39, ...DASHBOARDS[uid] } })
+    // A tab of its own: else taking down the dashboard before counts as a task of opening this one.
+    const page = await context.newPage()
+    await page.goto(`${node.url}/dashboards`)
+    await ready(page, 'dashboards')
     let readyMs
     const opening = await longestTask(page, async () => {
       await page.goto(`${node.url}/d/${uid}`)
@@ -52,6 +56,7 @@ try {
     await picture(page, uid)
     const scrolling = await longestTask(page, () => page.evaluate(scroll))
     process.stdout.write(`${uid}: ready after ${readyMs} ms; longest task opening ${said(opening)}, scrolling ${said(scrolling)}\n`)
+    await page.close()
   }
 } finally {
   await browser.close()

@@ -50,6 +50,7 @@ async function drag(page, handle, dx, dy) {
   await page.mouse.down()
   await page.mouse.move(x + 10 + dx, y + 10 + dy, { steps: 30 })
   await page.mouse.up()
+  await page.locator('.tile.held').waitFor({ state: 'detached' })
   await page.locator('[data-draft="kept"]').waitFor()
 }
 
