@@ -12,9 +12,10 @@ endfunction()
 
 mdash_add_console_library(mdash_console_client
     SOURCES client/clusterclient.cpp client/clusternews.cpp client/httpline.cpp client/nodeaddress.cpp client/nodesearch.cpp client/signin.cpp client/trustedcertificates.cpp
-            client/connectiontest.cpp client/keychain.cpp client/lookout.cpp client/profile.cpp client/profilestore.cpp client/wholefile.cpp client/writeguard.cpp
+            client/connectiontest.cpp client/keychain.cpp client/lookout.cpp client/profile.cpp client/profilestore.cpp client/servertext.cpp client/wholefile.cpp client/writeguard.cpp
     LINKS mdash_viewreader Qt6::Network
     PRIVATE_LINKS qt6keychain)
+target_include_directories(mdash_console_client PRIVATE ${PROJECT_SOURCE_DIR}/translations)
 mdash_add_console_library(mdash_console_models
     SOURCES models/alertingrows.cpp models/clusterrows.cpp models/dashboardrows.cpp models/dashboardtext.cpp models/filteredrows.cpp models/jobs.cpp models/keyedmodel.cpp models/licencetexts.cpp
             models/nodefigures.cpp models/orders.cpp models/peoplerows.cpp models/texts.cpp
@@ -29,9 +30,9 @@ qt_add_resources(mdash_console_widgets mdash_console_icons PREFIX / BASE ${PROJE
 qt_add_resources(mdash_console_widgets mdash_console_logo PREFIX / BASE ${PROJECT_SOURCE_DIR}/resources/packaging
     FILES ${PROJECT_SOURCE_DIR}/resources/packaging/metrics-dashboard-console.svg)
 mdash_add_console_library(mdash_console_shell
-    SOURCES shell/clusterbar.cpp shell/clusterswindow.cpp shell/profileform.cpp shell/tray.cpp shell/writebar.cpp
+    SOURCES shell/clusterbar.cpp shell/clusterswindow.cpp shell/profileform.cpp shell/spokenlanguage.cpp shell/tray.cpp shell/writebar.cpp
             shell/commandpalette.cpp shell/connectpanel.cpp shell/looks.cpp shell/mainwindow.cpp shell/navigation.cpp shell/picture.cpp
-    LINKS mdash_console_widgets Qt6::DBus)
+    LINKS mdash_console_widgets mdash_languages Qt6::DBus)
 
 # Each page is a library of its own: none sees another.
 set(pages overview alerting licence users dashboards audit)

@@ -48,6 +48,8 @@ protected:
 private:
     void makeMenus();
     void makeLooksMenu(QMenu &menu);
+    void makeLanguageMenu(QMenu &menu);
+    void chooseLanguage(const QString &tag);
     void makeToolBar(const Profile &profile);
     void makeJobs();
     void makeStatusBar();

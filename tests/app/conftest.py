@@ -39,7 +39,8 @@ def console(tmp_path):
     """Runs the program with the given arguments; its settings are in a folder of the test."""
     (tmp_path / "password").write_text(PASSWORD + "\n")
 
-    def run(*arguments, **options):
-        return subprocess.run([CONSOLE, *map(str, arguments)], env=environment_in(tmp_path), capture_output=True, text=True, timeout=40, **options)
+    def run(*arguments, language="en", **options):
+        environment = {**environment_in(tmp_path), "LANGUAGE": language}
+        return subprocess.run([CONSOLE, *map(str, arguments)], env=environment, capture_output=True, text=True, timeout=40, **options)
 
     return run
