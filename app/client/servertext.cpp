@@ -27,13 +27,18 @@ QRegularExpression wordingOf(const char *english)
     return QRegularExpression(QRegularExpression::anchoredPattern(pieces.join(u"(.+?)"_s)));
 }
 
-/// The longest first, since a short one may fit the same text.
+/// Several may fit a text: one that begins with words is tried before one that begins with a place, a long one before a short one.
+bool isTriedBefore(const char *a, const char *b)
+{
+    return std::pair(a[0] != '%', std::strlen(a)) > std::pair(b[0] != '%', std::strlen(b));
+}
+
 std::vector<KnownSentence> knownSentences()
 {
     std::vector<const char *> texts{
 #include "serversentences.h"
     };
-    std::stable_sort(texts.begin(), texts.end(), [](const char *a, const char *b) { return std::strlen(a) > std::strlen(b); });
+    std::stable_sort(texts.begin(), texts.end(), isTriedBefore);
     std::vector<KnownSentence> known;
     for (const char *english : texts)
         known.push_back({english, wordingOf(english)});

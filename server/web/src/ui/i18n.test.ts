@@ -30,12 +30,13 @@ describe('t', () => {
 })
 
 describe('readable', () => {
-  const sentences = sentencesOf({ '%1 ended.': '%1 ist aus.', 'No longer: %1': 'Vorbei: %1', '%1 had (%2) drained.': '%2 durch %1.', 'The session ended.': 'Sitzung aus.' })
+  const sentences = sentencesOf({ '%1 ended.': '%1 ist aus.', 'No longer: %1': 'Vorbei: %1', '%1 had (%2) drained.': '%2 durch %1.', 'The session ended.': 'Sitzung aus.', '%1 ended without a word.': 'Weg: %1.' })
 
   it.each([
     ['node-a ended.', 'node-a ist aus.'],
     ['The session ended.', 'Sitzung aus.'],
     ['No longer: node-a ended.', 'Vorbei: node-a ist aus.'],
+    ['No longer: node-a ended without a word.', 'Vorbei: Weg: node-a.'],
     ['%2 had ($&) drained.', '$& durch %2.'],
     ['Never heard of.', 'Never heard of.'],
   ])('says %s as %s', (said, shown) => {
