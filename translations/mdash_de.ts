@@ -10071,6 +10071,57 @@
         <source>It goes from every dashboard that shows it.</source>
         <translation>Sie verschwindet aus jedem Dashboard, das sie anzeigt.</translation>
     </message>
+    <message id="query.logLines">
+        <source>Lines</source>
+        <translation>Zeilen</translation>
+    </message>
+</context>
+<context>
+    <name>Alarms</name>
+    <message>
+        <source>No node answers</source>
+        <translation>Kein Knoten antwortet</translation>
+    </message>
+    <message>
+        <source>The database is gone</source>
+        <translation>Die Datenbank ist weg</translation>
+    </message>
+    <message>
+        <source>No node is ready</source>
+        <translation>Kein Knoten ist bereit</translation>
+    </message>
+    <message>
+        <source>A certificate keeps it from being watched</source>
+        <translation>Ein Zertifikat verhindert die Überwachung</translation>
+    </message>
+    <message>
+        <source>A message waits too long</source>
+        <translation>Eine Nachricht wartet zu lange</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <translation>In Betrieb</translation>
+    </message>
+    <message>
+        <source>My network</source>
+        <translation>Mein Netzwerk</translation>
+    </message>
+    <message>
+        <source>All clusters vanished at once, so this computer has probably lost its network.</source>
+        <translation>Alle Cluster sind gleichzeitig verschwunden; wahrscheinlich hat dieser Rechner sein Netzwerk verloren.</translation>
+    </message>
+    <message>
+        <source>It is back.</source>
+        <translation>Es ist wieder da.</translation>
+    </message>
+    <message>
+        <source>The trouble is over.</source>
+        <translation>Die Störung ist vorbei.</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
+    </message>
 </context>
 <context>
     <name>Alerting</name>
@@ -10232,6 +10283,88 @@
     </message>
 </context>
 <context>
+    <name>AuditFilterTexts</name>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected 2026-12-24 or 2026-12-24 18:00.</source>
+        <translation>%1 ist „%2“, erwartet wird 2026-12-24 oder 2026-12-24 18:00.</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>Bis</translation>
+    </message>
+</context>
+<context>
+    <name>AuditRows</name>
+    <message>
+        <source>Done</source>
+        <translation>Erledigt</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>Wann</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>Wer</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>Was</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Objekt</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Wo</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>%1, from %2</source>
+        <translation>%1, von %2</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>Trace</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Nachher</translation>
+    </message>
+</context>
+<context>
     <name>Canvas</name>
     <message>
         <source>%1 more</source>
@@ -10368,12 +10501,16 @@
         <translation>--page ist „%1“, erwartet wird eines von %2</translation>
     </message>
     <message>
-        <source>--picture: expected a file, and --connect</source>
-        <translation>--picture: Erwartet werden eine Datei und --connect</translation>
-    </message>
-    <message>
         <source>unknown argument &quot;%1&quot;, see --help</source>
         <translation>unbekanntes Argument „%1“, siehe --help</translation>
+    </message>
+    <message>
+        <source>--language is &quot;%1&quot;, expected one of %2</source>
+        <translation>--language ist „%1“, erwartet wird eines von %2</translation>
+    </message>
+    <message>
+        <source>%1 See --help.</source>
+        <translation>%1 Siehe --help.</translation>
     </message>
     <message>
         <source>Usage: metrics-dashboard-console [options]
@@ -10381,6 +10518,9 @@
 Shows and administers a cluster of Metrics Dashboard. Any of its nodes will do.
 
 Options:
+  --profile NAME         a cluster of the list; default: the last one, unless it is production
+  --readonly             change nothing in any cluster
+  --tray                 open no window, only watch from the tray
   --connect URL          a node, such as https://node-a:3000
   --user NAME            who signs in, with --password-file
   --password-file FILE   its first line is the password
@@ -10400,6 +10540,9 @@ Without a screen: QT_QPA_PLATFORM=offscreen
 Zeigt und verwaltet einen Cluster von Metrics Dashboard. Jeder seiner Knoten genügt.
 
 Optionen:
+  --profile NAME         ein Cluster der Liste; Standard: der letzte, sofern er nicht Produktion ist
+  --readonly             in keinem Cluster etwas ändern
+  --tray                 kein Fenster öffnen, nur aus dem Infobereich überwachen
   --connect URL          ein Knoten, etwa https://node-a:3000
   --user NAME            wer sich anmeldet, mit --password-file
   --password-file DATEI  ihre erste Zeile ist das Passwort
@@ -10416,12 +10559,16 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
 </translation>
     </message>
     <message>
-        <source>--language is &quot;%1&quot;, expected one of %2</source>
-        <translation>--language ist „%1“, erwartet wird eines von %2</translation>
+        <source>--profile: expected a name, and no --connect</source>
+        <translation>--profile: erwartet wird ein Name, und kein --connect</translation>
     </message>
     <message>
-        <source>%1 See --help.</source>
-        <translation>%1 Siehe --help.</translation>
+        <source>--picture: expected a file, and --connect or --profile</source>
+        <translation>--picture: erwartet wird eine Datei, dazu --connect oder --profile</translation>
+    </message>
+    <message>
+        <source>A password, token or code: expected --connect or --profile, too</source>
+        <translation>Passwort, Token oder Code: erwartet wird auch --connect oder --profile</translation>
     </message>
 </context>
 <context>
@@ -10655,6 +10802,130 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Active</source>
         <translation>Aktiv</translation>
+    </message>
+</context>
+<context>
+    <name>ProfileRows</name>
+    <message>
+        <source>Looking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Not watched</source>
+        <translation>Nicht überwacht</translation>
+    </message>
+    <message>
+        <source>Up; messages unseen</source>
+        <translation>In Betrieb; Nachrichten ungeprüft</translation>
+    </message>
+    <message>
+        <source>Messages are watched while you are signed in.</source>
+        <translation>Nachrichten werden überwacht, solange Sie angemeldet sind.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 (as before)</source>
+        <translation>%1: %2 (wie zuvor)</translation>
+    </message>
+    <message>
+        <source>%1: %2
+    before: %3</source>
+        <translation>%1: %2
+    zuvor: %3</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Produktion</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Test</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>Umgebung</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>Schritt</translation>
+    </message>
+    <message>
+        <source>ms</source>
+        <translation>ms</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Issued to</source>
+        <translation>Ausgestellt für</translation>
+    </message>
+    <message>
+        <source>Issued by</source>
+        <translation>Ausgestellt von</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>Gültig bis</translation>
+    </message>
+    <message>
+        <source>Key: the same as before</source>
+        <translation>Schlüssel: derselbe wie zuvor</translation>
+    </message>
+    <message>
+        <source>Key: another one</source>
+        <translation>Schlüssel: ein anderer</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>Problem</translation>
+    </message>
+</context>
+<context>
+    <name>ProfileTexts</name>
+    <message>
+        <source>The nodes are %1 and %2, expected https for all or for none: each gets the password.</source>
+        <translation>Die Knoten sind %1 und %2, erwartet wird https für alle oder für keinen: Jeder erhält das Passwort.</translation>
+    </message>
+    <message>
+        <source>There is no node, expected at least one like https://node-a:3000</source>
+        <translation>Es ist kein Knoten angegeben, erwartet wird mindestens einer wie https://node-a:3000</translation>
+    </message>
+    <message>
+        <source>%1 holds no certificate, expected one as PEM.</source>
+        <translation>%1 enthält kein Zertifikat, erwartet wird eines als PEM.</translation>
+    </message>
+    <message>
+        <source>%1 holds no private key, expected an RSA or EC key as PEM, without a passphrase.</source>
+        <translation>%1 enthält keinen privaten Schlüssel, erwartet wird ein RSA- oder EC-Schlüssel als PEM, ohne Passphrase.</translation>
+    </message>
+    <message>
+        <source>The name is &quot;%1&quot;, expected 1 to 80 characters.</source>
+        <translation>Der Name ist „%1“, erwartet werden 1 bis 80 Zeichen.</translation>
+    </message>
+    <message>
+        <source>The colour is &quot;%1&quot;, expected one of %2.</source>
+        <translation>Die Farbe ist „%1“, erwartet wird eine von %2.</translation>
+    </message>
+    <message>
+        <source>The key is %1, expected its client certificate, too.</source>
+        <translation>Der Schlüssel ist %1, erwartet wird auch sein Client-Zertifikat.</translation>
     </message>
 </context>
 <context>
@@ -11218,6 +11489,162 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>WholeFile</name>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>%1 kann nicht geschrieben werden: %2</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2</source>
+        <translation>%1 kann nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>%1 is too long, expected at most 1 MiB.</source>
+        <translation>%1 ist zu lang, erwartet wird höchstens 1 MiB.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AuditFilterForm</name>
+    <message>
+        <source>&amp;Who</source>
+        <translation>&amp;Wer</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Benutzername</translation>
+    </message>
+    <message>
+        <source>&amp;Kind</source>
+        <translation>A&amp;rt</translation>
+    </message>
+    <message>
+        <source>O&amp;bject</source>
+        <translation>O&amp;bjekt</translation>
+    </message>
+    <message>
+        <source>Uid, id or name</source>
+        <translation>UID, ID oder Name</translation>
+    </message>
+    <message>
+        <source>Fro&amp;m</source>
+        <translation>V&amp;on</translation>
+    </message>
+    <message>
+        <source>&amp;To</source>
+        <translation>B&amp;is</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Any result</source>
+        <translation>Jedes Ergebnis</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AuditLogPage</name>
+    <message>
+        <source>Audit log</source>
+        <translation>Audit-Log</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>System</translation>
+    </message>
+    <message>
+        <source>Filter the rows that are shown, such as reason:ticket</source>
+        <translation>Angezeigte Zeilen filtern, etwa grund:ticket</translation>
+    </message>
+    <message>
+        <source>No change matches. The fields above match whole values.</source>
+        <translation>Keine Änderung passt. Die Felder oben vergleichen ganze Werte.</translation>
+    </message>
+    <message>
+        <source>All changes of this object</source>
+        <translation>Alle Änderungen dieses Objekts</translation>
+    </message>
+    <message>
+        <source>Older ones</source>
+        <translation>Ältere</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Exportieren</translation>
+    </message>
+    <message>
+        <source>Export the audit log as %1…</source>
+        <translation>Audit-Log als %1 exportieren…</translation>
+    </message>
+    <message>
+        <source>Export the audit log</source>
+        <translation>Audit-Log exportieren</translation>
+    </message>
+    <message>
+        <source>Before and after</source>
+        <translation>Vorher und nachher</translation>
+    </message>
+    <message>
+        <source>Choose a change to see what it did.</source>
+        <translation>Wählen Sie eine Änderung, um zu sehen, was sie bewirkt hat.</translation>
+    </message>
+    <message>
+        <source>No value changed, or none is kept for this kind of change.</source>
+        <translation>Kein Wert hat sich geändert, oder für diese Art von Änderung wird keiner aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>Export the audit log to %1</source>
+        <translation>Audit-Log nach %1 exportieren</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ClusterBar</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Alle Cluster</translation>
+    </message>
+    <message>
+        <source>Which node answers</source>
+        <translation>Welcher Knoten antwortet</translation>
+    </message>
+    <message>
+        <source>Search or run…   Ctrl+K</source>
+        <translation>Suchen oder ausführen…   Strg+K</translation>
+    </message>
+    <message>
+        <source>Any node that is ready</source>
+        <translation>Jeder Knoten, der bereit ist</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Nur %1</translation>
+    </message>
+    <message>
+        <source>No node</source>
+        <translation>Kein Knoten</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>Nur lesen</translation>
+    </message>
+    <message>
+        <source>Close writing</source>
+        <translation>Schreiben sperren</translation>
+    </message>
+    <message>
+        <source>Open writing…</source>
+        <translation>Schreiben freigeben…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 up</source>
+        <translation>%1 von %2 in Betrieb</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::ClusterClient</name>
     <message>
         <source>%1 answered with status %2.</source>
@@ -11256,6 +11683,136 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::ClusterNews</name>
+    <message>
+        <source>%1 runs %2, and this program is %3. What one of them does not know is left out.</source>
+        <translation>Auf %1 läuft %2, dieses Programm ist %3. Was eines von beiden nicht kennt, wird ausgelassen.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ClustersWindow</name>
+    <message>
+        <source>Clusters – Metrics Dashboard Console</source>
+        <translation>Cluster – Metrics Dashboard Console</translation>
+    </message>
+    <message>
+        <source>Clusters</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Your clusters will be listed here. Name one at the right, or import a file of profiles.</source>
+        <translation>Hier werden Ihre Cluster aufgeführt. Tragen Sie rechts einen ein, oder importieren Sie eine Datei mit Profilen.</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Neu</translation>
+    </message>
+    <message>
+        <source>Re&amp;move…</source>
+        <translation>Ent&amp;fernen…</translation>
+    </message>
+    <message>
+        <source>&amp;Import…</source>
+        <translation>&amp;Importieren…</translation>
+    </message>
+    <message>
+        <source>Import profiles</source>
+        <translation>Profile importieren</translation>
+    </message>
+    <message>
+        <source>Profiles (*.json)</source>
+        <translation>Profile (*.json)</translation>
+    </message>
+    <message>
+        <source>E&amp;xport…</source>
+        <translation>E&amp;xportieren…</translation>
+    </message>
+    <message>
+        <source>Export profiles</source>
+        <translation>Profile exportieren</translation>
+    </message>
+    <message>
+        <source>Steps of the test</source>
+        <translation>Schritte des Tests</translation>
+    </message>
+    <message>
+        <source>A test tries name, connection, TLS, signing in, version and role, one after the other.</source>
+        <translation>Ein Test prüft nacheinander Name, Verbindung, TLS, Anmeldung, Version und Rolle.</translation>
+    </message>
+    <message>
+        <source>&amp;Test</source>
+        <translation>&amp;Testen</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Speichern</translation>
+    </message>
+    <message>
+        <source>Saved.</source>
+        <translation>Gespeichert.</translation>
+    </message>
+    <message>
+        <source>A window that is open keeps its settings until you close it.</source>
+        <translation>Ein offenes Fenster behält seine Einstellungen, bis Sie es schließen.</translation>
+    </message>
+    <message>
+        <source>Save and &amp;open</source>
+        <translation>Speichern un&amp;d öffnen</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>This desktop has no tray.</source>
+        <translation>Dieser Desktop hat keinen Infobereich.</translation>
+    </message>
+    <message>
+        <source>Clusters are watched while a window is open, and trouble is said here.</source>
+        <translation>Cluster werden überwacht, solange ein Fenster offen ist; Störungen werden hier gemeldet.</translation>
+    </message>
+    <message>
+        <source>What you typed here is not saved yet.</source>
+        <translation>Ihre Eingaben hier sind noch nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>Test läuft…</translation>
+    </message>
+    <message>
+        <source>No step failed.</source>
+        <translation>Kein Schritt ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>%1 failed.</source>
+        <translation>%1 ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Remove the profile %1? The cluster itself stays as it is.</source>
+        <translation>Profil %1 entfernen? Der Cluster selbst bleibt, wie er ist.</translation>
+    </message>
+    <message>
+        <source>Remove it</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Left out, since you have profiles of these names: %1</source>
+        <translation>Ausgelassen, da Sie schon Profile mit diesen Namen haben: %1</translation>
+    </message>
+    <message>
+        <source>Imported: %1.</source>
+        <translation>Importiert: %1.</translation>
+    </message>
+    <message>
+        <source>Exported.</source>
+        <translation>Exportiert.</translation>
+    </message>
+    <message>
+        <source>%1 holds no password, token or key.</source>
+        <translation>%1 enthält weder Passwort noch Token oder Schlüssel.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::CommandPalette</name>
     <message>
         <source>Search or run…</source>
@@ -11287,10 +11844,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>One-time code</source>
         <translation>Einmalcode</translation>
-    </message>
-    <message>
-        <source>Any &amp;node of the cluster</source>
-        <translation>Ein &amp;Knoten des Clusters</translation>
     </message>
     <message>
         <source>Sign in &amp;with</source>
@@ -11333,20 +11886,115 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Vertrauen</translation>
     </message>
     <message>
-        <source>SHA-256: %1
-Issued to: %2
-Issued by: %3
-Valid until: %4
-Problem: %5</source>
-        <translation>SHA-256: %1
-Ausgestellt für: %2
-Ausgestellt von: %3
-Gültig bis: %4
-Problem: %5</translation>
-    </message>
-    <message>
         <source>Retry now</source>
         <translation>Jetzt erneut versuchen</translation>
+    </message>
+    <message>
+        <source>&amp;Keep it in the keychain</source>
+        <translation>Im S&amp;chlüsselbund aufbewahren</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ConnectionTest</name>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>The name %1 is not known. Check its spelling, and your VPN.</source>
+        <translation>Der Name %1 ist unbekannt. Prüfen Sie die Schreibweise und Ihr VPN.</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Port %1 is open.</source>
+        <translation>Port %1 ist offen.</translation>
+    </message>
+    <message>
+        <source>Port %1: %2. Does the node run, and does a firewall let you through?</source>
+        <translation>Port %1: %2. Läuft der Knoten, und lässt die Firewall Sie durch?</translation>
+    </message>
+    <message>
+        <source>no answer within 3 s</source>
+        <translation>keine Antwort innerhalb von 3 s</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>%1. Name its authority, or open the cluster to compare and trust it.</source>
+        <translation>%1. Geben Sie seine Zertifizierungsstelle an, oder öffnen Sie den Cluster, um es zu vergleichen und ihm zu vertrauen.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>%1 Does it want a client certificate, or plain http?</source>
+        <translation>%1 Verlangt er ein Client-Zertifikat oder einfaches http?</translation>
+    </message>
+    <message>
+        <source>%1 Does it want https?</source>
+        <translation>%1 Verlangt er https?</translation>
+    </message>
+    <message>
+        <source>The certificate is trusted.</source>
+        <translation>Dem Zertifikat wird vertraut.</translation>
+    </message>
+    <message>
+        <source>None: the password travels as it is.</source>
+        <translation>Keines: Das Passwort wird im Klartext übertragen.</translation>
+    </message>
+    <message>
+        <source>The answer has status %1, and is not from a node of Metrics Dashboard.</source>
+        <translation>Die Antwort hat den Status %1 und stammt nicht von einem Knoten von Metrics Dashboard.</translation>
+    </message>
+    <message>
+        <source>%1 is ready.</source>
+        <translation>%1 ist bereit.</translation>
+    </message>
+    <message>
+        <source>%1 is not ready: it starts, drains, or lacks its database.</source>
+        <translation>%1 ist nicht bereit: Er startet, wird entlastet, oder ihm fehlt seine Datenbank.</translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation>Anmelden</translation>
+    </message>
+    <message>
+        <source>Not tried: type the password or the token.</source>
+        <translation>Nicht versucht: Geben Sie das Passwort oder das Token ein.</translation>
+    </message>
+    <message>
+        <source>Accepted.</source>
+        <translation>Angenommen.</translation>
+    </message>
+    <message>
+        <source>The node does not tell you.</source>
+        <translation>Der Knoten gibt Ihnen keine Auskunft.</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>Server administrator.</source>
+        <translation>Server-Administrator.</translation>
+    </message>
+    <message>
+        <source>No server administrator: some pages will be closed.</source>
+        <translation>Kein Server-Administrator: Einige Seiten bleiben gesperrt.</translation>
     </message>
 </context>
 <context>
@@ -11581,6 +12229,17 @@ Problem: %5</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::Keychain</name>
+    <message>
+        <source>No keychain found, or it is locked. The password is kept until you close the program. The packages gnome-keyring and kwalletmanager each bring a keychain.</source>
+        <translation>Kein Schlüsselbund gefunden, oder er ist gesperrt. Das Passwort bleibt erhalten, bis Sie das Programm schließen. Die Pakete gnome-keyring und kwalletmanager bringen je einen Schlüsselbund mit.</translation>
+    </message>
+    <message>
+        <source>The keychain did not confirm that the password is removed. If it has one, remove it there.</source>
+        <translation>Der Schlüsselbund hat nicht bestätigt, dass das Passwort entfernt ist. Falls er eines hat, entfernen Sie es dort.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::LicencePage</name>
     <message>
         <source>Licence</source>
@@ -11676,6 +12335,13 @@ Problem: %5</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::Lookout</name>
+    <message>
+        <source>&quot;%1&quot; has not reached %2 for more than 5 minutes.</source>
+        <translation>„%1“ hat %2 seit mehr als 5 Minuten nicht erreicht.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::MainWindow</name>
     <message>
         <source>Looking for a node.</source>
@@ -11742,26 +12408,6 @@ Problem: %5</translation>
         <translation>Hoher &amp;Kontrast</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Which node answers</source>
-        <translation>Welcher Knoten antwortet</translation>
-    </message>
-    <message>
-        <source>Search or run…   Ctrl+K</source>
-        <translation>Suchen oder ausführen…   Strg+K</translation>
-    </message>
-    <message>
-        <source>Any node that is ready</source>
-        <translation>Jeder Knoten, der bereit ist</translation>
-    </message>
-    <message>
-        <source>Only %1</source>
-        <translation>Nur %1</translation>
-    </message>
-    <message>
         <source>Jobs</source>
         <translation>Jobs</translation>
     </message>
@@ -11774,16 +12420,8 @@ Problem: %5</translation>
         <translation>Andere Version.</translation>
     </message>
     <message>
-        <source>Metrics Dashboard Console</source>
-        <translation>Metrics Dashboard Console</translation>
-    </message>
-    <message>
         <source>%1 – Metrics Dashboard Console</source>
         <translation>%1 – Metrics Dashboard Console</translation>
-    </message>
-    <message>
-        <source>No node</source>
-        <translation>Kein Knoten</translation>
     </message>
     <message>
         <source>not connected</source>
@@ -11794,20 +12432,32 @@ Problem: %5</translation>
         <translation>Daten %1 alt</translation>
     </message>
     <message>
-        <source>%1 of %2 up</source>
-        <translation>%1 von %2 in Betrieb</translation>
-    </message>
-    <message>
-        <source>%1 runs %2, and this program is %3. What one of them does not know is left out.</source>
-        <translation>Auf %1 läuft %2, dieses Programm ist %3. Was eines von beiden nicht kennt, wird ausgelassen.</translation>
-    </message>
-    <message>
         <source>La&amp;nguage</source>
         <translation>&amp;Sprache</translation>
     </message>
     <message>
         <source>Language of the &amp;desktop</source>
         <translation>Sprache des &amp;Desktops</translation>
+    </message>
+    <message>
+        <source>&amp;Clusters…</source>
+        <translation>&amp;Cluster…</translation>
+    </message>
+    <message>
+        <source>&amp;Open writing…</source>
+        <translation>Schreiben &amp;freigeben…</translation>
+    </message>
+    <message>
+        <source>C&amp;lose writing</source>
+        <translation>Schreiben &amp;sperren</translation>
+    </message>
+    <message>
+        <source>Close &amp;window</source>
+        <translation>Fenster sch&amp;ließen</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Ausblenden</translation>
     </message>
 </context>
 <context>
@@ -11984,6 +12634,163 @@ Problem: %5</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::ProfileForm</name>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Name</translation>
+    </message>
+    <message>
+        <source>&amp;Environment</source>
+        <translation>&amp;Umgebung</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>&amp;Colour</source>
+        <translation>Fa&amp;rbe</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>Red</source>
+        <translation>Rot</translation>
+    </message>
+    <message>
+        <source>Orange</source>
+        <translation>Orange</translation>
+    </message>
+    <message>
+        <source>Green</source>
+        <translation>Grün</translation>
+    </message>
+    <message>
+        <source>Blue</source>
+        <translation>Blau</translation>
+    </message>
+    <message>
+        <source>Purple</source>
+        <translation>Violett</translation>
+    </message>
+    <message>
+        <source>No&amp;des</source>
+        <translation>&amp;Knoten</translation>
+    </message>
+    <message>
+        <source>Sign in &amp;with</source>
+        <translation>Anmelden &amp;mit</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Token of a service account</source>
+        <translation>Token eines Dienstkontos</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Benutzer</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>&amp;Passwort</translation>
+    </message>
+    <message>
+        <source>&amp;Keep it in the keychain</source>
+        <translation>Im S&amp;chlüsselbund aufbewahren</translation>
+    </message>
+    <message>
+        <source>&amp;Authority (CA)</source>
+        <translation>&amp;Zertifizierungsstelle (CA)</translation>
+    </message>
+    <message>
+        <source>Those of the system</source>
+        <translation>Die des Systems</translation>
+    </message>
+    <message>
+        <source>C&amp;lient certificate</source>
+        <translation>C&amp;lient-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Its ke&amp;y</source>
+        <translation>S&amp;ein Schlüssel</translation>
+    </message>
+    <message>
+        <source>In the certificate&apos;s file</source>
+        <translation>In der Datei des Zertifikats</translation>
+    </message>
+    <message>
+        <source>&amp;Read-only</source>
+        <translation>Schreib&amp;geschützt</translation>
+    </message>
+    <message>
+        <source>Watc&amp;h it from the tray, and ring when it cannot</source>
+        <translation>Aus dem Infobereich über&amp;wachen und läuten, wenn er es nicht kann</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Auswählen…</translation>
+    </message>
+    <message>
+        <source>Choose a file</source>
+        <translation>Datei auswählen</translation>
+    </message>
+    <message>
+        <source>PEM files (*.pem *.crt *.cer *.key);;All files (*)</source>
+        <translation>PEM-Dateien (*.pem *.crt *.cer *.key);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>From the keychain, if it is there</source>
+        <translation>Aus dem Schlüsselbund, falls dort vorhanden</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ProfileStore</name>
+    <message>
+        <source>%1 is no file of profiles: %2</source>
+        <translation>%1 ist keine Datei mit Profilen: %2</translation>
+    </message>
+    <message>
+        <source>The profile is &quot;%1&quot;, but there are none yet.</source>
+        <translation>Das Profil ist „%1“, aber es gibt noch keine.</translation>
+    </message>
+    <message>
+        <source>The profile is &quot;%1&quot;, expected one of %2.</source>
+        <translation>Das Profil ist „%1“, erwartet wird eines von %2.</translation>
+    </message>
+    <message>
+        <source>The name is &quot;%1&quot;, expected one that no other profile has.</source>
+        <translation>Der Name ist „%1“, erwartet wird einer, den kein anderes Profil hat.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Tray</name>
+    <message>
+        <source>&amp;Clusters…</source>
+        <translation>&amp;Cluster…</translation>
+    </message>
+    <message>
+        <source>&amp;Quit, and watch no more</source>
+        <translation>&amp;Beenden und nicht mehr überwachen</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No watched cluster is in trouble.</source>
+        <translation>Kein überwachter Cluster hat eine Störung.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::UsersPage</name>
     <message>
         <source>Users</source>
@@ -12048,6 +12855,76 @@ Problem: %5</translation>
     <message>
         <source>Sign out %1 everywhere</source>
         <translation>%1 überall abmelden</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::WriteBar</name>
+    <message>
+        <source>Such as the number of a ticket</source>
+        <translation>Etwa die Nummer eines Tickets</translation>
+    </message>
+    <message>
+        <source>Reas&amp;on</source>
+        <translation>Gr&amp;und</translation>
+    </message>
+    <message>
+        <source>Open writing for 15 minutes</source>
+        <translation>Schreiben für 15 Minuten freigeben</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Only this program guards it, and no audit log gets the reason: the nodes cannot, with a token or if they are older.</source>
+        <translation>Nur dieses Programm wacht darüber, und kein Audit-Log erhält den Grund: Mit einem Token oder in älterer Version können die Knoten das nicht.</translation>
+    </message>
+    <message>
+        <source>The audit log gets the reason with each change.</source>
+        <translation>Das Audit-Log erhält den Grund mit jeder Änderung.</translation>
+    </message>
+    <message>
+        <source>Writing was not opened.</source>
+        <translation>Das Schreiben wurde nicht freigegeben.</translation>
+    </message>
+    <message>
+        <source>%1 is production.</source>
+        <translation>%1 ist Produktion.</translation>
+    </message>
+    <message>
+        <source>Your change waits until you say why. %1</source>
+        <translation>Ihre Änderung wartet, bis Sie den Grund nennen. %1</translation>
+    </message>
+    <message>
+        <source>Say why you change it. %1</source>
+        <translation>Nennen Sie den Grund der Änderung. %1</translation>
+    </message>
+    <message>
+        <source>Writing is open until %1.</source>
+        <translation>Das Schreiben ist bis %1 freigegeben.</translation>
+    </message>
+    <message>
+        <source>Reason: &quot;%1&quot;. %2</source>
+        <translation>Grund: „%1“. %2</translation>
+    </message>
+    <message>
+        <source>Close writing</source>
+        <translation>Schreiben sperren</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::WriteGuard</name>
+    <message>
+        <source>Nothing was changed: this window is read-only.</source>
+        <translation>Nichts wurde geändert: In diesem Fenster kann nur gelesen werden.</translation>
+    </message>
+    <message>
+        <source>The reason has %1 characters, expected 1 to %2.</source>
+        <translation>Der Grund hat %1 Zeichen, erwartet werden 1 bis %2.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed: writing was not opened.</source>
+        <translation>Nichts wurde geändert: Das Schreiben wurde nicht freigegeben.</translation>
     </message>
 </context>
 </TS>

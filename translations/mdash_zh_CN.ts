@@ -10011,6 +10011,57 @@
         <source>It goes from every dashboard that shows it.</source>
         <translation>它将从所有显示它的仪表板中消失。</translation>
     </message>
+    <message id="query.logLines">
+        <source>Lines</source>
+        <translation>行数</translation>
+    </message>
+</context>
+<context>
+    <name>Alarms</name>
+    <message>
+        <source>No node answers</source>
+        <translation>没有节点响应</translation>
+    </message>
+    <message>
+        <source>The database is gone</source>
+        <translation>数据库不可用</translation>
+    </message>
+    <message>
+        <source>No node is ready</source>
+        <translation>没有节点就绪</translation>
+    </message>
+    <message>
+        <source>A certificate keeps it from being watched</source>
+        <translation>证书问题导致无法监视</translation>
+    </message>
+    <message>
+        <source>A message waits too long</source>
+        <translation>有消息等待过久</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>My network</source>
+        <translation>我的网络</translation>
+    </message>
+    <message>
+        <source>All clusters vanished at once, so this computer has probably lost its network.</source>
+        <translation>所有集群同时失联，这台计算机很可能已断网。</translation>
+    </message>
+    <message>
+        <source>It is back.</source>
+        <translation>已恢复。</translation>
+    </message>
+    <message>
+        <source>The trouble is over.</source>
+        <translation>故障已结束。</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
 </context>
 <context>
     <name>Alerting</name>
@@ -10172,6 +10223,88 @@
     </message>
 </context>
 <context>
+    <name>AuditFilterTexts</name>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected 2026-12-24 or 2026-12-24 18:00.</source>
+        <translation>%1 为“%2”，应为 2026-12-24 或 2026-12-24 18:00。</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>从</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>至</translation>
+    </message>
+</context>
+<context>
+    <name>AuditRows</name>
+    <message>
+        <source>Done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>操作者</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>%1, from %2</source>
+        <translation>%1，来自 %2</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>跟踪</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>之前</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>之后</translation>
+    </message>
+</context>
+<context>
     <name>Canvas</name>
     <message>
         <source>%1 more</source>
@@ -10308,12 +10441,16 @@
         <translation>--page 的值为“%1”，应为下列之一：%2</translation>
     </message>
     <message>
-        <source>--picture: expected a file, and --connect</source>
-        <translation>--picture：需要指定文件以及 --connect</translation>
-    </message>
-    <message>
         <source>unknown argument &quot;%1&quot;, see --help</source>
         <translation>未知参数“%1”，参见 --help</translation>
+    </message>
+    <message>
+        <source>--language is &quot;%1&quot;, expected one of %2</source>
+        <translation>--language 的值为“%1”，应为下列之一：%2</translation>
+    </message>
+    <message>
+        <source>%1 See --help.</source>
+        <translation>%1 参见 --help。</translation>
     </message>
     <message>
         <source>Usage: metrics-dashboard-console [options]
@@ -10321,6 +10458,9 @@
 Shows and administers a cluster of Metrics Dashboard. Any of its nodes will do.
 
 Options:
+  --profile NAME         a cluster of the list; default: the last one, unless it is production
+  --readonly             change nothing in any cluster
+  --tray                 open no window, only watch from the tray
   --connect URL          a node, such as https://node-a:3000
   --user NAME            who signs in, with --password-file
   --password-file FILE   its first line is the password
@@ -10340,6 +10480,9 @@ Without a screen: QT_QPA_PLATFORM=offscreen
 查看和管理 Metrics Dashboard 集群。连接其中任一节点即可。
 
 选项：
+  --profile NAME         列表中的一个集群；默认：上次的集群，生产环境除外
+  --readonly             不更改任何集群
+  --tray                 不打开窗口，仅在托盘中监视
   --connect URL          节点地址，例如 https://node-a:3000
   --user NAME            登录用户，与 --password-file 一起使用
   --password-file FILE   文件的第一行是密码
@@ -10356,12 +10499,16 @@ Without a screen: QT_QPA_PLATFORM=offscreen
 </translation>
     </message>
     <message>
-        <source>--language is &quot;%1&quot;, expected one of %2</source>
-        <translation>--language 的值为“%1”，应为下列之一：%2</translation>
+        <source>--profile: expected a name, and no --connect</source>
+        <translation>--profile：应为一个名称，且不带 --connect</translation>
     </message>
     <message>
-        <source>%1 See --help.</source>
-        <translation>%1 参见 --help。</translation>
+        <source>--picture: expected a file, and --connect or --profile</source>
+        <translation>--picture：应为一个文件，并带 --connect 或 --profile</translation>
+    </message>
+    <message>
+        <source>A password, token or code: expected --connect or --profile, too</source>
+        <translation>密码、令牌或代码：还应带 --connect 或 --profile</translation>
     </message>
 </context>
 <context>
@@ -10595,6 +10742,130 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Active</source>
         <translation>已启用</translation>
+    </message>
+</context>
+<context>
+    <name>ProfileRows</name>
+    <message>
+        <source>Looking…</source>
+        <translation>正在查看…</translation>
+    </message>
+    <message>
+        <source>Not watched</source>
+        <translation>未监视</translation>
+    </message>
+    <message>
+        <source>Up; messages unseen</source>
+        <translation>正常；未查看消息</translation>
+    </message>
+    <message>
+        <source>Messages are watched while you are signed in.</source>
+        <translation>登录期间才会监视消息。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1: %2 (as before)</source>
+        <translation>%1：%2（与之前相同）</translation>
+    </message>
+    <message>
+        <source>%1: %2
+    before: %3</source>
+        <translation>%1：%2
+    之前：%3</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>生产</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>环境</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>步长</translation>
+    </message>
+    <message>
+        <source>ms</source>
+        <translation>毫秒</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Issued to</source>
+        <translation>颁发给</translation>
+    </message>
+    <message>
+        <source>Issued by</source>
+        <translation>颁发者</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>有效期至</translation>
+    </message>
+    <message>
+        <source>Key: the same as before</source>
+        <translation>密钥：与之前相同</translation>
+    </message>
+    <message>
+        <source>Key: another one</source>
+        <translation>密钥：已更换</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+</context>
+<context>
+    <name>ProfileTexts</name>
+    <message>
+        <source>The nodes are %1 and %2, expected https for all or for none: each gets the password.</source>
+        <translation>节点为 %1 和 %2，应全部使用 https 或全部不使用：每个节点都会收到密码。</translation>
+    </message>
+    <message>
+        <source>There is no node, expected at least one like https://node-a:3000</source>
+        <translation>没有节点，应至少有一个，例如 https://node-a:3000</translation>
+    </message>
+    <message>
+        <source>%1 holds no certificate, expected one as PEM.</source>
+        <translation>%1 不含证书，应为 PEM 格式的证书。</translation>
+    </message>
+    <message>
+        <source>%1 holds no private key, expected an RSA or EC key as PEM, without a passphrase.</source>
+        <translation>%1 不含私钥，应为 PEM 格式且无口令的 RSA 或 EC 密钥。</translation>
+    </message>
+    <message>
+        <source>The name is &quot;%1&quot;, expected 1 to 80 characters.</source>
+        <translation>名称为“%1”，应为 1 到 80 个字符。</translation>
+    </message>
+    <message>
+        <source>The colour is &quot;%1&quot;, expected one of %2.</source>
+        <translation>颜色为“%1”，应为 %2 之一。</translation>
+    </message>
+    <message>
+        <source>The key is %1, expected its client certificate, too.</source>
+        <translation>密钥为 %1，还应提供其客户端证书。</translation>
     </message>
 </context>
 <context>
@@ -11158,6 +11429,162 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>WholeFile</name>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2</source>
+        <translation>无法读取 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 is too long, expected at most 1 MiB.</source>
+        <translation>%1 过长，应不超过 1 MiB。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AuditFilterForm</name>
+    <message>
+        <source>&amp;Who</source>
+        <translation>操作者(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>&amp;Kind</source>
+        <translation>类型(&amp;K)</translation>
+    </message>
+    <message>
+        <source>O&amp;bject</source>
+        <translation>对象(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Uid, id or name</source>
+        <translation>UID、ID 或名称</translation>
+    </message>
+    <message>
+        <source>Fro&amp;m</source>
+        <translation>从(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;To</source>
+        <translation>至(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Any result</source>
+        <translation>任意结果</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AuditLogPage</name>
+    <message>
+        <source>Audit log</source>
+        <translation>审计日志</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>系统</translation>
+    </message>
+    <message>
+        <source>Filter the rows that are shown, such as reason:ticket</source>
+        <translation>筛选显示的行，例如 原因:工单</translation>
+    </message>
+    <message>
+        <source>No change matches. The fields above match whole values.</source>
+        <translation>没有匹配的更改。上方的字段按完整值匹配。</translation>
+    </message>
+    <message>
+        <source>All changes of this object</source>
+        <translation>此对象的所有更改</translation>
+    </message>
+    <message>
+        <source>Older ones</source>
+        <translation>更早的</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Export the audit log as %1…</source>
+        <translation>将审计日志导出为 %1…</translation>
+    </message>
+    <message>
+        <source>Export the audit log</source>
+        <translation>导出审计日志</translation>
+    </message>
+    <message>
+        <source>Before and after</source>
+        <translation>转换前后对比</translation>
+    </message>
+    <message>
+        <source>Choose a change to see what it did.</source>
+        <translation>选择一项更改以查看其内容。</translation>
+    </message>
+    <message>
+        <source>No value changed, or none is kept for this kind of change.</source>
+        <translation>没有值发生变化，或此类更改不保留值。</translation>
+    </message>
+    <message>
+        <source>Export the audit log to %1</source>
+        <translation>将审计日志导出到 %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ClusterBar</name>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>所有集群</translation>
+    </message>
+    <message>
+        <source>Which node answers</source>
+        <translation>由哪个节点响应</translation>
+    </message>
+    <message>
+        <source>Search or run…   Ctrl+K</source>
+        <translation>搜索或运行…   Ctrl+K</translation>
+    </message>
+    <message>
+        <source>Any node that is ready</source>
+        <translation>任一就绪的节点</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>仅 %1</translation>
+    </message>
+    <message>
+        <source>No node</source>
+        <translation>无节点</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>只读</translation>
+    </message>
+    <message>
+        <source>Close writing</source>
+        <translation>关闭写入</translation>
+    </message>
+    <message>
+        <source>Open writing…</source>
+        <translation>开启写入…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 up</source>
+        <translation>%1/%2 在线</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::ClusterClient</name>
     <message>
         <source>%1 answered with status %2.</source>
@@ -11196,6 +11623,136 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::ClusterNews</name>
+    <message>
+        <source>%1 runs %2, and this program is %3. What one of them does not know is left out.</source>
+        <translation>%1 的版本是 %2，本程序是 %3。任何一方不支持的内容都将被略去。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ClustersWindow</name>
+    <message>
+        <source>Clusters – Metrics Dashboard Console</source>
+        <translation>集群 – Metrics Dashboard Console</translation>
+    </message>
+    <message>
+        <source>Clusters</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Your clusters will be listed here. Name one at the right, or import a file of profiles.</source>
+        <translation>您的集群将列在这里。请在右侧填写一个，或导入配置文件。</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>新增</translation>
+    </message>
+    <message>
+        <source>Re&amp;move…</source>
+        <translation>移除(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>&amp;Import…</source>
+        <translation>导入(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Import profiles</source>
+        <translation>导入配置</translation>
+    </message>
+    <message>
+        <source>Profiles (*.json)</source>
+        <translation>配置 (*.json)</translation>
+    </message>
+    <message>
+        <source>E&amp;xport…</source>
+        <translation>导出(&amp;X)…</translation>
+    </message>
+    <message>
+        <source>Export profiles</source>
+        <translation>导出配置</translation>
+    </message>
+    <message>
+        <source>Steps of the test</source>
+        <translation>测试步骤</translation>
+    </message>
+    <message>
+        <source>A test tries name, connection, TLS, signing in, version and role, one after the other.</source>
+        <translation>测试会依次检查名称、连接、TLS、登录、版本和角色。</translation>
+    </message>
+    <message>
+        <source>&amp;Test</source>
+        <translation>测试(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>保存(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Saved.</source>
+        <translation>已保存。</translation>
+    </message>
+    <message>
+        <source>A window that is open keeps its settings until you close it.</source>
+        <translation>已打开的窗口在关闭前仍沿用原设置。</translation>
+    </message>
+    <message>
+        <source>Save and &amp;open</source>
+        <translation>保存并打开(&amp;O)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>This desktop has no tray.</source>
+        <translation>此桌面没有系统托盘。</translation>
+    </message>
+    <message>
+        <source>Clusters are watched while a window is open, and trouble is said here.</source>
+        <translation>有窗口打开时会监视集群，故障将在此处提示。</translation>
+    </message>
+    <message>
+        <source>What you typed here is not saved yet.</source>
+        <translation>您在此输入的内容尚未保存。</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>正在测试…</translation>
+    </message>
+    <message>
+        <source>No step failed.</source>
+        <translation>没有步骤失败。</translation>
+    </message>
+    <message>
+        <source>%1 failed.</source>
+        <translation>%1失败。</translation>
+    </message>
+    <message>
+        <source>Remove the profile %1? The cluster itself stays as it is.</source>
+        <translation>移除配置 %1？集群本身保持不变。</translation>
+    </message>
+    <message>
+        <source>Remove it</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>Left out, since you have profiles of these names: %1</source>
+        <translation>已跳过，因为已有同名配置：%1</translation>
+    </message>
+    <message>
+        <source>Imported: %1.</source>
+        <translation>已导入：%1。</translation>
+    </message>
+    <message>
+        <source>Exported.</source>
+        <translation>已导出。</translation>
+    </message>
+    <message>
+        <source>%1 holds no password, token or key.</source>
+        <translation>%1 不含密码、令牌或密钥。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::CommandPalette</name>
     <message>
         <source>Search or run…</source>
@@ -11227,10 +11784,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>One-time code</source>
         <translation>一次性登录码</translation>
-    </message>
-    <message>
-        <source>Any &amp;node of the cluster</source>
-        <translation>集群中的任一节点(&amp;N)</translation>
     </message>
     <message>
         <source>Sign in &amp;with</source>
@@ -11273,20 +11826,115 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>信任此证书</translation>
     </message>
     <message>
-        <source>SHA-256: %1
-Issued to: %2
-Issued by: %3
-Valid until: %4
-Problem: %5</source>
-        <translation>SHA-256：%1
-颁发给：%2
-颁发者：%3
-有效期至：%4
-问题：%5</translation>
-    </message>
-    <message>
         <source>Retry now</source>
         <translation>立即重试</translation>
+    </message>
+    <message>
+        <source>&amp;Keep it in the keychain</source>
+        <translation>保存到密钥环(&amp;K)</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ConnectionTest</name>
+    <message>
+        <source>Files</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>The name %1 is not known. Check its spelling, and your VPN.</source>
+        <translation>无法解析名称 %1。请检查拼写和 VPN。</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Port %1 is open.</source>
+        <translation>端口 %1 已开放。</translation>
+    </message>
+    <message>
+        <source>Port %1: %2. Does the node run, and does a firewall let you through?</source>
+        <translation>端口 %1：%2。节点是否在运行，防火墙是否放行？</translation>
+    </message>
+    <message>
+        <source>no answer within 3 s</source>
+        <translation>3 秒内无应答</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>%1. Name its authority, or open the cluster to compare and trust it.</source>
+        <translation>%1。请指定其证书颁发机构，或打开集群以比对并信任它。</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>%1 Does it want a client certificate, or plain http?</source>
+        <translation>%1 它是否需要客户端证书，或应使用普通 http？</translation>
+    </message>
+    <message>
+        <source>%1 Does it want https?</source>
+        <translation>%1 它是否需要 https？</translation>
+    </message>
+    <message>
+        <source>The certificate is trusted.</source>
+        <translation>证书受信任。</translation>
+    </message>
+    <message>
+        <source>None: the password travels as it is.</source>
+        <translation>无：密码以明文传输。</translation>
+    </message>
+    <message>
+        <source>The answer has status %1, and is not from a node of Metrics Dashboard.</source>
+        <translation>应答状态为 %1，并非来自 Metrics Dashboard 的节点。</translation>
+    </message>
+    <message>
+        <source>%1 is ready.</source>
+        <translation>%1 已就绪。</translation>
+    </message>
+    <message>
+        <source>%1 is not ready: it starts, drains, or lacks its database.</source>
+        <translation>%1 未就绪：正在启动、正在排空或缺少数据库。</translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation>登录</translation>
+    </message>
+    <message>
+        <source>Not tried: type the password or the token.</source>
+        <translation>未尝试：请输入密码或令牌。</translation>
+    </message>
+    <message>
+        <source>Accepted.</source>
+        <translation>已接受。</translation>
+    </message>
+    <message>
+        <source>The node does not tell you.</source>
+        <translation>节点未向您提供此信息。</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Server administrator.</source>
+        <translation>服务器管理员。</translation>
+    </message>
+    <message>
+        <source>No server administrator: some pages will be closed.</source>
+        <translation>不是服务器管理员：部分页面将无法访问。</translation>
     </message>
 </context>
 <context>
@@ -11521,6 +12169,17 @@ Problem: %5</source>
     </message>
 </context>
 <context>
+    <name>mdash::console::Keychain</name>
+    <message>
+        <source>No keychain found, or it is locked. The password is kept until you close the program. The packages gnome-keyring and kwalletmanager each bring a keychain.</source>
+        <translation>未找到密钥环，或密钥环已锁定。密码将保留到程序关闭为止。软件包 gnome-keyring 和 kwalletmanager 均提供密钥环。</translation>
+    </message>
+    <message>
+        <source>The keychain did not confirm that the password is removed. If it has one, remove it there.</source>
+        <translation>密钥环未确认密码已移除。如果其中仍有密码，请在那里移除。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::LicencePage</name>
     <message>
         <source>Licence</source>
@@ -11616,6 +12275,13 @@ Problem: %5</source>
     </message>
 </context>
 <context>
+    <name>mdash::console::Lookout</name>
+    <message>
+        <source>&quot;%1&quot; has not reached %2 for more than 5 minutes.</source>
+        <translation>“%1”已超过 5 分钟未送达 %2。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::MainWindow</name>
     <message>
         <source>Looking for a node.</source>
@@ -11682,26 +12348,6 @@ Problem: %5</source>
         <translation>高对比度(&amp;C)</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <translation>集群</translation>
-    </message>
-    <message>
-        <source>Which node answers</source>
-        <translation>由哪个节点响应</translation>
-    </message>
-    <message>
-        <source>Search or run…   Ctrl+K</source>
-        <translation>搜索或运行…   Ctrl+K</translation>
-    </message>
-    <message>
-        <source>Any node that is ready</source>
-        <translation>任一就绪的节点</translation>
-    </message>
-    <message>
-        <source>Only %1</source>
-        <translation>仅 %1</translation>
-    </message>
-    <message>
         <source>Jobs</source>
         <translation>任务</translation>
     </message>
@@ -11714,16 +12360,8 @@ Problem: %5</source>
         <translation>版本不同。</translation>
     </message>
     <message>
-        <source>Metrics Dashboard Console</source>
-        <translation>Metrics Dashboard 控制台</translation>
-    </message>
-    <message>
         <source>%1 – Metrics Dashboard Console</source>
         <translation>%1 – Metrics Dashboard 控制台</translation>
-    </message>
-    <message>
-        <source>No node</source>
-        <translation>无节点</translation>
     </message>
     <message>
         <source>not connected</source>
@@ -11734,20 +12372,32 @@ Problem: %5</source>
         <translation>%1前的数据</translation>
     </message>
     <message>
-        <source>%1 of %2 up</source>
-        <translation>%1/%2 在线</translation>
-    </message>
-    <message>
-        <source>%1 runs %2, and this program is %3. What one of them does not know is left out.</source>
-        <translation>%1 的版本是 %2，本程序是 %3。任何一方不支持的内容都将被略去。</translation>
-    </message>
-    <message>
         <source>La&amp;nguage</source>
         <translation>语言(&amp;N)</translation>
     </message>
     <message>
         <source>Language of the &amp;desktop</source>
         <translation>跟随桌面语言(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Clusters…</source>
+        <translation>集群(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>&amp;Open writing…</source>
+        <translation>开启写入(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>C&amp;lose writing</source>
+        <translation>关闭写入(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Close &amp;window</source>
+        <translation>关闭窗口(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>忽略</translation>
     </message>
 </context>
 <context>
@@ -11924,6 +12574,163 @@ Problem: %5</source>
     </message>
 </context>
 <context>
+    <name>mdash::console::ProfileForm</name>
+    <message>
+        <source>&amp;Name</source>
+        <translation>名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Environment</source>
+        <translation>环境(&amp;E)</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>&amp;Colour</source>
+        <translation>颜色(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>默认</translation>
+    </message>
+    <message>
+        <source>Red</source>
+        <translation>红色</translation>
+    </message>
+    <message>
+        <source>Orange</source>
+        <translation>橙色</translation>
+    </message>
+    <message>
+        <source>Green</source>
+        <translation>绿色</translation>
+    </message>
+    <message>
+        <source>Blue</source>
+        <translation>蓝色</translation>
+    </message>
+    <message>
+        <source>Purple</source>
+        <translation>紫色</translation>
+    </message>
+    <message>
+        <source>No&amp;des</source>
+        <translation>节点(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Sign in &amp;with</source>
+        <translation>登录方式(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Token of a service account</source>
+        <translation>服务账号的令牌</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>用户(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep it in the keychain</source>
+        <translation>保存到密钥环(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Authority (CA)</source>
+        <translation>证书颁发机构 (CA)(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Those of the system</source>
+        <translation>使用系统的</translation>
+    </message>
+    <message>
+        <source>C&amp;lient certificate</source>
+        <translation>客户端证书(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Its ke&amp;y</source>
+        <translation>其密钥(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>In the certificate&apos;s file</source>
+        <translation>在证书文件中</translation>
+    </message>
+    <message>
+        <source>&amp;Read-only</source>
+        <translation>只读(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Watc&amp;h it from the tray, and ring when it cannot</source>
+        <translation>在托盘中监视，并在其无法告警时响铃(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>请选择…</translation>
+    </message>
+    <message>
+        <source>Choose a file</source>
+        <translation>选择文件</translation>
+    </message>
+    <message>
+        <source>PEM files (*.pem *.crt *.cer *.key);;All files (*)</source>
+        <translation>PEM 文件 (*.pem *.crt *.cer *.key);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>From the keychain, if it is there</source>
+        <translation>来自密钥环（如有）</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ProfileStore</name>
+    <message>
+        <source>%1 is no file of profiles: %2</source>
+        <translation>%1 不是配置文件：%2</translation>
+    </message>
+    <message>
+        <source>The profile is &quot;%1&quot;, but there are none yet.</source>
+        <translation>配置为“%1”，但目前还没有任何配置。</translation>
+    </message>
+    <message>
+        <source>The profile is &quot;%1&quot;, expected one of %2.</source>
+        <translation>配置为“%1”，应为 %2 之一。</translation>
+    </message>
+    <message>
+        <source>The name is &quot;%1&quot;, expected one that no other profile has.</source>
+        <translation>名称为“%1”，应为其他配置未使用的名称。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Tray</name>
+    <message>
+        <source>&amp;Clusters…</source>
+        <translation>集群(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>&amp;Quit, and watch no more</source>
+        <translation>退出并停止监视(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>No watched cluster is in trouble.</source>
+        <translation>受监视的集群均无故障。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::UsersPage</name>
     <message>
         <source>Users</source>
@@ -11988,6 +12795,76 @@ Problem: %5</source>
     <message>
         <source>Sign out %1 everywhere</source>
         <translation>让 %1 在所有设备上退出登录</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::WriteBar</name>
+    <message>
+        <source>Such as the number of a ticket</source>
+        <translation>例如工单编号</translation>
+    </message>
+    <message>
+        <source>Reas&amp;on</source>
+        <translation>原因(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Open writing for 15 minutes</source>
+        <translation>开启写入 15 分钟</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Only this program guards it, and no audit log gets the reason: the nodes cannot, with a token or if they are older.</source>
+        <translation>仅由本程序把关，原因不会写入审计日志：使用令牌或节点版本较旧时，节点无法做到。</translation>
+    </message>
+    <message>
+        <source>The audit log gets the reason with each change.</source>
+        <translation>每次更改都会将原因写入审计日志。</translation>
+    </message>
+    <message>
+        <source>Writing was not opened.</source>
+        <translation>未开启写入。</translation>
+    </message>
+    <message>
+        <source>%1 is production.</source>
+        <translation>%1 是生产环境。</translation>
+    </message>
+    <message>
+        <source>Your change waits until you say why. %1</source>
+        <translation>说明原因后才会执行您的更改。%1</translation>
+    </message>
+    <message>
+        <source>Say why you change it. %1</source>
+        <translation>请说明更改的原因。%1</translation>
+    </message>
+    <message>
+        <source>Writing is open until %1.</source>
+        <translation>写入开启至 %1。</translation>
+    </message>
+    <message>
+        <source>Reason: &quot;%1&quot;. %2</source>
+        <translation>原因：“%1”。%2</translation>
+    </message>
+    <message>
+        <source>Close writing</source>
+        <translation>关闭写入</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::WriteGuard</name>
+    <message>
+        <source>Nothing was changed: this window is read-only.</source>
+        <translation>未做任何更改：此窗口为只读。</translation>
+    </message>
+    <message>
+        <source>The reason has %1 characters, expected 1 to %2.</source>
+        <translation>原因有 %1 个字符，应为 1 到 %2 个。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed: writing was not opened.</source>
+        <translation>未做任何更改：未开启写入。</translation>
     </message>
 </context>
 </TS>

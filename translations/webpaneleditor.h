@@ -1038,6 +1038,8 @@ qtTrId("query.limit");
 qtTrId("query.lineLimit");
 //% "Lines"
 qtTrId("query.lines");
+//% "Lines"
+qtTrId("query.logLines");
 //% "%1 of %2"
 qtTrId("query.listed");
 //% "Lucene query"

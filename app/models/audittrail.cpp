@@ -18,8 +18,10 @@ struct AuditFilterTexts
 
 constexpr std::size_t mostAuditEvents = 20'000;
 
-/// The first and the last millisecond of the day or minute that @p text names.
-Result<std::pair<qint64, qint64>> spanOf(const QString &field, const QString &text)
+using FirstAndLastMs = std::pair<qint64, qint64>;
+
+/// Of the day or minute that @p text names.
+Result<FirstAndLastMs> spanOf(const QString &field, const QString &text)
 {
     if (const QDate date = QDate::fromString(text, u"yyyy-MM-dd"_s); date.isValid())
         return std::pair(date.startOfDay().toMSecsSinceEpoch(), date.endOfDay().toMSecsSinceEpoch());

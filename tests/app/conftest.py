@@ -18,7 +18,7 @@ BUILD = pathlib.Path(CONSOLE).parents[1]
 def environment_in(home):
     """Without a screen, and without the settings, the keychain and the tray of whoever runs the tests."""
     return {**os.environ, "QT_QPA_PLATFORM": "offscreen", "HOME": str(home), "XDG_CONFIG_HOME": str(home / "config"),
-            "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
+            "LC_ALL": "C.UTF-8", "LANGUAGE": "en", "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
 
 
 def write_profiles(home, *profiles):

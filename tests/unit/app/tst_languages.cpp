@@ -1,5 +1,6 @@
 #include "client/servertext.h"
 #include "pages/alerting/hapage.h"
+#include "pages/audit/auditlogpage.h"
 #include "pages/dashboards/dashboardspage.h"
 #include "pages/licence/licencepage.h"
 #include "pages/overview/overviewpage.h"
@@ -43,16 +44,17 @@ struct WholeConsole
     {
         for (Page *page :
              std::initializer_list<Page *>{new OverviewPage(client, news), new UsersPage(client, jobs), new DashboardsPage(client, jobs),
-                                           new HaPage(client, news), new LicencePage(client, jobs)})
+                                           new HaPage(client, news), new LicencePage(client, jobs), new AuditLogPage(client, jobs)})
             window.add(page);
     }
 
     QTemporaryDir folder;
     ClusterClient client{folder.filePath(u"certificates.json"_s)};
+    WriteGuard guard{client, WriteGuard::Policy::Asks};
     ClusterNews news{client};
     Jobs jobs;
     Looks looks;
-    MainWindow window{client, news, jobs, looks};
+    MainWindow window{Profile(), client, guard, news, jobs, looks};
 };
 
 QStringList textsBelow(const QObject &parent)

@@ -41,7 +41,7 @@ export const TEST_DATA: QueryLanguage = {
         text('valuesCSV', msg('query.values'), { example: '0,1,2' }),
       ]),
     ),
-    ...ofScenario(['logs'], [numeric('lines', msg('query.lines'), { usual: 10 })]),
+    ...ofScenario(['logs'], [numeric('lines', msg('query.logLines'), { usual: 10 })]),
     ...ofScenario(['csv_content'], [code('csvContent', msg('query.csv'))]),
     ...ofScenario(['raw_frame'], [code('rawFrameContent', msg('query.frames'), { language: 'json' })]),
   ],
