@@ -10802,7 +10802,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Step</source>
-        <translation>步长</translation>
+        <translation>步骤</translation>
     </message>
     <message>
         <source>ms</source>
@@ -11522,7 +11522,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Before and after</source>
-        <translation>转换前后对比</translation>
+        <translation>更改前后</translation>
     </message>
     <message>
         <source>Choose a change to see what it did.</source>
@@ -12673,7 +12673,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Choose…</source>
-        <translation>请选择…</translation>
+        <translation>选择…</translation>
     </message>
     <message>
         <source>Choose a file</source>

@@ -5,14 +5,14 @@ import type { PanelView } from '../api/panelview'
 import { Blank } from '../ui/states'
 import { Button } from '../ui/button'
 import { Glyph } from '../ui/glyph'
-import { serverText, t } from '../ui/i18n'
+import { t } from '../ui/i18n'
 import refreshIcon from 'icon:refresh-cw'
 
 function sentence(view: PanelView): string {
   const { error } = view
   if (!error) return t('panel.failed')
   if (error.messageId === 'panel.unanswered') return t('panel.unanswered')
-  return error.message || serverText(error.messageId) || t('panel.failed')
+  return error.message || t('panel.failed')
 }
 
 /** Why a panel has no new data, and what to do. Above older data it is one line. */
