@@ -5,8 +5,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 
 AuditWorker::AuditWorker(WorkerBase &worker, Needs needs)
-    : auditor(worker.database, needs.get<PeopleWorker>().users, worker.worker, worker.node.clock, worker.node.name()), routes(worker.database, worker.worker),
-      windows(worker.database)
+    : auditor(worker.database, needs.get<PeopleWorker>().users, worker.worker, worker.node.clock, worker.node.name()),
+      routes(worker.database, worker.worker), windows(worker.database)
 {
     needs.get<DashboardsWorker>().service.add(auditor);
 }

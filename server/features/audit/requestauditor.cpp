@@ -216,8 +216,8 @@ void RequestAuditor::end(Write &write, const Result<Response> &answer)
         nameWhoSignsIn(event, *write.signsInAs);
     if (const auto written = event.id > 0 ? m_store.complete(event) : m_store.insert(event).map([](qint64) {}); !written)
         qCWarning(lcAuditLog) << "a result is not in the audit log"
-                           << "action" << event.action << "actor" << event.actor << "status" << event.status << "error"
-                           << written.error().detail;
+                              << "action" << event.action << "actor" << event.actor << "status" << event.status << "error"
+                              << written.error().detail;
 }
 
 void RequestAuditor::describeOutcome(Write &write, const Response &answer)

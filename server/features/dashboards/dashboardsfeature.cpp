@@ -70,8 +70,8 @@ DashboardsWorker::DashboardsWorker(WorkerBase &worker, Needs needs)
     : service(worker.database, needs.get<ContentWorker>().dashboards, needs.get<ContentWorker>().folders, needs.get<ContentWorker>().tree,
               needs.get<PermissionsWorker>().service, needs.get<DashboardsNode>().memory,
               dashboardSettings(*worker.node.settings, needs.get<QuotasWorker>().service)),
-      importer(service),
-      routes(service, importer, needs.get<DashboardsNode>().memory.answers, chosenHome(needs.get<PreferencesWorker>().service), worker.node.subUrl(), needs.get<DashboardsNode>().home)
+      importer(service), routes(service, importer, needs.get<DashboardsNode>().memory.answers,
+                                chosenHome(needs.get<PreferencesWorker>().service), worker.node.subUrl(), needs.get<DashboardsNode>().home)
 {}
 
 } // namespace mdash

@@ -82,8 +82,10 @@ Reply validateDashboardText(const Request &request, const Principal &)
 
 } // namespace
 
-DashboardsRoutes::DashboardsRoutes(DashboardsService &dashboards, DashboardImport &importer, DashboardBodies &answers, HomeDashboardOf homeOf, QString subUrl, std::string home)
-    : m_dashboards(dashboards), m_import(importer), m_answers(answers), m_homeOf(std::move(homeOf)), m_subUrl(std::move(subUrl)), m_home(std::move(home))
+DashboardsRoutes::DashboardsRoutes(DashboardsService &dashboards, DashboardImport &importer, DashboardBodies &answers,
+                                   HomeDashboardOf homeOf, QString subUrl, std::string home)
+    : m_dashboards(dashboards), m_import(importer), m_answers(answers), m_homeOf(std::move(homeOf)), m_subUrl(std::move(subUrl)),
+      m_home(std::move(home))
 {
 }
 

@@ -15,7 +15,8 @@ class DashboardsRoutes
 public:
     /// @p subUrl is the path of root_url without its last slash; @p home the JSON of the home dashboard for those who
     /// chose none.
-    DashboardsRoutes(DashboardsService &dashboards, DashboardImport &importer, DashboardBodies &answers, HomeDashboardOf homeOf, QString subUrl, std::string home);
+    DashboardsRoutes(DashboardsService &dashboards, DashboardImport &importer, DashboardBodies &answers, HomeDashboardOf homeOf,
+                     QString subUrl, std::string home);
     void declare(Router &router);
 
 private:
