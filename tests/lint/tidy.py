@@ -64,7 +64,7 @@ def batches_of(sources: list[pathlib.Path]) -> list[Batch]:
 def findings_in(sources: list[pathlib.Path], flags: dict[pathlib.Path, list[str]], line_filter: str) -> list[str]:
     with tempfile.TemporaryDirectory(dir=ROOT / "build") as folder:  # below .clang-tidy
         batch, options = pathlib.Path(folder, "batch.cpp"), pathlib.Path(folder, "options")
-        before = '#include "support/testclass.h"\n' if any(path.name.startswith("tst_") for path in sources) else ""
+        before = f'#include "{ROOT}/tests/support/testclass.h"\n' if any(path.name.startswith("tst_") for path in sources) else ""
         batch.write_text(before + "".join(f'#include "{path}"\n' for path in sources))
         options.write_text(f"--quiet '--line-filter={line_filter}'")
         all_flags = {flag.partition("=")[0]: flag for path in sources for flag in flags[path]}.values()

@@ -107,6 +107,7 @@ private Q_SLOTS:
         const PseudoLanguage pseudo;
         const WholeConsole whole;
         QStringList allowed{QDateTime::currentDateTime().timeZoneAbbreviation(), u"https://node-a:3000"_s};
+        allowed.append(u"dashboard"_s); // a kind of the audit log, as it has to be typed
         for (const QString &tag : Language::tags())
             allowed.append(Language({tag}).name());
         const QStringList texts = textsBelow(whole.window);

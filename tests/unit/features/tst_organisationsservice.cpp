@@ -186,7 +186,7 @@ private Q_SLOTS:
         QVERIFY(*organisations.store.remove(id));
         for (const QString &table : filled) {
             const auto left = *database->selectOne(u"SELECT COUNT(*) FROM %1 WHERE org_id = ?"_s.arg(table), {id}, [](const Row &row) { return row.integer(0); });
-            QVERIFY2(left == 0, qPrintable(table));
+            QVERIFY2(left == (table == "audit_event"_L1 ? 1 : 0), qPrintable(table)); // the log outlives what it tells of
         }
     }
 };
