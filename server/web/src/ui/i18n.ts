@@ -48,8 +48,5 @@ export function t<Id extends MessageId>(id: Id, ...args: Messages[Id]): string {
 /** Names an id whose text is shown elsewhere, so that the build ships the text and the tests find its use. */
 export const msg = <Id extends MessageId>(id: Id): Id => id
 
-/** What a node said, in the reader's language; undefined if there is no translation of it. */
-export const serverText = (said: string): string | undefined => spoken?.sentences(said)
-
-/** As serverText(), and in English if there is none. */
-export const readable = (said: string): string => serverText(said) ?? said
+/** What a node said, in the reader's language; in English if there is no translation of it. */
+export const readable = (said: string): string => spoken?.sentences(said) ?? said
