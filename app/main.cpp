@@ -1,6 +1,7 @@
 // metrics-dashboard-console: parses the command line, opens the windows, waits.
 #include "commandline.h"
 #include "desk.h"
+#include "pagelist.h"
 #include "shell/picture.h"
 #include "shell/spokenlanguage.h"
 #include "widgets/consolestyle.h"

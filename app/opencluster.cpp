@@ -1,11 +1,6 @@
 #include "opencluster.h"
 
-#include "pages/alerting/hapage.h"
-#include "pages/audit/auditlogpage.h"
-#include "pages/dashboards/dashboardspage.h"
-#include "pages/licence/licencepage.h"
-#include "pages/overview/overviewpage.h"
-#include "pages/users/userspage.h"
+#include "pagelist.h"
 #include "shell/connectpanel.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -22,23 +17,14 @@ WriteGuard::Policy policyOf(const Profile &profile)
 
 } // namespace
 
-QStringList pageIds()
-{
-    return {u"overview"_s, u"users"_s, u"dashboards"_s, u"alerting/ha"_s, u"licence"_s, u"audit"_s};
-}
-
 OpenCluster::OpenCluster(Profile profile, const std::optional<QSslConfiguration> &tls, ProfileStore &store, Keychain &keychain,
                          Looks &looks)
     : m_profile(std::move(profile)), m_store(store), m_keychain(keychain), m_client(store.certificatesFile()),
       m_guard(m_client, policyOf(m_profile)), m_news(m_client), m_window(m_profile, m_client, m_guard, m_news, m_jobs, looks)
 {
     m_client.useTls(tls);
-    m_window.add(new OverviewPage(m_client, m_news));
-    m_window.add(new UsersPage(m_client, m_jobs));
-    m_window.add(new DashboardsPage(m_client, m_jobs));
-    m_window.add(new HaPage(m_client, m_news));
-    m_window.add(new LicencePage(m_client, m_jobs));
-    m_window.add(new AuditLogPage(m_client, m_jobs));
+    for (const PageKind &kind : pageKinds())
+        m_window.add(kind.make({m_client, m_news, m_jobs}));
     m_window.go({});
     connect(&m_window.connectPanel(), &ConnectPanel::entered, this, &OpenCluster::signIn);
     connect(&m_client, &ClusterClient::signedIn, this, &OpenCluster::remember);

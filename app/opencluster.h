@@ -42,7 +42,4 @@ private:
     MainWindow m_window;
 };
 
-/// Of --page, in the order of the navigation.
-[[nodiscard]] QStringList pageIds();
-
 } // namespace mdash::console

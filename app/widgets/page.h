@@ -26,6 +26,14 @@ struct Badge
     State state = State::None;
 };
 
+/// Says that @p act, a QAction or a button, changes the cluster: a window that may not keeps it disabled.
+template<class Act>
+Act *changesCluster(Act *act)
+{
+    act->setProperty("changesCluster", true);
+    return act;
+}
+
 /// One page of the window. It asks its cluster when it is told to, shows at once what it knows, and says in place what went wrong.
 class Page : public QWidget
 {
@@ -44,10 +52,18 @@ public:
     [[nodiscard]] qint64 answeredAt() const { return m_answeredAt; }
     /// Asks anew. Called when the page is shown, every so often while it is, and when another node answers.
     virtual void refresh() = 0;
+    /// Asks only what the badge needs. Called now and then while another page is shown.
+    virtual void refreshBadge() {}
+    /// Selects one thing of the page, as an address names it: a uid, a login, a node's name. May come before the first answer.
+    virtual void showObject(const QString & /*object*/) {}
 
 Q_SIGNALS:
     void progressChanged();
     void badgeChanged(const mdash::console::Badge &badge);
+    /// What showObject() takes to come back here, and what to call it; both empty while nothing is selected.
+    void objectChanged(const QString &object, const QString &title);
+    /// Asks the window to show a thing of another page; @p object may be empty.
+    void pageWanted(const QString &id, const QString &object);
 
 protected:
     /// What the page consists of stands here, below the banner of its errors.

@@ -1,6 +1,12 @@
-# Qt Test that needs real nodes: test_windows.py starts them, and it.
-add_executable(console-windows tst_windows.cpp)
-set_target_properties(console-windows PROPERTIES AUTOMOC ON AUTOGEN_ORIGIN_DEPENDS OFF UNITY_BUILD OFF)
-target_link_libraries(console-windows PRIVATE mdash_console_desk Qt6::Test)
-target_compile_definitions(console-windows PRIVATE MDASH_VERSION="${PROJECT_VERSION}")
-target_precompile_headers(console-windows REUSE_FROM mdash_base)
+# Qt Tests that need real nodes: test_<name>.py starts them, and console-<name>, which is made of tst_<name>.cpp.
+add_custom_target(console-steps)
+file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS tst_*.cpp)
+foreach(source IN LISTS sources)
+    string(REGEX REPLACE "^tst_(.*)[.]cpp$" "console-\\1" program ${source})
+    add_executable(${program} ${source})
+    set_target_properties(${program} PROPERTIES AUTOMOC ON AUTOGEN_ORIGIN_DEPENDS OFF UNITY_BUILD OFF)
+    target_link_libraries(${program} PRIVATE mdash_console_desk Qt6::Test)
+    target_compile_definitions(${program} PRIVATE MDASH_VERSION="${PROJECT_VERSION}")
+    target_precompile_headers(${program} REUSE_FROM mdash_base)
+    add_dependencies(console-steps ${program})
+endforeach()

@@ -21,6 +21,20 @@ def environment_in(home):
             "LC_ALL": "C.UTF-8", "LANGUAGE": "en", "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
 
 
+def begin_step(program, step, node, home, **environment):
+    """Starts one function of tst_<program>.cpp."""
+    return subprocess.Popen([BUILD / f"tests/app/console-{program}", step], env={**environment_in(home), "MDASH_NODE": node.url, **environment},
+                            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+
+
+def finish(steps):
+    try:
+        said = steps.communicate(timeout=120)[0]
+    finally:
+        steps.kill()
+    assert steps.returncode == 0, said
+
+
 def write_profiles(home, *profiles):
     folder = home / "config/metrics-dashboard-console"
     folder.mkdir(parents=True, exist_ok=True)

@@ -1,10 +1,8 @@
 """The steps of tst_windows.cpp, each with the nodes that it needs."""
-import subprocess
-
 import pytest
 
 from certificates import make_certificates
-from conftest import BUILD, environment_in
+from conftest import begin_step, finish
 from node import PASSWORD, Node
 from ports import free_port, wait_until
 
@@ -17,17 +15,7 @@ def api(node):
 
 
 def begin(step, node, home):
-    places = {"MDASH_NODE": node.url, "MDASH_NOBODY": f"http://127.0.0.1:{free_port()}", "MDASH_RENEW": str(home / "renew")}
-    return subprocess.Popen([BUILD / "tests/app/console-windows", step], env={**environment_in(home), **places},
-                            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-
-
-def finish(steps):
-    try:
-        said = steps.communicate(timeout=60)[0]
-    finally:
-        steps.kill()
-    assert steps.returncode == 0, said
+    return begin_step("windows", step, node, home, MDASH_NOBODY=f"http://127.0.0.1:{free_port()}", MDASH_RENEW=str(home / "renew"))
 
 
 @pytest.mark.parametrize("step", ["aProfileIsTestedAndOpened_withoutAKeychain", "anEndedSessionAsksInPlace", "theNodesGuardProduction"])

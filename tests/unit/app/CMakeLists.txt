@@ -3,9 +3,7 @@ foreach(name IN ITEMS tst_alarms tst_audittrail tst_clusterclient tst_dashboardt
     mdash_add_test(${name} LINKS mdash_console_models)
 endforeach()
 mdash_add_test(tst_ticks LINKS mdash_console_widgets)
-set(pages overview alerting licence users dashboards audit)
-list(TRANSFORM pages PREPEND mdash_console_page_)
-mdash_add_test(tst_languages LINKS ${pages} mdash_console_shell)
+mdash_add_test(tst_languages LINKS mdash_console_desk)
 if(TEST tst_languages) # not where only a label is built
     set_property(TEST tst_languages PROPERTY ENVIRONMENT QT_QPA_PLATFORM=offscreen)
 endif()

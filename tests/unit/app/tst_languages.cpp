@@ -1,10 +1,5 @@
 #include "client/servertext.h"
-#include "pages/alerting/hapage.h"
-#include "pages/audit/auditlogpage.h"
-#include "pages/dashboards/dashboardspage.h"
-#include "pages/licence/licencepage.h"
-#include "pages/overview/overviewpage.h"
-#include "pages/users/userspage.h"
+#include "pagelist.h"
 #include "shell/mainwindow.h"
 #include "shell/spokenlanguage.h"
 
@@ -42,10 +37,8 @@ struct WholeConsole
 {
     WholeConsole()
     {
-        for (Page *page :
-             std::initializer_list<Page *>{new OverviewPage(client, news), new UsersPage(client, jobs), new DashboardsPage(client, jobs),
-                                           new HaPage(client, news), new LicencePage(client, jobs), new AuditLogPage(client, jobs)})
-            window.add(page);
+        for (const PageKind &kind : pageKinds())
+            window.add(kind.make({client, news, jobs}));
     }
 
     QTemporaryDir folder;

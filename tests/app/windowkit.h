@@ -1,0 +1,130 @@
+// Uses the console's windows as a person does: by what is written on them.
+#pragma once
+
+#include "desk.h"
+#include "widgets/consolestyle.h"
+#include "widgets/rowsview.h"
+
+#include <QAbstractButton>
+#include <QAbstractItemModelTester>
+#include <QAction>
+#include <QApplication>
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace mdash::console {
+
+using namespace Qt::Literals::StringLiterals;
+using Phase = ConnectionState::Phase;
+
+inline const QString password = u"a-password-for-tests"_s;
+
+inline QString nodeUrl()
+{
+    return qEnvironmentVariable("MDASH_NODE");
+}
+
+template<class Part>
+Part &part(const QObject &parent, const std::function<bool(const Part &)> &isIt)
+{
+    for (Part *each : parent.findChildren<Part *>()) {
+        if (isIt(*each))
+            return *each;
+    }
+    qFatal("the window has no such %s", Part::staticMetaObject.className());
+}
+
+template<class Part>
+Part &part(const QObject &parent, const QString &name)
+{
+    return part<Part>(parent, [&name](const Part &each) { return each.objectName() == name || each.accessibleName() == name; });
+}
+
+inline void press(const QWidget &window, const QString &text)
+{
+    part<QAbstractButton>(window, [&text](const QAbstractButton &each) {
+        return each.isVisible() && each.text().remove(u'&') == text;
+    }).click();
+}
+
+inline void enter(const QWidget &window, const QString &field, const QString &text)
+{
+    auto &edit = part<QLineEdit>(window, field);
+    edit.setText(text);
+    QTest::keyClick(&edit, Qt::Key_Return);
+}
+
+/// Banners, labels and cells that are seen, a line each.
+inline QString seenIn(const QWidget &window)
+{
+    QStringList lines;
+    for (const QWidget *each : window.findChildren<QWidget *>()) {
+        if (!each->isVisible())
+            continue;
+        if (const auto *label = qobject_cast<const QLabel *>(each))
+            lines.append(label->text());
+        const auto *view = qobject_cast<const RowsView *>(each);
+        for (int row = 0; view && row < view->model()->rowCount(); ++row) {
+            QString &line = lines.emplace_back();
+            for (int column = 0; column < view->model()->columnCount(); ++column)
+                line += view->model()->index(row, column).data().toString() + u'|';
+        }
+    }
+    return lines.join(u'\n');
+}
+
+#define WAIT_TO_SEE(window, text) QTRY_VERIFY2_WITH_TIMEOUT(seenIn(window).contains(text), qPrintable(seenIn(window)), 15'000)
+
+template<class Window>
+Window &shown()
+{
+    for (QWidget *each : QApplication::topLevelWidgets()) {
+        if (auto *window = qobject_cast<Window *>(each); window && window->isVisible())
+            return *window;
+    }
+    qFatal("no %s is shown", Window::staticMetaObject.className());
+}
+
+inline void savePictures(QWidget &window, const QString &name)
+{
+    const QString folder = qEnvironmentVariable("MDASH_PICTURES");
+    if (folder.isEmpty())
+        return;
+    for (const auto &[look, word] : {std::pair(Look::Dark, u"dark"_s), std::pair(Look::Light, u"light"_s)}) {
+        QApplication::setPalette(paletteOf(look));
+        QTest::qWait(50);
+        window.grab().save(u"%1/console-%2-%3.png"_s.arg(folder, name, word));
+    }
+}
+
+/// A console that was started with one profile, and the password in a file.
+struct Started
+{
+    explicit Started(Profile profile, const QString &page = {}, const QByteArray &secret = password.toUtf8())
+    {
+        profile.user = u"admin"_s;
+        const auto stored = ProfileStore(folder.path()).put(profile);
+        desk.emplace(Command{.profile = profile.name, .credentials = {.user = profile.user, .secret = Secret(secret)}, .page = page},
+                     folder.path());
+        cluster = stored ? desk->start().value_or(nullptr) : nullptr;
+        if (!cluster)
+            qFatal("the profile was not opened");
+    }
+    ~Started() { desk->signOut(); }
+
+    QTemporaryDir folder;
+    std::optional<Desk> desk;
+    OpenCluster *cluster = nullptr;
+};
+
+/// What main() does before it opens a window.
+inline void prepareApplication()
+{
+    QApplication::setApplicationVersion(u"" MDASH_VERSION ""_s);
+    QApplication::setStyle(new ConsoleStyle);
+}
+
+} // namespace mdash::console
