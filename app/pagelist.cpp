@@ -3,6 +3,7 @@
 #include "pages/alerting/hapage.h"
 #include "pages/audit/auditlogpage.h"
 #include "pages/dashboards/dashboardspage.h"
+#include "pages/database/databasepage.h"
 #include "pages/licence/licencepage.h"
 #include "pages/overview/overviewpage.h"
 #include "pages/users/userspage.h"
@@ -20,6 +21,7 @@ const std::vector<PageKind> &pageKinds()
         {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.news); }},
         {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
+        {u"database"_s, [](const PageNeeds &of) -> Page * { return new DatabasePage(of.client); }},
     };
     return kinds;
 }

@@ -24,6 +24,8 @@ const std::vector<Verb> &verbs()
         {u"config defaults"_s, Kind::ConfigDefaults, u"print defaults.ini, to copy from"_s},
         {u"config docs"_s, Kind::ConfigDocs, u"print the table of settings as Markdown"_s},
         {u"migrate"_s, Kind::Migrate, u"bring the database's schema to this release; --dry-run only lists the steps"_s},
+        {u"move"_s, Kind::Move,
+         u"copy everything to an empty PostgreSQL, MySQL or MariaDB while the nodes serve, and make them go on there"_s},
         {u"import-alerts"_s, Kind::ImportAlerts,
          u"take over Prometheus rules, alertmanager.yml, templates and Grafana exports from files, folders or - (standard input)"_s},
         {u"admin reset-password"_s, Kind::ResetPassword, u"read a new password from standard input and end the user's sessions"_s},
@@ -34,6 +36,11 @@ const std::vector<Verb> &verbs()
         {u"version"_s, Kind::Version, u"print the version"_s},
     };
     return all;
+}
+
+bool takesDryRun(Command::Kind kind)
+{
+    return kind == Command::Kind::Migrate || kind == Command::Kind::Move || kind == Command::Kind::ImportAlerts;
 }
 
 bool takesUser(Command::Kind kind)
@@ -60,8 +67,10 @@ QString helpText(const QString &words)
             "  --config FILE          settings; default: conf/metrics-dashboard.ini or metrics-dashboard.ini under the home\n"
             "                         folder, else etc/metrics-dashboard/metrics-dashboard.ini under the program's prefix or /\n"
             "  --homepath FOLDER      what relative paths count from; default: the working folder\n"_s;
-    if (!isOne || isImport || asked->kind == Command::Kind::Migrate)
-        text += u"  --dry-run              migrate, import-alerts: say what would be done, change nothing\n"_s;
+    if (!isOne || takesDryRun(asked->kind))
+        text += u"  --dry-run              migrate, move, import-alerts: say what would be done, change nothing\n"_s;
+    if (!isOne || asked->kind == Command::Kind::Move)
+        text += u"  --to URL               move: postgres://user:password@host/name or mysql://…; - reads it from standard input\n"_s;
     if (!isOne || isImport)
         text += u"  --datasource UID       import-alerts: what the rules ask, also by name; default: the only or the default Prometheus\n"
                 "  --folder UID           import-alerts: where they go, also by title; default: the one they name, else Imported\n"
@@ -89,10 +98,13 @@ Result<Command::Kind> kindOf(const QStringList &words)
 }
 
 /// An option that means nothing to a command is a mistake of who typed it.
-Result<void> optionsFit(Command::Kind kind, bool isDryRun, bool hasLogin)
+Result<void> optionsFit(Command::Kind kind, bool isDryRun, bool hasLogin, bool hasTarget)
 {
-    if (isDryRun && kind != Command::Kind::Migrate && kind != Command::Kind::ImportAlerts)
-        return fail(ErrorCode::InvalidInput, u"--dry-run belongs to migrate and import-alerts"_s);
+    if (isDryRun && !takesDryRun(kind))
+        return fail(ErrorCode::InvalidInput, u"--dry-run belongs to migrate, move and import-alerts"_s);
+    if (hasTarget != (kind == Command::Kind::Move))
+        return fail(ErrorCode::InvalidInput,
+                    hasTarget ? u"--to belongs to move"_s : u"move: expected --to and the URL of the new database"_s);
     if (hasLogin && !takesUser(kind))
         return fail(ErrorCode::InvalidInput, u"--login belongs to admin reset-password and admin sign-in-code"_s);
     return {};
@@ -128,7 +140,8 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     const QCommandLineOption login({u"login"_s, u"user"_s}, {}, u"NAME"_s);
     const QCommandLineOption help(QStringList{u"h"_s, u"help"_s});
     const QCommandLineOption version(QStringList{u"v"_s, u"version"_s});
-    parser.addOptions({config, home, dryRun, login, help, version});
+    const QCommandLineOption target(u"to"_s, {}, u"URL"_s);
+    parser.addOptions({config, home, dryRun, target, login, help, version});
     for (const QString &option : importOptions)
         parser.addOption({option, {}, u"VALUE"_s});
     if (!parser.parse(QStringList{u"metrics-dashboard-server"_s} + arguments))
@@ -151,12 +164,13 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     if (!kind)
         return tl::unexpected(kind.error());
     command.kind = *kind;
-    if (const auto fits = optionsFit(*kind, parser.isSet(dryRun), parser.isSet(login)); !fits)
+    if (const auto fits = optionsFit(*kind, parser.isSet(dryRun), parser.isSet(login), parser.isSet(target)); !fits)
         return tl::unexpected(fits.error());
     command.sources.configFile = parser.value(config);
     command.sources.homePath = parser.value(home);
     command.sources.environment = environment;
     command.isDryRun = parser.isSet(dryRun);
+    command.moveTo = Secret(parser.value(target).toUtf8());
     command.login = parser.value(login);
     return withImportOptions(std::move(command), parser);
 }

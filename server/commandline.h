@@ -15,6 +15,7 @@ struct Command
         ConfigDefaults,
         ConfigDocs,
         Migrate,
+        Move,
         ImportAlerts,
         ResetPassword,
         SignInCode,
@@ -25,7 +26,8 @@ struct Command
 
     Kind kind = Kind::Serve;
     SettingSources sources;
-    bool isDryRun = false; // migrate and import-alerts
+    bool isDryRun = false; // migrate, move and import-alerts
+    Secret moveTo; // an URL, or "-"
     QStringList files; // import-alerts, as the next three
     QString dataSource, folder;
     qint64 orgId = 1;

@@ -10,6 +10,7 @@
 #include "runtime/administration.h"
 #include "runtime/importalerts.h"
 #include "runtime/log.h"
+#include "runtime/moveddatabase.h"
 #include "runtime/secretkey.h"
 #include "runtime/serverruntime.h"
 #include "runtime/stopsignals.h"
@@ -71,7 +72,7 @@ int serveOnce(const mdash::NodeOptions &options, mdash::StopSignals &signals)
     mdash::ServerRuntime runtime(options);
     runtime.onMessage([](const QString &text) { print(text); });
     if (const auto started = runtime.start(); !started)
-        return reportFatal(started.error());
+        return started.error().messageId == mdash::databaseLeft ? startsAgain : reportFatal(started.error());
     QObject::connect(&signals, &mdash::StopSignals::stopRequested, &runtime, &mdash::ServerRuntime::drain);
     QObject::connect(&runtime, &mdash::ServerRuntime::drained, &runtime, [] { QCoreApplication::quit(); });
     constexpr int identityIsTaken = 5;
@@ -96,10 +97,15 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
     if (options.log.file.isOn)
         qInfo("Metrics Dashboard %s starts", qPrintable(QString::fromUtf8(mdash::productVersion)));
     raiseDescriptorLimit();
-    for (;;) {
-        if (const int status = serveOnce(options, signals); status != startsAgain)
+    for (mdash::NodeOptions present = options;;) {
+        if (const int status = serveOnce(present, signals); status != startsAgain)
             return status;
-        qWarning("the database was made anew, so the node starts again on it");
+        auto next = mdash::followMoves(present);
+        if (!next)
+            return reportFatal(next.error());
+        qWarning(next->followedMoves == present.followedMoves ? "the database was made anew, so the node starts again on it"
+                                                              : "the database was moved, so the node starts on the new one");
+        present = *std::move(next);
     }
 }
 
@@ -142,11 +148,16 @@ mdash::Secret readSecret(const QString &question)
     return mdash::Secret(typed.toUtf8());
 }
 
+QString operatorName()
+{
+    return qEnvironmentVariable("SUDO_USER", qEnvironmentVariable("USER", u"command-line"_s));
+}
+
 /// The command has done its work, so it succeeds without this: the schema may be older than the audit log.
 void audit(const mdash::NodeOptions &options, const QString &command, const QString &kind, const QString &object = {})
 {
     mdash::AuditEvent event = mdash::localAuditEvent(options.instanceName, u"command-line"_s, command, kind);
-    event.actor = qEnvironmentVariable("SUDO_USER", qEnvironmentVariable("USER", event.actor));
+    event.actor = operatorName();
     event.object = object;
     const auto written =
         mdash::openServedDatabase(options).and_then([&](const auto &database) { return mdash::AuditStore(*database).insert(event); });
@@ -205,6 +216,16 @@ int importAlerts(const mdash::Command &command, const mdash::NodeOptions &option
     return std::ranges::all_of(report->files, &QString::isEmpty, &mdash::AlertImportFileReport::error) ? 0 : 1;
 }
 
+int move(const mdash::Command &command, const mdash::NodeOptions &options)
+{
+    const auto url = command.moveTo.reveal() == "-" ? readSecret(u"URL of the new database"_s) : command.moveTo;
+    if (const auto done = mdash::moveDatabase(options, url, operatorName(), command.isDryRun); !done)
+        return reportFatal(done.error());
+    if (const auto moved = mdash::followMoves(options); moved && !command.isDryRun)
+        audit(*moved, u"move"_s, u"database"_s);
+    return 0;
+}
+
 int run(const mdash::Command &command, mdash::StopSignals &signals)
 {
     using Kind = mdash::Command::Kind;
@@ -228,12 +249,15 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
         QTextStream(stderr) << "metrics-dashboard-server: " << warning << '\n';
     if (command.kind == Kind::ConfigShow)
         return print(settings->listing());
-    const auto options = mdash::readNodeOptions(*settings);
+    auto options = mdash::readNodeOptions(*settings);
+    if (command.kind != Kind::Serve && command.kind != Kind::CheckConfig) // a node listens first, and then asks
+        options = options.and_then(mdash::followMoves);
     if (!options)
         return reportFatal(options.error());
     switch (command.kind) {
     case Kind::CheckConfig: return checkConfig(*options);
     case Kind::Migrate: return migrate(command, *options);
+    case Kind::Move: return move(command, *options);
     case Kind::ImportAlerts: return importAlerts(command, *options);
     case Kind::ResetPassword: return resetPassword(command, *options);
     case Kind::SignInCode: return printSignInCode(command, *options);

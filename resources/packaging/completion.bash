@@ -4,9 +4,9 @@ _metrics_dashboard_server() {
     --config | --homepath | --user | --login | --datasource | --folder | --org | import-alerts) return ;;
     config) words="show defaults docs" ;;
     admin) words="reset-password sign-in-code change-secret-key" ;;
-    *) words="--config --homepath --dry-run --datasource --folder --org --user --login --help --version" ;;
+    *) words="--config --homepath --dry-run --to --datasource --folder --org --user --login --help --version" ;;
     esac
-    [ "$COMP_CWORD" -gt 1 ] || words="serve check-config config migrate import-alerts admin version $words"
+    [ "$COMP_CWORD" -gt 1 ] || words="serve check-config config migrate move import-alerts admin version $words"
     mapfile -t COMPREPLY < <(compgen -W "$words" -- "$2")
 }
 complete -o default -F _metrics_dashboard_server metrics-dashboard-server

@@ -1,9 +1,9 @@
 #compdef metrics-dashboard-server
 local state line context
 _arguments '--config[settings]:file:_files' '--homepath[what relative paths count from]:folder:_directories' \
-    '--dry-run[change nothing]' {--user,--login}'[whose password or code]:name:' --help --version \
+    '--dry-run[change nothing]' '--to[the new database]:url:' {--user,--login}'[whose password or code]:name:' --help --version \
     '--datasource[what imported rules ask]:uid:' '--folder[where they go]:uid:' '--org[organisation]:id:' \
-    '1:command:(serve check-config config migrate import-alerts admin version)' '*: :->second' && return
+    '1:command:(serve check-config config migrate move import-alerts admin version)' '*: :->second' && return
 case $line[1] in
 config) compadd show defaults docs ;;
 import-alerts) _files ;;

@@ -18,6 +18,7 @@
 #include "features/invitations/invitationsfeature.h"
 #include "features/licence/licencefeature.h"
 #include "features/live/livefeature.h"
+#include "features/move/movefeature.h"
 #include "features/nodes/nodesfeature.h"
 #include "features/openapi/openapifeature.h"
 #include "features/panels/panelsfeature.h"
@@ -39,7 +40,7 @@ struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
                DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode,
                AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
-               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode>
+               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode, MoveNode>
 {
     using PartList::PartList;
 };
@@ -54,7 +55,7 @@ struct WorkerFeatureParts final
                ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker, RehearsalWorker, PanelsWorker, SnapshotsWorker,
                PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
                ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ResourcesWorker,
-               OpenApiWorker, FrontendWorker, SourceReportsWorker>
+               OpenApiWorker, FrontendWorker, SourceReportsWorker, MoveWorker>
 {
     using PartList::PartList;
 };

@@ -54,6 +54,7 @@ struct NodeOptions
     QString dataPath;
     ServerOptions server;
     DatabaseOptions database;
+    QStringList followedMoves; // ids of those that led from the configured database to that one
     std::chrono::seconds migrationPatience{300};
     std::optional<RedisOptions> redis; // wakes the readers of events
     QStringList webSocketOrigins;

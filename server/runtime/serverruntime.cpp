@@ -1,5 +1,6 @@
 #include "runtime/serverruntime.h"
 
+#include "features/move/movestore.h"
 #include "platform/cluster/eventbus.h"
 #include "platform/cluster/nodeidentity.h"
 #include "platform/http/httpmetrics.h"
@@ -14,6 +15,8 @@
 #include "runtime/databaserights.h"
 #include "runtime/datafolder.h"
 #include "runtime/httpoptionsof.h"
+#include "runtime/moveddatabase.h"
+#include "runtime/movewatch.h"
 #include "runtime/nodefigures.h"
 #include "runtime/nodeschema.h"
 #include "runtime/secretkey.h"
@@ -34,6 +37,7 @@ namespace {
 constexpr std::size_t QueueLimit = 4096; // requests that wait for a worker
 constexpr std::chrono::seconds LongestDrain{30};
 constexpr std::chrono::milliseconds DrainLook{50};
+constexpr std::chrono::milliseconds LongestLeave{300}; // of a database that was moved: no write under way can succeed
 constexpr std::chrono::seconds Tick{1};
 constexpr std::chrono::milliseconds ReopenAfter{500};
 constexpr std::chrono::seconds LongestFirstWait{15}; // for a database that was never reached: its address may be wrong
@@ -59,6 +63,7 @@ struct ServerRuntime::Private
     [[nodiscard]] QString address() const;
     [[nodiscard]] QUrl url() const;
     void makeEventBus();
+    void watchMoves(ServerRuntime &runtime);
     void startProbe();
     void startWorkers();
     void tellOwnFindings();
@@ -84,6 +89,7 @@ struct ServerRuntime::Private
     std::unique_ptr<ClusterMember> cluster;
     std::unique_ptr<DatabaseMetrics> databaseMetrics;
     std::unique_ptr<DatabaseProbe> probe;
+    std::unique_ptr<MoveWatch> moveWatch;
     std::atomic<bool> wasAway{false}; // the database, and those who wait have not been told that it is back
     bool isReached = false; // the database, at least once
     QTimer tick;
@@ -128,6 +134,7 @@ ServerRuntime::~ServerRuntime()
     d->node.mailer.stop(); // a job may wait for it
     if (d->bus)
         d->bus->stop(); // its callbacks refer to the cluster's member, who publishes until he ends
+    d->moveWatch.reset();
     d->cluster.reset(); // says that the node is gone
     d->probe.reset();
     d->features.reset(); // what still waits for a data source or a hash refers to workers and the network
@@ -188,6 +195,8 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
     if (!connection)
         return connection;
     isReached = true;
+    if (const auto isServable = expectServable(**connection, options); !isServable)
+        return tl::unexpected(isServable.error());
     return prepareSchema(node, *features, identity.nodeId, options.migrationPatience, **connection).map([&] {
         return std::move(*connection);
     });
@@ -222,6 +231,8 @@ QUrl ServerRuntime::Private::url() const
 Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Database &connection)
 {
     cluster.reset(); // of a try that the database cut short
+    if (const auto isServable = expectServable(connection, options); !isServable)
+        return isServable;
     node.url = url().toString(QUrl::FullyEncoded);
     const auto onMainThread = [&runtime](auto job) { QMetaObject::invokeMethod(&runtime, job, Qt::QueuedConnection); };
     auto joined =
@@ -298,6 +309,24 @@ void ServerRuntime::Private::makeEventBus()
             cluster->wake(); // an administrator wants something of this node
     });
     bus->subscribe(u"schema"_s, [this](const ReceivedEvent &) { cluster->wake(); }); // it may have outgrown this node
+}
+
+/// Before the bus starts.
+void ServerRuntime::Private::watchMoves(ServerRuntime &runtime)
+{
+    const auto leave = [this, &runtime] {
+        http->beginDrain();
+        http->stopAccepting();
+        for (const auto end = std::chrono::steady_clock::now() + LongestLeave;
+             http->requestsInFlight() > 0 && std::chrono::steady_clock::now() < end;)
+            std::this_thread::sleep_for(5ms);
+        Q_EMIT runtime.databaseReplaced();
+    };
+    moveWatch =
+        std::make_unique<MoveWatch>(database, [leave, &runtime] { QMetaObject::invokeMethod(&runtime, leave, Qt::QueuedConnection); });
+    bus->subscribe(moveTopic, [this](const ReceivedEvent &) { moveWatch->wake(); });
+    bus->onResync([this] { moveWatch->wake(); });
+    node.findings.set(outdatedDatabaseSetting(), !options.followedMoves.isEmpty());
 }
 
 void ServerRuntime::Private::startProbe()
@@ -392,6 +421,7 @@ Result<void> ServerRuntime::start()
         if (auto done = d->patiently([&] { return d->joinCluster(*this, **connection); }); !done)
             return done;
     }
+    d->watchMoves(*this);
     d->bus->start();
     d->startProbe();
     d->node.health.onMainLoopTick();

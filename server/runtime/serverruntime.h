@@ -23,7 +23,8 @@ public:
     void onMessage(std::function<void(const QString &)> tell);
 
     /// Listens, migrates the schema, joins the cluster, starts the workers; blocks until the node is ready, or stays starting
-    /// for the reason of waitsFor(). Meanwhile health paths answer. Fails with a sentence for the operator.
+    /// for the reason of waitsFor(). Meanwhile health paths answer. Fails with a sentence for the operator, and
+    /// with the id `databaseLeft` where followMoves() knows the way on.
     [[nodiscard]] Result<void> start();
     [[nodiscard]] quint16 port() const;
     /// Why the node is not ready after start(), such as a secret key that the cluster does not have; empty if it is.
@@ -37,7 +38,7 @@ Q_SIGNALS:
     void drained();
     /// Another process runs as this node now: end at once, with status 5.
     void identityTaken();
-    /// An administrator has given the database a new schema: nothing that this object knows holds, so make another.
+    /// An administrator has given the database a new schema, or moved it: nothing that this object knows holds, so make another.
     void databaseReplaced();
 
 private:

@@ -10,6 +10,7 @@
 #include "api/cluster.h"
 #include "api/content.h"
 #include "api/dashboardconversion.h"
+#include "api/databasemove.h"
 #include "api/frontendsession.h"
 #include "api/licence.h"
 #include "api/people.h"
@@ -34,6 +35,7 @@ int main(int count, char *arguments[])
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();
     types.add<AuditPage, WriteWindow, WriteWindowOpening>();
+    types.add<DatabaseInUse, MoveRequest>();
     types.add<SourceHealthReport, SourceUsage>();
     types.add<AlertShardsAnswer, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport>();

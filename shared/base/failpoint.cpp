@@ -36,7 +36,10 @@ constexpr std::array pointNames{PointName{FailPoint::MigrationStatement, "migrat
                                 PointName{FailPoint::NotifyHalfBody, "notify.half_body"_L1},
                                 PointName{FailPoint::NotifyBodySent, "notify.body_sent"_L1},
                                 PointName{FailPoint::NotifyAnswered, "notify.answered"_L1},
-                                PointName{FailPoint::NotifyStored, "notify.stored"_L1}};
+                                PointName{FailPoint::NotifyStored, "notify.stored"_L1},
+                                PointName{FailPoint::MoveCopied, "move.copied"_L1},
+                                PointName{FailPoint::MoveFenced, "move.fenced"_L1},
+                                PointName{FailPoint::MoveLeft, "move.left"_L1}};
 
 struct ActionName
 {

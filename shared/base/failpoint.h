@@ -26,6 +26,10 @@ enum class FailPoint {
     NotifyBodySent, // all of it
     NotifyAnswered, // the receiver took it; that is noted on disk and not in the database
     NotifyStored, // and in the database
+    // In the order of a move to another database:
+    MoveCopied, // all tables are copied once; people go on writing
+    MoveFenced, // the old database is locked and the new one complete; the old one does not know that it is left
+    MoveLeft, // it knows; the new one does not
 };
 
 /// What a text such as `dashboard.saved:exit@3` makes fail. Thread-safe once made.

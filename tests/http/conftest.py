@@ -65,18 +65,24 @@ def answers_are_as_documented(undocumented_answers):
     assert not problems, "not as server/features/openapi/api.txt says:\n" + "\n".join(problems[:10])
 
 
-def fresh_database():
-    """URL of a new database on the server of MD_HTTP_TEST_DATABASE, or "" for SQLite."""
-    if not SERVER:
+def run_sql(url, statement):
+    """By the command-line client of that server."""
+    parts = urllib.parse.urlsplit(url)
+    if parts.scheme.startswith("postgres"):
+        command = ["psql", "-q", url, "-c", statement]
+    else:
+        command = ["mariadb", "-h", "127.0.0.1", "-P", str(parts.port), "-u", parts.username or "root", "-e", statement, parts.path[1:]]
+    return subprocess.run(command, capture_output=True, text=True, timeout=30)
+
+
+def fresh_database(server=SERVER):
+    """URL of a new database on that server, or "" for SQLite."""
+    if not server:
         return ""
     name = "http_" + uuid.uuid4().hex[:12]
-    parts = urllib.parse.urlsplit(SERVER)
-    if parts.scheme.startswith("postgres"):
-        command = ["psql", "-q", SERVER, "-c", f"CREATE DATABASE {name}"]
-    else:
-        command = ["mariadb", "-h", "127.0.0.1", "-P", str(parts.port), "-u", parts.username or "root", "-e", f"CREATE DATABASE {name}"]
-    subprocess.run(command, check=True, timeout=30)
-    return urllib.parse.urlunsplit(parts._replace(path="/" + name))
+    made = run_sql(server, f"CREATE DATABASE {name}")
+    assert made.returncode == 0, made.stderr
+    return urllib.parse.urlunsplit(urllib.parse.urlsplit(server)._replace(path="/" + name))
 
 
 @pytest.fixture

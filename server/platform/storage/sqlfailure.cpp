@@ -25,6 +25,8 @@ SqlFailure classifySqlite(const QString &code)
         return SqlFailure::Conflict;
     if (number == refusedByHook) // of keepToFile()
         return SqlFailure::Moved;
+    if (constexpr int refusedByTrigger = 1811; number == refusedByTrigger) // a move has left the file
+        return SqlFailure::ReadOnly;
     switch (number & 0xff) {
     case 5: // busy
     case 6: // locked

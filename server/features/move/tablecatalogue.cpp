@@ -1,0 +1,163 @@
+#include "features/move/tablecatalogue.h"
+
+#include "platform/storage/dialect.h"
+#include "platform/storage/migrator.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Table, column, type, place in the primary key from 1 or 0, whether it is serial.
+QString columnsQuery(DatabaseKind kind)
+{
+    switch (kind) {
+    case DatabaseKind::Sqlite:
+        return u"SELECT t.name, c.name, c.type, c.pk, c.pk > 0 AND t.sql LIKE '%AUTOINCREMENT%'"
+               " FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table'"_s;
+    case DatabaseKind::Postgres:
+        return u"SELECT t.relname, c.attname, format_type(c.atttypid, c.atttypmod), COALESCE(array_position(k.conkey, c.attnum), 0),"
+               " CASE c.attidentity WHEN '' THEN 0 ELSE 1 END FROM pg_class t"
+               " JOIN pg_attribute c ON c.attrelid = t.oid AND c.attnum > 0 AND NOT c.attisdropped"
+               " LEFT JOIN pg_constraint k ON k.conrelid = t.oid AND k.contype = 'p'"
+               " WHERE t.relkind = 'r' AND pg_table_is_visible(t.oid)"_s;
+    case DatabaseKind::Mysql: break;
+    }
+    return u"SELECT c.table_name, c.column_name, c.column_type, COALESCE(k.seq_in_index, 0), c.extra LIKE '%auto_increment%'"
+           " FROM information_schema.columns c LEFT JOIN (SELECT DISTINCT table_name, column_name, seq_in_index"
+           " FROM information_schema.statistics WHERE table_schema = DATABASE() AND index_name = 'PRIMARY') k"
+           " ON k.table_name = c.table_name AND k.column_name = c.column_name WHERE c.table_schema = DATABASE()"_s;
+}
+
+TableColumn::Type columnTypeOf(const QString &declared)
+{
+    using Type = TableColumn::Type;
+    const QString type = declared.toLower();
+    if (type.contains("int"_L1))
+        return Type::Integer;
+    if (type.contains("blob"_L1) || type == "bytea"_L1)
+        return Type::Bytes;
+    if (type.startsWith("double"_L1) || type == "real"_L1)
+        return Type::Real;
+    return type.startsWith("char("_L1) || type.startsWith("character("_L1) ? Type::PaddedText : Type::Text;
+}
+
+Result<QSet<QString>> movedTableNames()
+{
+    static const QRegularExpression creation(u"^CREATE TABLE (?:IF NOT EXISTS )?(\\w+)"_s);
+    return readMigrations(MigrationOptions().folder).map([](const std::vector<MigrationStep> &steps) {
+        QSet<QString> names;
+        for (const MigrationStep &step : steps) {
+            for (const QString &statement : step.statements)
+                names.insert(creation.match(statement).captured(1));
+        }
+        return names.subtract({u"schema_state"_s, u"schema_step"_s, u"database_move"_s, u"move_change"_s, u"move_fence"_s});
+    });
+}
+
+struct DescribedColumn
+{
+    TableColumn::Type type{};
+    qint64 keyPlace = 0;
+    bool isSerial = false;
+};
+
+TableShape shapeOf(const QString &name, const std::map<QString, DescribedColumn> &columns)
+{
+    TableShape table{.name = name};
+    std::map<qint64, std::size_t> key;
+    for (const auto &[columnName, column] : columns) {
+        if (column.keyPlace > 0)
+            key[column.keyPlace] = table.columns.size();
+        table.hasSerial = table.hasSerial || column.isSerial;
+        table.columns.push_back({columnName, column.type});
+    }
+    for (const auto &[place, column] : key)
+        table.key.push_back(column);
+    return table;
+}
+
+QSet<QString> qualifiedColumns(const std::vector<TableShape> &tables)
+{
+    QSet<QString> names;
+    for (const TableShape &table : tables) {
+        for (const TableColumn &column : table.columns)
+            names.insert(table.name + u'.' + column.name);
+    }
+    return names;
+}
+
+} // namespace
+
+QStringList TableShape::columnNames() const
+{
+    QStringList names;
+    for (const TableColumn &column : columns)
+        names.append(column.name);
+    return names;
+}
+
+QStringList TableShape::keyNames() const
+{
+    QStringList names;
+    for (const std::size_t column : key)
+        names.append(columns[column].name);
+    return names;
+}
+
+Result<std::vector<TableShape>> readMovedTables(Database &database)
+{
+    const auto ours = movedTableNames();
+    if (!ours)
+        return tl::unexpected(ours.error());
+    std::map<QString, std::map<QString, DescribedColumn>> described;
+    const auto read = database.forEach(columnsQuery(database.dialect().kind()), {}, [&](const Row &row) {
+        if (ours->contains(row.text(0)))
+            described[row.text(0)][row.text(1)] = {columnTypeOf(row.text(2)), row.integer(3), row.truth(4)};
+    });
+    if (!read)
+        return tl::unexpected(read.error());
+    std::vector<TableShape> tables;
+    for (const auto &[name, columns] : described) {
+        if (tables.emplace_back(shapeOf(name, columns)).key.empty())
+            return fail(ErrorCode::PreconditionFailed, u"table %1 has no primary key, which a move needs"_s.arg(name));
+    }
+    return tables;
+}
+
+Result<void> expectSameTables(const std::vector<TableShape> &source, const std::vector<TableShape> &target)
+{
+    const QSet<QString> here = qualifiedColumns(source), there = qualifiedColumns(target);
+    const QStringList odd = ((here - there) + (there - here)).values();
+    if (odd.isEmpty())
+        return {};
+    return fail(
+        ErrorCode::PreconditionFailed,
+        u"only one of the two databases has the column %1; expected the schema of this release, unchanged"_s.arg(std::ranges::min(odd)));
+}
+
+Result<SerialCounters> readSerialCounters(Database &database)
+{
+    const DatabaseKind kind = database.dialect().kind();
+    const QString sql =
+        kind == DatabaseKind::Sqlite ? u"SELECT name, seq FROM sqlite_sequence"_s
+        : kind == DatabaseKind::Postgres
+            ? u"SELECT t.relname, COALESCE(pg_sequence_last_value(d.objid), 0) FROM pg_depend d JOIN pg_class t ON t.oid = d.refobjid"
+              " JOIN pg_sequence s ON s.seqrelid = d.objid WHERE d.classid = 'pg_class'::regclass AND d.deptype = 'i'"
+              " AND pg_table_is_visible(t.oid) AND pg_has_role(t.relowner, 'USAGE')"_s
+            : u"SELECT table_name, auto_increment - 1 FROM information_schema.tables"
+              " WHERE table_schema = DATABASE() AND auto_increment IS NOT NULL"_s;
+    SerialCounters counters;
+    return database.forEach(sql, {}, [&](const Row &row) { counters[row.text(0)] = row.integer(1); }).map([&] { return counters; });
+}
+
+Result<void> raiseSerialCounter(Database &database, const QString &table, qint64 lastId)
+{
+    if (database.dialect().kind() == DatabaseKind::Mysql)
+        return database.run(u"ALTER TABLE %1 AUTO_INCREMENT = %2"_s.arg(table).arg(lastId + 1));
+    return database.forEach(u"SELECT setval(pg_get_serial_sequence(?, 'id'), ?)"_s, {table, lastId}, [](const Row &) {});
+}
+
+} // namespace mdash

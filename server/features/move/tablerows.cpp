@@ -1,0 +1,169 @@
+#include "features/move/tablerows.h"
+
+#include "platform/crypto/digest.h"
+#include "platform/storage/dialect.h"
+
+#include <QtEndian>
+
+#include <bit>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t pageBytes = 2u << 20, mostPageRows = 512;
+constexpr std::size_t insertBytes = 1u << 20, mostInsertRows = 128; // below every max_allowed_packet and limit of parameters
+
+/// What a value consists of; valid as long as it is.
+QByteArrayView bytesOf(const SqlValue &value)
+{
+    const auto view = [](const auto *number) { return QByteArrayView(reinterpret_cast<const char *>(number), sizeof *number); };
+    if (const auto *text = std::get_if<SqlValue::Utf8>(&value.content()))
+        return text->bytes;
+    if (const auto *bytes = std::get_if<QByteArray>(&value.content()))
+        return *bytes;
+    if (const auto *integer = std::get_if<qint64>(&value.content()))
+        return view(integer);
+    const auto *real = std::get_if<double>(&value.content());
+    return real ? view(real) : QByteArrayView();
+}
+
+std::size_t sizeOf(std::span<const TableRow> rows)
+{
+    std::size_t size = 0;
+    for (const TableRow &row : rows) {
+        for (const SqlValue &value : row)
+            size += static_cast<std::size_t>(bytesOf(value).size());
+    }
+    return size;
+}
+
+SqlValue valueIn(const Row &row, int column, TableColumn::Type type)
+{
+    if (row.isNull(column))
+        return std::nullopt;
+    switch (type) {
+    case TableColumn::Type::Integer: return row.integer(column);
+    case TableColumn::Type::Real: return row.real(column);
+    case TableColumn::Type::Bytes: return row.bytes(column);
+    case TableColumn::Type::PaddedText: return unpadded(row.utf8(column));
+    case TableColumn::Type::Text: break;
+    }
+    return SqlValue::text(row.utf8(column));
+}
+
+} // namespace
+
+SqlValue unpadded(std::string_view text)
+{
+    return SqlValue::text(text.substr(0, text.find_last_not_of(' ') + 1));
+}
+
+void RowChecksum::add(std::span<const TableRow> rows)
+{
+    QByteArray whole;
+    for (const TableRow &row : rows) {
+        whole.resize(0);
+        for (const SqlValue &value : row) {
+            const QByteArrayView bytes = bytesOf(value);
+            whole.append(static_cast<char>(value.content().index())).append(QByteArray::number(bytes.size())).append(':').append(bytes);
+        }
+        const QByteArray hash = sha256(whole);
+        m_sum[0] += qFromBigEndian<quint64>(hash.constData());
+        m_sum[1] += qFromBigEndian<quint64>(hash.constData() + sizeof(quint64));
+        ++m_rows;
+    }
+}
+
+QString RowChecksum::text() const
+{
+    return u"%1%2"_s.arg(m_sum[0], 16, 16, QChar(u'0')).arg(m_sum[1], 16, 16, QChar(u'0'));
+}
+
+/// Repeats the last key up to 1, 8 or 64, so that few statements have to be prepared.
+TableRows::Condition TableRows::among(std::span<const RowKey> keys) const
+{
+    const std::size_t count = keys.size() == 1 ? 1 : keys.size() <= 8 ? 8 : mostKeys;
+    const QString one = u"(%1 = ?)"_s.arg(m_table.keyNames().join(" = ? AND "_L1));
+    Condition condition{QStringList(static_cast<qsizetype>(count), one).join(" OR "_L1), {}};
+    for (std::size_t i = 0; i < count; ++i)
+        std::ranges::copy(keys[std::min(i, keys.size() - 1)], std::back_inserter(condition.values));
+    return condition;
+}
+
+/// MySQL uses no index for a comparison of rows, the others none for its long form.
+TableRows::Condition TableRows::afterLast() const
+{
+    const QStringList key = m_table.keyNames();
+    if (m_last.empty())
+        return {u"1 = 1"_s, {}};
+    if (m_database.dialect().kind() != DatabaseKind::Mysql)
+        return {u"(%1) > (%2)"_s.arg(key.join(", "_L1), QStringList(key.size(), u"?"_s).join(", "_L1)), m_last};
+    QStringList cases;
+    SqlValues values;
+    for (qsizetype length = 1; length <= key.size(); ++length) {
+        cases.append(u"(%1 > ?)"_s.arg(key.first(length).join(" = ? AND "_L1)));
+        values.insert(values.end(), m_last.begin(), m_last.begin() + length);
+    }
+    return {cases.join(" OR "_L1), values};
+}
+
+Result<std::vector<TableRow>> TableRows::select(const Condition &where)
+{
+    const QString sql = u"SELECT %1 FROM %2 WHERE %3"_s.arg(m_table.columnNames().join(", "_L1), m_table.name, where.sql);
+    return m_database.select(sql, where.values, [this](const Row &row) {
+        TableRow values;
+        values.reserve(m_table.columns.size());
+        for (const TableColumn &column : m_table.columns)
+            values.push_back(valueIn(row, static_cast<int>(values.size()), column.type));
+        return values;
+    });
+}
+
+Result<std::vector<TableRow>> TableRows::nextPage()
+{
+    Condition page = afterLast();
+    page.sql += u" ORDER BY %1 LIMIT %2"_s.arg(m_table.keyNames().join(", "_L1)).arg(m_pageRows);
+    auto rows = select(page);
+    if (!rows || rows->empty())
+        return rows;
+    m_last.clear();
+    for (const std::size_t column : m_table.key)
+        m_last.push_back(rows->back()[column]);
+    const std::size_t fitting = pageBytes * rows->size() / (sizeOf(*rows) + 1);
+    m_pageRows = std::bit_floor(std::clamp<std::size_t>(fitting, 1, std::min(2 * m_pageRows, mostPageRows)));
+    return rows;
+}
+
+Result<std::vector<TableRow>> TableRows::find(std::span<const RowKey> keys)
+{
+    return select(among(keys));
+}
+
+Result<void> TableRows::remove(std::span<const RowKey> keys)
+{
+    const Condition where = among(keys);
+    return m_database.execute(u"DELETE FROM %1 WHERE %2"_s.arg(m_table.name, where.sql), where.values).map([](qint64) {});
+}
+
+Result<void> TableRows::insert(std::span<const TableRow> rows)
+{
+    while (!rows.empty()) {
+        std::size_t count = std::bit_floor(std::min(rows.size(), mostInsertRows));
+        while (count > 1 && sizeOf(rows.first(count)) > insertBytes)
+            count /= 2;
+        QString sql = m_database.dialect().insert(m_table.name, m_table.columnNames(), static_cast<qsizetype>(count));
+        if (m_table.hasSerial && m_database.dialect().kind() == DatabaseKind::Postgres)
+            sql.replace(") VALUES "_L1, ") OVERRIDING SYSTEM VALUE VALUES "_L1);
+        SqlValues values;
+        for (const TableRow &row : rows.first(count))
+            values.insert(values.end(), row.begin(), row.end());
+        if (const auto done = m_database.execute(sql, values); !done)
+            return tl::unexpected(done.error());
+        rows = rows.subspan(count);
+    }
+    return {};
+}
+
+} // namespace mdash

@@ -1,0 +1,34 @@
+#include "runtime/movewatch.h"
+
+#include "features/move/movestore.h"
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash {
+
+MoveWatch::MoveWatch(DatabaseOptions database, std::function<void()> onLeft)
+    : m_database(std::move(database)), m_onLeft(std::move(onLeft)), m_thread(1h, [this] { watch(); })
+{}
+
+void MoveWatch::watch()
+{
+    std::unique_ptr<Database> connection;
+    for (; !m_isOver; std::this_thread::sleep_for(50ms)) {
+        if (!connection && m_database.gate->isOpen())
+            connection = Database::open(m_database).value_or(nullptr);
+        const auto move = connection ? MoveStore(*connection).find() : fail(ErrorCode::Unavailable, {});
+        if (!move) {
+            std::this_thread::sleep_for(450ms);
+        } else if (move->state == StoredMove::State::Left) {
+            m_isOver = true;
+            return m_onLeft();
+        } else if (move->state != StoredMove::State::Copying) {
+            return;
+        } else if (move->isSilent) {
+            static_cast<void>(MoveStore(*connection).abandon(*move, u"the program that copied has said nothing for a minute"_s));
+        }
+    }
+}
+
+} // namespace mdash

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "platform/cluster/repeatingthread.h"
+#include "platform/storage/databaseoptions.h"
+
+#include <atomic>
+
+namespace mdash {
+
+/// While the database is being moved, looks each 50 ms whether it was left, and ends a move whose program has died. Else it holds no
+/// connection.
+class MoveWatch
+{
+public:
+    /// @p onLeft is called on the watch's thread.
+    MoveWatch(DatabaseOptions database, std::function<void()> onLeft);
+    ~MoveWatch() { m_isOver = true; }
+
+    /// A move may have begun. Any thread.
+    void wake() { m_thread.wake(); }
+
+private:
+    void watch();
+
+    const DatabaseOptions m_database;
+    const std::function<void()> m_onLeft;
+    std::atomic<bool> m_isOver{false};
+    RepeatingThread m_thread;
+};
+
+} // namespace mdash

@@ -1,0 +1,33 @@
+// The page Database against a node on SQLite; test_database.py gives it a PostgreSQL to move to.
+#include "windowkit.h"
+
+using namespace mdash::console;
+
+class tst_Database : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { prepareApplication(); }
+
+    void theDatabaseIsCheckedAndMoved()
+    {
+        const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"database"_s);
+        QWidget &window = console.cluster->window();
+        WAIT_TO_SEE(window, u"metrics-dashboard.db"_s);
+        const QAbstractItemModelTester tester(part<RowsView>(window, u"Tables that were moved"_s).model());
+        enter(window, u"url"_s, u"<b>ftp</b>://x"_s);
+        WAIT_TO_SEE(window, u"expected"_s);
+        enter(window, u"url"_s, qEnvironmentVariable("MDASH_TARGET"));
+        WAIT_TO_SEE(window, u"rows can be moved to postgres://"_s);
+        press(window, u"Move now"_s);
+        WAIT_TO_SEE(window, u"Moving to"_s);
+        savePictures(window, u"database-moving"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(seenIn(window).contains(u"The cluster uses postgres://"_s), 90'000);
+        WAIT_TO_SEE(window, u"user_account|"_s);
+        savePictures(window, u"database-moved"_s);
+    }
+};
+
+QTEST_MAIN(tst_Database)
+#include "tst_database.moc"

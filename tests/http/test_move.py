@@ -1,0 +1,219 @@
+"""Moving to another database while people work. The target is a server of the kind under test."""
+import collections
+import contextlib
+import itertools
+import os
+import sqlite3
+import threading
+
+import pytest
+import requests
+
+from conftest import SERVER, fresh_database, run_sql
+from node import PASSWORD, Node
+from ports import free_port, wait_until
+from processes import Process, state_of
+
+pytestmark = pytest.mark.only_on("postgres", "mysql")
+
+OTHER_SERVER = os.environ.get("MD_TEST_MYSQL" if SERVER.startswith("postgres") else "MD_TEST_POSTGRES") or SERVER
+MOVE = "/api/admin/database/move"
+
+
+@pytest.fixture
+def node_on():
+    """Factory of started nodes on a database's URL, "" for SQLite."""
+    with contextlib.ExitStack() as stack:
+        def make(url, **settings):
+            node = Node(url, settings)
+            stack.callback(node.remove)
+            return node.start()
+
+        yield make
+
+
+def signed_in(node):
+    """A browser, whose cookie every node takes."""
+    session = requests.Session()
+    session.trust_env = False
+    assert session.post(node.url + "/login", json={"user": "admin", "password": PASSWORD}, timeout=30).ok
+    return session
+
+
+class Writers:
+    """Each saves a dashboard of his own again and again, and makes and renames teams, until the block ends."""
+
+    def __init__(self, nodes, cookies):
+        self.versions, self.teams, self.statuses = collections.defaultdict(list), {}, collections.Counter()
+        self._is_over = threading.Event()
+        self._threads = [threading.Thread(target=self._write, args=(f"w{number}", node, cookies)) for number, node in enumerate(nodes)]
+
+    def _write(self, uid, node, cookies):
+        def answer(method, path, body):
+            try:
+                got = requests.request(method, node.url + path, json=body, cookies=cookies, timeout=30)
+            except requests.ConnectionError:
+                return None
+            self.statuses[got.status_code] += 1
+            return got.json() if got.ok else None
+
+        for turn in itertools.takewhile(lambda _: not self._is_over.wait(0.03), itertools.count()):
+            if saved := answer("POST", "/api/dashboards/db", {"dashboard": {"uid": uid, "title": f"{uid} 监控 {turn}"}, "overwrite": True}):
+                self.versions[uid].append((saved["version"], f"{uid} 监控 {turn}"))
+            made = answer("POST", "/api/teams", {"name": f"{uid} new"})  # a unique name that goes from row to row
+            if made and answer("PUT", f"/api/teams/{made['teamId']}", {"name": f"{uid} {turn}"}):
+                self.teams[made["teamId"]] = f"{uid} {turn}"
+
+    def wait_for_more(self):
+        before = {uid: len(saves) for uid, saves in self.versions.items()}
+        wait_until(lambda: sum(len(saves) > before.get(uid, 0) + 1 for uid, saves in list(self.versions.items())) == len(self._threads),
+                   60, "saves of every writer")
+
+    def __enter__(self):
+        for thread in self._threads:
+            thread.start()
+        return self
+
+    def __exit__(self, *_):
+        self._is_over.set()
+        for thread in self._threads:
+            thread.join()
+
+    def check(self, api):
+        assert set(self.statuses) <= {200, 409, 503}
+        for uid, saves in self.versions.items():
+            assert [version for version, _ in saves] == sorted({version for version, _ in saves})
+            stored = api("GET", f"/api/dashboards/uid/{uid}").json()["dashboard"]
+            assert (stored["version"], stored["title"]) == saves[-1]
+        teams = {team["id"]: team["name"] for team in api("GET", "/api/teams/search?perpage=5000").json()["teams"]}
+        assert self.teams.items() <= teams.items()
+
+
+def database_of(node):
+    try:
+        return node.api()("GET", "/api/admin/database").json()
+    except requests.ConnectionError:
+        return {}
+
+
+def wait_for_arrival(node, target):
+    wait_until(lambda: database_of(node).get("name", "").endswith(target.split("/")[-1].split("?")[0]), 90, f"the move, log: {node.text()}", 0.1)
+
+
+@contextlib.contextmanager
+def move_standing_at(point, node, target):
+    mover = Process(node.command("move", "--to", target), node.folder / "move.log", environment={"MD_FAILPOINT": f"{point}:stop"}).start()
+    try:
+        wait_until(lambda: not mover.is_running or state_of(mover.pid) == "T", 90, point)
+        assert mover.is_running, mover.text()
+        yield mover
+    finally:
+        mover.kill()
+
+
+def sqlite_of(node):
+    return contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db"))
+
+
+def test_a_file_is_moved_while_people_write(node_on):
+    node, target = node_on(""), fresh_database()
+    api, browser = node.api(), signed_in(node)
+    secret = {"name": "p", "type": "prometheus", "url": "http://127.0.0.1:1", "access": "proxy", "secureJsonData": {"password": "kept"}}
+    source = api("POST", "/api/datasources", json=secret).json()["datasource"]
+    gone = api("POST", "/api/folders", json={"title": "Gone"}).json()
+    api("DELETE", f"/api/folders/{gone['uid']}")
+    assert "rows can be moved" in node.run("move", "--to", "-", "--dry-run", stdin=target + "\n").stdout
+
+    with Writers([node] * 3, browser.cookies) as writers:
+        writers.wait_for_more()
+        moved = node.run("move", "--to", target)
+        assert (moved.returncode, moved.stderr) == (0, "")
+        wait_for_arrival(node, target)
+        writers.wait_for_more()
+
+    writers.check(api)
+    assert "the checksums of" in moved.stdout
+    assert api("GET", f"/api/datasources/{source['id']}").json()["secureJsonFields"] == {"password": True}
+    assert api("POST", "/api/folders", json={"title": "New"}).json()["id"] > gone["id"]
+    assert api("GET", "/api/audit?kind=database").json()["events"][0]["action"] == "move"
+    wait_until(lambda: "database-moved" in api("GET", "/api/cluster").text, 30, "the finding")
+    with sqlite_of(node) as left, pytest.raises(sqlite3.IntegrityError, match="left by a move"):
+        left.execute("UPDATE org SET name = 'too late'")
+
+    node.stop()
+    node.start()  # with the old settings
+    assert browser.get(node_on(target).url + "/api/user", timeout=30).json()["login"] == "admin"
+    assert node.run("admin", "sign-in-code").returncode == 0
+    wait_for_arrival(node, target)
+
+
+def test_a_cluster_is_moved_by_the_api(node_on):
+    source, target = fresh_database(OTHER_SERVER), fresh_database()
+    first, second = (node_on(source, instance_name=name) for name in "ab")
+    with Writers([first, second] * 2, signed_in(first).cookies) as writers:
+        writers.wait_for_more()
+        assert first.api()("POST", MOVE, json={"url": target}).status_code == 202
+        assert second.api()("POST", MOVE, json={"url": target}).status_code == 409
+        for node in (first, second):
+            wait_for_arrival(node, target)
+        writers.wait_for_more()
+    writers.check(second.api())
+    move = database_of(second)["move"]
+    assert (move["state"], move["startedBy"], move["changedRows"] > 0) == ("done", "admin", True)
+    assert "left by a move" in run_sql(source, "UPDATE org SET name = 'too late'").stderr
+
+
+def test_a_cancelled_move_leaves_no_trace_and_can_be_begun_again(node_on):
+    node, target = node_on(""), fresh_database()
+    with move_standing_at("move.copied", node, target) as mover:
+        early = Node(target)
+        assert "has not finished filling" in early.run("serve").stderr
+        early.remove()
+        assert node.api()("DELETE", MOVE).status_code == 200
+        mover.thaw()
+        wait_until(lambda: not mover.is_running, 60, "its end")
+        assert (mover.exit_code, "cancelled" in mover.text()) == (1, True)
+    with sqlite_of(node) as file:
+        assert file.execute("SELECT name FROM sqlite_master WHERE type = 'trigger' UNION SELECT row_key FROM move_change").fetchall() == []
+    assert database_of(node)["move"]["error"] == "admin cancelled it"
+
+    with move_standing_at("move.left", node, target):  # and is killed there
+        wait_for_arrival(node, target)
+
+
+def test_a_move_that_dies_under_the_lock_is_ended_by_the_node(node_on):
+    node = node_on("")
+    with move_standing_at("move.fenced", node, fresh_database()):
+        pass
+    assert node.api()("POST", "/api/folders", json={"title": "Still here"}).status_code == 200
+    with sqlite_of(node) as file:
+        file.execute("UPDATE database_move SET updated_at = 0")
+        file.commit()
+        wait_until(lambda: not file.execute("SELECT 1 FROM sqlite_master WHERE type = 'trigger'").fetchall(), 60, "the triggers gone")
+    assert database_of(node)["move"]["state"] == "failed"
+
+
+def test_what_does_not_fit_is_named_and_the_old_database_stays(node_on):
+    node = node_on("")
+    with sqlite_of(node) as file:
+        file.execute("UPDATE org SET city = ?", ["x" * 300])
+        file.commit()
+    moved = node.run("move", "--to", fresh_database())
+    assert (moved.returncode, "table org of the new database" in moved.stderr, "too long" in moved.stderr) == (1, True, True)
+    assert node.api()("POST", "/api/folders", json={"title": "Still here"}).status_code == 200
+
+
+def test_refusals(node_on):
+    used = fresh_database()
+    node, closed = node_on(""), node_on(used, **{"database.move_by_api": "false"})
+    nobody = f"postgres://ana:a-secret@127.0.0.1:{free_port()}/db"
+    for url, status, sentence in [(used, 412, "holds data already"), ("sqlite3:///tmp/other.db", 400, "expected postgres://"),
+                                  ("ftp://x", 400, "expected"), (nobody, 400, "127.0.0.1")]:
+        answer = node.api()("POST", MOVE, json={"url": url})
+        assert (answer.status_code, sentence in answer.text, "a-secret" in answer.text) == (status, True, False)
+    assert "a-secret" not in node.api()("GET", "/api/audit").text + node.text()
+    assert node.api()("DELETE", MOVE).status_code == 404
+    assert closed.api()("POST", MOVE, json={"url": nobody}).status_code == 403
+    assert "expected --to" in node.run("move").stderr
+    node.settings["security.secret_key"] = "another-key-of-the-tests-0123456789"
+    assert "is not the cluster's" in node.run("move", "--to", fresh_database()).stderr
