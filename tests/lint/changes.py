@@ -6,6 +6,7 @@ import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BASE = "d130b21"
+TIDIED = "7a670de"  # clang-tidy found nothing up to here; move it on to a later commit that passed
 
 
 @dataclasses.dataclass
@@ -21,15 +22,15 @@ def git(*words: str) -> str:
     return subprocess.run(["git", *words], cwd=ROOT, check=True, capture_output=True, text=True, errors="replace").stdout
 
 
-def has_history() -> bool:
-    return subprocess.run(["git", "cat-file", "-e", BASE], cwd=ROOT, capture_output=True).returncode == 0
+def has_history(commit: str = BASE) -> bool:
+    return subprocess.run(["git", "cat-file", "-e", commit], cwd=ROOT, capture_output=True).returncode == 0
 
 
-def changes(*endings: str) -> dict[str, Change]:
+def changes(*endings: str, since: str = BASE) -> dict[str, Change]:
     """By path below the root."""
     patterns = ["*" + ending for ending in endings]
     found = {path: Change(True, [(1, 10**6)]) for path in git("ls-files", "--others", "--exclude-standard", *patterns).splitlines()}
-    difference = git("diff", "--no-color", "--no-prefix", "--find-renames", "--diff-filter=d", "-U0", BASE, "--", *patterns)
+    difference = git("diff", "--no-color", "--no-prefix", "--find-renames", "--diff-filter=d", "-U0", since, "--", *patterns)
     for part in re.split(r"^diff --git ", difference, flags=re.M)[1:]:
         hunks = [(int(first), int(count or 1)) for first, count in re.findall(r"^@@ \S+ \+(\d+),?(\d*)", part, re.M)]
         if ranges := [(first, first + count - 1) for first, count in hunks if count]:

@@ -7,7 +7,7 @@ import re
 import subprocess
 import sys
 
-from changes import BASE, ROOT, Change, changes, has_history
+from changes import BASE, ROOT, TIDIED, Change, changes, has_history
 from tidy import clang_tidy
 
 NODE_TOOLS = ROOT / "server/web/node_modules/.bin"
@@ -42,6 +42,12 @@ def prettier(fix: bool) -> list[str]:
     return complaints([NODE_TOOLS / "prettier", "--config", "tests/lint/prettier.json", "--write" if fix else "--check", *paths])
 
 
+def tidy(_: bool) -> list[str]:
+    """All new code takes it a quarter of an hour, so it leaves out what it has passed with the same checks."""
+    reads_all = not has_history(TIDIED) or changes(".clang-tidy", since=TIDIED)
+    return clang_tidy(changes(".cpp", ".h", since=BASE if reads_all else TIDIED))
+
+
 CHECKS = {
     "clang-format": clang_format,
     "prettier": prettier,
@@ -50,7 +56,7 @@ CHECKS = {
     "shellcheck": lambda _: on_changed_lines(["shellcheck", "--external-sources", "--shell=sh", "--format=gcc"],
                                              changes(".sh", "/postinst", "/prerm", "/postrm")),
     "oxlint": lambda _: on_changed_lines([NODE_TOOLS / "oxlint", "--deny-warnings", "--format=unix"], changes(".mjs")),
-    "clang-tidy": lambda _: clang_tidy(changes(".cpp", ".h")),
+    "clang-tidy": tidy,
 }
 
 
