@@ -1,6 +1,8 @@
 #include "models/licencetexts.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
+#include <QLocale>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -12,7 +14,7 @@ struct LicenceTexts
     Q_DECLARE_TR_FUNCTIONS(Licence)
 };
 
-constexpr qint64 dayMs = 86'400'000, warningDays = 30;
+constexpr qint64 dayMs = 86'400'000;
 
 } // namespace
 
@@ -21,8 +23,11 @@ LicenceVerdict verdictOn(const LicenceReport &licence, qint64 now)
     if (licence.state == "none"_L1)
         return {State::Info, LicenceTexts::tr("No licence."), {}};
     if (licence.state == "valid"_L1) {
-        const qint64 days = (licence.exp * 1000 - now) / dayMs;
-        return {days < warningDays ? State::Warning : State::Ok, LicenceTexts::tr("Valid."),
+        const qint64 days = licence.daysLeft.value_or((licence.exp * 1000 - now + dayMs - 1) / dayMs);
+        const QString word = licence.graceUntil > 0       ? LicenceTexts::tr("Renamed.")
+                             : days <= licenceWarningDays ? LicenceTexts::tr("Ends soon.")
+                                                          : LicenceTexts::tr("Valid.");
+        return {days <= licenceWarningDays ? State::Warning : State::Ok, word,
                 days == 1 ? LicenceTexts::tr("1 day left") : LicenceTexts::tr("%1 days left").arg(days),
                 LicenceTexts::tr("%1 d").arg(days)};
     }
@@ -31,6 +36,19 @@ LicenceVerdict verdictOn(const LicenceReport &licence, qint64 now)
     if (licence.state == "expired"_L1)
         return {State::Down, LicenceTexts::tr("Expired."), {}};
     return {State::Down, LicenceTexts::tr("Not usable."), {}};
+}
+
+QString licenceDayText(qint64 epochSeconds)
+{
+    return epochSeconds > 0 ? QLocale().toString(QDateTime::fromSecsSinceEpoch(epochSeconds).date(), QLocale::LongFormat) : u"–"_s;
+}
+
+QString licenceFeaturesText(const LicenceReport &licence)
+{
+    QStringList names;
+    for (const QString &feature : licence.features)
+        names.append(feature == "usage-history"_L1 ? LicenceTexts::tr("History of active users") : feature);
+    return names.isEmpty() ? u"–"_s : names.join(u", "_s);
 }
 
 } // namespace mdash::console

@@ -1,7 +1,7 @@
 #include "issuer/issuercommands.h"
 
 #include "base/textfile.h"
-#include "features/licence/licencetoken.h"
+#include "features/licence/licencerequest.h"
 #include "platform/crypto/digest.h"
 #include "platform/crypto/random.h"
 
@@ -22,14 +22,15 @@ const QString help =
     "  make-key FILE          make a key that signs licences, in a new file that only you can read; prints its public key\n"
     "  public-key FILE        print the public key again: servers built with -DMDASH_LICENCE_KEYS=KEY accept what it signs\n"
     "  issue                  print a licence\n"
-    "  show [FILE]            say what a licence says; without FILE it is read from standard input\n"
+    "  answer [FILE]          print the licence that answers a site's request file: its present one, for its new address\n"
+    "  show [FILE]            say what a licence or a request says; without FILE it is read from standard input\n"
     "  check --for URL [FILE] end with 0 if a server at that address would accept it now, else say why not\n\n"
     "Options:\n"
-    "  --key FILE             issue: the file that make-key wrote\n"
+    "  --key FILE             issue, answer: the file that make-key wrote\n"
     "  --for URL              issue, check: root_url of the installation; only its host counts\n"
-    "  --days N               issue: how long it is valid\n"
+    "  --days N               issue: how long it is valid; answer: by how much it is longer\n"
     "  --from YYYY-MM-DD      issue: its first day, UTC; default: now\n"
-    "  --customer TEXT        issue: who it is for, as people call it\n"
+    "  --customer TEXT        issue, answer: who it is for, as people call it\n"
     "  --trust KEY            show, check: a public key, beside those that the servers of this build trust\n"
     "  --help                 this text\n"_s;
 
@@ -85,13 +86,22 @@ Result<qint64> firstSecond(const QString &day, qint64 now)
     return begin.toSecsSinceEpoch();
 }
 
-Result<QString> issue(const QCommandLineParser &options)
+Result<qint64> daysIn(const QCommandLineParser &options)
 {
-    const QString url = options.value(u"for"_s), days = options.value(u"days"_s), customer = options.value(u"customer"_s).trimmed();
-    if (normalRootUrl(url).isEmpty())
-        return mistake(u"--for is \"%1\": expected an address such as https://metrics.example.org/"_s.arg(url));
+    const QString days = options.value(u"days"_s);
     if (days.toLongLong() < 1 || days.toLongLong() > mostDays)
         return mistake(u"--days is \"%1\": expected a whole number from 1 to %2"_s.arg(days).arg(mostDays));
+    return days.toLongLong();
+}
+
+Result<QString> issue(const QCommandLineParser &options)
+{
+    const QString url = options.value(u"for"_s), customer = options.value(u"customer"_s).trimmed();
+    if (normalRootUrl(url).isEmpty())
+        return mistake(u"--for is \"%1\": expected an address such as https://metrics.example.org/"_s.arg(url));
+    const auto days = daysIn(options);
+    if (!days)
+        return tl::unexpected(days.error());
     if (customer.isEmpty())
         return mistake(u"expected --customer TEXT: who the licence is for"_s);
     const qint64 now = QDateTime::currentSecsSinceEpoch();
@@ -99,9 +109,44 @@ Result<QString> issue(const QCommandLineParser &options)
     if (!begin)
         return tl::unexpected(begin.error());
     return readKey(options.value(u"key"_s)).map([&](const SigningKey &key) {
-        const Licence licence{randomUid(), customer, normalRootUrl(url), now, *begin, *begin + days.toLongLong() * daySeconds};
+        const Licence licence{randomUid(), customer, normalRootUrl(url), now, *begin, *begin + *days * daySeconds};
         return QString::fromStdString(writeLicence(licence, key));
     });
+}
+
+/// A node takes a licence from a file only if it is newer than @p present, so it is that even in the same second.
+Result<Licence> successorOf(const Licence &present, const QString &url, const QCommandLineParser &options)
+{
+    const auto days = options.isSet(u"days"_s) ? daysIn(options) : Result<qint64>(0);
+    if (!days)
+        return tl::unexpected(days.error());
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
+    const QString customer = options.isSet(u"customer"_s) ? options.value(u"customer"_s).trimmed() : present.customer;
+    if (*days == 0 && present.validUntil <= now)
+        return mistake(u"the site has no licence that still runs: expected --days N"_s);
+    if (customer.isEmpty())
+        return mistake(u"expected --customer TEXT: who the licence is for"_s);
+    return Licence{randomUid(),
+                   customer,
+                   normalRootUrl(url),
+                   std::max(now, present.issuedAt + 1),
+                   now,
+                   std::max(now, present.validUntil) + *days * daySeconds};
+}
+
+Result<QString> answer(const QCommandLineParser &options, const QString &path)
+{
+    if (options.isSet(u"for"_s) || options.isSet(u"from"_s))
+        return mistake(u"answer takes neither --for nor --from: it is for the request's address, from now on"_s);
+    const auto key = readKey(options.value(u"key"_s));
+    if (!key)
+        return tl::unexpected(key.error());
+    const auto request = readFile(path).and_then([](const QByteArray &text) { return readLicenceRequest(text.toStdString()); });
+    if (!request)
+        return tl::unexpected(request.error());
+    return (request->present.isEmpty() ? Result<Licence>() : provenLicence(*request, *key))
+        .and_then([&](const Licence &present) { return successorOf(present, request->url, options); })
+        .map([&](const Licence &licence) { return QString::fromStdString(writeLicence(licence, *key)); });
 }
 
 QString timeText(qint64 seconds)
@@ -117,6 +162,17 @@ Result<std::vector<VerifyingKey>> trustedBy(const QCommandLineParser &options)
     });
 }
 
+QString textOf(const LicenceRequest &request)
+{
+    const auto present = claimsOf(request.present.toStdString() + '.');
+    const QString has = present ? u"%1 of %2 for %3 until %4; answer checks that"_s.arg(present->id, present->customer, present->url,
+                                                                                        timeText(present->validUntil))
+                                : u"no licence"_s;
+    QString text = u"request for  %1\ncluster      %2\nactive users %3\nsays it has  %4\n"_s.arg(
+        normalRootUrl(request.url), request.clusterId.simplified(), QString::number(request.activeUsers), has.simplified());
+    return text.removeIf([](QChar each) { return each != u'\n' && !each.isPrint(); }); // a stranger's words, for a terminal
+}
+
 Result<QString> show(const QCommandLineParser &options, const QString &path)
 {
     const auto keys = trustedBy(options);
@@ -124,6 +180,8 @@ Result<QString> show(const QCommandLineParser &options, const QString &path)
     if (!keys || !text)
         return tl::unexpected(keys ? text.error() : keys.error());
     const std::string token = text->trimmed().toStdString();
+    if (token.starts_with('{'))
+        return readLicenceRequest(token).map(textOf);
     return claimsOf(token).map([&](const Licence &licence) {
         const auto genuine = readLicence(token, *keys);
         return u"customer  %1\nfor       %2\nvalid     %3 to %4\nissued    %5\nid        %6\nsignature %7\n"_s.arg(
@@ -172,11 +230,13 @@ Result<QString> runIssuer(const QStringList &arguments)
         return readKey(path).map(publicText);
     if (command == "issue"_L1)
         return issue(options);
+    if (command == "answer"_L1)
+        return answer(options, path);
     if (command == "show"_L1)
         return show(options, path);
     if (command == "check"_L1)
         return check(options, path);
-    return mistake(u"unknown command \"%1\": expected one of make-key, public-key, issue, show, check. See --help."_s.arg(command));
+    return mistake(u"unknown command \"%1\": expected one of make-key, public-key, issue, answer, show, check. See --help."_s.arg(command));
 }
 
 } // namespace mdash

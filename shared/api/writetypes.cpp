@@ -36,6 +36,7 @@ int main(int count, char *arguments[])
     types.add<AuditPage, WriteWindow, WriteWindowOpening>();
     types.add<SourceHealthReport, SourceUsage>();
     types.add<AlertShardsAnswer, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
+    types.add<LicencePreview, LicenceBeliefList, LicenceHistory, LicenceUsage>();
     types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList, DashboardConversion>();
     types.add<NotificationList, NotificationDetails, NotificationSettlement, NotificationGroupList>();

@@ -61,7 +61,8 @@ def test_only_server_administrators_see_it(node):
     made = node.api()("POST", "/api/admin/users", json={"login": "ada", "email": "ada@localhost", "password": "a password"})
     assert made.status_code == 200
     ada = node.api("ada", "a password")
-    for method, path in (("GET", "check"), ("GET", "token"), ("POST", "token"), ("DELETE", "token")):
+    for method, path in (("GET", "check"), ("GET", "token"), ("POST", "token"), ("DELETE", "token"), ("POST", "token/preview"),
+                         ("GET", "nodes"), ("GET", "history"), ("GET", "request"), ("GET", "usage")):
         assert ada(method, f"/api/licensing/{path}").status_code == 403
 
 

@@ -1,67 +1,106 @@
 #include "pages/licence/licencepage.h"
 
-#include "api/describedjson.h"
-#include "base/textfile.h"
+#include "client/servertext.h"
+#include "client/wholefile.h"
 #include "models/licencetexts.h"
+#include "models/orders.h"
 #include "models/texts.h"
+#include "pages/licence/licenceinstallform.h"
+#include "pages/licence/licencerows.h"
+#include "pages/licence/licenceusageview.h"
 #include "widgets/banner.h"
+#include "widgets/filechoice.h"
+#include "widgets/rowsview.h"
 
+#include <QAction>
 #include <QDateTime>
 #include <QDragEnterEvent>
-#include <QFileDialog>
 #include <QFormLayout>
 #include <QLabel>
-#include <QLocale>
 #include <QMimeData>
-#include <QPlainTextEdit>
 #include <QPushButton>
+#include <QShortcut>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 namespace {
 
-constexpr qint64 greatestFile = 64 * 1024;
+const QString licencePath = u"/api/licensing/token"_s;
 
-QString dateText(qint64 epochSeconds)
+QFrame *makeCard(const QString &title, QWidget *content)
 {
-    return epochSeconds > 0 ? QLocale().toString(QDateTime::fromSecsSinceEpoch(epochSeconds).date(), QLocale::LongFormat) : u"–"_s;
-}
-
-QFrame *makeFrame(QWidget *parent)
-{
-    auto *frame = new QFrame(parent);
+    auto *frame = new QFrame(content->parentWidget());
     frame->setFrameShape(QFrame::StyledPanel);
     frame->setAutoFillBackground(true);
     frame->setBackgroundRole(QPalette::Base);
-    frame->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+    auto *heading = new QLabel(title, frame);
+    QFont strong;
+    strong.setWeight(QFont::DemiBold);
+    heading->setFont(strong);
+    auto *layout = new QVBoxLayout(frame);
+    layout->addWidget(heading);
+    layout->addWidget(content, 1);
     return frame;
+}
+
+QString orDash(const QString &text)
+{
+    return text.isEmpty() ? u"–"_s : text;
+}
+
+QString droppedFile(const QDropEvent &event)
+{
+    return event.mimeData()->urls().value(0).toLocalFile();
 }
 
 } // namespace
 
 LicencePage::LicencePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"licence"_s, tr("Licence"), tr("System"), u"shield-check"_s}, parent), m_client(client), m_jobs(jobs),
-      m_state(new Banner(this)), m_problem(new Banner(this)), m_question(new Banner(this))
+      m_beliefs(beliefColumns()), m_history(licenceEventColumns()), m_state(new Banner(this)), m_question(new Banner(this)),
+      m_form(new LicenceInstallForm(client, jobs, this)), m_beliefsView(new RowsView(m_beliefs, this)),
+      m_historyView(new RowsView(m_history, this)), m_usage(new LicenceUsageView(this))
 {
+    m_beliefsView->setAccessibleName(tr("What each node believes"));
+    m_beliefsView->setWideColumn(2);
+    m_historyView->setAccessibleName(tr("History"));
+    m_historyView->setWideColumn(2);
+    m_historyView->sortByColumn(0, Qt::DescendingOrder);
     body().addWidget(m_state);
     body().addWidget(m_question);
-    body().addWidget(makeFacts());
-    body().addWidget(makeInstall());
-    body().addStretch();
+    auto *grid = new QGridLayout;
+    body().addLayout(grid, 1);
+    grid->addWidget(makeCard(tr("Present licence"), makeFacts()), 0, 0);
+    grid->addWidget(makeCard(tr("Another licence"), m_form), 0, 1);
+    grid->addWidget(makeCard(tr("What each node believes"), m_beliefsView), 1, 0);
+    grid->addWidget(makeCard(tr("Active users"), m_usage), 1, 1);
+    grid->addWidget(makeCard(tr("History"), m_historyView), 2, 0, 1, 2);
+    for (const int half : {0, 1}) {
+        grid->setColumnStretch(half, 1);
+        grid->setRowStretch(half + 1, 1);
+    }
+    auto *request = new QAction(tr("Save a licence request file…"), this);
+    addAction(request);
+    connect(request, &QAction::triggered, this, &LicencePage::chooseRequestFile);
+    auto *escape = new QShortcut(QKeySequence::Cancel, this, m_question, &Banner::clear);
+    escape->setContext(Qt::WidgetWithChildrenShortcut);
     connect(m_question, &Banner::acted, this, &LicencePage::remove);
+    connect(m_state, &Banner::acted, this, &LicencePage::chooseRequestFile);
+    connect(m_form, &LicenceInstallForm::installed, this, &LicencePage::refresh);
     setAcceptDrops(true);
 }
 
 QWidget *LicencePage::makeFacts()
 {
-    QFrame *frame = makeFrame(this);
-    auto *form = new QFormLayout(frame);
+    auto *facts = new QWidget(this);
+    auto *form = new QFormLayout;
     form->setHorizontalSpacing(24);
     const auto row = [&](const QString &title) {
-        auto *value = new QLabel(u"–"_s, frame);
+        auto *value = new QLabel(u"–"_s, facts);
         value->setTextFormat(Qt::PlainText);
-        value->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+        value->setWordWrap(true);
+        value->setTextInteractionFlags(Qt::TextSelectableByMouse);
         form->addRow(title, value);
         return value;
     };
@@ -69,136 +108,154 @@ QWidget *LicencePage::makeFacts()
     m_instance = row(tr("For"));
     m_from = row(tr("Valid from"));
     m_until = row(tr("Valid until"));
+    m_allows = row(tr("Allows"));
+    m_afterwards = row(tr("When it ends"));
     m_installed = row(tr("Installed"));
     m_id = row(tr("Number"));
-    return frame;
-}
-
-QWidget *LicencePage::makeInstall()
-{
-    QFrame *frame = makeFrame(this);
-    m_token = new QPlainTextEdit(frame);
-    m_token->setPlaceholderText(tr("Paste the token here, or drop its file on the page."));
-    m_token->setAccessibleName(tr("Licence token"));
-    m_token->setMaximumHeight(110);
-    m_token->setTabChangesFocus(true);
-    m_token->setLineWrapMode(QPlainTextEdit::WidgetWidth);
-    m_token->setWordWrapMode(QTextOption::WrapAnywhere);
-    auto *file = new QPushButton(tr("From a &file…"), frame);
-    auto *installButton = new QPushButton(tr("&Install"), frame);
-    m_remove = new QPushButton(tr("&Remove…"), frame);
+    auto *request = new QPushButton(tr("Save a re&quest file…"), facts);
+    request->setToolTip(tr("For the vendor, who answers with a licence file. Neither needs the internet here."));
+    m_remove = changesCluster(new QPushButton(tr("&Remove…"), facts));
+    m_remove->setEnabled(false);
     auto *buttons = new QHBoxLayout;
-    buttons->addWidget(m_remove);
+    buttons->addWidget(request);
     buttons->addStretch();
-    buttons->addWidget(file);
-    buttons->addWidget(installButton);
-    auto *layout = new QVBoxLayout(frame);
-    auto *heading =
-        new QLabel(tr("A licence that is installed here holds on all nodes. The present one stays until another is accepted."), frame);
-    heading->setWordWrap(true);
-    layout->addWidget(heading);
-    layout->addWidget(m_problem);
-    layout->addWidget(m_token);
+    buttons->addWidget(m_remove);
+    auto *layout = new QVBoxLayout(facts);
+    layout->setContentsMargins({});
+    layout->addLayout(form);
+    layout->addStretch();
     layout->addLayout(buttons);
-    connect(file, &QPushButton::clicked, this, &LicencePage::chooseFile);
-    connect(installButton, &QPushButton::clicked, this, &LicencePage::install);
+    connect(request, &QPushButton::clicked, this, &LicencePage::chooseRequestFile);
     connect(m_remove, &QPushButton::clicked, this, &LicencePage::askToRemove);
-    return frame;
+    return facts;
 }
 
 void LicencePage::refresh()
 {
-    m_client.ask<LicenceReport>({.path = u"/api/licensing/token"_s}, this, [this](const Result<LicenceReport> &licence) {
+    m_client.ask<LicenceReport>({.path = licencePath}, this, [this](const Result<LicenceReport> &licence) {
         if (!licence)
             return setFailed(licence.error());
-        show(*licence);
-        setReady();
+        const bool isAnother = licence->version != m_licence.version;
+        showLicence(*licence);
+        askDetails();
+        if (isAnother) {
+            m_question->clear(); // it was about the one before
+            m_form->askPreview();
+        }
     });
 }
 
-void LicencePage::show(const LicenceReport &licence)
+void LicencePage::refreshBadge()
+{
+    m_client.ask<LicenceReport>({.path = licencePath}, this, [this](const Result<LicenceReport> &licence) {
+        if (licence)
+            showBadge(*licence);
+    });
+}
+
+template<typename Type>
+void LicencePage::askDetail(const QString &path, std::function<void(const Result<Type> &)> take)
+{
+    ++m_openDetails;
+    m_client.ask<Type>({.path = path}, this, [this, take = std::move(take)](const Result<Type> &answer) {
+        const bool isUnknown = !answer && answer.error().code == ErrorCode::NotFound;
+        take(isUnknown ? Result<Type>(fail(ErrorCode::NotFound, tr("This node's release does not tell that."))) : answer);
+        if (--m_openDetails == 0)
+            setReady();
+    });
+}
+
+void LicencePage::askDetails()
+{
+    askDetail<LicenceBeliefList>(u"/api/licensing/nodes"_s, [this](const Result<LicenceBeliefList> &beliefs) {
+        m_beliefsView->setEmptyText(beliefs ? QString() : beliefs.error().detail);
+        m_beliefs.setRows(beliefRows(beliefs.value_or(LicenceBeliefList{})));
+    });
+    askDetail<LicenceHistory>(u"/api/licensing/history"_s, [this](const Result<LicenceHistory> &history) {
+        m_historyView->setEmptyText(history ? tr("Licences that are installed or removed will stand here.") : history.error().detail);
+        if (history)
+            m_history.setRows(licenceEventRows(*history));
+    });
+    if (m_licence.state != "valid"_L1)
+        return m_usage->showUsage(fail(ErrorCode::Forbidden, tr("With a valid licence, the active users of each day stand here.")));
+    askDetail<LicenceUsage>(u"/api/licensing/usage"_s, [this](const Result<LicenceUsage> &usage) { m_usage->showUsage(usage); });
+}
+
+void LicencePage::showLicence(const LicenceReport &licence)
 {
     m_licence = licence;
     const LicenceVerdict verdict = verdictOn(licence, QDateTime::currentMSecsSinceEpoch());
-    m_state->say(verdict.state, verdict.word, licence.warning.isEmpty() ? licence.message : licence.message + u' ' + licence.warning);
-    m_company->setText(licence.company.isEmpty() ? u"–"_s : licence.company);
+    const bool needsAnother = verdict.state == State::Warning || verdict.state == State::Down;
+    m_state->say(verdict.state, verdict.word, (serverText(licence.message) + u' ' + serverText(licence.warning)).trimmed(),
+                 needsAnother ? tr("Request another…") : QString());
+    const bool isCutShort = licence.graceUntil > 0 && licence.graceUntil < licence.exp;
+    const QString end = isCutShort ? tr("%1; under this name until %2").arg(licenceDayText(licence.exp), licenceDayText(licence.graceUntil))
+                                   : licenceDayText(licence.exp);
+    m_company->setText(orDash(licence.company));
     m_instance->setText(licence.sub.isEmpty() ? licence.instance : licence.sub);
-    m_from->setText(dateText(licence.nbf));
-    m_until->setText(verdict.left.isEmpty() ? dateText(licence.exp) : tr("%1 (%2)").arg(dateText(licence.exp), verdict.left));
-    m_installed->setText(licence.installedAt > 0 ? tr("%1 by %2").arg(timeText(licence.installedAt), licence.installedBy) : u"–"_s);
-    m_id->setText(licence.jti.isEmpty() ? u"–"_s : licence.jti);
-    m_remove->setEnabled(licence.state != "none"_L1);
+    m_from->setText(licenceDayText(licence.nbf));
+    m_until->setText(verdict.left.isEmpty() ? end : tr("%1 (%2)").arg(end, verdict.left));
+    m_allows->setText(licenceFeaturesText(licence));
+    m_afterwards->setText(licence.state == "valid"_L1 ? tr("Only that is hidden. Dashboards and alerts go on.") : u"–"_s);
+    const bool isInstalled = licence.state != "none"_L1;
+    m_installed->setText(isInstalled ? tr("%1 by %2").arg(timeText(licence.installedAt), licence.installedBy) : u"–"_s);
+    m_id->setText(orDash(licence.jti));
+    m_remove->setEnabled(isInstalled);
+    showBadge(licence);
+}
+
+void LicencePage::showBadge(const LicenceReport &licence)
+{
+    const LicenceVerdict verdict = verdictOn(licence, QDateTime::currentMSecsSinceEpoch());
     Q_EMIT badgeChanged({verdict.state == State::Warning ? verdict.badge : QString(),
                          verdict.state == State::Ok || verdict.state == State::Info ? State::None : verdict.state});
 }
 
-void LicencePage::chooseFile()
+void LicencePage::chooseRequestFile()
 {
-    auto *dialog = new QFileDialog(this, tr("Licence file"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, &LicencePage::readFile);
-    dialog->open();
+    chooseFileToWrite(this, tr("Request file"), u"licence-request.json"_s, [this](const QString &path) { saveRequest(path); });
 }
 
-void LicencePage::readFile(const QString &path)
+void LicencePage::saveRequest(const QString &path)
 {
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly) || file.size() > greatestFile)
-        return m_problem->say(State::Warning, {},
-                              file.isOpen() ? tr("%1 is too long for a licence.").arg(path)
-                                            : tr("%1 cannot be read: %2").arg(path, file.errorString()));
-    m_token->setPlainText(QString::fromUtf8(decodeMarked(file.readAll())).trimmed());
-    m_problem->clear();
+    const auto write = [path](const ApiAnswer &answer) { return writeWhole(path, answer.body.toStdString()); };
+    runOrders(m_client, m_jobs, this, tr("Save a request file"), {{path, {.path = u"/api/licensing/request"_s}, write}},
+              [this, path](const OrderResults &results) {
+                  if (results.empty())
+                      return;
+                  if (!results.front())
+                      return m_question->say(State::Warning, {}, results.front().error().detail);
+                  m_question->say(State::Info, {}, tr("Send %1 to the vendor, and drop the answer on this page.").arg(path));
+              });
 }
 
 void LicencePage::dragEnterEvent(QDragEnterEvent *event)
 {
-    if (event->mimeData()->hasUrls() && event->mimeData()->urls().first().isLocalFile())
+    if (!droppedFile(*event).isEmpty())
         event->acceptProposedAction();
 }
 
 void LicencePage::dropEvent(QDropEvent *event)
 {
-    readFile(event->mimeData()->urls().first().toLocalFile());
-}
-
-void LicencePage::install()
-{
-    const QString token = m_token->toPlainText().simplified().remove(u' ');
-    if (token.isEmpty())
-        return m_token->setFocus();
-    const Jobs::Number job = m_jobs.start(tr("Install a licence"));
-    m_client.ask<LicenceReport>(ApiCall::order("POST", u"/api/licensing/token"_s, jsonOf(NewLicence{token})), this,
-                                [this, job](const Result<LicenceReport> &licence) {
-                                    if (!licence) {
-                                        m_jobs.fail(job, licence.error());
-                                        return m_problem->say(State::Warning, {}, licence.error().detail);
-                                    }
-                                    m_jobs.finish(job);
-                                    m_problem->clear();
-                                    m_token->clear();
-                                    show(*licence);
-                                });
+    m_form->readFile(droppedFile(*event));
 }
 
 void LicencePage::askToRemove()
 {
-    m_question->say(State::Warning, {}, tr("Remove the licence of %1 from all nodes?").arg(m_licence.company), tr("Remove it"));
+    m_question->say(State::Warning, tr("Remove the licence of %1 from all nodes?").arg(m_licence.company),
+                    tr("What it allows is hidden then; dashboards and alerts go on. Esc keeps it."), tr("Remove it"));
 }
 
 void LicencePage::remove()
 {
     m_question->clear();
-    const Jobs::Number job = m_jobs.start(tr("Remove the licence"));
-    m_client.send(ApiCall::order("DELETE", u"/api/licensing/token"_s, jsonOf(LicenceRemoval{m_licence.instance})), this,
-                  [this, job](const Result<ApiAnswer> &answer) {
-                      if (answer)
-                          m_jobs.finish(job);
-                      else
-                          m_jobs.fail(job, answer.error());
-                      refresh();
-                  });
+    runOrders(m_client, m_jobs, this, tr("Remove the licence"),
+              {{m_licence.company, ApiCall::order("DELETE", licencePath, jsonOf(LicenceRemoval{m_licence.instance}))}},
+              [this](const OrderResults &results) {
+                  if (!results.empty() && !results.front())
+                      m_question->say(State::Warning, {}, results.front().error().detail);
+                  refresh();
+              });
 }
 
 } // namespace mdash::console

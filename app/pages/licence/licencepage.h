@@ -6,12 +6,15 @@
 #include "widgets/page.h"
 
 class QLabel;
-class QPlainTextEdit;
 class QPushButton;
 
 namespace mdash::console {
 
-/// Which licence holds on the whole cluster, until when, and a place for another one.
+class LicenceInstallForm;
+class LicenceUsageView;
+class RowsView;
+
+/// Which licence holds on the whole cluster and until when, what each node believes, those before it, and a place for another one.
 class LicencePage final : public Page
 {
     Q_OBJECT
@@ -20,6 +23,8 @@ public:
     LicencePage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
 
     void refresh() override;
+    void refreshBadge() override;
+    void saveRequest(const QString &path);
 
 protected:
     void dragEnterEvent(QDragEnterEvent *event) override;
@@ -27,21 +32,26 @@ protected:
 
 private:
     [[nodiscard]] QWidget *makeFacts();
-    [[nodiscard]] QWidget *makeInstall();
-    void show(const LicenceReport &licence);
-    void readFile(const QString &path);
-    void chooseFile();
-    void install();
+    void showLicence(const LicenceReport &licence);
+    void showBadge(const LicenceReport &licence);
+    void askDetails();
+    template<typename Type>
+    void askDetail(const QString &path, std::function<void(const Result<Type> &)> take);
+    void chooseRequestFile();
     void askToRemove();
     void remove();
 
     ClusterClient &m_client;
     Jobs &m_jobs;
-    Banner *m_state, *m_problem, *m_question;
-    QLabel *m_company, *m_instance, *m_from, *m_until, *m_installed, *m_id;
-    QPlainTextEdit *m_token;
+    KeyedModel m_beliefs, m_history;
+    Banner *m_state, *m_question;
+    QLabel *m_company, *m_instance, *m_from, *m_until, *m_allows, *m_afterwards, *m_installed, *m_id;
     QPushButton *m_remove;
+    LicenceInstallForm *m_form;
+    RowsView *m_beliefsView, *m_historyView;
+    LicenceUsageView *m_usage;
     LicenceReport m_licence;
+    int m_openDetails = 0;
 };
 
 } // namespace mdash::console

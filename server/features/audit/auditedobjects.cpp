@@ -14,6 +14,7 @@ constexpr std::string_view askingPosts[] = {
     "/api/dashboards/calculate-diff", "/api/dashboards/convert", "/api/dashboards/missing-datasources", "/api/dashboards/trim",
     "/api/dashboards/uid/:uid/view", "/api/dashboards/validate", "/api/datasources/:id/health", "/api/datasources/:id/resources",
     "/api/datasources/proxy", "/api/datasources/uid/:uid/health", "/api/datasources/uid/:uid/resources", "/api/ds/query",
+    "/api/licensing/token/preview",
     "/api/panels/preview", "/api/public/dashboards", "/api/snapshots/:code/view", "/api/user/auth-tokens/rotate",
     "/api/user/password/send-reset-email", "/api/v1/eval", "/api/v1/rule/test"};
 

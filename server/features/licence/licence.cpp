@@ -38,6 +38,12 @@ QString sentenceOf(LicenceState state, const Licence &licence, const QString &ro
     return u"The licence is for %1, and this installation is %2 ([server] root_url)."_s.arg(licence.url, rootUrl);
 }
 
+QString sentenceOfRenamed(const Licence &licence, const QString &rootUrl, qint64 until)
+{
+    return u"This installation was renamed from %1 to %2. Its licence holds until %3."_s.arg(licensedHost(licence.url),
+                                                                                             licensedHost(rootUrl), dayOf(until));
+}
+
 QString normalRootUrl(const QString &text)
 {
     QUrl url(text.trimmed(), QUrl::StrictMode);

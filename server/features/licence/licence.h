@@ -23,6 +23,8 @@ enum class LicenceState { Valid, NotYetValid, Expired, OtherHost };
 [[nodiscard]] LicenceState judge(const Licence &licence, const QString &rootUrl, qint64 now);
 /// The state as a sentence for people, who see what to do about it.
 [[nodiscard]] QString sentenceOf(LicenceState state, const Licence &licence, const QString &rootUrl);
+/// The same for one that holds under another host until @p until, s.
+[[nodiscard]] QString sentenceOfRenamed(const Licence &licence, const QString &rootUrl, qint64 until);
 
 /// One spelling for all that lead to the same place: scheme and host in lower case, no usual port, no credentials, query or fragment, a
 /// path that ends with '/'. Empty if it is no address of http or https.

@@ -1,9 +1,12 @@
 #include "features/licence/licencefeature.h"
 
 #include "base/textfile.h"
+#include "features/licence/licencebeliefs.h"
+#include "features/licence/licencefindings.h"
 
 #include <QDir>
 #include <QFileInfo>
+#include <QScopeGuard>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -11,21 +14,12 @@ namespace mdash {
 namespace {
 
 const QString section = u"enterprise"_s, pathKey = u"license_path"_s, textKey = u"license_text"_s;
+constexpr int ticksWithLicence = 10, ticksWithoutLicence = 60; // between two looks; an event brings one at once
 
 QString pathIn(const Settings &settings)
 {
     const QString configured = settings.path(section, pathKey);
     return configured.isEmpty() ? QDir(settings.path(u"paths"_s, u"data"_s)).filePath(u"license.jwt"_s) : configured;
-}
-
-Finding refusedLicence(const QString &setting, const QString &reason)
-{
-    return {u"licence-refused"_s,
-            FindingLevel::Yellow,
-            setting,
-            {},
-            u"The licence of [enterprise] %1 is not used: %2"_s.arg(setting, reason),
-            u"Put the licence there that the vendor sent for this address, or take the setting away; what holds goes on."_s};
 }
 
 } // namespace
@@ -36,34 +30,53 @@ LicenceNode::LicenceNode(NodeBase &node)
       m_isPathConfigured(!node.settings->path(section, pathKey).isEmpty()), m_memory(node.clock)
 {}
 
+void LicenceNode::follow(EventBus &bus)
+{
+    bus.subscribe(licenceTopic, [this](const ReceivedEvent &) { m_ticksToLook = 0; });
+}
+
+void LicenceNode::report(JsonWriter &heartbeat) const
+{
+    if (const auto status = m_memory.last())
+        writeLicenceBelief(heartbeat, *status, m_rootUrl);
+}
+
 void LicenceNode::tick()
 {
     const QFileInfo file(m_path);
     if (const std::pair now(file.lastModified(), file.size()); now != m_seen) {
         m_seen = now;
-        m_isDue = true;
+        m_isOfferDue = true;
     }
-    if (!m_isStarted || !m_isDue.exchange(false))
+    if (!m_isStarted || (--m_ticksToLook > 0 && !m_isOfferDue) || m_isLooking.exchange(true))
         return;
-    m_node.workers.executor()([this] {
-        if (const auto done = offerAll(); !done && done.error().code == ErrorCode::Unavailable)
-            m_isDue = true;
-    });
+    m_ticksToLook = m_memory.last().value_or(LicenceStatus{}).isInstalled ? ticksWithLicence : ticksWithoutLicence;
+    const auto lookOnce = [this](Worker &worker) {
+        const auto done = qScopeGuard([this] { m_isLooking = false; });
+        look(worker);
+    };
+    if (!m_post(lookOnce))
+        m_isLooking = false;
 }
 
-Result<void> LicenceNode::offerAll()
+void LicenceNode::look(Worker &worker)
+{
+    if (m_isOfferDue.exchange(false) && !offerAll(worker.service))
+        m_isOfferDue = true;
+    const auto status = worker.service.fresh();
+    const auto cluster = status && status->isInstalled ? worker.nodes.state() : Result<ClusterState>();
+    if (!status || status->isInstalled)
+        m_ticksToLook = std::min(m_ticksToLook.load(), ticksWithLicence);
+    if (status && cluster)
+        setLicenceFindings(m_node.findings, *status, licenceBeliefs(*cluster, m_node.nodeId, *status, m_rootUrl));
+}
+
+Result<void> LicenceNode::offerAll(LicenceService &licences)
 {
     QFile file(m_path);
     const bool isReadable = file.open(QIODevice::ReadOnly);
     if (!isReadable && m_isPathConfigured)
         m_node.findings.raise(refusedLicence(pathKey, u"\"%1\" cannot be read: %2"_s.arg(m_path, file.errorString())));
-    if (!isReadable && m_text.isEmpty())
-        return {};
-    auto database = Database::open(m_node.database);
-    if (!database)
-        return tl::unexpected(database.error());
-    LicenceStore store(**database);
-    LicenceService licences(store, m_memory, m_rootUrl);
     constexpr qint64 mostBytes = 65'536;
     return (isReadable ? offer(licences, QString::fromUtf8(decodeMarked(file.read(mostBytes))), pathKey) : Result<void>()).and_then([&] {
         return m_text.isEmpty() ? Result<void>() : offer(licences, m_text, textKey);
@@ -78,6 +91,12 @@ Result<void> LicenceNode::offer(LicenceService &licences, const QString &token, 
         return tl::unexpected(offered.error());
     m_node.findings.set(refusedLicence(setting, offered ? QString() : offered.error().detail), !offered);
     return {};
+}
+
+/// Counted also without a licence, so that a new one shows the time before it.
+std::vector<PeriodicJob> LicenceWorker::jobs(NodeBase &)
+{
+    return {guardedJob(u"active-users"_s, std::chrono::hours(1), [](Database &database) { return LicenceUsageStore(database).record(); })};
 }
 
 } // namespace mdash

@@ -1,24 +1,29 @@
 #include "features/licence/licenceroutes.h"
 
 #include "api/describedjson.h"
-#include "api/licence.h"
+#include "features/licence/licencebeliefs.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-QString stateName(const LicenceStatus &status)
+std::vector<QString> licenceChanges(const LicenceReport &a, const LicenceReport &b)
 {
-    if (!status.state)
-        return status.isInstalled ? u"unreadable"_s : u"none"_s;
-    switch (*status.state) {
-    case LicenceState::Valid: return u"valid"_s;
-    case LicenceState::NotYetValid: return u"notYetValid"_s;
-    case LicenceState::Expired: return u"expired"_s;
-    case LicenceState::OtherHost: break;
+    const std::pair<QString, bool> compared[] = {{u"state"_s, a.state != b.state},
+                                                 {u"jti"_s, a.jti != b.jti},
+                                                 {u"company"_s, a.company != b.company},
+                                                 {u"sub"_s, a.sub != b.sub},
+                                                 {u"nbf"_s, a.nbf != b.nbf},
+                                                 {u"exp"_s, a.exp != b.exp},
+                                                 {u"graceUntil"_s, a.graceUntil != b.graceUntil},
+                                                 {u"features"_s, a.features != b.features}};
+    std::vector<QString> changes;
+    for (const auto &[name, differs] : compared) {
+        if (differs)
+            changes.push_back(name);
     }
-    return u"otherHost"_s;
+    return changes;
 }
 
 } // namespace
@@ -30,6 +35,11 @@ void LicenceRoutes::declare(Router &router)
     router.add({Method::Get, token, Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::show)});
     router.add({Method::Post, token, Access::to("licensing:write"), 16_KiB, handler(this, &LicenceRoutes::install)});
     router.add({Method::Delete, token, Access::to("licensing:delete"), 4_KiB, handler(this, &LicenceRoutes::remove)});
+    router.add({Method::Post, token + "/preview", Access::to("licensing:read"), 16_KiB, handler(this, &LicenceRoutes::preview)});
+    router.add({Method::Get, "/api/licensing/nodes", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::beliefs)});
+    router.add({Method::Get, "/api/licensing/history", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::history)});
+    router.add({Method::Get, "/api/licensing/request", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::requestFile)});
+    router.add({Method::Get, "/api/licensing/usage", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::usage)});
 }
 
 /// A bare boolean, as clients expect.
@@ -63,15 +73,80 @@ Result<Response> LicenceRoutes::remove(const Request &request, const Principal &
         });
 }
 
+Result<Response> LicenceRoutes::preview(const Request &request, const Principal &)
+{
+    const auto prospect = request.json()
+                              .and_then([](const JsonDocument &document) { return readBody<NewLicence>(document.root()); })
+                              .and_then([this](const NewLicence &given) { return m_licences.preview(given.token); });
+    if (!prospect)
+        return tl::unexpected(prospect.error());
+    return m_licences.current().map([&](const LicenceStatus &present) {
+        LicencePreview seen{!prospect->refusal,
+                            prospect->refusal ? prospect->refusal->detail : QString(),
+                            reportOf(present),
+                            reportOf(prospect->status),
+                            {}};
+        seen.changes = licenceChanges(seen.present, seen.offered);
+        return Response::json(jsonOf(seen));
+    });
+}
+
+Result<Response> LicenceRoutes::beliefs(const Request &, const Principal &)
+{
+    return m_licences.current().and_then([this](const LicenceStatus &own) {
+        return m_nodes.state().map([&](const ClusterState &cluster) {
+            return Response::json(jsonOf(LicenceBeliefList{licenceBeliefs(cluster, m_node.nodeId, own, m_rootUrl)}));
+        });
+    });
+}
+
+Result<Response> LicenceRoutes::history(const Request &, const Principal &)
+{
+    return m_licences.history().map([](const LicenceHistory &events) { return Response::json(jsonOf(events)); });
+}
+
+Result<Response> LicenceRoutes::requestFile(const Request &, const Principal &)
+{
+    const auto cluster = m_nodes.state();
+    const auto today = m_usage.today();
+    if (!cluster || !today)
+        return tl::unexpected(cluster ? today.error() : cluster.error());
+    return m_licences.request().map([&](LicenceRequest wanted) {
+        wanted.clusterId = cluster->clusterId;
+        wanted.activeUsers = today->activeUsers;
+        Response file = Response::json(writeLicenceRequest(wanted));
+        file.header("Content-Disposition", "attachment; filename=\"licence-request.json\"");
+        return file;
+    });
+}
+
+Result<Response> LicenceRoutes::usage(const Request &, const Principal &)
+{
+    return m_licences.current().and_then([this](const LicenceStatus &status) -> Result<Response> {
+        if (!status.isValid())
+            return fail(ErrorCode::Forbidden, u"The history of active users needs a valid licence."_s, u"licence.needed"_s);
+        return m_usage.days().map([](std::vector<LicenceUsageDay> days) { return Response::json(jsonOf(LicenceUsage{std::move(days)})); });
+    });
+}
+
 Response LicenceRoutes::answer(const LicenceStatus &status) const
 {
-    LicenceReport report{.state = stateName(status),
+    return Response::json(jsonOf(reportOf(status)));
+}
+
+LicenceReport LicenceRoutes::reportOf(const LicenceStatus &status) const
+{
+    LicenceReport report{.state = status.stateName(),
                          .message = status.sentence,
                          .warning = status.warning,
                          .instance = m_rootUrl,
                          .version = status.version,
                          .installedAt = status.installedAt,
-                         .installedBy = status.installedBy};
+                         .installedBy = status.installedBy,
+                         .graceUntil = status.graceUntil,
+                         .daysLeft = status.daysLeft};
+    if (status.isValid())
+        report.features = {u"usage-history"_s};
     if (const auto &licence = status.licence) {
         report.jti = licence->id;
         report.sub = licence->url;
@@ -80,7 +155,7 @@ Response LicenceRoutes::answer(const LicenceStatus &status) const
         report.nbf = licence->validFrom;
         report.exp = licence->validUntil;
     }
-    return Response::json(jsonOf(report));
+    return report;
 }
 
 } // namespace mdash

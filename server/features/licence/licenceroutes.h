@@ -1,6 +1,9 @@
 #pragma once
 
 #include "features/licence/licenceservice.h"
+#include "features/licence/licenceusagestore.h"
+#include "platform/cluster/nodesstore.h"
+#include "platform/feature/nodebase.h"
 #include "platform/http/router.h"
 
 namespace mdash {
@@ -9,7 +12,9 @@ namespace mdash {
 class LicenceRoutes
 {
 public:
-    LicenceRoutes(LicenceService &licences, QString rootUrl) : m_licences(licences), m_rootUrl(std::move(rootUrl)) {}
+    LicenceRoutes(LicenceService &licences, LicenceUsageStore &usage, NodesStore &nodes, const NodeBase &node, QString rootUrl)
+        : m_licences(licences), m_usage(usage), m_nodes(nodes), m_node(node), m_rootUrl(std::move(rootUrl))
+    {}
     void declare(Router &router);
 
 private:
@@ -17,9 +22,18 @@ private:
     [[nodiscard]] Result<Response> show(const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> install(const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> remove(const Request &request, const Principal &caller);
+    [[nodiscard]] Result<Response> preview(const Request &request, const Principal &caller);
+    [[nodiscard]] Result<Response> beliefs(const Request &request, const Principal &caller);
+    [[nodiscard]] Result<Response> history(const Request &request, const Principal &caller);
+    [[nodiscard]] Result<Response> requestFile(const Request &request, const Principal &caller);
+    [[nodiscard]] Result<Response> usage(const Request &request, const Principal &caller);
+    [[nodiscard]] LicenceReport reportOf(const LicenceStatus &status) const;
     [[nodiscard]] Response answer(const LicenceStatus &status) const;
 
     LicenceService &m_licences;
+    LicenceUsageStore &m_usage;
+    NodesStore &m_nodes;
+    const NodeBase &m_node;
     QString m_rootUrl;
 };
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "base/clock.h"
+#include "features/licence/licencerequest.h"
 #include "features/licence/licencestore.h"
-#include "features/licence/licencetoken.h"
 
 #include <mutex>
 
@@ -19,8 +19,20 @@ struct LicenceStatus
     qint64 version = 0;
     qint64 installedAt = 0; // or removed, ms
     QString installedBy;
+    qint64 graceUntil = 0; // s; 0 unless the licence is for a host that this installation had before
+    std::optional<qint64> daysLeft; // while it is valid
 
     [[nodiscard]] bool isValid() const { return state == LicenceState::Valid; }
+    [[nodiscard]] bool endsSoon() const { return daysLeft && *daysLeft <= licenceWarningDays; }
+    /// As LicenceReport::state.
+    [[nodiscard]] QString stateName() const;
+};
+
+/// What installing a genuine licence would do.
+struct LicenceProspect
+{
+    LicenceStatus status;
+    std::optional<Error> refusal;
 };
 
 /// What a node has just read of the licence, so that pages that are opened cost the database nothing. One per node; thread-safe.
@@ -31,8 +43,10 @@ public:
 
     /// Read less than a second ago.
     [[nodiscard]] std::optional<LicenceStatus> recent() const;
+    /// However old.
+    [[nodiscard]] std::optional<LicenceStatus> last() const;
+    /// Unless a later version is recent: a slow reader does not undo what a quick one has seen.
     void put(const LicenceStatus &status);
-    void clear();
 
 private:
     const Clock &m_clock;
@@ -54,6 +68,13 @@ public:
 
     /// At most a second old.
     [[nodiscard]] Result<LicenceStatus> current();
+    [[nodiscard]] Result<LicenceStatus> fresh();
+
+    /// Changes nothing. Fails with InvalidInput for what is no genuine licence.
+    [[nodiscard]] Result<LicenceProspect> preview(const QString &token);
+    /// For a licence for this address, with the proof of the one that is installed.
+    [[nodiscard]] Result<LicenceRequest> request();
+    [[nodiscard]] Result<LicenceHistory> history() { return m_store.history(); }
 
     /// Makes @p token the licence of all nodes, in the name of @p by. Fails with InvalidInput for one that is not valid here and now, with
     /// Conflict if a newer one holds; then nothing changes.
@@ -65,8 +86,12 @@ public:
     Result<void> remove(const QString &instance, const QString &by);
 
 private:
-    [[nodiscard]] Result<Licence> admit(const QString &token, const StoredLicence &held) const;
-    [[nodiscard]] LicenceStatus statusOf(const StoredLicence &stored) const;
+    [[nodiscard]] Result<LicenceProspect> prospectOf(const QString &token, const StoredLicence &held);
+    [[nodiscard]] Result<Licence> admit(const QString &token, const StoredLicence &held);
+    [[nodiscard]] Result<LicenceStatus> statusOf(const StoredLicence &stored);
+    [[nodiscard]] Result<qint64> renamedAt(const Licence &licence);
+    [[nodiscard]] LicenceStatus judged(const Licence &licence, const StoredLicence &stored, qint64 renamedAt) const;
+    [[nodiscard]] bool isForOtherHost(const Licence &licence) const { return licensedHost(licence.url) != licensedHost(m_rootUrl); }
 
     LicenceStore &m_store;
     LicenceMemory &m_memory;

@@ -1,4 +1,5 @@
 #include "features/licence/licenceservice.h"
+#include "features/licence/licenceusagestore.h"
 #include "support/testclock.h"
 #include "support/testdatabase.h"
 
@@ -17,11 +18,11 @@ constexpr qint64 day = 86'400; // s
 /// One node: a connection of its own to the shared database.
 struct Node
 {
-    explicit Node(Database &database) : store(database) {}
+    explicit Node(Database &database, const QString &url = rootUrl) : store(database), licences(store, memory, url, trusted) {}
     LicenceStore store;
     TestClock clock;
     LicenceMemory memory{clock};
-    LicenceService licences{store, memory, rootUrl, trusted};
+    LicenceService licences;
 
     QString customer()
     {
@@ -128,6 +129,55 @@ private Q_SLOTS:
         QVERIFY2(node.licences.install(token(u"B"_s, now + 1), {}),
                  "a newer licence knows the time better than a clock that once was wrong");
         QCOMPARE(node.customer(), u"B"_s);
+    }
+
+    void renamedHost_hasItsDaysOnce()
+    {
+        TEST_DATABASE(database);
+        const QString newUrl = u"https://new.example.org/"_s;
+        Node old(database), renamed(database, newUrl), again(database, u"https://third.example.org/"_s);
+        const qint64 now = old.store.find()->now / 1'000;
+        const QString held = QString::fromStdString(writeLicence({u"a"_s, u"A"_s, rootUrl, now, now, now + 365 * day}, key));
+        const auto pass = [&](qint64 days) {
+            return database->execute(u"UPDATE licence_rename SET renamed_at = renamed_at - ?"_s, {days * day * 1'000}).has_value();
+        };
+        QVERIFY2(!renamed.licences.install(held, {}), "it has never held here");
+        QVERIFY(old.licences.install(held, {}));
+        QCOMPARE(renamed.licences.fresh()->daysLeft, 30);
+        QVERIFY(pass(29));
+        QCOMPARE(again.licences.fresh()->daysLeft, 1);
+        QVERIFY(renamed.licences.remove(newUrl, {}));
+        QCOMPARE(renamed.licences.install(held, {})->daysLeft, 1);
+        QVERIFY(pass(1));
+        QCOMPARE(renamed.licences.fresh()->state, LicenceState::OtherHost);
+        QVERIFY(old.licences.remove(rootUrl, {}));
+        QVERIFY(!renamed.licences.install(held, {}));
+        QCOMPARE(old.licences.install(held, {})->daysLeft, 365);
+        QCOMPARE(renamed.licences.fresh()->state, LicenceState::OtherHost);
+    }
+
+    void renamedHost_getsNoDaysFromAClockThatStands()
+    {
+        TEST_DATABASE(database);
+        Node old(database), renamed(database, u"https://new.example.org/"_s);
+        QVERIFY(old.licences.install(token(u"A"_s, old.store.find()->now / 1'000), {}));
+        QCOMPARE(renamed.customer(), u"A"_s);
+        QVERIFY(database->execute(u"UPDATE licence SET latest_time = DBNOW + ?"_s, {2 * day * 1'000}));
+        QCOMPARE(renamed.customer(), QString());
+        QCOMPARE(old.customer(), u"A"_s);
+    }
+
+    void usage_isKeptFor400Days()
+    {
+        TEST_DATABASE(database);
+        LicenceUsageStore usage(database);
+        const qint64 today = usage.today()->day / (day * 1'000);
+        for (const qint64 age : {2, 402})
+            QVERIFY(database->execute(u"INSERT INTO licence_usage (day_no, active_users) VALUES (?, ?)"_s, {today - age, age}));
+        QVERIFY(usage.record() && usage.record());
+        const auto days = usage.days().value_or(std::vector<LicenceUsageDay>());
+        QCOMPARE(days.size(), 2U);
+        QCOMPARE(days.at(0).activeUsers, 2);
     }
 
     void current_asksTheDatabaseOnceASecond()

@@ -1,0 +1,59 @@
+#include "pages/licence/licenceusageview.h"
+
+#include "models/texts.h"
+#include "widgets/chart.h"
+
+#include <QLabel>
+#include <QVBoxLayout>
+
+#include <cmath>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+constexpr qint64 usageDay = 86'400'000, usageShown = 90 * usageDay; // ms
+
+} // namespace
+
+LicenceUsageView::LicenceUsageView(QWidget *parent) : QWidget(parent), m_sentence(new QLabel(this)), m_chart(Chart::make(this))
+{
+    m_sentence->setTextFormat(Qt::PlainText);
+    m_sentence->setWordWrap(true);
+    m_sentence->setAlignment(Qt::AlignTop);
+    m_chart->setAccessibleName(tr("Active users"));
+    m_chart->hide();
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->addWidget(m_sentence);
+    layout->addWidget(m_chart, 1);
+}
+
+void LicenceUsageView::showUsage(const Result<LicenceUsage> &usage)
+{
+    m_chart->setVisible(usage && !usage->days.empty());
+    if (!usage)
+        return m_sentence->setText(usage.error().detail);
+    if (usage->days.empty())
+        return m_sentence->clear();
+    const LicenceUsageDay &today = usage->days.back();
+    ChartLine line{.name = tr("Active users"), .colour = u"series-1"_s, .points = {}, .fill = 0.12};
+    qint64 most = 0, before = 0;
+    for (const LicenceUsageDay &each : usage->days) {
+        if (each.day < today.day - usageShown)
+            continue;
+        if (before > 0 && each.day > before + usageDay)
+            line.points.emplace_back(static_cast<double>(each.day), std::nan(""));
+        line.points.emplace_back(static_cast<double>(each.day), static_cast<double>(each.activeUsers));
+        most = std::max(most, each.activeUsers);
+        before = each.day;
+    }
+    m_sentence->setText(tr("Seen within 30 days: %1 today, at most %2 in the last 90 days. No licence limits their number.")
+                            .arg(numberText(static_cast<double>(today.activeUsers)), numberText(static_cast<double>(most))));
+    m_chart->show({.from = today.day - usageShown, .to = today.day + usageDay, .lines = {line}, .unit = {}, .min = 0, .max = {}});
+}
+
+} // namespace mdash::console
+
+#include "moc_licenceusageview.cpp"

@@ -1,0 +1,143 @@
+// The page Licence against nodes that test_licence_page.py starts. MDASH_FILES is a folder that both use.
+#include "pages/licence/licencepage.h"
+#include "windowkit.h"
+
+#include <QDropEvent>
+#include <QMimeData>
+#include <QPlainTextEdit>
+#include <QProcess>
+#include <QPushButton>
+
+using namespace mdash::console;
+
+namespace {
+
+QString fileNamed(const QString &name)
+{
+    return qEnvironmentVariable("MDASH_FILES") + u'/' + name;
+}
+
+QString textOfFile(const QString &name)
+{
+    QFile file(fileNamed(name));
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+bool touch(const QString &name)
+{
+    return QFile(fileNamed(name)).open(QIODevice::WriteOnly);
+}
+
+void drop(QWidget &page, const QString &name)
+{
+    QMimeData data;
+    data.setUrls({QUrl::fromLocalFile(fileNamed(name))});
+    QDragEnterEvent enters({5, 5}, Qt::CopyAction, &data, Qt::LeftButton, {});
+    QApplication::sendEvent(&page, &enters);
+    QDropEvent drops({5, 5}, Qt::CopyAction, &data, Qt::LeftButton, {});
+    QApplication::sendEvent(&page, &drops);
+}
+
+struct OpenPage
+{
+    OpenPage()
+    {
+        for (KeyedModel *model : models())
+            new QAbstractItemModelTester(model, QAbstractItemModelTester::FailureReportingMode::Fatal, model);
+    }
+    [[nodiscard]] QList<KeyedModel *> models() const
+    {
+        QList<KeyedModel *> found;
+        for (RowsView *view : page.findChildren<RowsView *>())
+            found.append(qobject_cast<KeyedModel *>(view->rows().sourceModel()));
+        return found;
+    }
+    static Profile profile()
+    {
+        Profile one;
+        one.name = u"site"_s;
+        one.nodes = {nodeUrl()};
+        return one;
+    }
+
+    Started console{profile(), u"licence"_s};
+    LicencePage &page = part<LicencePage>(shown<MainWindow>(), [](const LicencePage &) { return true; });
+    QPlainTextEdit &token = part<QPlainTextEdit>(page, u"Licence token"_s);
+    QPushButton &install = part<QPushButton>(page, [](const QPushButton &each) { return each.text() == "&Install"_L1; });
+};
+
+} // namespace
+
+class tst_LicencePage : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { prepareApplication(); }
+
+    void aLicenceIsPreviewedInstalledAndRemoved()
+    {
+        OpenPage open;
+        Badge badge;
+        connect(&open.page, &Page::badgeChanged, this, [&badge](const Badge &told) { badge = told; });
+        WAIT_TO_SEE(open.page, u"node-a|no licence|"_s);
+        WAIT_TO_SEE(open.page, u"With a valid licence"_s);
+        open.token.setPlainText(u"hello"_s);
+        WAIT_TO_SEE(open.page, u"That is no licence"_s);
+        drop(open.page, u"huge"_s);
+        WAIT_TO_SEE(open.page, u"is too long"_s);
+        drop(open.page, u"foreign"_s);
+        WAIT_TO_SEE(open.page, u"It would be refused"_s);
+        QVERIFY(!open.install.isEnabled());
+
+        open.token.setPlainText(textOfFile(u"short"_s).insert(70, u"\r\n "_s));
+        WAIT_TO_SEE(open.page, u"Customer|–|<b>Büro</b>|"_s);
+        savePictures(*open.page.window(), u"licence-preview"_s);
+        QVERIFY(touch(u"kill"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(fileNamed(u"killed"_s)), 30'000);
+        press(open.page, u"Install"_s);
+        QVERIFY(!open.token.toPlainText().isEmpty());
+        QVERIFY(touch(u"start"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(open.token.toPlainText().isEmpty() || seenIn(open.page).contains("Nobody knows"_L1), 60'000);
+        if (!open.token.toPlainText().isEmpty()) { // it left before the death was noticed
+            press(open.page, u"Look again"_s);
+            QTRY_VERIFY_WITH_TIMEOUT(open.install.isEnabled(), 60'000);
+            open.install.click();
+        }
+        WAIT_TO_SEE(open.page, u"|installed|<b>Büro</b>|"_s);
+        WAIT_TO_SEE(open.page, u"node-a|valid|"_s);
+        WAIT_TO_SEE(open.page, u"1 today"_s);
+        QVERIFY(seenIn(open.page).contains("Ends soon."_L1));
+        QCOMPARE(badge.text, u"12 d"_s);
+        QCOMPARE(badge.state, State::Warning);
+
+        press(open.page, u"Remove…"_s);
+        WAIT_TO_SEE(open.page, u"dashboards and alerts go on"_s);
+        press(open.page, u"Remove it"_s);
+        WAIT_TO_SEE(open.page, u"|removed|<b>Büro</b>|"_s);
+        QCOMPARE(badge.state, State::None);
+        open.page.disconnect(this);
+    }
+
+    void aRenamedSiteAsksByFile()
+    {
+        OpenPage open;
+        WAIT_TO_SEE(open.page, u"was renamed from old.example to new.example"_s);
+        WAIT_TO_SEE(open.page, u"|host renamed|"_s);
+        open.page.saveRequest(fileNamed(u"request.json"_s));
+        WAIT_TO_SEE(open.page, u"to the vendor"_s);
+        QProcess vendor;
+        vendor.setStandardOutputFile(fileNamed(u"answer"_s));
+        vendor.start(qEnvironmentVariable("MDASH_ISSUER"),
+                     {u"answer"_s, fileNamed(u"request.json"_s), u"--key"_s, qEnvironmentVariable("MDASH_KEY")});
+        QVERIFY(vendor.waitForFinished() && vendor.exitCode() == 0);
+        drop(open.page, u"answer"_s);
+        WAIT_TO_SEE(open.page, u"For|http://old.example/|http://new.example/|"_s);
+        savePictures(*open.page.window(), u"licence-renamed"_s);
+        press(open.page, u"Install"_s);
+        WAIT_TO_SEE(open.page, u"<b>Valid.</b>"_s);
+    }
+};
+
+QTEST_MAIN(tst_LicencePage)
+#include "tst_licencepage.moc"
