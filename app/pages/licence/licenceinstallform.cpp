@@ -101,6 +101,7 @@ void LicenceInstallForm::askPreview()
 void LicenceInstallForm::showPreview(const Result<LicencePreview> &preview)
 {
     m_changes.setRows(preview ? licenceChangeRows(*preview) : std::vector<Row>());
+    m_changesView->setFixedHeight(m_changesView->sizeHint().height());
     m_changesView->setVisible(m_changes.rowCount() > 0);
     if (!preview) {
         const ErrorCode code = preview.error().code;

@@ -19,6 +19,7 @@
 #include <QLabel>
 #include <QMimeData>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QShortcut>
 
 using namespace Qt::Literals::StringLiterals;
@@ -62,24 +63,9 @@ LicencePage::LicencePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
       m_form(new LicenceInstallForm(client, jobs, this)), m_beliefsView(new RowsView(m_beliefs, this)),
       m_historyView(new RowsView(m_history, this)), m_usage(new LicenceUsageView(this))
 {
-    m_beliefsView->setAccessibleName(tr("What each node believes"));
-    m_beliefsView->setWideColumn(2);
-    m_historyView->setAccessibleName(tr("History"));
-    m_historyView->setWideColumn(2);
-    m_historyView->sortByColumn(0, Qt::DescendingOrder);
     body().addWidget(m_state);
     body().addWidget(m_question);
-    auto *grid = new QGridLayout;
-    body().addLayout(grid, 1);
-    grid->addWidget(makeCard(tr("Present licence"), makeFacts()), 0, 0);
-    grid->addWidget(makeCard(tr("Another licence"), m_form), 0, 1);
-    grid->addWidget(makeCard(tr("What each node believes"), m_beliefsView), 1, 0);
-    grid->addWidget(makeCard(tr("Active users"), m_usage), 1, 1);
-    grid->addWidget(makeCard(tr("History"), m_historyView), 2, 0, 1, 2);
-    for (const int half : {0, 1}) {
-        grid->setColumnStretch(half, 1);
-        grid->setRowStretch(half + 1, 1);
-    }
+    body().addWidget(makeCards(), 1);
     auto *request = new QAction(tr("Save a licence request file…"), this);
     addAction(request);
     connect(request, &QAction::triggered, this, &LicencePage::chooseRequestFile);
@@ -89,6 +75,38 @@ LicencePage::LicencePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     connect(m_state, &Banner::acted, this, &LicencePage::chooseRequestFile);
     connect(m_form, &LicenceInstallForm::installed, this, &LicencePage::refresh);
     setAcceptDrops(true);
+}
+
+QWidget *LicencePage::makeCards()
+{
+    m_beliefsView->setAccessibleName(tr("What each node believes"));
+    m_beliefsView->setWideColumn(4);
+    m_historyView->setAccessibleName(tr("History"));
+    m_historyView->setWideColumn(2);
+    m_historyView->sortByColumn(0, Qt::DescendingOrder);
+    m_usage->setMinimumHeight(13 * fontMetrics().lineSpacing());
+    for (RowsView *view : {m_beliefsView, m_historyView}) {
+        view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+        view->setMinimumHeight(8 * fontMetrics().lineSpacing());
+    }
+    auto *cards = new QWidget(this);
+    auto *grid = new QGridLayout(cards);
+    grid->setContentsMargins({});
+    grid->setSpacing(10);
+    grid->addWidget(makeCard(tr("Present licence"), makeFacts()), 0, 0);
+    grid->addWidget(makeCard(tr("Another licence"), m_form), 0, 1);
+    grid->addWidget(makeCard(tr("What each node believes"), m_beliefsView), 1, 0);
+    grid->addWidget(makeCard(tr("Active users"), m_usage), 1, 1);
+    grid->addWidget(makeCard(tr("History"), m_historyView), 2, 0, 1, 2);
+    grid->setColumnStretch(0, 1);
+    grid->setColumnStretch(1, 1);
+    grid->setRowStretch(2, 1);
+    auto *area = new QScrollArea(this);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidgetResizable(true);
+    area->setWidget(cards);
+    return area;
 }
 
 QWidget *LicencePage::makeFacts()
@@ -186,7 +204,9 @@ void LicencePage::showLicence(const LicenceReport &licence)
     m_licence = licence;
     const LicenceVerdict verdict = verdictOn(licence, QDateTime::currentMSecsSinceEpoch());
     const bool needsAnother = verdict.state == State::Warning || verdict.state == State::Down;
-    m_state->say(verdict.state, verdict.word, (serverText(licence.message) + u' ' + serverText(licence.warning)).trimmed(),
+    const bool isInstalled = licence.state != "none"_L1;
+    m_state->say(verdict.state, isInstalled ? verdict.word : QString(),
+                 (serverText(licence.message) + u' ' + serverText(licence.warning)).trimmed(),
                  needsAnother ? tr("Request another…") : QString());
     const bool isCutShort = licence.graceUntil > 0 && licence.graceUntil < licence.exp;
     const QString end = isCutShort ? tr("%1; under this name until %2").arg(licenceDayText(licence.exp), licenceDayText(licence.graceUntil))
@@ -197,8 +217,7 @@ void LicencePage::showLicence(const LicenceReport &licence)
     m_until->setText(verdict.left.isEmpty() ? end : tr("%1 (%2)").arg(end, verdict.left));
     m_allows->setText(licenceFeaturesText(licence));
     m_afterwards->setText(licence.state == "valid"_L1 ? tr("Only that is hidden. Dashboards and alerts go on.") : u"–"_s);
-    const bool isInstalled = licence.state != "none"_L1;
-    m_installed->setText(isInstalled ? tr("%1 by %2").arg(timeText(licence.installedAt), licence.installedBy) : u"–"_s);
+    m_installed->setText(isInstalled ? tr("%1, by %2").arg(timeText(licence.installedAt), licence.installedBy) : u"–"_s);
     m_id->setText(orDash(licence.jti));
     m_remove->setEnabled(isInstalled);
     showBadge(licence);

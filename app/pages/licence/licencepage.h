@@ -31,6 +31,7 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
+    [[nodiscard]] QWidget *makeCards();
     [[nodiscard]] QWidget *makeFacts();
     void showLicence(const LicenceReport &licence);
     void showBadge(const LicenceReport &licence);

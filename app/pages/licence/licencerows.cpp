@@ -61,9 +61,9 @@ std::vector<Column> beliefColumns()
 {
     return {{u"node"_s, LicenceRows::tr("Node")},
             {u"believes"_s, LicenceRows::tr("Believes")},
+            {u"agreement"_s, LicenceRows::tr("Compared")},
             {u"host"_s, LicenceRows::tr("Host")},
-            {u"number"_s, LicenceRows::tr("Licence number")},
-            {u"agreement"_s, LicenceRows::tr("Against the answering node")}};
+            {u"number"_s, LicenceRows::tr("Licence number")}};
 }
 
 std::vector<Row> beliefRows(const LicenceBeliefList &beliefs)
@@ -72,7 +72,7 @@ std::vector<Row> beliefRows(const LicenceBeliefList &beliefs)
     for (const LicenceBelief &node : beliefs.nodes)
         rows.push_back(
             {node.nodeId,
-             {textCell(node.name), stateCell(node.state), textCell(node.host), textCell(node.jti), agreementCell(node.agreement)}});
+             {textCell(node.name), stateCell(node.state), agreementCell(node.agreement), textCell(node.host), textCell(node.jti)}});
     return rows;
 }
 

@@ -23,6 +23,8 @@ LicenceUsageView::LicenceUsageView(QWidget *parent) : QWidget(parent), m_sentenc
     m_sentence->setWordWrap(true);
     m_sentence->setAlignment(Qt::AlignTop);
     m_chart->setAccessibleName(tr("Active users"));
+    m_chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_chart->setMinimumHeight(112);
     m_chart->hide();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
@@ -51,7 +53,14 @@ void LicenceUsageView::showUsage(const Result<LicenceUsage> &usage)
     }
     m_sentence->setText(tr("Seen within 30 days: %1 today, at most %2 in the last 90 days. No licence limits their number.")
                             .arg(numberText(static_cast<double>(today.activeUsers)), numberText(static_cast<double>(most))));
-    m_chart->show({.from = today.day - usageShown, .to = today.day + usageDay, .lines = {line}, .unit = {}, .min = 0, .max = {}});
+    constexpr qint64 lowestAxis = 10; // below it the axis would count halves of people
+    const auto top = most < lowestAxis ? std::optional<double>(lowestAxis) : std::nullopt;
+    m_chart->show({.from = today.day - usageShown,
+                   .to = today.day + usageDay,
+                   .lines = {line},
+                   .unit = {.id = "none", .decimals = 0},
+                   .min = 0,
+                   .max = top});
 }
 
 } // namespace mdash::console
