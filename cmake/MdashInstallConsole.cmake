@@ -26,5 +26,6 @@ set(CPACK_PACKAGE_DESCRIPTION "Shows and administers clusters through any of the
 set(CPACK_DEBIAN_PACKAGE_SECTION admin)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "@needed@")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "gnome-keyring | kwalletmanager, qt6-wayland")
+set(CPACK_DEBIAN_PACKAGE_REPLACES metrics-dashboard) # its earlier releases hold the program, too
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA "")
 ]])
