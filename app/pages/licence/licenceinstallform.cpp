@@ -28,8 +28,7 @@ LicenceInstallForm::LicenceInstallForm(ClusterClient &client, Jobs &jobs, QWidge
 {
     m_token->setPlaceholderText(tr("Paste the token here, or drop its file on the page."));
     m_token->setAccessibleName(tr("Licence token"));
-    m_token->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    m_token->setMinimumHeight(3 * fontMetrics().lineSpacing());
+    m_token->setFixedHeight(5 * fontMetrics().lineSpacing());
     m_token->setTabChangesFocus(true);
     m_token->setWordWrapMode(QTextOption::WrapAnywhere);
     m_token->setAcceptDrops(false); // it would take a file's name for the token
@@ -43,9 +42,10 @@ LicenceInstallForm::LicenceInstallForm(ClusterClient &client, Jobs &jobs, QWidge
     buttons->addWidget(m_install);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
-    layout->addWidget(m_token, 1);
+    layout->addWidget(m_token);
     layout->addWidget(m_outcome);
     layout->addWidget(m_changesView);
+    layout->addStretch();
     layout->addLayout(buttons);
     m_pause.setSingleShot(true);
     m_pause.setInterval(typingPause);
