@@ -31,6 +31,7 @@
 #include "features/snapshots/snapshotsfeature.h"
 #include "features/sourcereports/sourcereportsfeature.h"
 #include "features/stars/starsfeature.h"
+#include "features/whatif/whatiffeature.h"
 
 namespace mdash {
 
@@ -39,7 +40,7 @@ struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
                DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode,
                AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
-               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode>
+               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode, WhatIfNode>
 {
     using PartList::PartList;
 };
@@ -54,7 +55,7 @@ struct WorkerFeatureParts final
                ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker, RehearsalWorker, PanelsWorker, SnapshotsWorker,
                PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
                ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ResourcesWorker,
-               OpenApiWorker, FrontendWorker, SourceReportsWorker>
+               OpenApiWorker, FrontendWorker, SourceReportsWorker, WhatIfWorker>
 {
     using PartList::PartList;
 };

@@ -4,6 +4,7 @@
 #include "api/alertimport.h"
 #include "api/alertingshards.h"
 #include "api/alertnotifications.h"
+#include "api/alertoutage.h"
 #include "api/alertrehearsal.h"
 #include "api/alertrules.h"
 #include "api/audit.h"
@@ -36,7 +37,7 @@ int main(int count, char *arguments[])
     types.add<AuditPage, WriteWindow, WriteWindowOpening>();
     types.add<SourceHealthReport, SourceUsage>();
     types.add<AlertShardsAnswer, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
-    types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport>();
+    types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport, AlertOutage>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList, DashboardConversion>();
     types.add<NotificationList, NotificationDetails, NotificationSettlement, NotificationGroupList>();
     types.add<view::ViewRequest, view::DashboardLine, view::VariableLine, view::PanelLine, view::AnnotationsLine, view::MovedLine,

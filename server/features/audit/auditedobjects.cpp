@@ -33,6 +33,7 @@ constexpr AuditedObject auditedObjects[] = {
     {"/api/alerting/acknowledge", "silence", "", "", true},
     {"/api/alerting/bin", "alert-rule", "uid"},
     {"/api/alerting/bulk-edit", "alert-rule", "", "", true},
+    {"/api/alerting/integrations", "contact-point", "uid"},
     {"/api/alerting/notifications", "notification", "nkey", "", true},
     {"/api/alerting/rules", "alert-rule", "uid", "/api/v1/provisioning/alert-rules/:uid"},
     {"/api/alerting", "alerting"},

@@ -12,12 +12,13 @@ Result<void> publishHealthEvent(Database &database, QLatin1StringView topic, con
     });
 }
 
-QFuture<SourceHealthReport> HealthRounds::begin(const QString &round, const std::map<QString, QString> &nodes)
+QFuture<SourceHealthReport> HealthRounds::begin(const QString &round, const std::map<QString, QString> &nodes,
+                                                std::chrono::seconds patience)
 {
     const std::lock_guard lock(m_mutex);
     Round &made = m_rounds[round];
     made.awaited = nodes;
-    made.deadline = std::chrono::steady_clock::now() + std::chrono::seconds(12); // a check takes at most 10 s
+    made.deadline = std::chrono::steady_clock::now() + patience;
     made.promise.start();
     return made.promise.future();
 }

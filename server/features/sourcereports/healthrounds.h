@@ -15,12 +15,13 @@ inline constexpr QLatin1StringView sourceCheckTopic("source_check"), sourceCheck
 
 Result<void> publishHealthEvent(Database &database, QLatin1StringView topic, const QStringList &words);
 
-/// Questions of this node to all nodes whether they reach a data source, while their answers come in. Thread-safe.
+/// Questions of this node to all nodes whether they reach a data source or a receiver, while their answers come in. Thread-safe.
 class HealthRounds
 {
 public:
-    /// @p nodes: names by id. Finished when all have answered, or after 12 s.
-    [[nodiscard]] QFuture<SourceHealthReport> begin(const QString &round, const std::map<QString, QString> &nodes);
+    /// @p nodes: names by id. Finished when all have answered, or after @p patience; a check of a data source takes at most 10 s.
+    [[nodiscard]] QFuture<SourceHealthReport> begin(const QString &round, const std::map<QString, QString> &nodes,
+                                                    std::chrono::seconds patience = std::chrono::seconds(12));
     /// Rounds of other nodes are ignored.
     void note(const QString &round, const QString &nodeId, bool isWell, const QString &message);
     void endLate();

@@ -10,24 +10,11 @@ namespace {
 
 const QString alertingSection = u"unified_alerting"_s;
 
-EvaluationMode modeOf(const Settings &settings)
-{
-    const QString mode = settings.text(alertingSection, u"evaluation_mode"_s);
-    if (mode == "single"_L1 || settings.boolean(alertingSection, u"ha_single_node_evaluation"_s))
-        return EvaluationMode::Single;
-    return mode == "shard"_L1 ? EvaluationMode::Shard : EvaluationMode::All;
-}
-
-QString nameOf(EvaluationMode mode)
-{
-    return mode == EvaluationMode::All ? u"all"_s : mode == EvaluationMode::Shard ? u"shard"_s : u"single"_s;
-}
-
 EvaluationOptions evaluationOptions(const Settings &settings)
 {
     EvaluationOptions options;
     options.executes = settings.boolean(alertingSection, u"execute_alerts"_s);
-    options.mode = modeOf(settings);
+    options.mode = evaluationModeOf(settings);
     options.limits.timeout = settings.duration(alertingSection, u"evaluation_timeout"_s);
     options.leastInterval = std::chrono::duration_cast<std::chrono::seconds>(settings.duration(alertingSection, u"min_interval"_s));
     options.limits.attempts = static_cast<int>(settings.integer(alertingSection, u"max_attempts"_s));
@@ -36,6 +23,19 @@ EvaluationOptions evaluationOptions(const Settings &settings)
 }
 
 } // namespace
+
+EvaluationMode evaluationModeOf(const Settings &settings)
+{
+    const QString mode = settings.text(alertingSection, u"evaluation_mode"_s);
+    if (mode == "single"_L1 || settings.boolean(alertingSection, u"ha_single_node_evaluation"_s))
+        return EvaluationMode::Single;
+    return mode == "shard"_L1 ? EvaluationMode::Shard : EvaluationMode::All;
+}
+
+QString evaluationModeName(EvaluationMode mode)
+{
+    return mode == EvaluationMode::All ? u"all"_s : mode == EvaluationMode::Shard ? u"shard"_s : u"single"_s;
+}
 
 EvaluationNode::EvaluationNode(NodeBase &node, Needs needs)
     : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_sourceSettings(needs.get<DataSourcesNode>().settings),
@@ -50,7 +50,7 @@ std::vector<PeriodicJob> EvaluationNode::jobs(NodeBase &)
 
 std::vector<MustMatch> EvaluationNode::mustMatch() const
 {
-    return {{u"unified_alerting.evaluation_mode"_s, nameOf(m_options.mode)}};
+    return {{u"unified_alerting.evaluation_mode"_s, evaluationModeName(m_options.mode)}};
 }
 
 void EvaluationNode::withEvaluation(const std::function<void(AlertEvaluation &)> &job)
@@ -107,6 +107,8 @@ void EvaluationNode::tick()
     withEvaluation([this](AlertEvaluation &running) { m_shards = running.shardsHeld(); });
 }
 
-EvaluationWorker::EvaluationWorker(WorkerBase &worker) : store(worker.database), routes(store, nameOf(modeOf(*worker.node.settings))) {}
+EvaluationWorker::EvaluationWorker(WorkerBase &worker)
+    : store(worker.database), routes(store, evaluationModeName(evaluationModeOf(*worker.node.settings)))
+{}
 
 } // namespace mdash

@@ -11,6 +11,9 @@ namespace mdash {
 
 class EventBus;
 
+[[nodiscard]] EvaluationMode evaluationModeOf(const Settings &settings);
+[[nodiscard]] QString evaluationModeName(EvaluationMode mode);
+
 /// What a node does to evaluate alert rules, unless `[unified_alerting] enabled` is off.
 class EvaluationNode
 {

@@ -1,0 +1,48 @@
+"""The simulation of an outage, and test messages from each node, at one node. tests/app/test_alerting.py has them at three."""
+import pytest
+
+from alertscene import AlertScene, threshold_rule
+from node import PASSWORD
+from ports import free_port, wait_until
+from receiver import Receiver
+
+
+@pytest.fixture(scope="module")
+def scene(module_node, tmp_path_factory):
+    with Receiver(tmp_path_factory.mktemp("receiver")) as receiver:
+        nobody = f"http://127.0.0.1:{free_port()}"
+        made = AlertScene(module_node(instance_name="only"), receiver, prom=nobody)
+        made.configure({"ops": [{"username": "u", "password": "a-secret"}, {"url": nobody}]})
+        made.put_rules([threshold_rule("cpu", isPaused=True)])
+        yield made
+
+
+def test_without_its_only_node_nobody_holds_a_rule(scene):
+    wait_until(lambda: scene.call("GET", "/api/alerting/shards")["groups"][0]["node"], 30, "a holder", 0.2)
+    assert scene.call("GET", "/api/alerting/simulate")["groups"] == []
+    outage = scene.call("GET", "/api/alerting/simulate", down="only")
+    assert outage["nodes"] == [
+        {"name": "only", "down": True, "sends": False, "shardsBefore": 64, "shardsAfter": 0, "rulesBefore": 1, "rulesAfter": 0}]
+    assert [(each["group"], each["from"], each["to"]) for each in outage["groups"]] == [("all", "only", "")]
+
+
+def test_a_test_uses_the_stored_secret_and_says_what_failed(scene):
+    assert scene.call("POST", "/api/alerting/integrations/ops-0/test")["nodes"] == [{"name": "only", "status": "OK", "message": ""}]
+    [message] = scene.receiver.requests()
+    assert message["body"]["commonLabels"]["node"] == "only"
+    assert "Basic dTphLXNlY3JldA==" in message["headers"].values()
+    [failed] = scene.call("POST", "/api/alerting/integrations/ops-1/test")["nodes"]
+    assert failed["status"] == "ERROR" and failed["message"]
+
+
+def test_what_is_not_there_is_named(scene):
+    refused = scene.api("GET", "/api/alerting/simulate", params={"down": "other"})
+    assert (refused.status_code, refused.json()["message"]) == (400, 'down: expected one of only, got "other"')
+    assert scene.api("POST", "/api/alerting/integrations/none/test").status_code == 404
+
+
+def test_a_viewer_may_do_neither(scene):
+    scene.call("POST", "/api/admin/users", {"login": "kim", "password": PASSWORD})
+    viewer = scene.node.api("kim")
+    assert viewer("GET", "/api/alerting/simulate").status_code == 403
+    assert viewer("POST", "/api/alerting/integrations/ops-0/test").status_code == 403
