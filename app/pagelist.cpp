@@ -1,6 +1,10 @@
 #include "pagelist.h"
 
+#include "pages/alerting/alertrulespage.h"
+#include "pages/alerting/contactpointspage.h"
 #include "pages/alerting/hapage.h"
+#include "pages/alerting/policiespage.h"
+#include "pages/alerting/silencespage.h"
 #include "pages/audit/auditlogpage.h"
 #include "pages/dashboards/dashboardspage.h"
 #include "pages/licence/licencepage.h"
@@ -17,7 +21,11 @@ const std::vector<PageKind> &pageKinds()
         {u"overview"_s, [](const PageNeeds &of) -> Page * { return new OverviewPage(of.client, of.news); }},
         {u"users"_s, [](const PageNeeds &of) -> Page * { return new UsersPage(of.client, of.jobs); }},
         {u"dashboards"_s, [](const PageNeeds &of) -> Page * { return new DashboardsPage(of.client, of.jobs); }},
-        {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.news); }},
+        {u"alerting/rules"_s, [](const PageNeeds &of) -> Page * { return new AlertRulesPage(of.client, of.jobs); }},
+        {u"alerting/silences"_s, [](const PageNeeds &of) -> Page * { return new SilencesPage(of.client, of.jobs); }},
+        {u"alerting/contact-points"_s, [](const PageNeeds &of) -> Page * { return new ContactPointsPage(of.client, of.jobs); }},
+        {u"alerting/policies"_s, [](const PageNeeds &of) -> Page * { return new PoliciesPage(of.client); }},
+        {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.news, of.jobs); }},
         {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
     };

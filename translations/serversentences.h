@@ -8,6 +8,27 @@ QT_TRANSLATE_NOOP("Server", "All nodes are ready, but something needs attention.
 QT_TRANSLATE_NOOP("Server", "The node is ready."),
 QT_TRANSLATE_NOOP("Server", "All %1 nodes are ready."),
 
+// why a message of alerting was sent, and by whom
+QT_TRANSLATE_NOOP("Server", "Somebody tested the contact point."),
+QT_TRANSLATE_NOOP("Server", "It was sent in place of %1, which had not accepted its message."),
+QT_TRANSLATE_NOOP("Server", "An alert began to fire that the receiver did not know of."),
+QT_TRANSLATE_NOOP("Server", "%1 alerts fired, and the receiver did not know of all of them."),
+QT_TRANSLATE_NOOP("Server", "1 alert that the receiver knew as firing had resolved."),
+QT_TRANSLATE_NOOP("Server", "%1 alerts that the receiver knew as firing had resolved."),
+QT_TRANSLATE_NOOP("Server", "The repeat interval was over, with 1 alert still firing."),
+QT_TRANSLATE_NOOP("Server", "The repeat interval was over, with %1 alerts still firing."),
+QT_TRANSLATE_NOOP("Server", "Node %1 decided it. %2"),
+QT_TRANSLATE_NOOP("Server", "Node %1 delivered it with attempt %2."),
+QT_TRANSLATE_NOOP("Server", "It has arrived."),
+QT_TRANSLATE_NOOP("Server", "A newer message that says all of it took its place before it was delivered."),
+QT_TRANSLATE_NOOP("Server", "Nobody knows whether it arrived, and this receiver must not get a message twice."),
+QT_TRANSLATE_NOOP("Server", "It was not delivered: %1."),
+QT_TRANSLATE_NOOP("Server", "It is on its way."),
+QT_TRANSLATE_NOOP("Server", "It is tried again: %1."),
+QT_TRANSLATE_NOOP("Server", "The other nodes did not send it: the database gives a message to one node at a time."),
+QT_TRANSLATE_NOOP("Server", "Node %1 took it over from node %2, which had not finished in time."),
+QT_TRANSLATE_NOOP("Server", "It may have arrived more than once, with the same key, since nobody knows how attempt %1 of node %2 ended: %3."),
+
 // what happened in the cluster
 //: %1: a node, %2: its version
 QT_TRANSLATE_NOOP("Server", "%1 started (%2)."),

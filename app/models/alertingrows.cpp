@@ -41,6 +41,7 @@ constexpr Word fates[] = {
     {"unknown"_L1, QT_TRANSLATE_NOOP("Alerting", "Delivery unknown"), State::Warning},
     {"dead"_L1, QT_TRANSLATE_NOOP("Alerting", "Dead"), State::Down},
     {"superseded"_L1, QT_TRANSLATE_NOOP("Alerting", "Superseded"), State::Unknown},
+    {"withheld"_L1, QT_TRANSLATE_NOOP("Alerting", "Withheld"), State::Info},
 };
 constexpr Word kinds[] = {
     {"firing"_L1, QT_TRANSLATE_NOOP("Alerting", "Firing"), State::Down},
@@ -57,12 +58,52 @@ constexpr Word outcomes[] = {
     {"settled"_L1, QT_TRANSLATE_NOOP("Alerting", "Settled by a person"), State::Info},
 };
 
-Cell whole(qint64 number)
-{
-    return {numberText(static_cast<double>(number)), number};
-}
+constexpr Word alertStates[] = {
+    {"firing"_L1, QT_TRANSLATE_NOOP("Alerting", "Firing"), State::Down},
+    {"alerting"_L1, QT_TRANSLATE_NOOP("Alerting", "Firing"), State::Down},
+    {"error"_L1, QT_TRANSLATE_NOOP("Alerting", "Error"), State::Warning},
+    {"nodata"_L1, QT_TRANSLATE_NOOP("Alerting", "No data"), State::Warning},
+    {"recovering"_L1, QT_TRANSLATE_NOOP("Alerting", "Recovering"), State::Degraded},
+    {"active"_L1, QT_TRANSLATE_NOOP("Alerting", "Active"), State::Info},
+    {"scheduled"_L1, QT_TRANSLATE_NOOP("Alerting", "Scheduled"), State::Info},
+    {"pending"_L1, QT_TRANSLATE_NOOP("Alerting", "Pending"), State::Degraded},
+    {"normal"_L1, QT_TRANSLATE_NOOP("Alerting", "Normal"), State::Ok},
+    {"recording"_L1, QT_TRANSLATE_NOOP("Alerting", "Recording"), State::Info},
+    {"paused"_L1, QT_TRANSLATE_NOOP("Alerting", "Paused"), State::Unknown},
+    {"expired"_L1, QT_TRANSLATE_NOOP("Alerting", "Expired"), State::Unknown},
+};
 
 } // namespace
+
+QString alertLabelsText(const AlertLabels &labels)
+{
+    QStringList pairs;
+    for (const auto &[name, value] : labels) {
+        if (!name.starts_with("__"))
+            pairs.append(QString::fromStdString(name + '=' + value));
+    }
+    return pairs.join(u", "_s);
+}
+
+Cell alertStateCell(const QString &state)
+{
+    const QString first = state.section(u' ', 0, 0);
+    Cell cell = wordFor(first.toLower(), alertStates);
+    cell.text += state.sliced(first.size());
+    const auto isIt = [&first](const Word &word) { return first.compare(word.name, Qt::CaseInsensitive) == 0; };
+    cell.order = static_cast<int>(std::ranges::find_if(alertStates, isIt) - std::begin(alertStates));
+    return cell;
+}
+
+Cell alertCountCell(qint64 count)
+{
+    return {numberText(static_cast<double>(count)), count};
+}
+
+Cell alertTimeCell(qint64 epochMs)
+{
+    return {timeText(epochMs), epochMs};
+}
 
 std::vector<Column> evaluatorColumns()
 {
@@ -70,10 +111,16 @@ std::vector<Column> evaluatorColumns()
             {u"state"_s, AlertingTexts::tr("State")},
             {u"rules"_s, AlertingTexts::tr("Rules evaluated"), true},
             {u"shards"_s, AlertingTexts::tr("Shards written"), true},
-            {u"heartbeat"_s, AlertingTexts::tr("Heartbeat"), true}};
+            {u"heartbeat"_s, AlertingTexts::tr("Heartbeat"), true},
+            {u"holds"_s, AlertingTexts::tr("Sending"), true},
+            {u"sent"_s, AlertingTexts::tr("Sent"), true},
+            {u"twice"_s, AlertingTexts::tr("Perhaps twice"), true},
+            {u"clock"_s, AlertingTexts::tr("Clock"), true},
+            {u"version"_s, AlertingTexts::tr("Version")}};
 }
 
-std::vector<Row> evaluatorRows(const ClusterReport &cluster, const AlertShardsAnswer &shards)
+std::vector<Row> evaluatorRows(const ClusterReport &cluster, const AlertShardsAnswer &shards,
+                               const std::vector<NotificationEntry> &messages)
 {
     std::vector<Row> rows;
     qint64 allRules = 0;
@@ -84,12 +131,25 @@ std::vector<Row> evaluatorRows(const ClusterReport &cluster, const AlertShardsAn
             std::find_if(shards.nodes.begin(), shards.nodes.end(), [&](const AlertEvaluator &each) { return each.id == node.id; });
         const AlertEvaluator evaluator = part == shards.nodes.end() ? AlertEvaluator{} : *part;
         const qint64 age = cluster.now - node.heartbeatAt;
+        qint64 held = 0, sent = 0, twice = 0;
+        for (const NotificationEntry &message : messages) {
+            if (message.node != node.name)
+                continue;
+            held += message.state == "claimed"_L1 || message.state == "sending"_L1;
+            sent += message.state == "sent"_L1;
+            twice += message.isRepeatPossible;
+        }
         rows.push_back({node.id,
                         {{node.name, {}},
                          stateCell(node, cluster.now),
-                         whole(shards.mode == "all"_L1 && evaluator.shards > 0 ? allRules : evaluator.rules),
-                         whole(evaluator.shards),
-                         {durationText(age), age}}});
+                         alertCountCell(shards.mode == "all"_L1 && evaluator.shards > 0 ? allRules : evaluator.rules),
+                         alertCountCell(evaluator.shards),
+                         {durationText(age), age},
+                         alertCountCell(held),
+                         alertCountCell(sent),
+                         alertCountCell(twice),
+                         {AlertingTexts::tr("%1 ms").arg(signedText(node.clockOffsetMs)), node.clockOffsetMs},
+                         {node.version, {}}}});
     }
     return rows;
 }
@@ -110,7 +170,7 @@ std::vector<Row> holderRows(const AlertShardsAnswer &shards, qint64 now)
         const Cell node = group.node.isEmpty() ? Cell{AlertingTexts::tr("nobody yet"), {}, State::Warning} : Cell{group.node, {}};
         rows.push_back({u"%1/%2/%3"_s.arg(group.orgId).arg(group.folderUid, group.group),
                         {{group.group, {}},
-                         whole(group.rules),
+                         alertCountCell(group.rules),
                          node,
                          group.evaluatedTo > 0 ? Cell{AlertingTexts::tr("%1 ago").arg(durationText(age)), age} : Cell{u"–"_s, 0}}});
     }
@@ -141,12 +201,12 @@ std::vector<Row> messageRows(const std::vector<NotificationEntry> &messages)
     std::vector<Row> rows;
     for (const NotificationEntry &message : messages) {
         rows.push_back({message.nkey,
-                        {{timeText(message.decidedAt), message.decidedAt},
+                        {alertTimeCell(message.decidedAt),
                          {message.title, {}, State::None, message.title},
                          wordFor(message.kind, kinds),
                          {message.receiver, {}},
                          {message.node.isEmpty() ? u"–"_s : message.node, {}},
-                         whole(message.attempts),
+                         alertCountCell(message.attempts),
                          fateCell(message)},
                         {},
                         message.nkey});
@@ -154,28 +214,43 @@ std::vector<Row> messageRows(const std::vector<NotificationEntry> &messages)
     return rows;
 }
 
-std::vector<Column> attemptColumns()
+std::vector<Column> messageStepColumns()
 {
-    return {{u"try"_s, AlertingTexts::tr("Try"), true},
+    return {{u"time"_s, AlertingTexts::tr("Time")},
+            {u"after"_s, AlertingTexts::tr("After"), true},
             {u"node"_s, AlertingTexts::tr("Node")},
-            {u"time"_s, AlertingTexts::tr("Sent at")},
-            {u"outcome"_s, AlertingTexts::tr("Outcome")}};
+            {u"step"_s, AlertingTexts::tr("Step")}};
 }
 
-std::vector<Row> attemptRows(const std::vector<NotificationAttempt> &attempts)
+std::vector<Row> messageStepRows(const NotificationDetails &message, const std::vector<StateChange> &changes)
 {
     std::vector<Row> rows;
-    for (const NotificationAttempt &attempt : attempts) {
-        Cell outcome = wordFor(attempt.outcome, outcomes);
-        outcome.tip = attempt.detail;
-        if (!attempt.detail.isEmpty())
-            outcome.text += u": "_s + attempt.detail;
-        rows.push_back({u"%1/%2"_s.arg(attempt.fence).arg(attempt.attempt),
-                        {whole(static_cast<qint64>(rows.size()) + 1),
-                         {attempt.node, {}},
-                         {timeText(attempt.armedAt.value_or(0)), attempt.armedAt.value_or(0)},
-                         outcome}});
+    qint64 before = 0;
+    const auto add = [&](qint64 at, const QString &node, Cell step) {
+        const auto place = static_cast<int>(rows.size());
+        const qint64 gap = std::max<qint64>(0, at - before); // two clocks may differ by a moment
+        const QString after = before == 0 || at == 0 ? QString() : gap < 1000 ? AlertingTexts::tr("%1 ms").arg(gap) : durationText(gap);
+        step.tip = step.text;
+        rows.push_back({QString::number(place), {{timeText(at), place}, {after, {}}, {node, {}}, step}});
+        before = std::max(before, at);
+    };
+    for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
+        Cell state = alertStateCell(change->to);
+        state.text += u": "_s + alertLabelsText(change->labels);
+        add(change->at, {}, state);
     }
+    const NotificationEntry &entry = message.notification;
+    add(entry.decidedAt, {}, {AlertingTexts::tr("Decided to tell %1").arg(entry.receiver), {}, State::Info});
+    for (int number = 1; const NotificationAttempt &attempt : message.attempts) {
+        if (attempt.armedAt)
+            add(*attempt.armedAt, attempt.node, {AlertingTexts::tr("Try %1: begins to send").arg(number), {}, State::Info});
+        Cell outcome = wordFor(attempt.outcome, outcomes);
+        outcome.text = AlertingTexts::tr("Try %1: %2").arg(number++).arg(outcome.text);
+        if (!attempt.detail.isEmpty())
+            outcome.text += u" (%1)"_s.arg(attempt.detail);
+        add(attempt.endedAt.value_or(0), attempt.node, outcome);
+    }
+    add(entry.finishedAt.value_or(0), entry.node, fateCell(entry));
     return rows;
 }
 

@@ -1,15 +1,25 @@
 #pragma once
 
+#include "api/alerthistory.h"
 #include "api/alertingshards.h"
-#include "api/alertnotifications.h"
 #include "api/cluster.h"
 #include "models/keyedmodel.h"
 
 namespace mdash::console {
 
-/// Nodes with their part in alerting.
+using AlertLabels = std::map<std::string, std::string>;
+
+/// `host=web-3, team=db`, without the labels that begin with two underscores.
+[[nodiscard]] QString alertLabelsText(const AlertLabels &labels);
+/// Of a rule, an alert or a silence; what follows the first word, as in `Normal (MissingSeries)`, stays. Sorts the worst first.
+[[nodiscard]] Cell alertStateCell(const QString &state);
+[[nodiscard]] Cell alertCountCell(qint64 count);
+[[nodiscard]] Cell alertTimeCell(qint64 epochMs);
+
+/// Nodes with their part in alerting, and with what they did of @p messages.
 [[nodiscard]] std::vector<Column> evaluatorColumns();
-[[nodiscard]] std::vector<Row> evaluatorRows(const ClusterReport &cluster, const AlertShardsAnswer &shards);
+[[nodiscard]] std::vector<Row> evaluatorRows(const ClusterReport &cluster, const AlertShardsAnswer &shards,
+                                             const std::vector<NotificationEntry> &messages);
 
 /// Groups of rules and who writes their states.
 [[nodiscard]] std::vector<Column> holderColumns();
@@ -22,7 +32,8 @@ namespace mdash::console {
 [[nodiscard]] std::vector<Column> messageColumns();
 [[nodiscard]] std::vector<Row> messageRows(const std::vector<NotificationEntry> &messages);
 
-[[nodiscard]] std::vector<Column> attemptColumns();
-[[nodiscard]] std::vector<Row> attemptRows(const std::vector<NotificationAttempt> &attempts);
+/// The way of a message in steps, beginning with the @p changes of alerts before it, newest first as the node lists them.
+[[nodiscard]] std::vector<Column> messageStepColumns();
+[[nodiscard]] std::vector<Row> messageStepRows(const NotificationDetails &message, const std::vector<StateChange> &changes);
 
 } // namespace mdash::console

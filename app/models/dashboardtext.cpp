@@ -17,7 +17,18 @@ struct FileTexts
     Q_DECLARE_TR_FUNCTIONS(DashboardFiles)
 };
 
-/// @p json, which is compact and good, with line breaks; changes no value.
+QString sourceFor(const QString &type, const std::vector<DataSourceReport> &sources)
+{
+    const DataSourceReport *chosen = nullptr;
+    for (const DataSourceReport &source : sources) {
+        if (source.type == type && (!chosen || source.isDefault))
+            chosen = &source;
+    }
+    return chosen ? chosen->uid : QString();
+}
+
+} // namespace
+
 std::string withLines(std::string_view json)
 {
     std::string text;
@@ -50,18 +61,6 @@ std::string withLines(std::string_view json)
     }
     return text + '\n';
 }
-
-QString sourceFor(const QString &type, const std::vector<DataSourceReport> &sources)
-{
-    const DataSourceReport *chosen = nullptr;
-    for (const DataSourceReport &source : sources) {
-        if (source.type == type && (!chosen || source.isDefault))
-            chosen = &source;
-    }
-    return chosen ? chosen->uid : QString();
-}
-
-} // namespace
 
 Result<std::string> fileTextOf(std::string_view answer)
 {

@@ -7,6 +7,9 @@ namespace mdash::console {
 
 /// Text of dashboard files. A file holds the dashboard alone, as the field's programs exchange them.
 
+/// @p json, which is compact and good, with line breaks; changes no value.
+[[nodiscard]] std::string withLines(std::string_view json);
+
 /// The dashboard in an answer of GET /api/dashboards/uid/:uid as a file's text: its order and numbers stay, a line for each member, and
 /// no number of this database in it. Fails with BadGateway if there is none.
 [[nodiscard]] Result<std::string> fileTextOf(std::string_view answer);

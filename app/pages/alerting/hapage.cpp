@@ -1,96 +1,110 @@
 #include "pages/alerting/hapage.h"
 
 #include "models/texts.h"
+#include "pages/alerting/alertingpaths.h"
+#include "pages/alerting/alertingwidgets.h"
+#include "pages/alerting/incidentexport.h"
+#include "pages/alerting/messageledgerview.h"
+#include "pages/alerting/messagestory.h"
+#include "pages/alerting/outageview.h"
+#include "pages/alerting/receivertestview.h"
 #include "widgets/banner.h"
-#include "widgets/filterbar.h"
-#include "widgets/rowsview.h"
+#include "widgets/filechoice.h"
+#include "widgets/icons.h"
 
+#include <QAction>
+#include <QComboBox>
+#include <QDateTime>
 #include <QLabel>
-#include <QSplitter>
+#include <QPushButton>
+#include <QTabWidget>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 namespace {
 
-QLabel *makeHeading(const QString &text, QWidget *parent)
+QStringList goneNodes(const ClusterReport &cluster)
 {
-    auto *heading = new QLabel(text, parent);
-    QFont strong = heading->font();
-    strong.setWeight(QFont::DemiBold);
-    heading->setFont(strong);
-    return heading;
+    QStringList names;
+    for (const MemberReport &node : cluster.nodes) {
+        if (node.state == "gone"_L1)
+            names.append(node.name);
+    }
+    return names;
 }
 
 } // namespace
 
-HaPage::HaPage(ClusterClient &client, ClusterNews &news, QWidget *parent)
-    : Page({u"alerting/ha"_s, tr("HA"), tr("Alerting"), u"network"_s}, parent), m_client(client), m_news(news), m_summary(new Banner(this)),
-      m_nodes(evaluatorColumns()), m_holders(holderColumns()), m_messages(messageColumns()), m_attempts(attemptColumns()),
-      m_messagesView(new RowsView(m_messages, this)), m_attemptsView(new RowsView(m_attempts, this)), m_explanation(makeExplanation())
+HaPage::HaPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent)
+    : Page({u"alerting/ha"_s, tr("HA"), tr("Alerting"), u"network"_s}, parent), m_client(client), m_news(news), m_jobs(jobs),
+      m_summary(new Banner(this)), m_nodes(evaluatorColumns()), m_holders(holderColumns()), m_tabs(new QTabWidget(this)),
+      m_ledger(new MessageLedgerView(client, jobs, this)), m_outage(new OutageView(client, this)), m_test(makeTest())
 {
-    m_messagesView->setWideColumn(1);
-    m_messagesView->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_messagesView->sortByColumn(0, Qt::DescendingOrder);
-    m_messagesView->setAccessibleName(tr("Notifications"));
-    m_messagesView->setEmptyText(tr("Nobody was told anything yet."));
-    auto *bar = new FilterBar(*m_messagesView, tr("Filter notifications, such as receiver:ops result:sent cpu"), this);
-    auto *splitter = new QSplitter(this);
-    splitter->addWidget(m_messagesView);
-    splitter->addWidget(m_explanation);
-    splitter->setStretchFactor(0, 1);
-    splitter->setSizes({640, 400});
-    splitter->setChildrenCollapsible(false);
+    RowsView *nodes = alertingTable(m_nodes, tr("Nodes"), 1, tr("Only server administrators see the nodes."), this);
+    nodes->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
+    m_tabs->setDocumentMode(true);
+    m_tabs->addTab(m_ledger, tr("Notifications"));
+    m_tabs->addTab(alertingTable(m_holders, tr("Groups of rules"), 0, tr("There are no alert rules yet."), this), tr("Groups of rules"));
+    m_tabs->addTab(m_outage, tr("Simulate"));
+    m_tabs->addTab(m_test, tr("Test from each node"));
     body().addWidget(m_summary);
-    body().addWidget(makeNodes());
-    body().addWidget(makeHeading(tr("Notifications"), this));
-    body().addWidget(bar);
-    body().addWidget(splitter, 1);
-    connect(&news, &ClusterNews::changed, this, &HaPage::showNodes);
-    connect(m_messagesView, &RowsView::selectionMoved, this, [this] { explain(m_messagesView->selectedKeys().value(0)); });
+    body().addWidget(nodes);
+    body().addWidget(m_tabs, 1);
+    setTabOrder(nodes, m_tabs);
+    makeActs();
+    connect(&news, &ClusterNews::changed, this, [this] {
+        if (isVisible())
+            showNodes();
+    });
+    connect(m_tabs, &QTabWidget::currentChanged, this, &HaPage::refreshTab);
+    connect(m_ledger, &MessageLedgerView::loaded, this, &HaPage::setReady);
+    connect(m_ledger, &MessageLedgerView::failed, this, &HaPage::setFailed);
+    connect(m_ledger, &MessageLedgerView::chosen, this, &Page::objectChanged);
+    connect(&m_ledger->story(), &MessageStory::settled, this, &HaPage::refresh);
+    connect(&m_ledger->story(), &MessageStory::ruleWanted, this,
+            [this](const QString &uid) { Q_EMIT pageWanted(u"alerting/rules"_s, uid); });
 }
 
-QWidget *HaPage::makeNodes()
+void HaPage::makeActs()
 {
-    auto *nodes = new RowsView(m_nodes, this);
-    nodes->setWideColumn(1);
-    nodes->setAccessibleName(tr("Nodes"));
-    auto *holders = new RowsView(m_holders, this);
-    holders->setWideColumn(0);
-    holders->setAccessibleName(tr("Groups of rules"));
-    holders->setEmptyText(tr("There are no alert rules yet."));
-    auto *splitter = new QSplitter(this);
-    splitter->addWidget(nodes);
-    splitter->addWidget(holders);
-    splitter->setSizes({580, 470});
-    splitter->setChildrenCollapsible(false);
-    splitter->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
-    return splitter;
+    addAction(icon(u"unplug"_s), tr("Simulate a node that is down"), this, [this] { m_tabs->setCurrentWidget(m_outage); });
+    addAction(icon(u"send"_s), tr("Test a contact point from each node"), this, [this] { m_tabs->setCurrentWidget(m_test); });
+    QAction *save = addAction(icon(u"download"_s), tr("Export incident…"), this, [this] {
+        chooseFileToWrite(this, tr("Export incident"), u"incident.json"_s,
+                          [this, message = m_ledger->story().message().notification](const QString &path) {
+                              exportAlertIncident(m_client, m_jobs, message, path);
+                          });
+    });
+    auto *corner = new QWidget(this);
+    auto *row = new QHBoxLayout(corner);
+    row->setContentsMargins({});
+    addAlertingButtons(*row, {save});
+    m_tabs->setCornerWidget(corner);
 }
 
-QWidget *HaPage::makeExplanation()
+QWidget *HaPage::makeTest()
 {
-    auto *frame = new QFrame(this);
-    frame->setFrameShape(QFrame::StyledPanel);
-    frame->setAutoFillBackground(true);
-    frame->setBackgroundRole(QPalette::Base);
-    m_title = makeHeading(tr("Why?"), frame);
-    m_title->setWordWrap(true);
-    m_title->setTextFormat(Qt::PlainText);
-    m_sentences = new QLabel(tr("Choose a notification to see who sent it, and why the other nodes did not."), frame);
-    m_sentences->setWordWrap(true);
-    m_sentences->setTextFormat(Qt::PlainText);
-    m_sentences->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_attemptsView->setWideColumn(3);
-    m_attemptsView->setAccessibleName(tr("Tries"));
-    m_attemptsView->setEmptyText(tr("Nobody has tried yet."));
-    m_attemptsView->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
-    m_attemptsView->hide();
+    auto *frame = new QWidget(this);
+    m_point = new QComboBox(frame);
+    auto *send = changesCluster(new QPushButton(icon(u"send"_s), tr("Send a test from each node"), frame));
+    auto *results = new ReceiverTestView(m_client, m_jobs, frame);
+    m_point->setAccessibleName(tr("Contact point"));
+    m_point->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    auto *row = new QHBoxLayout;
+    row->addWidget(new QLabel(tr("Contact point"), frame));
+    row->addWidget(m_point);
+    row->addWidget(send);
+    row->addStretch();
     auto *layout = new QVBoxLayout(frame);
-    layout->addWidget(m_title);
-    layout->addWidget(m_sentences);
-    layout->addWidget(m_attemptsView);
-    layout->addStretch();
+    layout->setContentsMargins(0, 10, 0, 0);
+    layout->addLayout(row);
+    layout->addWidget(results, 1);
+    connect(results, &ReceiverTestView::ended, this, &HaPage::refresh);
+    connect(send, &QPushButton::clicked, this, [this, results] {
+        if (const auto point = std::ranges::find(m_points, m_point->currentText(), &ListedContactPoint::name); point != m_points.end())
+            results->test({*point}, ReceiverTestView::From::EachNode);
+    });
     return frame;
 }
 
@@ -98,24 +112,57 @@ void HaPage::refresh()
 {
     m_news.refresh();
     m_client.ask<AlertShardsAnswer>({.path = u"/api/alerting/shards"_s}, this, [this](const Result<AlertShardsAnswer> &shards) {
-        if (!shards)
-            return; // the messages are worth showing without it
-        m_shards = *shards;
-        showNodes();
-        showMessages(); // says how the nodes share the rules
+        m_shards = shards.value_or(m_shards); // the messages are worth showing without it
+        m_client.ask<NotificationList>({.path = u"/api/alerting/notifications"_s}, this, [this](const Result<NotificationList> &list) {
+            if (!list)
+                return setFailed(list.error());
+            m_newest = *list;
+            showNodes();
+            showSummary();
+            m_ledger->refresh(*list);
+        });
     });
+    refreshTab();
+}
+
+void HaPage::refreshBadge()
+{
     m_client.ask<NotificationList>({.path = u"/api/alerting/notifications"_s}, this, [this](const Result<NotificationList> &list) {
         if (!list)
-            return setFailed(list.error());
-        m_entries = list->notifications;
-        showMessages();
-        if (m_entries.empty())
-            return setReady();
-        if (m_explained.isEmpty())
-            m_messagesView->setCurrentIndex(m_messagesView->rows().index(0, 0)); // which explains it
-        else
-            explain(m_explained);
+            return;
+        m_newest = *list;
+        showSummary();
     });
+}
+
+void HaPage::showObject(const QString &nkey)
+{
+    m_tabs->setCurrentWidget(m_ledger);
+    m_ledger->showMessage(nkey);
+}
+
+void HaPage::refreshTab()
+{
+    if (m_tabs->currentWidget() == m_outage)
+        m_outage->refresh();
+    if (m_tabs->currentWidget() != m_test)
+        return;
+    m_client.ask<ListedRouting>({.path = alertRoutingPath + u"/alerts"_s}, this, [this](const Result<ListedRouting> &routing) {
+        routing ? showContactPoints(routing->config.contactPoints) : setFailed(routing.error());
+    });
+}
+
+void HaPage::showContactPoints(const std::vector<ListedContactPoint> &points)
+{
+    const bool areSame = std::ranges::equal(points, m_points, {}, &ListedContactPoint::name, &ListedContactPoint::name);
+    m_points = points;
+    if (areSame)
+        return;
+    const QString chosen = m_point->currentText();
+    m_point->clear();
+    for (const ListedContactPoint &point : points)
+        m_point->addItem(point.name);
+    m_point->setCurrentText(chosen);
 }
 
 void HaPage::showNodes()
@@ -123,52 +170,38 @@ void HaPage::showNodes()
     if (!m_news.cluster())
         return;
     const ClusterReport &cluster = *m_news.cluster();
-    m_nodes.setRows(evaluatorRows(cluster, m_shards));
+    m_nodes.setRows(evaluatorRows(cluster, m_shards, m_newest.notifications));
     m_holders.setRows(holderRows(m_shards, cluster.now));
+    m_outage->setCluster(cluster);
 }
 
-void HaPage::showMessages()
+void HaPage::showSummary()
 {
-    m_messages.setRows(messageRows(m_entries));
-    const auto count = [this](QLatin1StringView state) {
-        return std::count_if(m_entries.begin(), m_entries.end(), [state](const NotificationEntry &each) { return each.state == state; });
-    };
-    const auto waiting = count("queued"_L1), lost = count("unknown"_L1), dead = count("dead"_L1);
+    const qint64 now = m_news.cluster() ? m_news.cluster()->now : QDateTime::currentMSecsSinceEpoch();
+    qint64 waiting = 0, lost = 0, dead = 0, oldest = now;
+    for (const NotificationEntry &message : m_newest.notifications) {
+        if (message.kind == "test"_L1) // whoever tested has seen the result
+            continue;
+        lost += message.state == "unknown"_L1;
+        dead += message.state == "dead"_L1;
+        if (message.state == "queued"_L1 || message.state == "claimed"_L1 || message.state == "sending"_L1) {
+            ++waiting;
+            oldest = std::min(oldest, message.decidedAt);
+        }
+    }
+    QStringList sentences;
+    if (waiting > 0)
+        sentences.append(tr("The oldest has waited for %1.").arg(durationText(now - oldest)));
+    if (const QStringList gone = m_news.cluster() ? goneNodes(*m_news.cluster()) : QStringList(); !gone.isEmpty())
+        sentences.append(tr("Gone: %1.").arg(gone.join(u", "_s)));
+    sentences.append(m_shards.mode == "all"_L1
+                         ? tr("Every node evaluates every rule; one of them writes what it found, and one sends each message.")
+                     : m_shards.mode == "shard"_L1 ? tr("Each node evaluates its share of the rules, and one sends each message.")
+                                                   : tr("One node sends each message."));
     const State state = dead > 0 ? State::Down : lost > 0 ? State::Warning : waiting > 0 ? State::Degraded : State::Ok;
-    const QString mode = m_shards.mode == "all"_L1
-                             ? tr("Every node evaluates every rule; one of them writes what it found, and one sends each message.")
-                         : m_shards.mode == "shard"_L1 ? tr("Each node evaluates its share of the rules, and one sends each message.")
-                                                       : tr("One node sends each message.");
-    if (state == State::Ok)
-        m_summary->say(state, tr("All told."), mode);
-    else
-        m_summary->say(state, tr("%1 waiting, %2 unknown, %3 dead.").arg(waiting).arg(lost).arg(dead), mode);
+    m_summary->say(state, state == State::Ok ? tr("All told.") : tr("%1 waiting, %2 unknown, %3 dead.").arg(waiting).arg(lost).arg(dead),
+                   sentences.join(u' '));
     Q_EMIT badgeChanged({dead + lost > 0 ? QString::number(dead + lost) : QString(), state == State::Ok ? State::None : state});
-}
-
-void HaPage::explain(const QString &nkey)
-{
-    m_explained = nkey;
-    if (nkey.isEmpty())
-        return;
-    m_client.ask<NotificationDetails>({.path = u"/api/alerting/notifications/"_s + nkey}, this,
-                                      [this, nkey](const Result<NotificationDetails> &details) {
-                                          if (nkey != m_explained)
-                                              return;
-                                          if (details)
-                                              showExplanation(*details);
-                                          else
-                                              m_sentences->setText(details.error().detail);
-                                          setReady();
-                                      });
-}
-
-void HaPage::showExplanation(const NotificationDetails &details)
-{
-    m_title->setText(details.notification.title);
-    m_sentences->setText(details.explanation.join(u"\n\n"_s));
-    m_attempts.setRows(attemptRows(details.attempts));
-    m_attemptsView->setVisible(!details.attempts.empty());
 }
 
 } // namespace mdash::console

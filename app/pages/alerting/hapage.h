@@ -1,43 +1,53 @@
 #pragma once
 
+#include "api/alertmanageranswers.h"
 #include "client/clusternews.h"
 #include "models/alertingrows.h"
+#include "models/jobs.h"
 #include "widgets/page.h"
 
-class QLabel;
+class QComboBox;
+class QTabWidget;
 
 namespace mdash::console {
 
-class RowsView;
+class MessageLedgerView;
+class OutageView;
 
-/// Who evaluates which alerts, who sent which message, and why the others did not.
+/// Who evaluates which alerts, who sent which message and why the others did not, and what would be without a node. Its objects are
+/// keys of messages.
 class HaPage final : public Page
 {
     Q_OBJECT
 
 public:
-    HaPage(ClusterClient &client, ClusterNews &news, QWidget *parent = nullptr);
+    HaPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent = nullptr);
 
     void refresh() override;
+    void refreshBadge() override;
+    void showObject(const QString &nkey) override;
 
 private:
-    [[nodiscard]] QWidget *makeNodes();
-    [[nodiscard]] QWidget *makeExplanation();
+    [[nodiscard]] QWidget *makeTest();
+    void makeActs();
+    void refreshTab();
+    void showContactPoints(const std::vector<ListedContactPoint> &points);
     void showNodes();
-    void showMessages();
-    void explain(const QString &nkey);
-    void showExplanation(const NotificationDetails &details);
+    void showSummary();
 
     ClusterClient &m_client;
     ClusterNews &m_news;
+    Jobs &m_jobs;
     Banner *m_summary;
-    KeyedModel m_nodes, m_holders, m_messages, m_attempts;
-    RowsView *m_messagesView, *m_attemptsView;
-    QWidget *m_explanation;
-    QLabel *m_title, *m_sentences;
+    KeyedModel m_nodes, m_holders;
+    QTabWidget *m_tabs;
+    MessageLedgerView *m_ledger;
+    OutageView *m_outage;
+    QComboBox *m_point = nullptr;
+    QWidget *m_test;
     AlertShardsAnswer m_shards;
-    std::vector<NotificationEntry> m_entries;
-    QString m_explained; // nkey
+    NotificationList m_newest;
+    std::vector<ListedContactPoint> m_points;
 };
 
 } // namespace mdash::console

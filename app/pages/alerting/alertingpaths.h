@@ -1,0 +1,24 @@
+#pragma once
+
+#include <QUrl>
+
+namespace mdash::console {
+
+inline const QString alertmanagerPath = QStringLiteral("/api/alertmanager/grafana/api/v2");
+inline const QString alertRoutingPath = QStringLiteral("/api/alertmanager/grafana/config/api/v1");
+inline const QString ruleStatesPath = QStringLiteral("/api/prometheus/grafana/api/v1/rules");
+
+/// The firing alerts that a silence or an inhibit rule keeps quiet.
+inline const QString quietAlertsPath = alertmanagerPath + QStringLiteral("/alerts?active=false");
+
+[[nodiscard]] inline QString inAlertingPath(const QString &text)
+{
+    return QString::fromLatin1(QUrl::toPercentEncoding(text));
+}
+
+[[nodiscard]] inline QString alertRulePath(const QString &uid)
+{
+    return QStringLiteral("/api/alerting/rules/") + inAlertingPath(uid);
+}
+
+} // namespace mdash::console

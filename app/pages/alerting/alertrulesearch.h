@@ -1,0 +1,43 @@
+#pragma once
+
+#include "api/alertrules.h"
+
+#include <QTimer>
+#include <QWidget>
+
+class QComboBox;
+class QLabel;
+class QLineEdit;
+class QToolButton;
+
+namespace mdash::console {
+
+/// Which page of which rules the node is asked for: words, labels, a state, and the place.
+class AlertRuleSearch final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit AlertRuleSearch(QWidget *parent);
+
+    /// For GET /api/alerting/rules, with its question mark.
+    [[nodiscard]] QString query() const;
+    void showCounts(const RuleListPage &page);
+    /// From the first page, in any state.
+    void lookFor(const QString &words);
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    void turnTo(qint64 offset);
+
+    QLineEdit *m_words;
+    QComboBox *m_state;
+    QLabel *m_place;
+    QToolButton *m_previous, *m_next;
+    QTimer m_typing;
+    qint64 m_offset = 0;
+};
+
+} // namespace mdash::console

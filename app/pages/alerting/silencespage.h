@@ -1,0 +1,46 @@
+#pragma once
+
+#include "api/alertmanageranswers.h"
+#include "models/orders.h"
+#include "widgets/page.h"
+
+namespace mdash::console {
+
+class AlertingNotice;
+class FilterBar;
+class RowsView;
+class SilenceForm;
+
+/// Silences with the alerts that they hold. Its objects are their ids.
+class SilencesPage final : public Page
+{
+    Q_OBJECT
+
+public:
+    SilencesPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
+
+    void refresh() override;
+    void showObject(const QString &id) override;
+
+private:
+    void makeActs(FilterBar &bar);
+    void showSilences();
+    void showSelected();
+    [[nodiscard]] std::vector<ListedSilence> selected() const;
+    void extend(std::chrono::hours by);
+    void askToExpire();
+    void order(const QString &title, std::vector<Order> orders);
+
+    ClusterClient &m_client;
+    Jobs &m_jobs;
+    KeyedModel m_rows, m_held;
+    AlertingNotice *m_notice;
+    SilenceForm *m_form;
+    RowsView *m_view;
+    QAction *m_again = nullptr, *m_extend = nullptr, *m_expire = nullptr;
+    std::vector<ListedSilence> m_silences;
+    std::vector<ListedAlert> m_quiet;
+    QString m_wanted; // id to select once it is listed
+};
+
+} // namespace mdash::console

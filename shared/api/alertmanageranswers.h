@@ -1,0 +1,194 @@
+#pragma once
+
+#include "api/described.h"
+
+#include <QStringList>
+
+#include <map>
+#include <vector>
+
+// What the console reads of the answers that have the form of Prometheus and Alertmanager. Times are texts of RFC 3339.
+
+namespace mdash {
+
+struct ListedMatcher
+{
+    QString name, value;
+    bool isRegex = false, isEqual = true;
+};
+template<>
+inline constexpr auto members<ListedMatcher> =
+    std::tuple{member("name", &ListedMatcher::name), member("value", &ListedMatcher::value), member("isRegex", &ListedMatcher::isRegex),
+               sparse("isEqual", &ListedMatcher::isEqual)};
+
+struct ListedStatus
+{
+    QString state;
+    QStringList silencedBy; // of an alert
+};
+template<>
+inline constexpr auto members<ListedStatus> =
+    std::tuple{sparse("state", &ListedStatus::state), sparse("silencedBy", &ListedStatus::silencedBy)};
+
+/// Of /api/alertmanager/grafana/api/v2/silences; also what is posted there.
+struct ListedSilence
+{
+    QString id, comment, createdBy, startsAt, endsAt;
+    std::vector<ListedMatcher> matchers;
+    ListedStatus status; // pending, active or expired
+    bool isAcknowledgement = false;
+};
+template<>
+inline constexpr auto members<ListedSilence> = std::tuple{sparse("id", &ListedSilence::id),
+                                                          member("comment", &ListedSilence::comment),
+                                                          sparse("createdBy", &ListedSilence::createdBy),
+                                                          member("startsAt", &ListedSilence::startsAt),
+                                                          member("endsAt", &ListedSilence::endsAt),
+                                                          member("matchers", &ListedSilence::matchers),
+                                                          member("status", &ListedSilence::status),
+                                                          sparse("acknowledgement", &ListedSilence::isAcknowledgement)};
+
+/// Of /api/alertmanager/grafana/api/v2/alerts.
+struct ListedAlert
+{
+    QString ruleUid, fingerprint, startsAt;
+    std::map<std::string, std::string> labels;
+    ListedStatus status;
+};
+template<>
+inline constexpr auto members<ListedAlert> =
+    std::tuple{sparse("ruleUid", &ListedAlert::ruleUid), member("fingerprint", &ListedAlert::fingerprint),
+               member("startsAt", &ListedAlert::startsAt), member("labels", &ListedAlert::labels), member("status", &ListedAlert::status)};
+
+struct ListedInstance
+{
+    std::map<std::string, std::string> labels;
+    QString state, activeAt, value; // state: such as `Alerting` or `Normal (MissingSeries)`
+};
+template<>
+inline constexpr auto members<ListedInstance> =
+    std::tuple{member("labels", &ListedInstance::labels), member("state", &ListedInstance::state),
+               member("activeAt", &ListedInstance::activeAt), member("value", &ListedInstance::value)};
+
+struct ListedRuleState
+{
+    QString uid, lastEvaluation;
+    double pendingSeconds = 0;
+    std::vector<ListedInstance> alerts;
+    std::map<QString, qint64> totals; // instances by state
+};
+template<>
+inline constexpr auto members<ListedRuleState> =
+    std::tuple{member("uid", &ListedRuleState::uid), member("lastEvaluation", &ListedRuleState::lastEvaluation),
+               sparse("duration", &ListedRuleState::pendingSeconds), sparse("alerts", &ListedRuleState::alerts),
+               sparse("totals", &ListedRuleState::totals)};
+
+/// GET /api/prometheus/grafana/api/v1/rules
+struct ListedRuleStates
+{
+    struct Group
+    {
+        std::vector<ListedRuleState> rules;
+    };
+    struct Data
+    {
+        std::vector<Group> groups;
+    };
+    Data data;
+};
+template<>
+inline constexpr auto members<ListedRuleStates::Group> = std::tuple{member("rules", &ListedRuleStates::Group::rules)};
+template<>
+inline constexpr auto members<ListedRuleStates::Data> = std::tuple{member("groups", &ListedRuleStates::Data::groups)};
+template<>
+inline constexpr auto members<ListedRuleStates> = std::tuple{member("data", &ListedRuleStates::data)};
+
+struct ListedIntegration
+{
+    QString uid, type, provenance;
+    RawJson settings; // without secrets
+};
+template<>
+inline constexpr auto members<ListedIntegration> =
+    std::tuple{member("uid", &ListedIntegration::uid), member("type", &ListedIntegration::type),
+               sparse("provenance", &ListedIntegration::provenance), member("settings", &ListedIntegration::settings)};
+
+struct ListedContactPoint
+{
+    QString name;
+    std::vector<ListedIntegration> integrations;
+};
+template<>
+inline constexpr auto members<ListedContactPoint> =
+    std::tuple{member("name", &ListedContactPoint::name), sparse("grafana_managed_receiver_configs", &ListedContactPoint::integrations)};
+
+struct ListedPolicy
+{
+    QString receiver, groupWait, groupInterval, repeatInterval, provenance; // the first four, if empty: as the policy above
+    QStringList groupBy, muteTimings, activeTimings;
+    std::vector<QStringList> matchers; // label, operator, value
+    bool continues = false;
+    std::vector<ListedPolicy> routes;
+};
+template<>
+inline constexpr auto members<ListedPolicy> = std::tuple{sparse("receiver", &ListedPolicy::receiver),
+                                                         sparse("group_wait", &ListedPolicy::groupWait),
+                                                         sparse("group_interval", &ListedPolicy::groupInterval),
+                                                         sparse("repeat_interval", &ListedPolicy::repeatInterval),
+                                                         sparse("provenance", &ListedPolicy::provenance),
+                                                         sparse("group_by", &ListedPolicy::groupBy),
+                                                         sparse("mute_time_intervals", &ListedPolicy::muteTimings),
+                                                         sparse("active_time_intervals", &ListedPolicy::activeTimings),
+                                                         sparse("object_matchers", &ListedPolicy::matchers),
+                                                         sparse("continue", &ListedPolicy::continues),
+                                                         sparse("routes", &ListedPolicy::routes)};
+
+struct ListedTiming
+{
+    QString name, provenance;
+    RawJson intervals;
+};
+template<>
+inline constexpr auto members<ListedTiming> =
+    std::tuple{member("name", &ListedTiming::name), sparse("provenance", &ListedTiming::provenance),
+               member("time_intervals", &ListedTiming::intervals)};
+
+/// GET /api/alertmanager/grafana/config/api/v1/alerts
+struct ListedRouting
+{
+    struct Config
+    {
+        ListedPolicy root;
+        std::vector<ListedContactPoint> contactPoints;
+        std::vector<ListedTiming> timings;
+    };
+    Config config;
+};
+template<>
+inline constexpr auto members<ListedRouting::Config> =
+    std::tuple{member("route", &ListedRouting::Config::root), member("receivers", &ListedRouting::Config::contactPoints),
+               sparse("mute_time_intervals", &ListedRouting::Config::timings)};
+template<>
+inline constexpr auto members<ListedRouting> = std::tuple{member("alertmanager_config", &ListedRouting::config)};
+
+/// Of /api/alertmanager/grafana/config/api/v1/receivers: the newest try of each integration, in the order of the contact point.
+struct ListedDeliveries
+{
+    struct Try
+    {
+        QString at, took, error;
+    };
+    QString name;
+    bool isUsed = false; // by a policy
+    std::vector<Try> integrations;
+};
+template<>
+inline constexpr auto members<ListedDeliveries::Try> =
+    std::tuple{member("lastNotifyAttempt", &ListedDeliveries::Try::at), member("lastNotifyAttemptDuration", &ListedDeliveries::Try::took),
+               sparse("lastNotifyAttemptError", &ListedDeliveries::Try::error)};
+template<>
+inline constexpr auto members<ListedDeliveries> =
+    std::tuple{member("name", &ListedDeliveries::name), member("active", &ListedDeliveries::isUsed),
+               member("integrations", &ListedDeliveries::integrations)};
+
+} // namespace mdash

@@ -1,0 +1,89 @@
+"""The steps of tst_alerting.cpp at three nodes on PostgreSQL. The last one loses a node."""
+import json
+
+import pytest
+
+from alertscene import ALERTMANAGER, AlertScene, threshold_rule
+from cluster import Cluster, own_database_server
+from conftest import begin_step, finish
+from ports import free_port, wait_until
+from receiver import Receiver
+from scriptedprometheus import ScriptedPrometheus
+
+
+@pytest.fixture(scope="module")
+def cluster():
+    with own_database_server("postgres") as server, Cluster(server, balancer=None) as three:
+        yield three
+
+
+@pytest.fixture(scope="module")
+def scene(cluster, tmp_path_factory):
+    with ScriptedPrometheus() as source, Receiver(tmp_path_factory.mktemp("receiver")) as receiver:
+        source.set(cpu=9, disk=9, memory=1, lag=1)
+        made = AlertScene(cluster.nodes[1], receiver, prom=source.url)
+        nights = {"name": "nights", "time_intervals": [{"times": [{"start_time": "22:00", "end_time": "24:00"}], "weekdays": ["monday:friday"]}]}
+        pager = {"receiver": "pager", "object_matchers": [["severity", "=", "high"]], "mute_time_intervals": ["nights"]}
+        made.configure({"ops": [{}], "pager": [{"url": f"http://127.0.0.1:{free_port()}"}]},
+                       [{"object_matchers": [["team", "=~", "db|web"]], "routes": [pager]}], mute_time_intervals=[nights])
+        for uid, title in {"cpu": "<b>CPU</b> & more", "disk": "Disk is full", "memory": "Memory", "lag": "Lag"}.items():
+            rule = threshold_rule(uid, title=title, ruleGroup=uid, labels={"team": "db"})
+            made.call("POST", "/api/alerting/rules", {"intervalSeconds": 10, "rule": rule})
+        made.put_rules([threshold_rule(f"tool{number:03}", isPaused=True) for number in range(100)], group="tools")
+        made.told("<b>CPU</b> & more", 1)
+        made.told("Disk is full", 1)
+        yield made
+
+
+def run(step, node, home):
+    finish(begin_step("alerting", step, node, home, MDASH_INCIDENT=str(home / "incident.json")))
+
+
+def test_rules_are_found_paused_deleted_and_edited(scene, tmp_path):
+    run("rules", scene.node, tmp_path)
+    rule = scene.call("GET", "/api/alerting/rules/memory")["rule"]
+    assert (rule["title"], rule["isPaused"]) == ("Mine", False)
+
+
+def test_a_silence_is_made_extended_and_expired(scene, tmp_path):
+    run("silences", scene.node, tmp_path)
+    [silence] = scene.call("GET", f"{ALERTMANAGER}/api/v2/silences")
+    assert (silence["status"]["state"], silence["comment"], silence["createdBy"]) == ("expired", "<i>Moving</i> it", "admin")
+
+
+def test_contact_points_and_policies(scene, tmp_path):
+    run("contactPointsAndPolicies", scene.node, tmp_path)
+
+
+def test_ha_explains_simulates_tests_and_exports(cluster, scene, tmp_path):
+    [message] = scene.call("GET", "/api/alerting/notifications", rule="cpu")["notifications"]
+    cluster.sql(f"UPDATE alert_outbox SET state = 'unknown' WHERE nkey = '{message['nkey']}'")
+    run("ha", scene.node, tmp_path)
+    assert [len(scene.told("TestAlert", node=f"node-{number}")) for number in (1, 2, 3)] == [1, 1, 1]
+    incident = json.loads((tmp_path / "incident.json").read_text())
+    assert incident["message"]["notification"] in incident["messagesOfGroup"]["notifications"]
+    assert len(incident["cluster"]["nodes"]) == 3 and incident["alerting"]["alerts"] and all(incident.values())
+
+
+def test_a_node_is_lost_under_a_save_and_the_simulation_comes_true(cluster, scene, tmp_path):
+    def holders():
+        return {each["group"]: each["node"] for each in scene.call("GET", "/api/alerting/shards")["groups"]}
+
+    foretold = {}
+
+    def is_foretold():  # shards may just be evened out
+        name = holders()["lag"]
+        moves = scene.call("GET", "/api/alerting/simulate", down=name)["groups"] if name else []
+        foretold.update(lost=name, holders={each["group"]: each["to"] for each in moves if each["from"] == name})
+        return foretold["holders"]
+
+    wait_until(is_foretold, 30, "a node with rules", 0.5)
+    lost = next(node for node in cluster.nodes if node.name == foretold["lost"])
+    scene.api = next(node for node in cluster.nodes if node is not lost).api()
+    steps = begin_step("alerting", "aNodeIsLost", lost, tmp_path, MDASH_NODE_PID=str(lost.process.pid))
+    wait_until(lambda: scene.call("GET", "/api/alerting/rules/lag")["version"] > 1 or steps.poll() is not None, 60, "the save", 0.3)
+    lost.kill()
+    finish(steps)
+    form = scene.call("GET", "/api/alerting/rules/lag")
+    assert (form["rule"]["title"], form["version"]) == ("Lag, saved once", 2)
+    wait_until(lambda: foretold["holders"].items() <= holders().items(), 90, f"the holders {foretold}", 0.5)
