@@ -2,7 +2,9 @@
 
 #include <QAction>
 #include <QBoxLayout>
+#include <QCoreApplication>
 #include <QLabel>
+#include <QTabWidget>
 #include <QToolButton>
 
 using namespace Qt::Literals::StringLiterals;
@@ -34,6 +36,17 @@ RowsView *alertingTable(KeyedModel &model, const QString &name, int wideColumn, 
     view->setWideColumn(wideColumn);
     view->setEmptyText(emptyText);
     return view;
+}
+
+QTabWidget *alertingTabs(QWidget *parent)
+{
+    auto *tabs = new QTabWidget(parent);
+    tabs->setDocumentMode(true);
+    for (QToolButton *scroll : tabs->findChildren<QToolButton *>()) { // Qt names them in English where its own texts are not installed
+        scroll->setAccessibleName(scroll->objectName() == "ScrollLeftButton"_L1 ? QCoreApplication::translate("Alerting", "Earlier tabs")
+                                                                                : QCoreApplication::translate("Alerting", "Later tabs"));
+    }
+    return tabs;
 }
 
 void addAlertingButtons(QBoxLayout &row, const QList<QAction *> &actions)

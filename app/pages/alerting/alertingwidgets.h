@@ -4,6 +4,7 @@
 
 class QBoxLayout;
 class QLabel;
+class QTabWidget;
 
 namespace mdash::console {
 
@@ -13,6 +14,7 @@ namespace mdash::console {
 [[nodiscard]] QLabel *alertingText(const QString &text, QWidget *parent);
 [[nodiscard]] QLabel *alertingHeading(const QString &text, QWidget *parent);
 [[nodiscard]] RowsView *alertingTable(KeyedModel &model, const QString &name, int wideColumn, const QString &emptyText, QWidget *parent);
+[[nodiscard]] QTabWidget *alertingTabs(QWidget *parent);
 /// Adds a button for each of @p actions.
 void addAlertingButtons(QBoxLayout &row, const QList<QAction *> &actions);
 /// False if @p view does not show a row with @p key.

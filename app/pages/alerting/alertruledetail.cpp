@@ -17,7 +17,7 @@ namespace mdash::console {
 AlertRuleDetail::AlertRuleDetail(ClusterClient &client, QWidget *parent)
     : QWidget(parent), m_client(client), m_instances(alertInstanceColumns()), m_changes(alertChangeColumns()),
       m_reasons(alertReasonColumns()), m_queries(alertQueryColumns()), m_title(alertingHeading({}, this)), m_note(new Banner(this)),
-      m_tabs(new QTabWidget(this)),
+      m_tabs(alertingTabs(this)),
       m_instancesView(alertingTable(m_instances, tr("Instances"), 1, tr("Each series that the rule finds is listed here."), this)),
       m_yaml(new QPlainTextEdit(this))
 {
@@ -32,7 +32,6 @@ AlertRuleDetail::AlertRuleDetail(ClusterClient &client, QWidget *parent)
     for (QWidget *tab :
          std::initializer_list<QWidget *>{m_instancesView, changes, reasons, alertingTable(m_queries, tr("Query"), 3, {}, this), m_yaml})
         m_tabs->addTab(tab, tab->accessibleName());
-    m_tabs->setDocumentMode(true);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 6, 0, 0);
     layout->addWidget(m_title);

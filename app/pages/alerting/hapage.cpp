@@ -38,12 +38,11 @@ QStringList goneNodes(const ClusterReport &cluster)
 
 HaPage::HaPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent)
     : Page({u"alerting/ha"_s, tr("HA"), tr("Alerting"), u"network"_s}, parent), m_client(client), m_news(news), m_jobs(jobs),
-      m_summary(new Banner(this)), m_nodes(evaluatorColumns()), m_holders(holderColumns()), m_tabs(new QTabWidget(this)),
+      m_summary(new Banner(this)), m_nodes(evaluatorColumns()), m_holders(holderColumns()), m_tabs(alertingTabs(this)),
       m_ledger(new MessageLedgerView(client, jobs, this)), m_outage(new OutageView(client, this)), m_test(makeTest())
 {
     RowsView *nodes = alertingTable(m_nodes, tr("Nodes"), 1, tr("Only server administrators see the nodes."), this);
     nodes->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
-    m_tabs->setDocumentMode(true);
     m_tabs->addTab(m_ledger, tr("Notifications"));
     m_tabs->addTab(alertingTable(m_holders, tr("Groups of rules"), 0, tr("There are no alert rules yet."), this), tr("Groups of rules"));
     m_tabs->addTab(m_outage, tr("Simulate"));

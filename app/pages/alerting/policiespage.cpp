@@ -5,6 +5,7 @@
 #include "pages/alerting/matcherfields.h"
 #include "widgets/banner.h"
 
+#include <QHeaderView>
 #include <QLabel>
 
 using namespace Qt::Literals::StringLiterals;
@@ -13,12 +14,13 @@ namespace mdash::console {
 
 PoliciesPage::PoliciesPage(ClusterClient &client, QWidget *parent)
     : Page({u"alerting/policies"_s, tr("Policies"), tr("Alerting"), u"share-2"_s}, parent), m_client(client), m_tree(policyColumns()),
-      m_routes(takenRouteColumns()), m_timings(muteTimingColumns()), m_view(alertingTable(m_tree, tr("Policies"), 0, {}, this)),
+      m_routes(takenRouteColumns()), m_timings(muteTimingColumns()), m_view(alertingTable(m_tree, tr("Policies"), -1, {}, this)),
       m_labels(new MatcherFields(MatcherFields::Kind::Labels, this)), m_problem(new Banner(this))
 {
     m_view->setRootIsDecorated(true);
     m_view->setSortingEnabled(false); // their order decides
     m_view->setExpandsOnDoubleClick(false);
+    m_view->header()->setStretchLastSection(true);
     auto *trial = new QHBoxLayout;
     trial->addWidget(m_labels, 2);
     trial->addWidget(alertingTable(m_routes, tr("Routes"), 1, tr("Type the labels of an alert to see who would be told."), this), 3);
@@ -36,6 +38,8 @@ PoliciesPage::PoliciesPage(ClusterClient &client, QWidget *parent)
     connect(&m_view->rows(), &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &above, int first, int last) {
         for (int row = first; row <= last; ++row)
             m_view->expandRecursively(m_view->rows().index(row, 0, above));
+        for (int column = 0; column < m_tree.columnCount(); ++column) // the view has measured only what was open
+            m_view->resizeColumnToContents(column);
     });
     connect(m_view, &RowsView::activated, this, [this](const QModelIndex &row) {
         Q_EMIT pageWanted(u"alerting/contact-points"_s, row.data(KeyedModel::ValueRole).toString());
