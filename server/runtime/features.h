@@ -32,6 +32,7 @@
 #include "features/snapshots/snapshotsfeature.h"
 #include "features/sourcereports/sourcereportsfeature.h"
 #include "features/stars/starsfeature.h"
+#include "features/whatif/whatiffeature.h"
 
 namespace mdash {
 
@@ -40,7 +41,7 @@ struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
                DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode,
                AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
-               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode, MoveNode>
+               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode, WhatIfNode, MoveNode>
 {
     using PartList::PartList;
 };
@@ -55,7 +56,7 @@ struct WorkerFeatureParts final
                ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker, RehearsalWorker, PanelsWorker, SnapshotsWorker,
                PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
                ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ResourcesWorker,
-               OpenApiWorker, FrontendWorker, SourceReportsWorker, MoveWorker>
+               OpenApiWorker, FrontendWorker, SourceReportsWorker, WhatIfWorker, MoveWorker>
 {
     using PartList::PartList;
 };
