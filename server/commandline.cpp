@@ -26,6 +26,8 @@ const std::vector<Verb> &verbs()
         {u"migrate"_s, Kind::Migrate, u"bring the database's schema to this release; --dry-run only lists the steps"_s},
         {u"import-alerts"_s, Kind::ImportAlerts,
          u"take over Prometheus rules, alertmanager.yml, templates and Grafana exports from files, folders or - (standard input)"_s},
+        {u"import-database"_s, Kind::ImportDatabase,
+         u"take over people, data sources, dashboards and alerting from Grafana's database; without --apply only report"_s},
         {u"admin reset-password"_s, Kind::ResetPassword, u"read a new password from standard input and end the user's sessions"_s},
         {u"admin sign-in-code"_s, Kind::SignInCode,
          u"print a code that signs a user in once, at any node, within 90 seconds: for the console, or a browser at /login?code=CODE"_s},
@@ -66,6 +68,13 @@ QString helpText(const QString &words)
         text += u"  --datasource UID       import-alerts: what the rules ask, also by name; default: the only or the default Prometheus\n"
                 "  --folder UID           import-alerts: where they go, also by title; default: the one they name, else Imported\n"
                 "  --org ID               import-alerts: the organisation; default: 1\n"_s;
+    if (!isOne || asked->kind == Command::Kind::ImportDatabase)
+        text += u"  --from PATH|URL|-      import-database: grafana.db, postgres://… or mysql://…; - reads that from standard input\n"
+                "  --secret-key-file FILE import-database: holds Grafana's [security] secret_key; default: its default\n"
+                "  --without-secrets      import-database: leave out the secrets of data sources and contact points\n"
+                "  --activate-rules       import-database: alert rules run and tell at once; default: paused\n"
+                "  --apply                import-database: write; default: only report\n"
+                "  --json                 import-database: the report as JSON\n"_s;
     if (!isOne || takesUser(asked->kind))
         text += u"  --user NAME, --login NAME\n"
                 "                         admin reset-password, sign-in-code: whose; default: the first server administrator\n"_s;
@@ -117,6 +126,27 @@ Result<Command> withImportOptions(Command command, const QCommandLineParser &par
     return command;
 }
 
+const QList<QCommandLineOption> takeoverOptions{{u"from"_s, {}, u"PLACE"_s},
+                                                {u"secret-key-file"_s, {}, u"FILE"_s},
+                                                QCommandLineOption(u"without-secrets"_s),
+                                                QCommandLineOption(u"activate-rules"_s),
+                                                QCommandLineOption(u"apply"_s),
+                                                QCommandLineOption(u"json"_s)};
+
+Result<void> readTakeoverOptions(Command &command, const QCommandLineParser &parser)
+{
+    const bool isTakeover = command.kind == Command::Kind::ImportDatabase;
+    for (const QCommandLineOption &option : takeoverOptions) {
+        if (!isTakeover && parser.isSet(option))
+            return fail(ErrorCode::InvalidInput, u"--%1 belongs to import-database"_s.arg(option.names().value(0)));
+    }
+    command.takeover = {parser.value(u"from"_s),           parser.value(u"secret-key-file"_s), parser.isSet(u"apply"_s),
+                        parser.isSet(u"activate-rules"_s), parser.isSet(u"without-secrets"_s), parser.isSet(u"json"_s)};
+    if (isTakeover && command.takeover.from.isEmpty())
+        return fail(ErrorCode::InvalidInput, u"import-database: expected --from with a path or URL, got none. See --help."_s);
+    return {};
+}
+
 } // namespace
 
 Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QString, QString> &environment)
@@ -129,6 +159,7 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     const QCommandLineOption help(QStringList{u"h"_s, u"help"_s});
     const QCommandLineOption version(QStringList{u"v"_s, u"version"_s});
     parser.addOptions({config, home, dryRun, login, help, version});
+    parser.addOptions(takeoverOptions);
     for (const QString &option : importOptions)
         parser.addOption({option, {}, u"VALUE"_s});
     if (!parser.parse(QStringList{u"metrics-dashboard-server"_s} + arguments))
@@ -153,6 +184,8 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
     command.kind = *kind;
     if (const auto fits = optionsFit(*kind, parser.isSet(dryRun), parser.isSet(login)); !fits)
         return tl::unexpected(fits.error());
+    if (const auto read = readTakeoverOptions(command, parser); !read)
+        return tl::unexpected(read.error());
     command.sources.configFile = parser.value(config);
     command.sources.homePath = parser.value(home);
     command.sources.environment = environment;

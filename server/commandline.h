@@ -16,6 +16,7 @@ struct Command
         ConfigDocs,
         Migrate,
         ImportAlerts,
+        ImportDatabase,
         ResetPassword,
         SignInCode,
         ChangeSecretKey,
@@ -30,6 +31,11 @@ struct Command
     QString dataSource, folder;
     qint64 orgId = 1;
     QString login; // admin reset-password and sign-in-code; empty: the first server administrator
+    struct
+    {
+        QString from, keyFile;
+        bool applies = false, activatesRules = false, leavesSecrets = false, printsJson = false;
+    } takeover; // import-database
     QString helpText;
 };
 

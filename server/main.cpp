@@ -9,6 +9,7 @@
 #include "platform/feature/buildinfo.h"
 #include "runtime/administration.h"
 #include "runtime/importalerts.h"
+#include "runtime/importdatabase.h"
 #include "runtime/log.h"
 #include "runtime/secretkey.h"
 #include "runtime/serverruntime.h"
@@ -205,6 +206,20 @@ int importAlerts(const mdash::Command &command, const mdash::NodeOptions &option
     return std::ranges::all_of(report->files, &QString::isEmpty, &mdash::AlertImportFileReport::error) ? 0 : 1;
 }
 
+int importDatabase(const mdash::Command &command, const mdash::NodeOptions &options)
+{
+    const auto &wanted = command.takeover;
+    const auto from = wanted.from == "-"_L1 ? readSecret(u"URL of Grafana's database"_s) : mdash::Secret(wanted.from.toUtf8());
+    mdash::TakeoverReport report;
+    const auto done =
+        mdash::importDatabase(options, from, wanted.keyFile, {wanted.applies, wanted.activatesRules, wanted.leavesSecrets}, report);
+    if (report.applied)
+        audit(options, u"import-database"_s, u"other"_s);
+    if (done || report.applied)
+        print(wanted.printsJson ? mdash::takeoverReportJson(report) : mdash::takeoverReportText(report));
+    return done ? 0 : reportFatal(done.error());
+}
+
 int run(const mdash::Command &command, mdash::StopSignals &signals)
 {
     using Kind = mdash::Command::Kind;
@@ -235,6 +250,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
     case Kind::CheckConfig: return checkConfig(*options);
     case Kind::Migrate: return migrate(command, *options);
     case Kind::ImportAlerts: return importAlerts(command, *options);
+    case Kind::ImportDatabase: return importDatabase(command, *options);
     case Kind::ResetPassword: return resetPassword(command, *options);
     case Kind::SignInCode: return printSignInCode(command, *options);
     case Kind::ChangeSecretKey: return changeSecretKey(*options);

@@ -3,7 +3,9 @@ local state line context
 _arguments '--config[settings]:file:_files' '--homepath[what relative paths count from]:folder:_directories' \
     '--dry-run[change nothing]' {--user,--login}'[whose password or code]:name:' --help --version \
     '--datasource[what imported rules ask]:uid:' '--folder[where they go]:uid:' '--org[organisation]:id:' \
-    '1:command:(serve check-config config migrate import-alerts admin version)' '*: :->second' && return
+    '--from[the database of Grafana]:path or URL:_files' '--secret-key-file[holds its secret_key]:file:_files' \
+    '--without-secrets[leave them out]' '--activate-rules[do not pause them]' '--apply[write]' '--json[the report as JSON]' \
+    '1:command:(serve check-config config migrate import-alerts import-database admin version)' '*: :->second' && return
 case $line[1] in
 config) compadd show defaults docs ;;
 import-alerts) _files ;;

@@ -76,8 +76,9 @@ class Node:
     def text(self):
         return self.process.text()[-3000:] if self.process else ""
 
-    def run(self, *words, stdin=""):
-        return subprocess.run(self.command(*words), input=stdin, capture_output=True, text=True, timeout=60)
+    def run(self, *words, stdin="", environment=None):
+        return subprocess.run(self.command(*words), input=stdin, capture_output=True, text=True, timeout=60,
+                              env=os.environ | (environment or {}))
 
     def api(self, user="admin", password=PASSWORD):
         session = requests.Session()

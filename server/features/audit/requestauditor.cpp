@@ -163,7 +163,10 @@ Result<void> RequestAuditor::saved(Transaction &, const Principal &caller, const
         describeSave(m_current->event, dashboard);
         return {};
     }
-    AuditEvent event = m_current ? m_current->event : localAuditEvent(m_node, u"provisioning"_s, u"save from a file"_s, {});
+    const bool isCommand = !caller.login.isEmpty(); // which has its name there
+    AuditEvent event = m_current   ? m_current->event
+                       : isCommand ? localAuditEvent(m_node, u"command-line"_s, caller.login, {})
+                                   : localAuditEvent(m_node, u"provisioning"_s, u"save from a file"_s, {});
     event.kind = u"dashboard"_s;
     event.orgId = caller.orgId.value;
     event.status = 200;

@@ -3,6 +3,7 @@
 #include "base/badrequest.h"
 #include "features/content/slug.h"
 #include "features/datasources/builtinsources.h"
+#include "features/datasources/datasourcecheck.h"
 #include "platform/crypto/random.h"
 
 #include <QUrl>
@@ -31,25 +32,6 @@ tl::unexpected<Error> taken(const DataSource &source, const Result<std::optional
     return fail(ErrorCode::Conflict, u"data source with the same %1 already exists"_s.arg(isName ? u"name"_s : u"uid"_s));
 }
 
-Result<void> check(const DataSource &source)
-{
-    if (const auto problem = problemWithUid(source.uid))
-        return fail(ErrorCode::InvalidInput, *problem);
-    const std::pair<QString, qsizetype> lengths[] = {
-        {u"name"_s, source.name.size()},         {u"type"_s, source.type.size()},
-        {u"user"_s, source.user.size()},         {u"database"_s, source.database.size()},
-        {u"basicAuthUser"_s, source.basicAuthUser.size()}};
-    for (const auto &[field, length] : lengths) {
-        if (length > longestSourceName)
-            return fail(ErrorCode::InvalidInput, u"%1 has %2 characters: at most %3 are accepted"_s.arg(field).arg(length).arg(longestSourceName));
-    }
-    const bool hasScheme = source.url.contains("://"_L1); // databases are given as host:port
-    const QUrl url(hasScheme ? source.url : u"http://"_s + source.url, QUrl::TolerantMode);
-    if (!source.url.isEmpty() && (!url.isValid() || (hasScheme && url.host().isEmpty())))
-        return refuse(u"Validation error, invalid URL"_s, u"url: expected an address such as http://prometheus:9090, got \"%1\""_s.arg(source.url));
-    return {};
-}
-
 DataSourceSettings settingsOf(OrgId orgId, const DataSource &source)
 {
     DataSourceSettings settings;
@@ -70,6 +52,28 @@ DataSourceSettings settingsOf(OrgId orgId, const DataSource &source)
 }
 
 } // namespace
+
+Result<void> checkDataSource(const DataSource &source)
+{
+    if (const auto problem = problemWithUid(source.uid))
+        return fail(ErrorCode::InvalidInput, *problem);
+    const std::pair<QString, qsizetype> lengths[] = {{u"name"_s, source.name.size()},
+                                                     {u"type"_s, source.type.size()},
+                                                     {u"user"_s, source.user.size()},
+                                                     {u"database"_s, source.database.size()},
+                                                     {u"basicAuthUser"_s, source.basicAuthUser.size()}};
+    for (const auto &[field, length] : lengths) {
+        if (length > longestSourceName)
+            return fail(ErrorCode::InvalidInput,
+                        u"%1 has %2 characters: at most %3 are accepted"_s.arg(field).arg(length).arg(longestSourceName));
+    }
+    const bool hasScheme = source.url.contains("://"_L1); // databases are given as host:port
+    const QUrl url(hasScheme ? source.url : u"http://"_s + source.url, QUrl::TolerantMode);
+    if (!source.url.isEmpty() && (!url.isValid() || (hasScheme && url.host().isEmpty())))
+        return refuse(u"Validation error, invalid URL"_s,
+                      u"url: expected an address such as http://prometheus:9090, got \"%1\""_s.arg(source.url));
+    return {};
+}
 
 DataSourceSettingsCache::Settings DataSourceSettingsCache::find(DataSourceId id, qint64 version)
 {
@@ -180,7 +184,7 @@ Result<void> DataSourcesService::write(OrgId orgId, DataSource &source, const QM
 Result<DataSource> DataSourcesService::create(OrgId orgId, DataSourceDraft draft)
 {
     DataSource &source = draft.source;
-    if (auto good = check(source); !good)
+    if (auto good = checkDataSource(source); !good)
         return tl::unexpected(good.error());
     if (source.uid.isEmpty())
         source.uid = randomUid();
@@ -207,7 +211,7 @@ Result<DataSource> DataSourcesService::update(OrgId orgId, const DataSource &exi
         source.uid = existing.uid;
     if (!byProvisioning)
         source.isReadOnly = existing.isReadOnly;
-    if (auto good = check(source); !good)
+    if (auto good = checkDataSource(source); !good)
         return tl::unexpected(good.error());
     auto secrets = source.uid == existing.uid ? Result<QMap<QString, Secret>>() : opened(orgId, existing);
     if (!secrets)

@@ -50,6 +50,7 @@ const QStringList contentTables{
     u"team"_s,
     u"data_key"_s,
     u"org_user"_s,
+    u"org_origin"_s,
     u"invitation"_s,
     u"quota"_s,
     u"correlation"_s,

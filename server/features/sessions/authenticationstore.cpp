@@ -62,6 +62,17 @@ Result<std::optional<StoredToken>> AuthenticationStore::findToken(const QString 
         {hash}, readStoredToken);
 }
 
+Result<bool> AuthenticationStore::hasTokenHashFrom(const QString &mark)
+{
+    return m_database.selectOne(u"SELECT 1 FROM api_token WHERE hash >= ? LIMIT 1"_s, {mark}, [](const Row &) { return true; })
+        .map([](const std::optional<bool> &found) { return found.has_value(); });
+}
+
+Result<void> AuthenticationStore::replaceTokenHash(const QString &former, const QString &hash)
+{
+    return m_database.execute(u"UPDATE api_token SET hash = ? WHERE hash = ?"_s, {hash, former}).map([](qint64) {});
+}
+
 Result<OrgId> AuthenticationStore::organisationByName(const QString &name)
 {
     return m_database.selectOne(u"SELECT id FROM org WHERE name = ?"_s, {name}, [](const Row &row) { return row.id<OrgId>(0); })

@@ -35,6 +35,9 @@ public:
     [[nodiscard]] Result<std::optional<Credentials>> findCredentials(const QString &loginOrEmail, OrgId wantedOrg);
     /// @p hash is the SHA-256 of the whole token in hexadecimal.
     [[nodiscard]] Result<std::optional<StoredToken>> findToken(const QString &hash);
+    /// Whether a token has a hash from @p mark on.
+    [[nodiscard]] Result<bool> hasTokenHashFrom(const QString &mark);
+    Result<void> replaceTokenHash(const QString &former, const QString &hash);
     /// Id of the organisation; 0 if there is none of that name.
     [[nodiscard]] Result<OrgId> organisationByName(const QString &name);
 

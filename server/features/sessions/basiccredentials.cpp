@@ -1,6 +1,7 @@
 #include "features/sessions/basiccredentials.h"
 
 #include "features/serviceaccounts/apitoken.h"
+#include "features/serviceaccounts/importedtoken.h"
 
 #include <QByteArray>
 
@@ -54,7 +55,7 @@ std::optional<std::string_view> parseBearer(std::string_view authorization)
 bool looksLikeToken(std::string_view token)
 {
     if (token.starts_with(serviceAccountTokenPrefix))
-        return isServiceAccountToken(token);
+        return isServiceAccountToken(token) || isGrafanaToken(token);
     // A legacy key is the base64 of a JSON object.
     return token.size() >= 40 && token.size() <= 1'024 && token.starts_with("eyJ")
         && std::ranges::all_of(token, [](char c) { return std::isalnum(static_cast<unsigned char>(c)) || c == '+' || c == '/' || c == '='; });

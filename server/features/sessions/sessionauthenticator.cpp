@@ -2,6 +2,7 @@
 
 #include "base/utf8.h"
 #include "features/serviceaccounts/apitoken.h"
+#include "features/serviceaccounts/importedtoken.h"
 #include "features/sessions/basiccredentials.h"
 #include "features/users/usersservice.h"
 #include "platform/http/dispatcher.h"
@@ -62,6 +63,24 @@ bool isPageLoad(const Request &request)
     return request.method == Method::Get && !isApiPath(request.path);
 }
 
+/// An imported token costs Grafana's slow hash once: then it has ours.
+Result<std::optional<StoredToken>> findOwnOrImportedToken(AuthenticationStore &store, std::string_view token)
+{
+    const QString hash = tokenHash(token);
+    auto found = store.findToken(hash);
+    if (!found || *found)
+        return found;
+    const auto mayBeImported = store.hasTokenHashFrom(importedTokenMark);
+    if (!mayBeImported)
+        return tl::unexpected(mayBeImported.error());
+    const QString former = *mayBeImported ? importedHashOfToken(token) : QString();
+    if (!former.isEmpty())
+        found = store.findToken(former);
+    if (found && *found)
+        static_cast<void>(store.replaceTokenHash(former, hash)); // else at its next use
+    return found && !*found ? store.findToken(hash) : found; // another request may have replaced it meanwhile
+}
+
 } // namespace
 
 ClientTraits traitsOf(const Request &request)
@@ -92,7 +111,7 @@ Authentication SessionAuthenticator::byToken(std::string_view token)
     const QString invalid = u"invalid API key"_s, messageId = u"token.invalid"_s;
     if (!looksLikeToken(token))
         return refused(invalid, messageId);
-    const auto found = m_store.findToken(tokenHash(token));
+    const auto found = findOwnOrImportedToken(m_store, token);
     if (!found)
         return failed(found.error());
     if (!*found)

@@ -3,6 +3,6 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(ARGON2 REQUIRED IMPORTED_TARGET libargon2)
 
 mdash_add_library(mdash_crypto
-    SOURCES argon2hash.cpp digest.cpp ed25519.cpp keyring.cpp passwordhasher.cpp random.cpp sealedsecret.cpp secretbox.cpp
+    SOURCES argon2hash.cpp digest.cpp ed25519.cpp grafanacrypto.cpp keyring.cpp passwordhasher.cpp random.cpp sealedsecret.cpp secretbox.cpp
     LINKS mdash_base Qt6::Core
     PRIVATE_LINKS OpenSSL::Crypto PkgConfig::ARGON2)

@@ -1,5 +1,7 @@
 #include "platform/crypto/passwordhasher.h"
 
+#include "platform/crypto/grafanacrypto.h"
+
 #include <QPromise>
 
 #include <openssl/crypto.h>
@@ -59,6 +61,8 @@ QFuture<Result<PasswordHasher::Verdict>> PasswordHasher::verify(const Secret &pa
     return enqueue<Verdict>([password, phc, cost = m_cost]() -> Result<Verdict> {
         if (!phc)
             return argon2Hash(password, cost).map([](const QString &) { return Verdict{}; });
+        if (const auto imported = matchesImportedPassword(password, *phc)) // as slow as the others, or the time would tell who exists
+            return argon2Hash(password, cost).map([&](const QString &) { return Verdict{*imported, true}; });
         const auto matches = argon2Verify(password, *phc);
         if (!matches)
             return tl::unexpected(matches.error());

@@ -3,6 +3,7 @@
 #include "platform/storage/drivers/driver.h"
 
 #include <QElapsedTimer>
+#include <QFileInfo>
 #include <QRegularExpression>
 #include <QSqlError>
 
@@ -22,10 +23,30 @@ Driver driverOf(DatabaseKind kind)
     return sqliteDriver();
 }
 
-tl::expected<QSqlDatabase, ConnectFailure> openHost(const DatabaseOptions &options, const QString &name,
+SetUpResult describeReadOnlyFile(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &)
+{
+    if (const QFileInfo file(options.path); !file.isFile() || !file.isReadable())
+        return refused(u"there is no such file that the user who runs this may read"_s);
+    connection.setDatabaseName(options.path);
+    connection.setConnectOptions(u"QSQLITE_OPEN_READONLY;QSQLITE_BUSY_TIMEOUT=%1"_s.arg(options.statementTimeout.count()));
+    return {};
+}
+
+SetUpResult setUpReadOnly(QSqlDatabase &connection, const DatabaseOptions &options)
+{
+    const auto run = [&](const QString &sql) { return ask(connection, options.kind, sql).map([](const auto &) {}); };
+    switch (options.kind) {
+    case DatabaseKind::Postgres: return run(u"SET default_transaction_read_only = on"_s);
+    case DatabaseKind::Mysql:
+        return checkMysqlTls(connection, options).and_then([&] { return run(u"SET SESSION TRANSACTION READ ONLY"_s); });
+    case DatabaseKind::Sqlite: break;
+    }
+    return run(u"SELECT COUNT(*) FROM sqlite_master"_s); // opening alone does not look at the file
+}
+
+tl::expected<QSqlDatabase, ConnectFailure> openHost(const Driver &driver, const DatabaseOptions &options, const QString &name,
                                                     const HostAddress &address)
 {
-    const Driver driver = driverOf(options.kind);
     QSqlDatabase connection = QSqlDatabase::addDatabase(driver.plugin, name);
     connection.setDatabaseName(options.name);
     connection.setUserName(options.user);
@@ -52,16 +73,14 @@ tl::expected<QSqlDatabase, ConnectFailure> openHost(const DatabaseOptions &optio
     return tl::unexpected(problem);
 }
 
-} // namespace
-
-tl::expected<QSqlDatabase, ConnectFailure> openConnection(const DatabaseOptions &options, const QString &name)
+tl::expected<QSqlDatabase, ConnectFailure> openFirstHost(const Driver &driver, const DatabaseOptions &options, const QString &name)
 {
     if (options.kind == DatabaseKind::Sqlite)
-        return openHost(options, name, {});
+        return openHost(driver, options, name, {});
     ConnectFailure problem{SqlFailure::Refused, u"no database host is configured"_s};
     QStringList sentences;
     for (const QString &text : options.hosts) {
-        auto connection = openHost(options, name, HostAddress::parse(text, driverOf(options.kind).port));
+        auto connection = openHost(driver, options, name, HostAddress::parse(text, driver.port));
         if (connection)
             return connection;
         // A host that may come back, or be made the primary, is worth another attempt, whatever the others say.
@@ -72,6 +91,22 @@ tl::expected<QSqlDatabase, ConnectFailure> openConnection(const DatabaseOptions 
     if (!sentences.isEmpty())
         problem.sentence = sentences.join("; "_L1);
     return tl::unexpected(problem);
+}
+
+} // namespace
+
+tl::expected<QSqlDatabase, ConnectFailure> openConnection(const DatabaseOptions &options, const QString &name)
+{
+    return openFirstHost(driverOf(options.kind), options, name);
+}
+
+tl::expected<QSqlDatabase, ConnectFailure> openReadOnlyConnection(const DatabaseOptions &options, const QString &name)
+{
+    Driver driver = driverOf(options.kind);
+    driver.setUp = setUpReadOnly;
+    if (options.kind == DatabaseKind::Sqlite)
+        driver.describe = describeReadOnlyFile;
+    return openFirstHost(driver, options, name);
 }
 
 } // namespace mdash

@@ -27,6 +27,9 @@ struct Driver
 [[nodiscard]] Driver postgresDriver();
 [[nodiscard]] Driver mysqlDriver();
 
+/// Refuses an open connection without the TLS that @p options demand: Qt's driver goes on without.
+[[nodiscard]] SetUpResult checkMysqlTls(QSqlDatabase &connection, const DatabaseOptions &options);
+
 /// By the code that Qt's driver passes on; a code that means nothing here is a connection that was lost.
 [[nodiscard]] SqlFailure judgeByCode(DatabaseKind kind, const QSqlError &error);
 

@@ -88,22 +88,9 @@ SetUpResult checkClock(QSqlDatabase &connection)
     return {};
 }
 
-SetUpResult checkTls(QSqlDatabase &connection, const DatabaseOptions &options)
-{
-    const bool isDemanded = options.tlsMode == "require"_L1 || options.tlsMode.startsWith("verify"_L1);
-    if (!isDemanded || connection.hostName().isEmpty()) // a UNIX socket needs none
-        return {};
-    const auto rows = ask(connection, DatabaseKind::Mysql, u"SHOW SESSION STATUS LIKE 'Ssl_cipher'"_s);
-    if (!rows)
-        return tl::unexpected(rows.error());
-    if (rows->empty() || rows->front().value(1).isEmpty())
-        return refused(u"it offers no TLS, which ssl_mode %1 demands"_s.arg(options.tlsMode));
-    return {};
-}
-
 SetUpResult setUpMysql(QSqlDatabase &connection, const DatabaseOptions &options)
 {
-    if (const auto checked = checkTls(connection, options); !checked)
+    if (const auto checked = checkMysqlTls(connection, options); !checked)
         return checked;
     const auto rows = ask(connection, DatabaseKind::Mysql,
                           u"SHOW VARIABLES WHERE Variable_name IN ('wsrep_on', 'group_replication_single_primary_mode',"
@@ -132,6 +119,19 @@ SetUpResult setUpMysql(QSqlDatabase &connection, const DatabaseOptions &options)
 }
 
 } // namespace
+
+SetUpResult checkMysqlTls(QSqlDatabase &connection, const DatabaseOptions &options)
+{
+    const bool isDemanded = options.tlsMode == "require"_L1 || options.tlsMode.startsWith("verify"_L1);
+    if (!isDemanded || connection.hostName().isEmpty()) // a UNIX socket needs none
+        return {};
+    const auto rows = ask(connection, DatabaseKind::Mysql, u"SHOW SESSION STATUS LIKE 'Ssl_cipher'"_s);
+    if (!rows)
+        return tl::unexpected(rows.error());
+    if (rows->empty() || rows->front().value(1).isEmpty())
+        return refused(u"it offers no TLS, which ssl_mode %1 demands"_s.arg(options.tlsMode));
+    return {};
+}
 
 Driver mysqlDriver()
 {

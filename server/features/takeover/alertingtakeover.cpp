@@ -1,0 +1,243 @@
+// Makes the files that an import of alerts reads of the rows of alert_configuration and alert_rule.
+#include "api/alertimport.h"
+#include "base/duration.h"
+#include "base/utf8.h"
+#include "features/alerting/import/alertimportservice.h"
+#include "features/alerting/rules/alertrulesstore.h"
+#include "features/takeover/takeoversteps.h"
+
+#include <span>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+const QString takenRuleKind = u"alert rule"_s, takenNotificationsKind = u"notifications"_s;
+
+std::string openedIntegrationJson(TakeoverRun &run, const TakenOrganisation &org, const JsonValue &integration)
+{
+    std::string secure;
+    JsonWriter json(secure);
+    json.beginObject();
+    for (const JsonMember &each : integration["secureSettings"].members()) {
+        const auto secret = run.secrets.open(each.value.string());
+        json.member(each.key, secret ? std::string_view(secret->reveal()) : "[REDACTED]"); // which keeps one that is stored here
+        if (!secret)
+            run.report.notes.push_back({org.name, u"contact point"_s, integration["name"].text(), false,
+                                        u"enter its secret %1 here: %2"_s.arg(fromUtf8(each.key), secret.error().detail)});
+    }
+    json.endObject();
+    return withMembersOfObject(integration.json(), {{"secureSettings", secure}});
+}
+
+/// @p object with each object in its list @p name replaced by what @p change makes of it.
+std::string withEachObjectChanged(const JsonValue &object, const std::string &name,
+                                  const std::function<std::string(const JsonValue &)> &change)
+{
+    std::string list;
+    JsonWriter json(list);
+    json.beginArray();
+    for (const JsonValue &each : object[name].elements())
+        json.raw(each.isObject() ? change(each) : each.json());
+    json.endArray();
+    return withMembersOfObject(object.json(), {{name, list}});
+}
+
+std::optional<AlertImportFile> notificationsFileOf(TakeoverRun &run, const TakenOrganisation &org, const std::string &stored)
+{
+    const auto document = JsonDocument::parse(stored);
+    if (!document || !document->root()["alertmanager_config"].isObject()) {
+        if (!stored.empty())
+            run.report.notes.push_back({org.name, takenNotificationsKind, {}, true, u"alert_configuration cannot be read"_s});
+        return std::nullopt;
+    }
+    for (const JsonMember &each : document->root().members()) {
+        if (each.key != "alertmanager_config" && each.key != "template_files" && each.value.size() > 0)
+            run.report.notes.push_back({org.name, takenNotificationsKind, fromUtf8(each.key), true, u"no import takes this part"_s});
+    }
+    const std::string config = withEachObjectChanged(document->root()["alertmanager_config"], "receivers", [&](const JsonValue &receiver) {
+        return withEachObjectChanged(receiver, "grafana_managed_receiver_configs",
+                                     [&](const JsonValue &integration) { return openedIntegrationJson(run, org, integration); });
+    });
+    return AlertImportFile{{}, withMembersOfObject(stored, {{"alertmanager_config", config}}), {}};
+}
+
+/// The columns that hold JSON, as the provisioning API names and shapes them.
+Result<void> writeRuleColumns(JsonWriter &json, const ForeignRow &row)
+{
+    for (const char *column : {"data", "labels", "annotations", "notification_settings", "record"}) {
+        const std::string text = row.utf8(column);
+        const auto document = JsonDocument::parse(text.empty() ? "null" : text);
+        if (!document)
+            return leftOutBecause(u"its column %1 cannot be read: %2"_s.arg(QLatin1StringView(column), document.error().detail));
+        const JsonValue value = document->root();
+        const std::string_view name = column;
+        if (name == "record" && value.isObject()) {
+            json.key(name).beginObject().member("metric", value.member("metric").string()).member("from", value.member("from").string());
+            json.member("target_datasource_uid", value.member("TargetDatasourceUID").string()).endObject();
+        } else if (name == "notification_settings" && value.isArray()) {
+            json.rawMember(name, value.size() > 0 ? value.elements().front().json() : "null");
+        } else if (!value.isNull()) {
+            json.rawMember(name, value.json());
+        }
+    }
+    return {};
+}
+
+/// A group with this one rule.
+Result<AlertImportFile> ruleFileOf(const ForeignRow &row, bool isPaused)
+{
+    const auto duration = [&](const char *column) { return formatDuration(Millis(row.integer(column) / 1'000'000)); };
+    AlertImportFile file{row.text("title"), {}, {}};
+    JsonWriter json(file.content);
+    json.beginObject().member("folderUid", row.text("namespace_uid")).member("name", row.text("rule_group"));
+    json.member("interval", row.text("interval_seconds") + u's').key("rules").beginArray().beginObject();
+    json.member("uid", row.text("uid")).member("title", row.text("title")).member("condition", row.text("condition"));
+    json.member("for", duration("for")).member("keep_firing_for", duration("keep_firing_for")).member("isPaused", isPaused);
+    json.member("missingSeriesEvalsToResolve", row.integer("missing_series_evals_to_resolve"));
+    for (const auto &[column, name] : {std::pair("no_data_state", "noDataState"), std::pair("exec_err_state", "execErrState")}) {
+        if (!row.text(column).isEmpty())
+            json.member(name, row.text(column));
+    }
+    return writeRuleColumns(json, row).map([&] {
+        json.endObject().endArray().endObject();
+        return file;
+    });
+}
+
+class AlertingTakeover
+{
+public:
+    AlertingTakeover(TakeoverRun &run, const TakenOrganisation &org, const std::string &configuration)
+        : m_run(run), m_org(org), m_notifications(notificationsFileOf(run, org, configuration))
+    {}
+    Result<void> takeAll();
+
+private:
+    struct Rule
+    {
+        AlertImportFile file;
+        bool isPresent = false;
+    };
+    Result<Rule> ruleOf(const ForeignRow &row);
+    Result<void> import(std::vector<AlertImportFile> rules, bool arePresent);
+    [[nodiscard]] bool isBesideThePoint(const AlertImportNote &note) const;
+    void noteFindings(const AlertImportFileReport &file, const QString &kind);
+
+    TakeoverRun &m_run;
+    const TakenOrganisation &m_org;
+    const std::optional<AlertImportFile> m_notifications;
+    bool m_hasReportedNotifications = false;
+};
+
+Result<AlertingTakeover::Rule> AlertingTakeover::ruleOf(const ForeignRow &row)
+{
+    const auto present = AlertRulesStore(m_run.means.database).find(m_org.id, row.text("uid"));
+    if (!present)
+        return tl::unexpected(present.error());
+    const QString folderUid = row.text("namespace_uid");
+    const auto folder = m_run.usableFolder(m_org, folderUid.isEmpty() ? u"without a uid"_s : folderUid);
+    if (!folder && !(*present && (*present)->folderUid == folderUid))
+        return tl::unexpected(folder.error());
+    const bool mayRun = m_run.options.activatesRules || (*present && !(*present)->isPaused);
+    return ruleFileOf(row, row.truth("is_paused") || !mayRun).map([&](AlertImportFile file) {
+        return Rule{std::move(file), present->has_value()};
+    });
+}
+
+/// A dry run has made no data source, and of secrets that are missing we have said why.
+bool AlertingTakeover::isBesideThePoint(const AlertImportNote &note) const
+{
+    return note.text.startsWith("the export hides"_L1) ||
+           (note.text.startsWith("there is no data source"_L1) && m_run.sourceUids.contains({m_org.id, note.text.section(u'"', 1, 1)}));
+}
+
+void AlertingTakeover::noteFindings(const AlertImportFileReport &file, const QString &kind)
+{
+    constexpr QLatin1StringView leftOut("not taken over: ");
+    if (!file.error.isEmpty())
+        m_run.report.notes.push_back({m_org.name, kind, file.name, true, file.error});
+    for (const AlertImportNote &note : file.notes) {
+        const bool isLeftOut = note.text.startsWith(leftOut);
+        if (!isBesideThePoint(note))
+            m_run.report.notes.push_back(
+                {m_org.name, kind, file.name.isEmpty() ? note.place : file.name, isLeftOut, note.text.mid(isLeftOut ? leftOut.size() : 0)});
+    }
+}
+
+/// The notifications go with each batch, since its rules name contact points.
+Result<void> AlertingTakeover::import(std::vector<AlertImportFile> rules, bool arePresent)
+{
+    const qint64 ruleCount = std::ssize(rules);
+    if (ruleCount == 0 && (!m_notifications || m_hasReportedNotifications))
+        return {};
+    AlertImportRequest request{std::move(rules), {}, {}, !m_run.options.applies};
+    if (m_notifications)
+        request.files.push_back(*m_notifications);
+    const auto imported = m_run.means.alerting.import(m_org.caller(), request);
+    if (!imported)
+        return m_run.settle({m_org.name, u"alerting"_s, {}}, tl::unexpected(imported.error()));
+    for (const AlertImportFileReport &file : std::span(imported->files).first(static_cast<std::size_t>(ruleCount)))
+        noteFindings(file, takenRuleKind);
+    if (const qint64 taken = imported->rules + imported->recordingRules; arePresent && ruleCount > 0) {
+        m_run.countOf(takenRuleKind).present += ruleCount;
+    } else if (ruleCount > 0) {
+        m_run.countOf(takenRuleKind).added += taken;
+        m_run.countOf(takenRuleKind).leftOut += ruleCount - taken;
+    }
+    if (m_notifications && !std::exchange(m_hasReportedNotifications, true)) {
+        noteFindings(imported->files.back(), takenNotificationsKind);
+        m_run.report.contactPoints += imported->contactPoints;
+        m_run.report.policies += imported->policies;
+        m_run.report.muteTimings += imported->timings;
+        m_run.report.templates += imported->templates;
+    }
+    return {};
+}
+
+Result<void> AlertingTakeover::takeAll()
+{
+    constexpr std::size_t batchSize = 4'000; // below the files that one import takes
+    auto rows = m_run.source.all({"alert_rule", {{"org_id", m_org.theirId}}});
+    if (!rows)
+        return tl::unexpected(rows.error());
+    std::ranges::stable_sort(*rows, {}, [](const ForeignRow &row) { return row.integer("rule_group_idx"); });
+    std::map<bool, std::vector<AlertImportFile>> batches; // by whether its rules are here already
+    for (const ForeignRow &row : *rows) {
+        auto rule = ruleOf(row);
+        auto done = rule ? Result<void>() : m_run.settle({m_org.name, takenRuleKind, row.text("title")}, tl::unexpected(rule.error()));
+        if (rule && batches[rule->isPresent].size() == batchSize)
+            done = import(std::exchange(batches[rule->isPresent], {}), rule->isPresent);
+        if (!done)
+            return done;
+        if (rule)
+            batches[rule->isPresent].push_back(std::move(rule->file));
+    }
+    return import(std::move(batches[false]), false).and_then([&] { return import(std::move(batches[true]), true); });
+}
+
+} // namespace
+
+Result<void> takeOverAlerting(TakeoverRun &run)
+{
+    auto configurations = alertConfigurationsIn(run.source);
+    if (!configurations)
+        return tl::unexpected(configurations.error());
+    for (const auto &[theirId, org] : run.organisations) {
+        if (auto done = AlertingTakeover(run, org, (*configurations)[theirId]).takeAll(); !done)
+            return done;
+    }
+    const auto rules = std::ranges::find(run.report.counts, takenRuleKind, &TakeoverCount::kind);
+    if (!run.options.activatesRules && rules != run.report.counts.end() && rules->added > 0) {
+        run.report.notes.push_back(
+            {{},
+             u"alert rules"_s,
+             {},
+             false,
+             u"are paused, so that nobody is told twice: when Grafana has stopped, import again with --activate-rules"_s});
+    }
+    return {};
+}
+
+} // namespace mdash

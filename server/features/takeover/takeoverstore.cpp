@@ -1,0 +1,88 @@
+#include "features/takeover/takeoverstore.h"
+
+#include "features/people/organisationsstore.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+Result<qint64> TakeoverStore::firstId(const QString &sql, const SqlValues &values)
+{
+    return m_database.selectOne(sql, values, [](const Row &row) { return row.integer(0); }).map([](const std::optional<qint64> &id) {
+        return id.value_or(0);
+    });
+}
+
+Result<OrgId> TakeoverStore::organisationOf(const QString &origin)
+{
+    return firstId(u"SELECT org_id FROM org_origin WHERE origin = ?"_s, {origin}).map([](qint64 id) { return OrgId{id}; });
+}
+
+Result<UserId> TakeoverStore::userWithUid(const QString &uid)
+{
+    return firstId(u"SELECT id FROM user_account WHERE uid = ?"_s, {uid}).map([](qint64 id) { return UserId{id}; });
+}
+
+Result<UserId> TakeoverStore::userCalled(const QString &name)
+{
+    return firstId(u"SELECT user_id FROM user_identifier WHERE name = ?"_s, {name.toLower()}).map([](qint64 id) { return UserId{id}; });
+}
+
+Result<bool> TakeoverStore::hasTeamCalled(OrgId orgId, const QString &name)
+{
+    return firstId(u"SELECT id FROM team WHERE org_id = ? AND name = ?"_s, {orgId, name}).map(anyRow);
+}
+
+Result<bool> TakeoverStore::hasTokenCalled(OrgId orgId, const QString &name)
+{
+    return firstId(u"SELECT id FROM api_token WHERE org_id = ? AND name = ?"_s, {orgId, name}).map(anyRow);
+}
+
+Result<OrgId> TakeoverStore::adoptOrganisation(OrgId orgId, const QString &name, const QString &origin)
+{
+    return m_database.transact([&](Transaction &) {
+        const auto renamed = [&] {
+            return m_database.execute(u"UPDATE org SET name = ?, updated_at = DBNOW WHERE id = ?"_s, {name, orgId}).map([&](qint64) {
+                return orgId;
+            });
+        };
+        return (orgId.isSet() ? renamed() : OrganisationsStore(m_database).insertRow(name)).and_then([&](OrgId id) {
+            return m_database.execute(u"INSERT INTO org_origin (origin, org_id) VALUES (?, ?)"_s, {origin, id})
+                .and_then([&](qint64) { return NamesStore(m_database, nullptr).noteChange(); })
+                .map([&] { return id; });
+        });
+    });
+}
+
+Result<UserId> TakeoverStore::insertAccount(const User &user, const QString &passwordHash, const std::map<OrgId, OrgRole> &roles)
+{
+    const auto id = UsersStore(m_database).insertRows({{user.login, user.email, user.name}, {}, {}, OrgRole::None, user.isAdmin});
+    if (!id)
+        return id;
+    auto done = m_database.execute(
+        u"UPDATE user_account SET uid = ?, password_hash = NULLIF(?, ''), org_id = ?, is_disabled = ?, is_service_account = ? WHERE id = ?"_s,
+        {user.uid, passwordHash, user.orgId, user.isDisabled, user.isServiceAccount, *id});
+    for (auto each = roles.begin(); done && each != roles.end(); ++each) {
+        done = m_database.execute(u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
+                                  {each->first, *id, roleName(each->second)});
+    }
+    return done.map([&](qint64) { return *id; });
+}
+
+Result<TeamId> TakeoverStore::insertTeam(const Team &team, const std::map<UserId, TeamPermission> &members)
+{
+    return m_database.transact([&](Transaction &) {
+        const auto id =
+            m_database.insert(u"INSERT INTO team (uid, org_id, name, email, created_at, updated_at) VALUES (?, ?, ?, ?, DBNOW, DBNOW)"_s,
+                              {team.uid, team.orgId, team.name, team.email});
+        auto done = id;
+        for (auto each = members.begin(); done && each != members.end(); ++each) {
+            done = m_database.execute(
+                u"INSERT INTO team_member (org_id, team_id, user_id, permission, created_at) VALUES (?, ?, ?, ?, DBNOW)"_s,
+                {team.orgId, *id, each->first, static_cast<int>(each->second)});
+        }
+        return done.and_then([&](qint64) { return NamesStore(m_database, nullptr).noteChange(); }).map([&] { return TeamId{*id}; });
+    });
+}
+
+} // namespace mdash

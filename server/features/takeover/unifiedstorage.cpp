@@ -1,0 +1,60 @@
+#include "features/takeover/unifiedstorage.h"
+
+#include "base/json.h"
+#include "features/folders/folderrules.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+SourceContent contentOfResource(const ForeignRow &row, qint64 orgId, bool isFolder)
+{
+    SourceContent content{orgId, isFolder, row.text("name")};
+    content.json = row.utf8("value");
+    const auto document = JsonDocument::parse(content.json);
+    if (!document) {
+        content.title = content.uid;
+        content.problem = document.error().detail;
+        return content;
+    }
+    const JsonValue metadata = document->root()["metadata"], spec = document->root()["spec"];
+    content.folderUid = folderUidOf(metadata["annotations"]["grafana.app/folder"].text());
+    content.title = spec["title"].text();
+    content.description = spec["description"].text();
+    if (!metadata["deletionTimestamp"].isNull())
+        content.problem = u"it is deleted there"_s;
+    else if (metadata["annotations"]["grafana.app/blob"].exists())
+        content.problem = u"Grafana keeps its panels outside this table: export and import it"_s;
+    return content;
+}
+
+} // namespace
+
+Result<bool> hasMovedToUnifiedStorage(ForeignDatabase &source)
+{
+    return source.all({"unifiedstorage_migration_log", {{"migration_id", u"folders and dashboards migration"_s}, {"success", true}}})
+        .map([](const std::vector<ForeignRow> &rows) { return !rows.empty(); });
+}
+
+Result<void> forEachUnifiedContent(ForeignDatabase &source, bool areFolders, const std::function<Result<void>(SourceContent)> &take)
+{
+    const QString kind = areFolders ? u"folder"_s : u"dashboard"_s;
+    const auto organisations = source.all({"org"});
+    if (!organisations)
+        return tl::unexpected(organisations.error());
+    for (const ForeignRow &org : *organisations) { // with all four columns a page is a range of the table's index
+        const QString name = org.integer("id") == 1 ? u"default"_s : u"org-"_s + org.text("id");
+        const ForeignRows rows{"resource",
+                               {{"namespace", name}, {"group", QString(kind + ".grafana.app"_L1)}, {"resource", QString(kind + u's')}},
+                               "name",
+                               25};
+        if (auto done =
+                source.forEach(rows, [&](const ForeignRow &row) { return take(contentOfResource(row, org.integer("id"), areFolders)); });
+            !done)
+            return done;
+    }
+    return {};
+}
+
+} // namespace mdash

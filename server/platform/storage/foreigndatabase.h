@@ -1,0 +1,62 @@
+#pragma once
+
+#include "base/error.h"
+#include "platform/storage/databaseoptions.h"
+
+#include <QVariant>
+
+namespace mdash {
+
+/// A row with all its columns. One that the table does not have is NULL, so one reader serves several ages of a schema.
+class ForeignRow
+{
+public:
+    explicit ForeignRow(QVariantHash values) : m_values(std::move(values)) {}
+    [[nodiscard]] QVariant value(const char *column) const { return m_values.value(QString::fromLatin1(column)); }
+    [[nodiscard]] QString text(const char *column) const { return value(column).toString(); }
+    [[nodiscard]] QByteArray bytes(const char *column) const { return value(column).toByteArray(); }
+    [[nodiscard]] std::string utf8(const char *column) const { return bytes(column).toStdString(); }
+    [[nodiscard]] qint64 integer(const char *column) const { return value(column).toLongLong(); }
+    [[nodiscard]] bool truth(const char *column) const { return value(column).toBool(); }
+    [[nodiscard]] bool isNull(const char *column) const { return value(column).isNull(); }
+
+private:
+    QVariantHash m_values;
+};
+
+/// Which rows of a table are wanted.
+struct ForeignRows
+{
+    const char *table;
+    std::vector<std::pair<const char *, QVariant>> equal{}; // column, value
+    const char *key = "id"; // unique and never NULL
+    int pageSize = 1'000;
+};
+
+/// The database of another program, which is only read. No lock is held between two pages, so that program may go on.
+/// Lives on the thread that opened it. Reads fail with Unavailable.
+class ForeignDatabase
+{
+public:
+    [[nodiscard]] static Result<std::unique_ptr<ForeignDatabase>> open(const DatabaseOptions &options);
+    ~ForeignDatabase();
+    ForeignDatabase(const ForeignDatabase &) = delete;
+    ForeignDatabase &operator=(const ForeignDatabase &) = delete;
+
+    [[nodiscard]] bool has(const char *table) const { return m_tables.contains(QLatin1StringView(table)); }
+    /// In the order of the key, until @p take fails; it may read too. A table that is not there has no rows.
+    Result<void> forEach(const ForeignRows &wanted, const std::function<Result<void>(const ForeignRow &)> &take);
+    [[nodiscard]] Result<std::vector<ForeignRow>> all(const ForeignRows &wanted);
+    [[nodiscard]] Result<qint64> count(const char *table);
+
+private:
+    explicit ForeignDatabase(DatabaseKind kind);
+    [[nodiscard]] QString quotedName(const char *name) const;
+    Result<std::vector<ForeignRow>> select(const char *table, const QString &sql, const QVariantList &values);
+
+    const DatabaseKind m_kind;
+    const QString m_connection;
+    QStringList m_tables;
+};
+
+} // namespace mdash
