@@ -17,6 +17,7 @@ struct Command
         Migrate,
         Move,
         ImportAlerts,
+        ImportDatabase,
         ResetPassword,
         SignInCode,
         ChangeSecretKey,
@@ -32,6 +33,11 @@ struct Command
     QString dataSource, folder;
     qint64 orgId = 1;
     QString login; // admin reset-password and sign-in-code; empty: the first server administrator
+    struct
+    {
+        QString from, keyFile;
+        bool applies = false, activatesRules = false, leavesSecrets = false, printsJson = false;
+    } takeover; // import-database
     QString helpText;
 };
 
