@@ -7,6 +7,8 @@ QT_TRANSLATE_NOOP("Server", "%1 of %2 nodes are ready; not ready: %3."),
 QT_TRANSLATE_NOOP("Server", "All nodes are ready, but something needs attention."),
 QT_TRANSLATE_NOOP("Server", "The node is ready."),
 QT_TRANSLATE_NOOP("Server", "All %1 nodes are ready."),
+//: %1: a node
+QT_TRANSLATE_NOOP("Server", "%1 did not answer: it is busy, cut off, or of an older release."),
 
 // what happened in the cluster
 //: %1: a node, %2: its version

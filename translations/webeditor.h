@@ -220,6 +220,10 @@ qtTrId("edit.otherDraft");
 qtTrId("edit.otherDraftFrom");
 //% "Saving shows those changes and merges them with yours."
 qtTrId("edit.willMerge");
+//% "Also in the editor: %1."
+qtTrId("edit.alsoEditing");
+//% "Whoever saves later merges the changes."
+qtTrId("edit.laterMerges");
 //% "Not saved here."
 qtTrId("edit.lockedWord");
 //% "Provisioned."

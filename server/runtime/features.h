@@ -9,6 +9,7 @@
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/integrations/integrationsfeature.h"
 #include "features/alerting/legacy/legacyalertingfeature.h"
+#include "features/alerting/news/alertnewsfeature.h"
 #include "features/alerting/rehearsal/rehearsalfeature.h"
 #include "features/alerting/trial/alerttrialfeature.h"
 #include "features/audit/auditfeature.h"
@@ -18,6 +19,7 @@
 #include "features/invitations/invitationsfeature.h"
 #include "features/licence/licencefeature.h"
 #include "features/live/livefeature.h"
+#include "features/nodes/nodereportsfeature.h"
 #include "features/nodes/nodesfeature.h"
 #include "features/openapi/openapifeature.h"
 #include "features/panels/panelsfeature.h"
@@ -39,7 +41,8 @@ struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
                DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode,
                AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
-               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode>
+               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode, NodeReportsNode,
+               AlertNewsNode>
 {
     using PartList::PartList;
 };
@@ -54,7 +57,7 @@ struct WorkerFeatureParts final
                ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker, RehearsalWorker, PanelsWorker, SnapshotsWorker,
                PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
                ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ResourcesWorker,
-               OpenApiWorker, FrontendWorker, SourceReportsWorker>
+               OpenApiWorker, FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertNewsWorker>
 {
     using PartList::PartList;
 };

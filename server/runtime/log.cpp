@@ -15,8 +15,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::array levelNames{"debug", "info", "warn", "error"};
-
 LogLevel levelNamed(const QString &name)
 {
     if (name == "trace"_L1 || name == "debug"_L1)
@@ -57,7 +55,10 @@ public:
             return (sink.isJson ? jsonLine(type, category, message) : qFormatLogMessage(type, context, message).toUtf8()) + '\n';
         };
         bool isForConsole = isWriting || takes(m_options.console, type, category);
-        if (!isWriting && takes(m_options.file, type, category)) {
+        const bool isForFile = !isWriting && takes(m_options.file, type, category);
+        if (isForConsole || isForFile)
+            RecentLog::ofProcess().add(levelOf(type), category, message);
+        if (isForFile) {
             isWriting = true;
             const auto written = m_file.write(lineFor(m_options.file), QDateTime::currentDateTime());
             if (!m_isFileFailing.exchange(!written) && !written)
@@ -83,7 +84,7 @@ private:
         std::string line;
         JsonWriter json(line);
         json.beginObject().member("t", QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs));
-        json.member("level", levelNames[static_cast<std::size_t>(levelOf(type))])
+        json.member("level", logLevelNames[static_cast<std::size_t>(levelOf(type))])
             .member("logger", category)
             .member("msg", message)
             .endObject();

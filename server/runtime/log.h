@@ -1,11 +1,10 @@
 #pragma once
 
 #include "platform/config/settings.h"
+#include "platform/feature/recentlog.h"
 #include "runtime/logfile.h"
 
 namespace mdash {
-
-enum class LogLevel { Debug, Info, Warn, Error };
 
 struct LogSink
 {
@@ -26,7 +25,7 @@ struct LogOptions
 [[nodiscard]] Result<LogOptions> readLogOptions(const Settings &settings);
 
 /// From now on the log has one line a message: time, level, category, text; and nothing less important than the level. What the
-/// file does not take goes to the console. Call once.
+/// file does not take goes to the console; RecentLog::ofProcess() gets what either takes. Call once.
 void setUpLog(const LogOptions &options);
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #include "runtime/publishedsettings.h"
 
 #include "base/json.h"
+#include "platform/config/urlpasswords.h"
 
 #include <QFile>
 
@@ -46,9 +47,9 @@ QString publishedSettings(const NodeOptions &options, const Fingerprints &finger
         json.beginObject().member("section", section).member("key", key).member("value", value).member("origin", origin);
     };
     for (const Setting &setting : options.settings->all()) {
-        const bool isSecret = setting.key->type == SettingKey::Type::Secret && !setting.value.isEmpty();
-        write(setting.key->section, setting.key->key, isSecret ? maskedSecret() : setting.value, setting.origin);
-        if (isSecret)
+        const QString shown = shownValue(setting);
+        write(setting.key->section, setting.key->key, shown, setting.origin);
+        if (shown != setting.value)
             json.member("print", fingerprints.print(setting.key->name(), setting.value));
         json.endObject();
     }

@@ -12,6 +12,7 @@
 #include "api/dashboardconversion.h"
 #include "api/frontendsession.h"
 #include "api/licence.h"
+#include "api/nodereports.h"
 #include "api/people.h"
 #include "api/routereport.h"
 #include "api/sourcereports.h"
@@ -35,6 +36,7 @@ int main(int count, char *arguments[])
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();
     types.add<AuditPage, WriteWindow, WriteWindowOpening>();
     types.add<SourceHealthReport, SourceUsage>();
+    types.add<ClusterReach, ClusterLive, NodeLogReport, NodeSettingsReport, NodeDiagnostics>();
     types.add<AlertShardsAnswer, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport>();
     types.add<FrontendSession, MissingSourceList, SourceChoiceList, DashboardConversion>();

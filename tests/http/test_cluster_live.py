@@ -1,14 +1,18 @@
 """Live messages over three nodes behind the balancers: whoever looks at a dashboard learns of a save on any node, also after his
 node has died."""
+import contextlib
 import json
 import os
 import signal
 import time
 
 import pytest
+import requests
 
+from alertscene import AlertScene, threshold_rule
 from livesocket import Closed, LiveSocket, Refused
 from ports import wait_until
+from scriptedprometheus import ScriptedPrometheus
 
 CHANNEL = "1/grafana/dashboard/uid/shared"
 
@@ -121,3 +125,77 @@ def test_a_node_that_is_stopped_sends_its_clients_to_the_others(cluster):
     wait_until(lambda: not leaving.is_running, 20, "the node has ended")
     assert leaving.process.exit_code == 0
     cluster.restart(leaving)
+
+
+def test_alert_states_reach_on_each_node_those_who_may_read_the_rule(cluster):
+    channel, api = "1/grafana/alerting/states", cluster.nodes[0].api()
+    with ScriptedPrometheus() as source, contextlib.ExitStack() as links:
+        scene = AlertScene(cluster.nodes[0], None, prom=source.url)
+        scene.call("POST", "/api/folders", {"uid": "closed", "title": "Closed"})
+        scene.call("POST", "/api/folders/closed/permissions", {"items": [{"role": "Editor", "permission": 2}]})
+        scene.call("POST", "/api/admin/users", {"login": "vera", "password": "vera-password-1"})
+        people = cluster.person(), cluster.person("vera", "vera-password-1")
+        admins, veras = ([links.enter_context(LiveSocket.of_person(one, node.url)).connect() for node in cluster.nodes] for one in people)
+        for link in admins + veras:
+            link.ask("subscribe", channel=channel)
+        source.set(hidden=9, shown=9)
+        hidden = {"interval": 10, "rules": [threshold_rule("hidden", folderUID="closed")]}
+        scene.call("PUT", "/api/v1/provisioning/folder/closed/rule-groups/all", hidden)
+        assert [link.publication(60)["data"]["ruleUid"] for link in admins] == ["hidden"] * 3
+        scene.put_rules([threshold_rule("shown")])
+        for link in veras:
+            [change] = link.publication(60)["data"]["transitions"]
+            assert (change["labels"]["alertname"], change["from"], change["to"]) == ("shown", "Normal", "Alerting")
+        nodes = api("GET", "/api/cluster/live").json()["nodes"]
+        figures = [each for node in nodes for each in node["answer"]["channels"] if each["channel"] == channel]
+        assert [(each["subscribers"], each["perMinute"] > 0) for each in figures] == [(2, True)] * 3
+
+
+def test_any_node_tells_the_log_and_the_reach_of_the_others(cluster):
+    api = cluster.nodes[0].api()
+    nodes = api("GET", "/api/cluster/reach").json()["nodes"]
+    ids = {node["name"]: node["id"] for node in nodes}
+    assert len(nodes) == 3
+    for node in nodes:
+        assert {node["id"], *node["answer"]["hears"]} == set(ids.values()) and node["answer"]["redis"] == "off"
+    cluster.nodes[1].api()("POST", f"/api/cluster/nodes/{ids['node-3']}/resume")
+
+    def has_ordered(name):
+        return "resume ordered" in api("GET", f"/api/cluster/nodes/{ids[name]}/log").text
+
+    assert [has_ordered(name) for name in ("node-1", "node-2")] == [False, True]
+
+
+def test_an_editor_is_seen_on_other_nodes_and_goes_with_his_node(cluster):
+    person, (here, there, _) = cluster.person(), cluster.nodes
+    save(person, "Edited")
+    api = here.api()
+    [lost] = [node["id"] for node in api("GET", "/api/cluster").json()["nodes"] if node["name"] == there.name]
+    with listen(person, here.url)[0] as viewer, listen(person, there.url, data={"editing": True})[0]:
+        editor = viewer.wait_for(lambda message: "join" in message.get("push", {}))["push"]["join"]["info"]
+        assert list(viewer.ask("presence", channel=CHANNEL)["presence"]["presence"]) == [editor["client"]]
+        there.freeze()
+        try:
+            assert api("GET", f"/api/cluster/nodes/{lost}/log").json()["messageId"] == "cluster.nodeSilent"
+            assert viewer.wait_for(lambda message: "leave" in message.get("push", {}), 40)["push"]["leave"]["info"] == editor
+            assert "answer" not in api("GET", f"/api/cluster/nodes/{lost}/diagnostics").json()
+        finally:
+            there.kill()
+            cluster.restart(there)
+
+
+def test_a_node_tells_its_own_log_while_the_database_is_away(cluster, database_server):
+    cookies = cluster.person().cookies
+
+    def ask(path):
+        return requests.get(cluster.nodes[0].url + path, cookies=cookies, timeout=30)
+
+    [own] = [each["id"] for each in ask("/api/cluster").json()["nodes"] if each["self"]]
+    database_server.freeze()
+    try:
+        wait_until(lambda: ask("/api/cluster").status_code == 503, 20, "the database is missed")
+        assert ask(f"/api/cluster/nodes/{own}/log?level=warn").json()["lines"]
+    finally:
+        database_server.thaw()
+        for each in cluster.nodes:
+            each.wait_ready()

@@ -145,7 +145,7 @@ def test_commands_that_nobody_knows_are_answered_and_the_socket_stays(node):
         answer = link.ask("connect", name="js")["connect"]
         assert answer["client"] and answer["ping"] == 25 and answer["pong"]
         assert link.ask("rpc", method="unknown", data={})["error"] == {"code": 104, "message": "method not found"}
-        assert link.ask("presence", channel="x")["error"]["code"] == 104
+        assert link.ask("sub_refresh", channel="x")["error"]["code"] == 104
         assert link.ask("unsubscribe", channel="1/grafana/broadcast/x")["unsubscribe"] == {}
         assert link.ask("ping")["ping"] == {}
 
@@ -221,5 +221,69 @@ def test_a_node_that_ends_sends_its_clients_away(make_node):
         closed = link.wait_closed()
         assert closed.code == 1001
         assert 1 <= json.loads(closed.reason)["reconnectAfter"] <= 15
+        assert json.loads(closed.reason)["reconnect"]  # else Centrifuge's clients stay away
     wait_until(lambda: not node.is_running, 10, "the node has ended")
     assert node.process.exit_code == 0
+
+
+def pushed(link, kind):
+    return link.wait_for(lambda message: kind in message.get("push", {}))["push"][kind]["info"]
+
+
+def test_each_tab_with_an_open_editor_is_present_until_it_leaves(node):
+    ada = admin(node)
+    save(ada, "edited", "Edited")
+    channel = dashboard("edited")
+    with LiveSocket.of_person(member(node, "vera")).connect() as vera, LiveSocket.of_person(ada).connect() as first:
+        vera.ask("subscribe", channel=channel, data={"editing": True})  # she may not, so she only looks
+        first.ask("subscribe", channel=channel, data={"editing": True})
+        one = pushed(vera, "join")
+        assert (one["user"], one["conn_info"]["login"]) == ("1", "admin")
+        with LiveSocket.of_person(ada).connect() as second:
+            second.ask("subscribe", channel=channel, data={"editing": True})
+            two = pushed(vera, "join")
+            assert vera.ask("presence", channel=channel)["presence"]["presence"] == {one["client"]: one, two["client"]: two}
+            assert vera.ask("presence_stats", channel=channel)["presence_stats"] == {"num_clients": 2, "num_users": 1}
+        assert pushed(vera, "leave") == two
+        first.ask("unsubscribe", channel=channel)
+        assert pushed(vera, "leave") == one
+        ada.request("POST", "/api/dashboards/uid/edited/permissions", json={"items": [{"role": "Editor", "permission": 2}]})
+        for kind in ("presence", "history"):
+            for other, code in ((channel, 103), ("2/grafana/dashboard/uid/edited", 103), ("1/grafana/broadcast/x", 108)):
+                assert vera.ask(kind, channel=other)["error"]["code"] == code
+
+
+def test_the_history_of_a_dashboard_is_its_last_twenty_saves(node):
+    ada = admin(node)
+    for number in range(22):
+        save(ada, "told", f"Told {number}")
+    with LiveSocket.of_person(ada).connect() as link:
+        def offsets(**question):
+            return [each["offset"] for each in link.ask("history", channel=dashboard("told"), **question)["history"]["publications"]]
+
+        assert offsets() == []
+        assert offsets(limit=-1) == list(range(3, 23))
+        assert offsets(limit=2, since={"offset": 19}) == [20, 21]
+        assert offsets(limit=2, reverse=True) == [22, 21]
+        assert link.ask("history", channel=dashboard("told"), since={"offset": 1, "epoch": "other"})["error"]["code"] == 112
+        late = link.ask("subscribe", channel=dashboard("told"), recover=True, offset=1)["subscribe"]
+        assert late["was_recovering"] and not late["recovered"]
+
+
+def test_administrators_hear_of_all_dashboards_of_their_organisation_only(node):
+    ada = admin(node)
+    other = node.api()("POST", "/api/orgs", json={"name": "Other"}).json()["orgId"]
+    with LiveSocket.of_person(ada).connect() as link, LiveSocket.of_person(member(node, "ed", "Editor")).connect() as ed:
+        for channel in ("1/grafana/dashboard/gitops", "1/grafana/dashboard/editors"):
+            assert ed.ask("subscribe", channel=channel)["error"]["code"] == 103
+            link.ask("subscribe", channel=channel)
+        theirs = {"dashboard": {"uid": "theirs", "title": "Theirs"}}
+        assert node.api()("POST", "/api/dashboards/db", json=theirs, headers={"X-Grafana-Org-Id": str(other)}).ok
+        assert node.api()("DELETE", "/api/dashboards/uid/theirs", headers={"X-Grafana-Org-Id": str(other)}).ok
+        save(ada, "ours", "Ours")
+        assert {"uid": "ours", "action": "saved", "title": "Ours", "version": 1}.items() <= link.publication()["data"].items()
+        ed.ask("subscribe", channel=dashboard("ours"), data={"editing": True})
+        news = link.publication()["data"]
+        assert (news["action"], news["user"]["login"]) == ("editing-started", "ed")
+        ada.request("DELETE", "/api/dashboards/uid/ours")
+        assert link.publication()["data"]["action"] == "deleted"

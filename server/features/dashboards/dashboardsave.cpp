@@ -174,7 +174,7 @@ Result<SavedDashboard> DashboardsService::saveInTransaction(const Principal &cal
         done = command.beforeCommit(transaction, draft.entry);
     if (!done)
         return tl::unexpected(done.error());
-    transaction.publish(u"dashboard"_s, draft.entry.uid);
+    transaction.publish(u"dashboard"_s, draft.entry.uid + u" 0 %1 %2"_s.arg(caller.orgId.value).arg(draft.entry.version));
     return SavedDashboard{std::move(draft.entry), std::move(draft.folders)};
 }
 

@@ -166,7 +166,8 @@ Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const 
     if (dashboard->record.isProvisioned)
         return fail(ErrorCode::InvalidInput, u"provisioned dashboard cannot be deleted"_s);
     const auto done = m_database.transact([&](Transaction &transaction) {
-        transaction.publish(u"dashboard"_s, uid + u' ' + QString::number(caller.userId.value)); // nothing else says who it was
+        transaction.publish(u"dashboard"_s,
+                            uid + u" %1 %2"_s.arg(caller.userId.value).arg(caller.orgId.value)); // nothing else says who it was
         return m_content.nextSequence(caller.orgId).and_then([&](qint64 seq) {
             const auto removed = removeRow(transaction, caller.orgId, dashboard->record.entry, seq, caller);
             return removed && last ? last() : removed;
@@ -180,7 +181,7 @@ Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const 
 Result<void> DashboardsService::removeProvisioned(OrgId orgId, const QString &uid)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
-        transaction.publish(u"dashboard"_s, uid);
+        transaction.publish(u"dashboard"_s, uid + u" 0 %1"_s.arg(orgId.value));
         const auto seq = m_content.nextSequence(orgId);
         if (!seq)
             return tl::unexpected(seq.error());

@@ -1,5 +1,5 @@
 mdash_add_feature(
     STORE livecallersstore.cpp
-    SERVICE dashboardnews.cpp lastmessages.cpp linemetrics.cpp livechannel.cpp liveclient.cpp livehub.cpp livenews.cpp liveprotocol.cpp
-            livequeries.cpp livereview.cpp liveservice.cpp
+    SERVICE dashboardnews.cpp lastmessages.cpp linemetrics.cpp livechannel.cpp liveclient.cpp livehub.cpp livelookups.cpp livenews.cpp
+            livepresence.cpp liveprotocol.cpp livequeries.cpp livereview.cpp liveservice.cpp
     ROUTES livefeature.cpp liveroutes.cpp)

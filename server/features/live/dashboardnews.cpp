@@ -11,6 +11,7 @@ const char *nameOf(DashboardNews::Action action)
     switch (action) {
     case DashboardNews::Action::Saved: return "saved";
     case DashboardNews::Action::Deleted: return "deleted";
+    case DashboardNews::Action::EditingEnded: return "editing-ended";
     case DashboardNews::Action::EditingStarted: break;
     }
     return "editing-started";
@@ -34,6 +35,10 @@ std::string DashboardNews::json() const
         out.member("version", version);
     if (timestamp > 0)
         out.member("timestamp", timestamp);
+    if (!title.isEmpty())
+        out.member("title", title);
+    if (!node.isEmpty())
+        out.member("node", node);
     out.endObject();
     return text;
 }

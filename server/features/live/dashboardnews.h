@@ -6,10 +6,10 @@
 
 namespace mdash {
 
-/// A message of the channel grafana/dashboard/uid/<uid>.
+/// A message of the channel grafana/dashboard/uid/<uid>, and of those about all dashboards.
 struct DashboardNews
 {
-    enum class Action { Saved, Deleted, EditingStarted };
+    enum class Action { Saved, Deleted, EditingStarted, EditingEnded };
 
     QString uid;
     Action action = Action::Saved;
@@ -18,6 +18,7 @@ struct DashboardNews
     QString message{};    // of a save
     int version = 0;      // that was saved
     qint64 timestamp = 0; // database ms; 0: not said
+    QString title{}, node{}; // in channels about all dashboards; the node is the editor's
 
     [[nodiscard]] std::string json() const;
 };

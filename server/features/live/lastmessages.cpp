@@ -9,11 +9,6 @@ namespace {
 
 constexpr std::size_t mostChannels = 1'000, mostMessageBytes = 32u << 20;
 
-qint64 minuteOf(TimePoint time)
-{
-    return std::chrono::floor<std::chrono::minutes>(time).time_since_epoch().count();
-}
-
 } // namespace
 
 std::string LastMessages::put(const std::string &channel, const std::string &dataJson, TimePoint now)
@@ -21,13 +16,7 @@ std::string LastMessages::put(const std::string &channel, const std::string &dat
     Held &held = m_held[channel];
     const std::string_view schema = dataJson.starts_with('{') ? rawMember(dataJson, "schema") : std::string_view();
     const bool isSameShape = !schema.empty() && held.dataJson.starts_with('{') && rawMember(held.dataJson, "schema") == schema;
-    const qint64 minute = minuteOf(now);
-    if (minute != held.minute) {
-        held.countBefore = minute == held.minute + 1 ? held.count : 0;
-        held.count = 0;
-        held.minute = minute;
-    }
-    ++held.count;
+    held.rate.add(now);
     held.at = now;
     m_bytes += dataJson.size() - held.dataJson.size();
     held.dataJson = dataJson;
@@ -54,10 +43,9 @@ std::string LastMessages::find(const std::string &channel) const
 std::vector<LastMessages::Entry> LastMessages::list(const std::string &prefix, TimePoint now) const
 {
     std::vector<Entry> entries;
-    const qint64 minute = minuteOf(now);
     for (const auto &[channel, held] : m_held) {
         if (channel.starts_with(prefix))
-            entries.push_back({channel, held.dataJson, minute == held.minute ? std::max(held.count, held.countBefore) : minute == held.minute + 1 ? held.count : 0});
+            entries.push_back({channel, held.dataJson, held.rate.at(now)});
     }
     return entries;
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "base/clock.h"
+#include "features/live/minutecount.h"
 
 #include <map>
 #include <string>
@@ -31,8 +31,7 @@ private:
     {
         std::string dataJson;
         TimePoint at;
-        qint64 minute = 0; // since 1970
-        int count = 0, countBefore = 0; // in this minute, in the one before
+        MinuteCount rate;
     };
     void makeRoom();
 

@@ -19,6 +19,12 @@ struct LiveChannel
     /// Reads a name as it stands on the socket: "1/grafana/dashboard/uid/abc".
     [[nodiscard]] static Result<LiveChannel> parseName(std::string_view name);
     [[nodiscard]] static LiveChannel ofDashboard(OrgId orgId, std::string_view uid);
+    /// Saves and deletions of all dashboards; for administrators.
+    [[nodiscard]] static LiveChannel ofAllSaves(OrgId orgId) { return {orgId, "grafana/dashboard/gitops"}; }
+    /// Who begins and ends to edit any dashboard; for administrators.
+    [[nodiscard]] static LiveChannel ofAllEditors(OrgId orgId) { return {orgId, "grafana/dashboard/editors"}; }
+    /// Whoever feeds it decides for each message who may hear it.
+    [[nodiscard]] static LiveChannel ofAlertStates(OrgId orgId) { return {orgId, "grafana/alerting/states"}; }
 
     [[nodiscard]] std::string name() const { return std::to_string(orgId.value) + "/" + address; }
     /// Of a dashboard's channel; else empty.

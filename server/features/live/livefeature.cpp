@@ -1,5 +1,6 @@
 #include "features/live/livefeature.h"
 
+#include "api/livereports.h"
 #include "features/live/livenews.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/feature/registeredmetrics.h"
@@ -12,6 +13,7 @@ namespace mdash {
 namespace {
 
 constexpr int ticksBetweenReviews = 30;
+constexpr auto liveEditorsTopic = "editors";
 
 LiveOptions liveOptions(const NodeBase &node)
 {
@@ -23,18 +25,21 @@ LiveOptions liveOptions(const NodeBase &node)
 } // namespace
 
 LiveNode::LiveNode(NodeBase &node)
-    : hub(node.clock, liveOptions(node)), m_node(node),
-      m_clients(registeredGauge(*node.registry, "md_live_clients", "Live connections of browsers and programs.")),
+    : hub(node.clock, liveOptions(node)), presence(hub, [this](const std::string &text) { tellOthers(liveEditorsTopic, text); }),
+      m_node(node), m_clients(registeredGauge(*node.registry, "md_live_clients", "Live connections of browsers and programs.")),
       m_lost(registeredCounter(*node.registry, "md_live_lost_messages_total",
                                "Live messages that came too fast for the other nodes, or while the database was away."))
-{}
+{
+    hub.onLeft([this](const LiveClient &client) { presence.review(client); });
+    listen(liveEditorsTopic, [this](const std::string &text) { presence.hear(text); });
+}
 
 void LiveNode::follow(EventBus &bus)
 {
     followEvents(bus, hub);
     if (m_node.database.kind != DatabaseKind::Sqlite)
         m_relay = std::make_unique<MessageRelay>(
-            m_node.database, m_node.redis, [this](const std::string &channel, const std::string &data) { hub.deliver(channel, data); },
+            m_node.database, m_node.redis, [this](const std::string &topic, const std::string &text) { take(topic, text); },
             [this] { return hub.clientCount() > 0; });
 }
 
@@ -42,17 +47,46 @@ void LiveNode::attach(PostTo<Worker> post)
 {
     hub.attach(
         [post = std::move(post)](LiveHub::Task task) { return post([task = std::move(task)](Worker &worker) { task(worker.service); }); },
-        [this](const std::string &channel, const std::string &data) {
-            if (m_relay)
-                m_relay->send(channel, data);
-        });
+        [this](const std::string &channel, const std::string &data) { tellOthers(channel, data); });
+}
+
+void LiveNode::start()
+{
     if (m_relay)
         m_relay->start();
+}
+
+void LiveNode::stop()
+{
+    if (m_relay)
+        m_relay->stop();
+}
+
+void LiveNode::tellOthers(const std::string &topic, const std::string &text)
+{
+    if (m_relay)
+        m_relay->send(topic, text);
+}
+
+void LiveNode::take(const std::string &topic, const std::string &text)
+{
+    if (const auto listener = m_listeners.find(topic); listener != m_listeners.end())
+        listener->second(text);
+    else
+        hub.deliver(topic, text);
+}
+
+LiveFigures LiveNode::figures() const
+{
+    LiveFigures all = hub.figures();
+    all.editors = presence.ownCount();
+    return all;
 }
 
 void LiveNode::tick()
 {
     hub.tick();
+    presence.tick();
     if (m_node.health.drainingFor() > m_node.drainDelay)
         hub.moveSome();
     const bool isAway = m_node.database.gate && !m_node.database.gate->isOpen();

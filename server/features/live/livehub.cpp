@@ -1,5 +1,6 @@
 #include "features/live/livehub.h"
 
+#include "api/livereports.h"
 #include "features/live/liveclient.h"
 
 #include <QRandomGenerator>
@@ -20,7 +21,8 @@ void sendAway(LiveClient &client)
 {
     constexpr int shortestPause = 1, longestPause = 15; // s
     const int pause = QRandomGenerator::global()->bounded(shortestPause, longestPause + 1);
-    client.close(LiveEnd::goingAway, "{\"reconnectAfter\":" + std::to_string(pause) + "}");
+    // Centrifuge's clients take a reason in JSON as advice, and stay away unless it says "reconnect".
+    client.close(LiveEnd::goingAway, "{\"reconnectAfter\":" + std::to_string(pause) + R"(,"reason":"going away","reconnect":true})");
 }
 
 } // namespace
@@ -58,7 +60,7 @@ void LiveHub::add(std::shared_ptr<LiveClient> client)
 void LiveHub::remove(const LiveClient &client)
 {
     std::shared_ptr<LiveClient> last; // ends after the lock
-    const std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     const auto found = m_members.find(&client);
     if (found == m_members.end())
         return;
@@ -66,6 +68,8 @@ void LiveHub::remove(const LiveClient &client)
     for (const std::string &channel : std::set<std::string>(found->second.channels))
         leave(client, channel);
     m_members.erase(found);
+    lock.unlock();
+    m_left(client);
 }
 
 void LiveHub::leave(const LiveClient &client, const std::string &channel)
@@ -74,8 +78,8 @@ void LiveHub::leave(const LiveClient &client, const std::string &channel)
     if (member == m_members.end() || member->second.channels.erase(channel) == 0)
         return;
     const auto found = m_channels.find(channel);
-    std::erase_if(found->second, [&](const Subscriber &one) { return one.client == &client; });
-    if (found->second.empty())
+    std::erase_if(found->second.subscribers, [&](const Subscriber &one) { return one.client == &client; });
+    if (found->second.subscribers.empty())
         m_channels.erase(found);
 }
 
@@ -92,14 +96,17 @@ Result<void> LiveHub::subscribe(LiveClient &client, qint64 id, const LiveChannel
         return fail(ErrorCode::TooManyRequests, u"too many subscriptions"_s);
     client.send(liveSubscribed(id, position, m_last.find(name)));
     member->second.channels.insert(name);
-    m_channels[name].push_back({&client, position ? position->offset : 0});
+    m_channels[name].subscribers.push_back({&client, position ? position->offset : 0});
     return {};
 }
 
 void LiveHub::unsubscribe(const LiveClient &client, const std::string &channel)
 {
-    const std::lock_guard lock(m_mutex);
-    leave(client, channel);
+    {
+        const std::lock_guard lock(m_mutex);
+        leave(client, channel);
+    }
+    m_left(client);
 }
 
 void LiveHub::expel(LiveClient &client, const std::string &channel)
@@ -112,7 +119,7 @@ std::vector<LiveChannel> LiveHub::dashboards(std::string_view uid) const
 {
     const std::lock_guard lock(m_mutex);
     std::vector<LiveChannel> found;
-    for (const auto &[name, subscribers] : m_channels) {
+    for (const auto &[name, audience] : m_channels) {
         const auto channel = LiveChannel::parseName(name);
         if (channel && !channel->dashboardUid().empty() && (uid.empty() || channel->dashboardUid() == uid))
             found.push_back(*channel);
@@ -129,6 +136,52 @@ std::vector<std::string> LiveHub::channelsOf(const LiveClient &client) const
     return {member->second.channels.begin(), member->second.channels.end()};
 }
 
+bool LiveHub::isSubscribed(const LiveClient &client, const std::string &channel) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_members.find(&client);
+    return found != m_members.end() && found->second.channels.contains(channel);
+}
+
+bool LiveHub::hasSubscribers(const std::string &channel) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_channels.contains(channel);
+}
+
+std::vector<std::shared_ptr<LiveClient>> LiveHub::subscribersOf(const std::string &channel) const
+{
+    std::vector<std::shared_ptr<LiveClient>> all;
+    const std::lock_guard lock(m_mutex);
+    if (const auto found = m_channels.find(channel); found != m_channels.end()) {
+        for (const Subscriber &one : found->second.subscribers)
+            all.push_back(one.client->shared_from_this());
+    }
+    return all;
+}
+
+LiveFigures LiveHub::figures() const
+{
+    constexpr std::size_t mostNamed = 200;
+    LiveFigures all;
+    if (m_options.mostClients != std::numeric_limits<int>::max())
+        all.mostSockets = m_options.mostClients;
+    std::unique_lock lock(m_mutex);
+    all.sockets = std::ssize(m_members);
+    all.channelCount = std::ssize(m_channels);
+    const TimePoint now = m_clock.now();
+    for (const auto &[name, audience] : m_channels) {
+        all.channels.push_back({QString::fromStdString(name), std::ssize(audience.subscribers), audience.rate.at(now)});
+        all.subscriptions += all.channels.back().subscribers;
+        all.perMinute += all.channels.back().perMinute;
+    }
+    lock.unlock();
+    std::ranges::sort(all.channels, std::greater(),
+                      [](const LiveChannelFigures &one) { return std::tie(one.perMinute, one.subscribers, one.channel); });
+    all.channels.resize(std::min(all.channels.size(), mostNamed));
+    return all;
+}
+
 void LiveHub::publish(const LiveChannel &channel, const std::string &dataJson)
 {
     deliver(channel.name(), dataJson);
@@ -142,11 +195,25 @@ void LiveHub::deliver(const std::string &channel, const std::string &dataJson)
     const std::lock_guard lock(m_mutex);
     const std::string seen = isKept ? m_last.put(channel, dataJson, m_clock.now()) : dataJson;
     const auto found = m_channels.find(channel);
-    if (found == m_channels.end())
-        return;
-    const auto message = std::make_shared<const std::string>(livePublication(channel, seen));
-    for (const Subscriber &one : found->second)
-        one.client->send(message);
+    if (found != m_channels.end())
+        send(found->second, livePublication(channel, seen));
+}
+
+void LiveHub::push(const std::string &channel, std::string message, const std::function<bool(const LiveClient &)> &mayHear)
+{
+    const std::lock_guard lock(m_mutex);
+    if (const auto found = m_channels.find(channel); found != m_channels.end())
+        send(found->second, std::move(message), mayHear);
+}
+
+void LiveHub::send(Audience &audience, std::string message, const std::function<bool(const LiveClient &)> &mayHear)
+{
+    audience.rate.add(m_clock.now());
+    const auto shared = std::make_shared<const std::string>(std::move(message));
+    for (const Subscriber &one : audience.subscribers) {
+        if (!mayHear || mayHear(*one.client))
+            one.client->send(shared);
+    }
 }
 
 void LiveHub::deliverAt(const std::string &channel, const std::string &dataJson, qint64 offset)
@@ -156,19 +223,23 @@ void LiveHub::deliverAt(const std::string &channel, const std::string &dataJson,
     if (found == m_channels.end())
         return;
     const auto message = std::make_shared<const std::string>(livePublication(channel, dataJson, offset));
-    for (Subscriber &one : found->second) {
+    bool isNews = false;
+    for (Subscriber &one : found->second.subscribers) {
         if (offset > 0 && one.offset >= offset)
             continue;
         one.offset = offset;
         one.client->send(message);
+        isNews = true;
     }
+    if (isNews)
+        found->second.rate.add(m_clock.now());
 }
 
 qint64 LiveHub::lowestOffset(const std::string &channel) const
 {
     const std::lock_guard lock(m_mutex);
     const auto found = m_channels.find(channel);
-    return found == m_channels.end() ? 0 : std::ranges::min(found->second, {}, &Subscriber::offset).offset;
+    return found == m_channels.end() ? 0 : std::ranges::min(found->second.subscribers, {}, &Subscriber::offset).offset;
 }
 
 std::vector<LastMessages::Entry> LiveHub::streams(OrgId orgId) const

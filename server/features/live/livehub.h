@@ -14,6 +14,7 @@ namespace mdash {
 
 class LiveClient;
 class LiveService;
+struct LiveFigures;
 
 struct LiveOptions
 {
@@ -35,6 +36,8 @@ public:
     LiveHub(const Clock &clock, LiveOptions options) : m_clock(clock), m_options(std::move(options)) {}
     /// Before the first client.
     void attach(Desk desk, Relay relay);
+    /// Before the first client: @p left is told when subscriptions of one have ended.
+    void onLeft(std::function<void(const LiveClient &)> left) { m_left = std::move(left); }
     bool run(Task task) const { return m_desk(std::move(task)); }
 
     [[nodiscard]] const LiveOptions &options() const { return m_options; }
@@ -53,6 +56,10 @@ public:
     /// Channels of dashboards that somebody here has subscribed; with @p uid only of dashboards with that uid.
     [[nodiscard]] std::vector<LiveChannel> dashboards(std::string_view uid = {}) const;
     [[nodiscard]] std::vector<std::string> channelsOf(const LiveClient &client) const;
+    [[nodiscard]] bool isSubscribed(const LiveClient &client, const std::string &channel) const;
+    [[nodiscard]] bool hasSubscribers(const std::string &channel) const;
+    [[nodiscard]] std::vector<std::shared_ptr<LiveClient>> subscribersOf(const std::string &channel) const;
+    [[nodiscard]] LiveFigures figures() const;
 
     /// Tells all subscribers in the cluster.
     void publish(const LiveChannel &channel, const std::string &dataJson);
@@ -60,6 +67,8 @@ public:
     void deliver(const std::string &channel, const std::string &dataJson);
     /// The same for a place in the channel's history: each subscriber gets it once. A @p offset of 0 begins a new history.
     void deliverAt(const std::string &channel, const std::string &dataJson, qint64 offset);
+    /// Sends a whole message of the protocol to the subscribers of this node, or to those that @p mayHear, which must be quick.
+    void push(const std::string &channel, std::string message, const std::function<bool(const LiveClient &)> &mayHear = {});
     /// Where the subscriber that has seen least stands.
     [[nodiscard]] qint64 lowestOffset(const std::string &channel) const;
     [[nodiscard]] std::vector<LastMessages::Entry> streams(OrgId orgId) const;
@@ -82,16 +91,22 @@ private:
         LiveClient *client;
         qint64 offset;
     };
-    using Subscribers = std::vector<Subscriber>;
+    struct Audience
+    {
+        std::vector<Subscriber> subscribers; // at least one
+        MinuteCount rate;
+    };
+    void send(Audience &audience, std::string message, const std::function<bool(const LiveClient &)> &mayHear = {});
     void leave(const LiveClient &client, const std::string &channel);
 
     const Clock &m_clock;
     const LiveOptions m_options;
     Desk m_desk = [](const Task &) { return false; };
     Relay m_relay = [](const std::string &, const std::string &) {};
+    std::function<void(const LiveClient &)> m_left = [](const LiveClient &) {};
     mutable std::mutex m_mutex; // for what follows
     std::unordered_map<const LiveClient *, Member> m_members;
-    std::unordered_map<std::string, Subscribers> m_channels;
+    std::unordered_map<std::string, Audience> m_channels;
     LastMessages m_last;
     qint64 m_ticks = 0;
     std::size_t m_leavingAtOnce = 0;

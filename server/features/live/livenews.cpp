@@ -30,6 +30,16 @@ void tellChanges(const LiveHub &hub, const std::vector<LiveChannel> &channels, U
         run(hub, [channel, remover](LiveService &service) { return service.tellChanges(channel, remover); });
 }
 
+/// @p words: uid, who deleted it, organisation, version that was saved; not each event has all.
+void tellOfDashboard(const LiveHub &hub, const QStringList &words)
+{
+    const UserId remover{words.value(1).toLongLong()};
+    const OrgId orgId{words.value(2).toLongLong()};
+    tellChanges(hub, hub.dashboards(words.value(0).toStdString()), remover);
+    if (hub.hasSubscribers(LiveChannel::ofAllSaves(orgId).name()))
+        run(hub, [=](LiveService &service) { return service.tellAdministrators(orgId, words.value(0), words.value(3).toInt(), remover); });
+}
+
 void review(const LiveHub &hub, bool checksDashboards)
 {
     if (hub.clientCount() > 0)
@@ -40,10 +50,7 @@ void review(const LiveHub &hub, bool checksDashboards)
 
 void followEvents(EventBus &bus, LiveHub &hub)
 {
-    bus.subscribe(u"dashboard"_s, [&hub](const ReceivedEvent &event) {
-        const std::string uid = event.payload.section(u' ', 0, 0).toStdString();
-        tellChanges(hub, hub.dashboards(uid), UserId{event.payload.section(u' ', 1, 1).toLongLong()});
-    });
+    bus.subscribe(u"dashboard"_s, [&hub](const ReceivedEvent &event) { tellOfDashboard(hub, event.payload.split(u' ')); });
     bus.subscribe(u"folder"_s, [&hub](const ReceivedEvent &) { tellChanges(hub, hub.dashboards()); }); // it may be gone with them
     bus.subscribe(u"session"_s, [&hub](const ReceivedEvent &) { review(hub, false); });
     for (const QString &topic : {u"team"_s, u"org"_s, u"permission"_s, u"folder"_s})

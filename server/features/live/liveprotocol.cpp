@@ -1,7 +1,5 @@
 #include "features/live/liveprotocol.h"
 
-#include <array>
-
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -13,9 +11,16 @@ constexpr std::size_t mostCommands = 200; // of a message: a worker serves them 
 LiveCommand commandOf(JsonDocument document)
 {
     using Kind = LiveCommand::Kind;
-    static constexpr std::array<std::pair<const char *, Kind>, 7> kinds{{{"connect", Kind::Connect}, {"subscribe", Kind::Subscribe},
-                                                                        {"unsubscribe", Kind::Unsubscribe}, {"publish", Kind::Publish},
-                                                                        {"rpc", Kind::Rpc}, {"ping", Kind::Ping}, {"send", Kind::Send}}};
+    static constexpr std::pair<const char *, Kind> kinds[] = {{"connect", Kind::Connect},
+                                                              {"subscribe", Kind::Subscribe},
+                                                              {"unsubscribe", Kind::Unsubscribe},
+                                                              {"publish", Kind::Publish},
+                                                              {"rpc", Kind::Rpc},
+                                                              {"ping", Kind::Ping},
+                                                              {"send", Kind::Send},
+                                                              {"presence", Kind::Presence},
+                                                              {"presence_stats", Kind::PresenceStats},
+                                                              {"history", Kind::History}};
     LiveCommand command;
     command.document = std::make_shared<const JsonDocument>(std::move(document));
     const JsonValue root = command.document->root();
@@ -76,6 +81,8 @@ LiveError toLiveError(const Error &error)
     case ErrorCode::Conflict: return {105, "already subscribed"};
     case ErrorCode::TooManyRequests: return {106, "limit exceeded"};
     case ErrorCode::InvalidInput: return {107, error.detail.isEmpty() ? "bad request" : "bad request: " + error.detail.toStdString()};
+    case ErrorCode::Unprocessable: return {108, "not available"};
+    case ErrorCode::PreconditionFailed: return {112, "unrecoverable position"};
     default: return {100, "internal server error", true};
     }
 }
@@ -101,6 +108,8 @@ std::string liveSubscribed(qint64 id, const std::optional<LivePosition> &positio
         if (position) {
             json.member("recoverable", true).member("positioned", true).member("epoch", position->epoch).member("offset", position->offset);
             json.member("recovered", position->isRecovered);
+            if (position->wasRecovering)
+                json.member("was_recovering", true);
         }
         if (!lastJson.empty())
             json.rawMember("data", lastJson);
@@ -114,6 +123,14 @@ std::string livePublication(std::string_view channel, std::string_view dataJson,
         if (offset > 0)
             json.member("offset", offset);
         json.endObject().endObject();
+    });
+}
+
+std::string liveJoinOrLeave(std::string_view channel, bool isJoin, std::string_view infoJson)
+{
+    return object([&](JsonWriter &json) {
+        json.key("push").beginObject().member("channel", channel).key(isJoin ? "join" : "leave");
+        json.beginObject().rawMember("info", infoJson).endObject().endObject();
     });
 }
 

@@ -13,7 +13,7 @@ namespace mdash {
 /// The messages of `/api/live/ws`: version 2 of the Centrifuge protocol as JSON.
 struct LiveCommand
 {
-    enum class Kind { Pong, Connect, Subscribe, Unsubscribe, Publish, Rpc, Ping, Send, Unknown };
+    enum class Kind { Pong, Connect, Subscribe, Unsubscribe, Publish, Rpc, Ping, Send, Presence, PresenceStats, History, Unknown };
 
     Kind kind = Kind::Pong;
     qint64 id = 0;  // of the answer
@@ -41,6 +41,7 @@ struct LivePosition
     std::string epoch; // another history has another epoch
     qint64 offset = 0;
     bool isRecovered = false; // the client's own: what it missed follows
+    bool wasRecovering = false; // the client named one
 };
 
 [[nodiscard]] std::string liveReply(qint64 id, std::string_view kind, std::string_view resultJson = "{}");
@@ -49,6 +50,7 @@ struct LivePosition
 [[nodiscard]] std::string liveSubscribed(qint64 id, const std::optional<LivePosition> &position, std::string_view lastJson);
 /// @p offset 0: has no place in the history.
 [[nodiscard]] std::string livePublication(std::string_view channel, std::string_view dataJson, qint64 offset = 0);
+[[nodiscard]] std::string liveJoinOrLeave(std::string_view channel, bool isJoin, std::string_view infoJson);
 /// The subscription ended by our decision.
 [[nodiscard]] std::string liveUnsubscribed(std::string_view channel, int code, std::string_view reason);
 

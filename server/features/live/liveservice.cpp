@@ -1,7 +1,6 @@
 #include "features/live/liveservice.h"
 
 #include "base/utf8.h"
-#include "features/live/dashboardnews.h"
 #include "features/live/liveclient.h"
 #include "features/queries/queryjson.h"
 #include "model/accessdenied.h"
@@ -15,6 +14,7 @@ namespace mdash {
 namespace {
 
 constexpr qint64 pingSeconds = 25; // see LiveHub::tick()
+constexpr qint64 savesRemembered = 20; // by the channel of a dashboard
 
 Error notSupported()
 {
@@ -69,13 +69,17 @@ Result<void> LiveService::run(LiveClient &client, const LiveCommand &command, co
         return publish(client.caller(), *channel, command.body["data"]).map([&] { client.send(liveReply(command.id, "publish")); });
     }
     case Kind::Rpc: return call(client, command, turn);
+    case Kind::Presence:
+    case Kind::PresenceStats:
+    case Kind::History: return lookUp(client, command);
     case Kind::Ping: client.send(liveReply(command.id, "ping")); return {};
     case Kind::Pong:
     case Kind::Send: return {}; // without an answer
     case Kind::Connect:
     case Kind::Unknown: break;
     }
-    return fail(ErrorCode::NotImplemented, u"expected connect, subscribe, unsubscribe, publish, rpc or ping"_s);
+    return fail(ErrorCode::NotImplemented,
+                u"expected connect, subscribe, unsubscribe, publish, presence, presence_stats, history, rpc or ping"_s);
 }
 
 Result<void> LiveService::call(LiveClient &client, const LiveCommand &command, const Turn &turn)
@@ -105,7 +109,10 @@ Result<void> LiveService::subscribe(LiveClient &client, const LiveCommand &comma
         return tl::unexpected(accessDenied(u"member of the channel's organisation"_s));
     if (!channel->dashboardUid().empty())
         return subscribeDashboard(client, command, *channel);
-    if (channel->isBroadcast() || channel->isStream())
+    const bool isOfAll = *channel == LiveChannel::ofAllSaves(channel->orgId) || *channel == LiveChannel::ofAllEditors(channel->orgId);
+    if (isOfAll && client.caller().role != OrgRole::Admin)
+        return tl::unexpected(accessDenied(u"administrator of the organisation"_s));
+    if (isOfAll || *channel == LiveChannel::ofAlertStates(channel->orgId) || channel->isBroadcast() || channel->isStream())
         return m_hub.subscribe(client, command.id, *channel, std::nullopt);
     return tl::unexpected(notSupported());
 }
@@ -119,14 +126,21 @@ Result<void> LiveService::subscribeDashboard(LiveClient &client, const LiveComma
         return tl::unexpected(view.error());
     LivePosition position{std::to_string(view->record.entry.id.value), view->record.entry.version};
     const std::string_view epoch = command.body["epoch"].string(); // a page that was just loaded knows the version only
-    if (command.body["recover"].boolean() && (epoch.empty() || epoch == position.epoch)) {
+    position.wasRecovering = command.body["recover"].boolean();
+    if (position.wasRecovering && (epoch.empty() || epoch == position.epoch)) {
         position.offset = std::clamp<qint64>(command.body["offset"].integer(), 0, position.offset);
-        position.isRecovered = true;
+        position.isRecovered = view->record.entry.version - position.offset <= savesRemembered;
     }
     auto subscribed = m_hub.subscribe(client, command.id, channel, position);
-    if (subscribed)
-        static_cast<void>(tellChanges(channel)); // also what was saved since we looked; if that fails, the next save tells it
-    return subscribed;
+    if (!subscribed)
+        return subscribed;
+    if (command.body["data"]["editing"].boolean() && view->right >= Right::Edit) {
+        const Principal &caller = client.caller();
+        m_presence.enter(client, {caller.orgId.value, caller.userId.value, std::string(channel.dashboardUid()), client.id(),
+                                  view->record.entry.title, caller.login, caller.name, fromUtf8(m_hub.options().nodeName)});
+    }
+    static_cast<void>(tellChanges(channel)); // also what was saved since we looked; if that fails, the next save tells it
+    return {};
 }
 
 Result<void> LiveService::publish(const Principal &caller, const LiveChannel &channel, const JsonValue &data)
@@ -177,28 +191,51 @@ Result<void> LiveService::tellChanges(const LiveChannel &channel, UserId remover
             m_hub.deliverAt(channel.name(), news.json(), 0);
         });
     }
-    return seen < (*record)->entry.version ? tellVersions(channel, (*record)->entry.id, seen) : Result<void>();
+    return savesAfter((*record)->entry, seen).map([&](const std::vector<DashboardNews> &saves) {
+        for (const DashboardNews &one : saves)
+            m_hub.deliverAt(channel.name(), one.json(), one.version);
+    });
 }
 
-Result<void> LiveService::tellVersions(const LiveChannel &channel, DashboardId id, qint64 seen)
+Result<void> LiveService::tellAdministrators(OrgId orgId, const QString &uid, int version, UserId remover)
 {
-    constexpr qint64 mostAtOnce = 20;
-    auto versions = m_versions.versions(id, mostAtOnce, 0);
+    const std::string channel = LiveChannel::ofAllSaves(orgId).name();
+    if (version == 0) {
+        return m_users.find(remover).map([&](const std::optional<User> &user) {
+            m_hub.deliver(channel, DashboardNews{uid, DashboardNews::Action::Deleted, user.value_or(User{})}.json());
+        });
+    }
+    const auto record = m_versions.find(orgId, uid, UserId{});
+    if (!record || !*record)
+        return record.map([](const auto &) {});
+    return savesAfter((*record)->entry, version - 1).map([&](std::vector<DashboardNews> saves) {
+        if (saves.empty() || saves.front().version != version)
+            return;
+        saves.front().title = (*record)->entry.title;
+        m_hub.deliver(channel, saves.front().json());
+    });
+}
+
+Result<std::vector<DashboardNews>> LiveService::savesAfter(const DashboardEntry &dashboard, qint64 seen)
+{
+    std::vector<DashboardNews> saves;
+    if (seen >= dashboard.version)
+        return saves;
+    auto versions = m_versions.versions(dashboard.id, savesRemembered, 0);
     if (!versions)
         return tl::unexpected(versions.error());
     std::erase_if(*versions, [&](const DashboardVersion &one) { return one.version <= seen; });
-    DashboardNews news{fromUtf8(channel.dashboardUid())};
     for (auto one = versions->rbegin(); one != versions->rend(); ++one) {
         const auto user = m_users.find(one->createdById);
         if (!user)
             return tl::unexpected(user.error());
-        news.user = user->value_or(User{});
-        news.message = one->message;
-        news.version = one->version;
-        news.timestamp = one->createdAt;
-        m_hub.deliverAt(channel.name(), news.json(), one->version);
+        saves.push_back({.uid = dashboard.uid,
+                         .user = user->value_or(User{}),
+                         .message = one->message,
+                         .version = one->version,
+                         .timestamp = one->createdAt});
     }
-    return {};
+    return saves;
 }
 
 } // namespace mdash

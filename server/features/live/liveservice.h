@@ -1,8 +1,9 @@
 #pragma once
 
 #include "features/dashboards/dashboardsservice.h"
+#include "features/live/dashboardnews.h"
 #include "features/live/livecallersstore.h"
-#include "features/live/livehub.h"
+#include "features/live/livepresence.h"
 #include "features/live/livequeries.h"
 #include "features/people/usersstore.h"
 #include "features/sessions/sessionrules.h"
@@ -13,9 +14,10 @@ namespace mdash {
 class LiveService
 {
 public:
-    LiveService(LiveHub &hub, DashboardsService &dashboards, DashboardsStore &versions, UsersStore &users, LiveCallersStore &callers,
-                const SessionLifetimes &lifetimes, LiveQueries queries)
-        : m_hub(hub), m_dashboards(dashboards), m_versions(versions), m_users(users), m_callers(callers), m_lifetimes(lifetimes), m_queries(std::move(queries))
+    LiveService(LiveHub &hub, LivePresence &presence, DashboardsService &dashboards, DashboardsStore &versions, UsersStore &users,
+                LiveCallersStore &callers, const SessionLifetimes &lifetimes, LiveQueries queries)
+        : m_hub(hub), m_presence(presence), m_dashboards(dashboards), m_versions(versions), m_users(users), m_callers(callers),
+          m_lifetimes(lifetimes), m_queries(std::move(queries))
     {
     }
 
@@ -27,6 +29,8 @@ public:
 
     /// Tells the subscribers of a dashboard what they have not seen: new versions, or that it is gone, by @p remover.
     Result<void> tellChanges(const LiveChannel &channel, UserId remover = {});
+    /// Tells those who follow all dashboards of an organisation that @p version of one was saved; if that is 0, that @p remover deleted it.
+    Result<void> tellAdministrators(OrgId orgId, const QString &uid, int version, UserId remover);
     /// Ends the sockets of those whose session, token or account has ended, and sends those away to come anew whose role has
     /// changed. With @p checksDashboards also ends subscriptions of dashboards that their subscribers may not see any more.
     Result<void> review(bool checksDashboards); // livereview.cpp
@@ -37,11 +41,15 @@ private:
     Result<void> call(LiveClient &client, const LiveCommand &command, const Turn &turn);
     Result<void> subscribe(LiveClient &client, const LiveCommand &command);
     Result<void> subscribeDashboard(LiveClient &client, const LiveCommand &command, const LiveChannel &channel);
-    Result<void> tellVersions(const LiveChannel &channel, DashboardId id, qint64 seen);
+    /// Oldest first; of the newest 20.
+    Result<std::vector<DashboardNews>> savesAfter(const DashboardEntry &dashboard, qint64 seen);
+    Result<void> lookUp(LiveClient &client, const LiveCommand &command); // livelookups.cpp
+    Result<std::string> history(const DashboardEntry &dashboard, const JsonValue &question); // livelookups.cpp
     Result<std::string> editingStarted(const Principal &caller, const LiveChannel &channel, const JsonValue &data);
     void reviewDashboards(LiveClient &client);
 
     LiveHub &m_hub;
+    LivePresence &m_presence;
     DashboardsService &m_dashboards;
     DashboardsStore &m_versions;
     UsersStore &m_users;

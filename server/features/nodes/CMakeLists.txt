@@ -1,1 +1,3 @@
-mdash_add_feature(SERVICE nodeload.cpp nodesservice.cpp ROUTES nodesjson.cpp nodesroutes.cpp)
+mdash_add_feature(
+    SERVICE nodeload.cpp nodesservice.cpp
+    ROUTES nodeanswers.cpp nodereportsfeature.cpp nodereportsroutes.cpp noderounds.cpp nodesjson.cpp nodesroutes.cpp)

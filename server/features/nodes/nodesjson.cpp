@@ -116,7 +116,7 @@ QString textOf(const ClusterEventRow &event)
 
 } // namespace
 
-std::string toJson(const ClusterOverview &overview, const QString &selfId)
+ClusterReport clusterReportOf(const ClusterOverview &overview, const QString &selfId)
 {
     const DatabaseFacts &database = overview.database;
     ClusterReport report{overview.state.clusterId,
@@ -132,33 +132,27 @@ std::string toJson(const ClusterOverview &overview, const QString &selfId)
         report.leases.push_back(reportOf(lease, overview.state));
     for (const ClusterJob &job : overview.jobs)
         report.jobs.push_back({job.name, job.dueAt, job.runner, job.startedAt, job.finishedAt, job.result, job.message});
-    return jsonOf(report);
+    return report;
 }
 
-std::string toJson(const NodeConfig &config)
+NodeSettingsReport settingsReportOf(const NodeConfig &config)
 {
-    return jsonBody([&](JsonWriter &json) {
-        json.beginObject().key("node").beginObject().member("id", config.node.id).member("name", config.node.name).endObject();
-        json.member("updatedAt", config.updatedAt).key("settings").beginArray();
-        for (const NodeConfig::Setting &setting : config.settings) {
-            json.beginObject().member("section", setting.section).member("key", setting.key).member("value", setting.value);
-            json.member("origin", setting.origin).member("differs", !setting.others.empty());
-            json.key("others").beginArray();
-            for (const auto &[node, value] : setting.others)
-                json.beginObject().member("node", node).member("value", value).endObject();
-            json.endArray().endObject();
-        }
-        json.endArray().endObject();
-    });
+    NodeSettingsReport report{{config.node.id, config.node.name}, config.updatedAt, {}};
+    for (const NodeConfig::Setting &setting : config.settings) {
+        report.settings.push_back({setting.section, setting.key, setting.value, setting.origin, !setting.others.empty(), {}});
+        for (const auto &[node, value] : setting.others)
+            report.settings.back().others.push_back({node, value});
+    }
+    return report;
 }
 
-std::string toJson(const std::vector<ClusterEventRow> &events)
+EventList eventListOf(const std::vector<ClusterEventRow> &events)
 {
     EventList list;
     for (const ClusterEventRow &event : events)
         list.events.push_back({event.id, event.at, event.kind, event.node, event.subject, u"cluster.event."_s + event.kind, textOf(event),
                                argumentsOf(event)});
-    return jsonOf(list);
+    return list;
 }
 
 } // namespace mdash

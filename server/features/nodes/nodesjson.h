@@ -1,14 +1,13 @@
 #pragma once
 
+#include "api/nodereports.h"
 #include "features/nodes/nodesservice.h"
-
-#include <string>
 
 namespace mdash {
 
 /// Bodies of /api/cluster…. @p selfId is the node that answers.
-[[nodiscard]] std::string toJson(const ClusterOverview &overview, const QString &selfId);
-[[nodiscard]] std::string toJson(const NodeConfig &config);
-[[nodiscard]] std::string toJson(const std::vector<ClusterEventRow> &events);
+[[nodiscard]] ClusterReport clusterReportOf(const ClusterOverview &overview, const QString &selfId);
+[[nodiscard]] NodeSettingsReport settingsReportOf(const NodeConfig &config);
+[[nodiscard]] EventList eventListOf(const std::vector<ClusterEventRow> &events);
 
 } // namespace mdash

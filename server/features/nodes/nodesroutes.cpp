@@ -1,8 +1,10 @@
 #include "features/nodes/nodesroutes.h"
 
+#include "api/describedjson.h"
 #include "api/framejson.h"
 #include "base/duration.h"
 #include "features/nodes/nodesjson.h"
+#include "features/nodes/querynumber.h"
 #include "platform/work/executor.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -20,20 +22,6 @@ Response accepted(std::string_view sentence)
     Response response = Response::message(sentence);
     response.status = 202;
     return response;
-}
-
-Result<qint64> numberIn(const Request &request, std::string_view name, qint64 fallback, qint64 least, qint64 most)
-{
-    const auto text = request.query(name);
-    if (!text)
-        return fallback;
-    bool isNumber = false;
-    const qint64 number = text->toLongLong(&isNumber);
-    if (!isNumber || number < least || number > most)
-        return fail(ErrorCode::InvalidInput, u"%1 is \"%2\", expected a number from %3 to %4"_s.arg(
-                                                 QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())), *text,
-                                                 QString::number(least), QString::number(most)));
-    return number;
 }
 
 /// `step`: a duration such as 30s, or milliseconds.
@@ -109,12 +97,15 @@ void NodesRoutes::declare(Router &router)
 
 Result<Response> NodesRoutes::cluster(const Request &, const Principal &)
 {
-    return m_nodes.overview().map([&](const ClusterOverview &overview) { return Response::json(toJson(overview, m_selfId)); });
+    return m_nodes.overview().map(
+        [&](const ClusterOverview &overview) { return Response::json(jsonOf(clusterReportOf(overview, m_selfId))); });
 }
 
 Result<Response> NodesRoutes::config(const Request &request, const Principal &)
 {
-    return m_nodes.config(request.param("id")).map([](const NodeConfig &config) { return Response::json(toJson(config)); });
+    return m_nodes.config(request.param("id")).map([](const NodeConfig &config) {
+        return Response::json(jsonOf(settingsReportOf(config)));
+    });
 }
 
 Result<Response> NodesRoutes::events(const Request &request, const Principal &)
@@ -123,8 +114,9 @@ Result<Response> NodesRoutes::events(const Request &request, const Principal &)
     const auto after = numberIn(request, "after", -1, 0, std::numeric_limits<qint64>::max());
     if (!limit || !after)
         return tl::unexpected(limit ? after.error() : limit.error());
-    return m_nodes.events(*after >= 0 ? std::optional(*after) : std::nullopt, *limit)
-        .map([](const std::vector<ClusterEventRow> &events) { return Response::json(toJson(events)); });
+    return m_nodes.events(*after >= 0 ? std::optional(*after) : std::nullopt, *limit).map([](const std::vector<ClusterEventRow> &events) {
+        return Response::json(jsonOf(eventListOf(events)));
+    });
 }
 
 Result<Response> NodesRoutes::metrics(const Request &request, const Principal &)

@@ -111,20 +111,29 @@ Result<std::vector<ClusterEventRow>> NodesService::events(std::optional<qint64> 
     return m_store.events(after, limit);
 }
 
-Result<void> NodesService::order(const Principal &caller, const QString &nodeId, bool drain)
+Result<ClusterNode> NodesService::living(const QString &nodeId)
 {
     const auto node = m_store.node(nodeId);
     if (!node)
         return tl::unexpected(node.error());
     if (!*node)
         return tl::unexpected(unknownNode(nodeId));
-    const QString verb = drain ? u"drain"_s : u"resume"_s;
     if ((*node)->state == NodeState::Gone || (*node)->state == NodeState::Starting)
         return fail(ErrorCode::Conflict, u"%1 is %2; expected a node that is ready or draining"_s.arg((*node)->name, nodeStateName((*node)->state)),
                     u"cluster.nodeNotServing"_s);
-    const auto ordered = m_store.order(**node, drain, caller.login);
+    return **node;
+}
+
+Result<void> NodesService::order(const Principal &caller, const QString &nodeId, bool drain)
+{
+    const auto node = living(nodeId);
+    if (!node)
+        return tl::unexpected(node.error());
+    const QString verb = drain ? u"drain"_s : u"resume"_s;
+    const auto ordered = m_store.order(*node, drain, caller.login);
     if (ordered)
-        qCInfo(lcAudit).noquote() << "node" << verb << "ordered" << "node" << (*node)->name << "by" << caller.login;
+        qCInfo(lcAudit).noquote() << "node" << verb << "ordered"
+                                  << "node" << node->name << "by" << caller.login;
     return ordered;
 }
 

@@ -39,6 +39,8 @@ public:
     [[nodiscard]] Result<ClusterOverview> overview();
     /// Fails with NotFound for an unknown node, or for one that has published nothing.
     [[nodiscard]] Result<NodeConfig> config(const QString &nodeId);
+    /// Fails with NotFound, or Conflict for a node that is starting or gone.
+    [[nodiscard]] Result<ClusterNode> living(const QString &nodeId);
     [[nodiscard]] Result<std::vector<ClusterEventRow>> events(std::optional<qint64> after, qint64 limit);
 
     /// The node carries it out within seconds. Fails with NotFound, or Conflict for a node that is starting or gone.

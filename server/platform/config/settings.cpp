@@ -1,5 +1,7 @@
 #include "platform/config/settings.h"
 
+#include "platform/config/urlpasswords.h"
+
 #include "base/duration.h"
 
 #include <QDir>
@@ -80,10 +82,8 @@ QStringList Settings::list(const QString &section, const QString &key) const
 std::vector<ShownSetting> Settings::shown() const
 {
     std::vector<ShownSetting> all;
-    for (const Setting &setting : m_settings) {
-        const bool isHidden = setting.key->type == SettingKey::Type::Secret && !setting.value.isEmpty();
-        all.push_back({setting.key->section, setting.key->key, isHidden ? maskedSecret() : setting.value, setting.origin});
-    }
+    for (const Setting &setting : m_settings)
+        all.push_back({setting.key->section, setting.key->key, shownValue(setting), setting.origin});
     all.insert(all.end(), m_free.begin(), m_free.end());
     return all;
 }

@@ -6,5 +6,5 @@ if(failed)
     set(MDASH_COMMIT unknown)
 endif()
 configure_file(buildinfo.cpp.in buildinfo.cpp @ONLY)
-mdash_add_library(mdash_feature SOURCES ${CMAKE_CURRENT_BINARY_DIR}/buildinfo.cpp
+mdash_add_library(mdash_feature SOURCES ${CMAKE_CURRENT_BINARY_DIR}/buildinfo.cpp recentlog.cpp
     LINKS mdash_config mdash_net mdash_work mdash_storage mdash_cluster prometheus-cpp::core)

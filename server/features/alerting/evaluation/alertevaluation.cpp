@@ -12,7 +12,7 @@ constexpr std::size_t mostWaitingJobs = 100'000;
 AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationSurroundings surroundings)
     : m_options(options), m_surroundings(std::move(surroundings)),
       m_share{m_surroundings.owner, m_surroundings.keys,    m_surroundings.sourceSettings, m_surroundings.backendsOn(m_idle.executor()),
-              m_idle.executor(),    &m_surroundings.egress, options.recordingTarget},
+              m_idle.executor(),    &m_surroundings.egress, options.recordingTarget,       m_surroundings.recorded},
       m_shards(m_surroundings.owner, options.mode, m_surroundings.clock), m_time(m_surroundings.clock), m_metrics(m_surroundings.registry),
       m_scheduler({m_share, m_book, m_shards, m_time, m_metrics}, options.mode, options.limits, m_surroundings.clock,
                   [this](std::function<void(EvaluationGraph &)> job) { post(std::move(job)); }),

@@ -29,6 +29,7 @@ struct EvaluationSurroundings
     DataSourceSettingsCache &sourceSettings;
     prometheus::Registry &registry;
     Egress &egress;
+    AlertRecorder::Listener recorded{};
 };
 
 /// Evaluates alert rules while it lives, on threads and connections that serve no request: two or more evaluate and record, one knows what

@@ -110,6 +110,8 @@ Result<bool> AlertRecorder::record(const ShardHold &hold, const AlertRecord &rec
     });
     if (!done && done.error().messageId == fenced)
         return false;
+    if (done && m_listener)
+        m_listener(record);
     return done.map([] { return true; });
 }
 

@@ -34,8 +34,13 @@ struct AlertRecord
 class AlertRecorder
 {
 public:
+    /// Is told on the recorder's thread what record() has committed.
+    using Listener = std::function<void(const AlertRecord &)>;
+
     /// @p owner is "node id/incarnation", as in alert_shard.
-    AlertRecorder(Database &database, QString owner) : m_database(database), m_owner(std::move(owner)) {}
+    AlertRecorder(Database &database, QString owner, Listener listener = {})
+        : m_database(database), m_owner(std::move(owner)), m_listener(std::move(listener))
+    {}
 
     /// One transaction. False if another node holds the shard, or somebody knew a newer version of the rule, its state or the policies:
     /// then nothing is written, and what this node knows of the rule is old.
@@ -53,6 +58,7 @@ private:
 
     Database &m_database;
     const QString m_owner;
+    const Listener m_listener;
 };
 
 } // namespace mdash

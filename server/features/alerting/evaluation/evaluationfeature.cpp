@@ -81,7 +81,7 @@ void EvaluationNode::start()
         m_options, EvaluationSurroundings{m_node.database, m_node.leases->owner(), m_node.boot,
                                           [this] { return m_node.health.state() == NodeState::Ready; },
                                           [this](const Executor &executor) { return m_queries.backendsOn(executor); }, m_keys,
-                                          m_sourceSettings, *m_node.registry, m_queries.egress()});
+                                          m_sourceSettings, *m_node.registry, m_queries.egress(), m_recorded});
     const std::lock_guard lock(m_mutex);
     m_evaluation = std::move(running);
 }

@@ -26,6 +26,8 @@ public:
     void stop();
     void forget();
     void tick();
+    /// Before start().
+    void onRecorded(AlertRecorder::Listener listener) { m_recorded = std::move(listener); }
 
 private:
     /// Calls @p job with the evaluation while it runs.
@@ -38,6 +40,7 @@ private:
     std::atomic<int> &m_shards;
     const bool m_isEnabled;
     const EvaluationOptions m_options;
+    AlertRecorder::Listener m_recorded;
     std::mutex m_mutex; // guards m_evaluation
     std::unique_ptr<AlertEvaluation> m_evaluation;
 };

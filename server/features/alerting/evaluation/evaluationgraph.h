@@ -36,6 +36,7 @@ struct EvaluationShare
     Executor executor;
     Egress *egress = nullptr; // for recording rules
     std::string recordingTarget{}; // uid of the data source for those that name none
+    AlertRecorder::Listener recorded{};
     SourceWatch watch{};
     KnownSources sources{};
     KnownConfigs configs{};
@@ -47,7 +48,7 @@ struct EvaluationGraph
     EvaluationGraph(EvaluationShare &share, std::unique_ptr<Database> connection)
         : database(std::move(connection)), dataKeys(*database), secrets(share.keys, dataKeys), sourcesStore(*database),
           sources(*database, sourcesStore, secrets, share.sourceSettings), registry(sources, share.sources),
-          queries(registry, share.backends, share.executor), configs(*database, secrets), recorder(*database, share.owner)
+          queries(registry, share.backends, share.executor), configs(*database, secrets), recorder(*database, share.owner, share.recorded)
     {}
 
     const std::unique_ptr<Database> database;

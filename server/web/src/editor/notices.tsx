@@ -11,11 +11,14 @@ import { isV2 } from './document/board'
 import type { Drafts } from './drafts'
 import { useEditing } from './editing'
 
-function useNews(): News | undefined {
+function useNews(onEditors: (names: string[]) => void): News | undefined {
   const { uid, stored, dialog } = useEditing()
   const [heard, setHeard] = useState<{ news: News; after: number }>()
   const [orgId, after] = [settings.value?.liveEnabled && organisationId.value, stored.value.version]
-  useEffect(() => (orgId ? followNews(orgId, uid, after, (news) => setHeard({ news, after })) : undefined), [orgId, after])
+  useEffect(
+    () => (orgId ? followNews(orgId, uid, after, (news) => setHeard({ news, after }), onEditors) : undefined),
+    [orgId, after],
+  )
   // The socket may tell of one's own save before its answer has come.
   return heard?.after === after && !dialog.value ? heard.news : undefined
 }
@@ -23,7 +26,8 @@ function useNews(): News | undefined {
 export function EditorNotices({ drafts, locked }: { drafts: Drafts; locked: string }): JSX.Element {
   const editing = useEditing()
   const { provisioned, provisionedExternalId, isUpgraded, json } = editing.stored.value
-  const news = useNews()
+  const [editors, setEditors] = useState<string[]>([])
+  const news = useNews(setEditors)
   const who = news?.by || t('notice.somebody')
   const [draft] = editing.isChanged.value ? [] : drafts.others.value
   const draftActs = draft && (
@@ -37,6 +41,11 @@ export function EditorNotices({ drafts, locked }: { drafts: Drafts; locked: stri
       {draft && (
         <Banner state="info" word={t('edit.otherDraft', exactText(draft.at, timeZone.value))} act={draftActs}>
           {t('edit.otherDraftFrom')}
+        </Banner>
+      )}
+      {editors.length > 0 && !news && (
+        <Banner state="info" word={t('edit.alsoEditing', editors.join(', '))}>
+          {t('edit.laterMerges')}
         </Banner>
       )}
       {news?.action === 'saved' && (

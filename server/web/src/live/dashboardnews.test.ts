@@ -74,3 +74,16 @@ test('after the end of the session, and of the page, none is opened', () => {
   vi.runAllTimers()
   expect(FakeSocket.all).toHaveLength(1)
 })
+
+test('an editor learns who else edits, and not of his own tab', () => {
+  let names: string[] = []
+  followNews(1, 'abc', 3, () => {}, (now) => { names = now })
+  last().open()
+  expect(last().sent[0]).toContain('"data":{"editing":true}')
+  const tab = (client: string, login: string) => ({ client, conn_info: { login, name: '' } })
+  last().say({ id: 1, connect: { client: 'own' } }, subscribed, { id: 3, presence: { presence: { own: tab('own', 'me'), a: tab('a', 'ada') } } })
+  last().say({ push: { join: { info: tab('b', 'bo') } } })
+  expect(names).toEqual(['ada', 'bo'])
+  last().say({ push: { leave: { info: tab('a', 'ada') } } })
+  expect(names).toEqual(['bo'])
+})

@@ -1,0 +1,83 @@
+// The commands by which a client asks about a channel: presence, presence_stats and history.
+#include "base/utf8.h"
+#include "features/live/liveclient.h"
+#include "features/live/liveservice.h"
+#include "model/accessdenied.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+std::string livePresenceJson(const std::vector<LiveEditor> &editors)
+{
+    std::string text;
+    JsonWriter json(text);
+    json.beginObject().key("presence").beginObject();
+    for (const LiveEditor &one : editors)
+        json.rawMember(one.client, one.infoJson());
+    json.endObject().endObject();
+    return text;
+}
+
+std::string livePresenceStatsJson(const std::vector<LiveEditor> &editors)
+{
+    std::set<qint64> users;
+    for (const LiveEditor &one : editors)
+        users.insert(one.userId);
+    std::string text;
+    JsonWriter(text).beginObject().member("num_clients", editors.size()).member("num_users", users.size()).endObject();
+    return text;
+}
+
+} // namespace
+
+Result<void> LiveService::lookUp(LiveClient &client, const LiveCommand &command)
+{
+    const auto channel = LiveChannel::parseName(command.body["channel"].string());
+    if (!channel)
+        return tl::unexpected(channel.error());
+    if (channel->orgId != client.caller().orgId)
+        return tl::unexpected(accessDenied(u"member of the channel's organisation"_s));
+    if (channel->dashboardUid().empty())
+        return fail(ErrorCode::Unprocessable, u"expected a dashboard's channel"_s);
+    const auto view = m_dashboards.get(client.caller(), fromUtf8(channel->dashboardUid()));
+    if (!view)
+        return tl::unexpected(view.error());
+    if (command.kind == LiveCommand::Kind::History)
+        return history(view->record.entry, command.body).map([&](const std::string &json) {
+            client.send(liveReply(command.id, "history", json));
+        });
+    const std::vector<LiveEditor> editors = m_presence.of(*channel);
+    client.send(command.kind == LiveCommand::Kind::Presence ? liveReply(command.id, "presence", livePresenceJson(editors))
+                                                            : liveReply(command.id, "presence_stats", livePresenceStatsJson(editors)));
+    return {};
+}
+
+/// Without a limit only the position; a negative one means all that the channel remembers.
+Result<std::string> LiveService::history(const DashboardEntry &dashboard, const JsonValue &question)
+{
+    const std::string epoch = std::to_string(dashboard.id.value);
+    const JsonValue since = question["since"];
+    if (!since["epoch"].string().empty() && since["epoch"].string() != epoch)
+        return fail(ErrorCode::PreconditionFailed, u"the dashboard was made anew"_s);
+    const bool isReverse = question["reverse"].boolean();
+    const qint64 limit = question["limit"].integer(), from = since["offset"].integer();
+    return savesAfter(dashboard, isReverse ? 0 : from).map([&](std::vector<DashboardNews> saves) {
+        if (isReverse) {
+            std::erase_if(saves, [&](const DashboardNews &one) { return since.exists() && one.version >= from; });
+            std::ranges::reverse(saves);
+        }
+        if (limit >= 0 && limit < std::ssize(saves))
+            saves.resize(static_cast<std::size_t>(limit));
+        std::string text;
+        JsonWriter json(text);
+        json.beginObject().member("epoch", epoch).member("offset", dashboard.version).key("publications").beginArray();
+        for (const DashboardNews &one : saves)
+            json.beginObject().rawMember("data", one.json()).member("offset", one.version).endObject();
+        json.endArray().endObject();
+        return text;
+    });
+}
+
+} // namespace mdash

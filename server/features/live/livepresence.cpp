@@ -1,0 +1,136 @@
+#include "features/live/livepresence.h"
+
+#include "api/describedjson.h"
+#include "base/utf8.h"
+#include "features/live/dashboardnews.h"
+#include "features/live/liveclient.h"
+
+#include <QUuid>
+
+namespace mdash {
+
+template<>
+inline constexpr auto members<LiveEditor> =
+    std::tuple{member("orgId", &LiveEditor::orgId),   member("userId", &LiveEditor::userId), member("uid", &LiveEditor::uid),
+               member("client", &LiveEditor::client), member("title", &LiveEditor::title),   member("login", &LiveEditor::login),
+               member("name", &LiveEditor::name),     member("node", &LiveEditor::node)};
+
+namespace {
+
+std::vector<LiveEditor> editorsNotIn(const std::vector<LiveEditor> &others, std::vector<LiveEditor> editors)
+{
+    std::set<std::pair<std::string_view, std::string_view>> known;
+    for (const LiveEditor &one : others)
+        known.emplace(one.client, one.uid);
+    std::erase_if(editors, [&](const LiveEditor &one) { return known.contains({one.client, one.uid}); });
+    return editors;
+}
+
+} // namespace
+
+std::string LiveEditor::infoJson() const
+{
+    std::string text;
+    JsonWriter json(text);
+    json.beginObject().member("client", client).member("user", std::to_string(userId));
+    json.key("conn_info").beginObject().member("login", login).member("name", name).endObject().endObject();
+    return text;
+}
+
+LivePresence::LivePresence(LiveHub &hub, Tell tell)
+    : m_hub(hub), m_tell(std::move(tell)), m_origin(QUuid::createUuid().toString(QUuid::Id128).toStdString())
+{}
+
+void LivePresence::enter(const LiveClient &client, LiveEditor editor)
+{
+    const std::lock_guard lock(m_mutex);
+    if (!m_hub.isSubscribed(client, editor.channel().name()))
+        return; // gone meanwhile
+    announce(editor, true);
+    m_own.push_back(std::move(editor));
+    tellOwn();
+}
+
+void LivePresence::review(const LiveClient &client)
+{
+    const auto hasLeft = [&](const LiveEditor &one) {
+        return one.client == client.id() && !m_hub.isSubscribed(client, one.channel().name());
+    };
+    const std::lock_guard lock(m_mutex);
+    if (std::ranges::none_of(m_own, hasLeft))
+        return;
+    std::vector<LiveEditor> staying = m_own;
+    std::erase_if(staying, hasLeft);
+    replace(m_own, std::move(staying));
+    tellOwn();
+}
+
+void LivePresence::tellOwn()
+{
+    m_tell(m_origin + ' ' + jsonOf(m_own));
+}
+
+void LivePresence::hear(const std::string &text)
+{
+    const std::size_t space = text.find(' ');
+    auto editors = readAnswer<std::vector<LiveEditor>>(std::string_view(text).substr(space + 1));
+    if (!editors)
+        return;
+    const std::lock_guard lock(m_mutex);
+    Heard &heard = m_others[text.substr(0, space)];
+    heard.at = m_ticks;
+    replace(heard.editors, *std::move(editors));
+}
+
+void LivePresence::tick()
+{
+    constexpr qint64 tellEvery = 5, goneAfter = 15;
+    const std::lock_guard lock(m_mutex);
+    if (++m_ticks % tellEvery == 0 && !m_own.empty())
+        tellOwn();
+    for (auto &[origin, heard] : m_others) {
+        if (m_ticks - heard.at > goneAfter)
+            replace(heard.editors, {});
+    }
+    std::erase_if(m_others, [](const auto &other) { return other.second.editors.empty(); });
+}
+
+void LivePresence::replace(std::vector<LiveEditor> &known, std::vector<LiveEditor> present)
+{
+    for (const LiveEditor &one : editorsNotIn(present, known))
+        announce(one, false);
+    for (const LiveEditor &one : editorsNotIn(known, present))
+        announce(one, true);
+    known = std::move(present);
+}
+
+void LivePresence::announce(const LiveEditor &editor, bool hasCome)
+{
+    const std::string channel = editor.channel().name();
+    m_hub.push(channel, liveJoinOrLeave(channel, hasCome, editor.infoJson()));
+    DashboardNews news{fromUtf8(editor.uid), hasCome ? DashboardNews::Action::EditingStarted : DashboardNews::Action::EditingEnded};
+    news.user = User{.id = UserId{editor.userId}, .login = editor.login, .email = {}, .name = editor.name};
+    news.sessionId = fromUtf8(editor.client);
+    news.title = editor.title;
+    news.node = editor.node;
+    m_hub.deliver(LiveChannel::ofAllEditors(OrgId{editor.orgId}).name(), news.json());
+}
+
+std::vector<LiveEditor> LivePresence::of(const LiveChannel &channel) const
+{
+    std::vector<LiveEditor> found;
+    const auto isThere = [&](const LiveEditor &one) { return one.orgId == channel.orgId.value && one.uid == channel.dashboardUid(); };
+    const std::lock_guard lock(m_mutex);
+    std::ranges::copy_if(m_own, std::back_inserter(found), isThere);
+    for (const auto &[origin, heard] : m_others)
+        std::ranges::copy_if(heard.editors, std::back_inserter(found), isThere);
+    return found;
+}
+
+qint64 LivePresence::ownCount() const
+{
+    const std::lock_guard lock(m_mutex);
+    return std::ssize(m_own);
+}
+
+} // namespace mdash
