@@ -1,5 +1,5 @@
 # The desktop console. Each layer sees the ones above it in this file.
-find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts Svg DBus Network)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts Svg DBus Network WebSockets)
 find_package(Qt6Keychain REQUIRED)
 
 # mdash_add_console_library(<name> <folder> LINKS …): of all sources in the folder. Nearly every class here has signals, so CMake makes
@@ -14,7 +14,7 @@ endfunction()
 
 mdash_add_console_library(mdash_console_client client
     LINKS mdash_viewreader Qt6::Network
-    PRIVATE_LINKS qt6keychain)
+    PRIVATE_LINKS qt6keychain Qt6::WebSockets)
 target_include_directories(mdash_console_client PRIVATE ${PROJECT_SOURCE_DIR}/translations)
 mdash_add_console_library(mdash_console_models models LINKS mdash_console_client mdash_panels)
 mdash_add_console_library(mdash_console_widgets widgets

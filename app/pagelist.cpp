@@ -4,6 +4,8 @@
 #include "pages/audit/auditlogpage.h"
 #include "pages/dashboards/dashboardspage.h"
 #include "pages/licence/licencepage.h"
+#include "pages/live/livepage.h"
+#include "pages/nodes/nodespage.h"
 #include "pages/overview/overviewpage.h"
 #include "pages/users/userspage.h"
 
@@ -15,10 +17,12 @@ const std::vector<PageKind> &pageKinds()
 {
     static const std::vector<PageKind> kinds{
         {u"overview"_s, [](const PageNeeds &of) -> Page * { return new OverviewPage(of.client, of.news); }},
+        {u"nodes"_s, [](const PageNeeds &of) -> Page * { return new NodesPage(of.client, of.news, of.jobs); }},
         {u"users"_s, [](const PageNeeds &of) -> Page * { return new UsersPage(of.client, of.jobs); }},
         {u"dashboards"_s, [](const PageNeeds &of) -> Page * { return new DashboardsPage(of.client, of.jobs); }},
         {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.news); }},
         {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
+        {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
     };
     return kinds;

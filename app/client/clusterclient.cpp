@@ -290,6 +290,25 @@ void ClusterClient::send(const ApiCall &call, QObject *context, Done done)
             this, [this, pending] { finish(pending, fail(ErrorCode::Unauthenticated, tr("Sign in first."))); }, Qt::QueuedConnection);
 }
 
+void ClusterClient::askAt(const QString &address, const QString &path, QObject *context, HttpLine::Done done)
+{
+    const QUrl node = parseNodeAddress(address, m_seeds.value(0).scheme()).value_or(QUrl());
+    m_line.send({.node = node, .path = path, .authorization = m_nodes.contains(node) ? m_authorization : Secret(), .deadline = 8s}, context,
+                std::move(done));
+}
+
+QNetworkRequest ClusterClient::socketRequest(const QString &path) const
+{
+    QUrl url = m_state.node;
+    url.setScheme(url.scheme() == "https"_L1 ? u"wss"_s : u"ws"_s);
+    url.setPath(url.path() + path);
+    QNetworkRequest request(url);
+    request.setRawHeader("Authorization", m_authorization.reveal());
+    if (m_trusted.tls())
+        request.setSslConfiguration(*m_trusted.tls());
+    return request;
+}
+
 void ClusterClient::sendWaiting()
 {
     const auto calls = m_calls;

@@ -94,6 +94,13 @@ public:
     template<class Type>
     void ask(const ApiCall &call, QObject *context, std::function<void(const Result<Type> &)> done);
 
+    /// Asks the node at @p address, as the cluster names it, and no other. Signed only if that is one of nodes().
+    void askAt(const QString &address, const QString &path, QObject *context, HttpLine::Done done);
+    /// For a WebSocket to the present node: signed, and with the cluster's authorities and client certificate.
+    [[nodiscard]] QNetworkRequest socketRequest(const QString &path) const;
+    /// Whether a person accepted it.
+    [[nodiscard]] bool trusts(const QUrl &node, const QSslCertificate &certificate) { return m_trusted.accepts(node, certificate); }
+
 Q_SIGNALS:
     void stateChanged();
     /// With a new session or token, before any call that waited for it leaves.

@@ -1,15 +1,12 @@
 #pragma once
 
 #include "client/clusternews.h"
-#include "models/nodefigures.h"
 #include "widgets/page.h"
-
-class QLabel;
 
 namespace mdash::console {
 
-class Chart;
 class ClusterMap;
+class NodeCharts;
 class RowsView;
 
 /// How the cluster is: a sentence, its nodes, their figures over the last hour, and what happened last.
@@ -23,32 +20,16 @@ public:
     void refresh() override;
 
 private:
-    struct Figure
-    {
-        std::string metric;
-        double factor = 1;
-        bool isCounter = false;
-        Chart *chart = nullptr;
-        QLabel *newest = nullptr; // of all nodes
-    };
-
-    [[nodiscard]] QWidget *makeCharts();
-    void addFigure(class QGridLayout &grid, const QString &title, const std::string &metric, double factor, bool isCounter);
     void follow();
     void showCluster(const ClusterReport &cluster);
-    void showFigures();
-    void askForFigures();
 
     ClusterClient &m_client;
     ClusterNews &m_news;
     Banner *m_health;
     ClusterMap *m_map;
+    NodeCharts *m_charts;
     KeyedModel m_nodes, m_findings, m_events;
     RowsView *m_findingsView;
-    std::vector<Figure> m_figures;
-    QStringList m_order; // names of the nodes: the number of a line is the place in it
-    MetricReport m_metrics;
-    qint64 m_figuresAt = 0; // epoch ms
 };
 
 } // namespace mdash::console

@@ -1,0 +1,100 @@
+#include "pages/live/livepage.h"
+
+#include "pages/live/liverows.h"
+#include "widgets/banner.h"
+#include "widgets/rowsview.h"
+#include "widgets/tailview.h"
+
+#include <QHideEvent>
+#include <QSplitter>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+LivePage::LivePage(ClusterClient &client, QWidget *parent)
+    : Page({u"live"_s, tr("Live"), tr("System"), u"radio"_s}, parent), m_client(client),
+      m_socket(client, {alertStatesChannel, allSavesChannel, allEditorsChannel}), m_connections(connectionColumns()),
+      m_connectionsView(new RowsView(m_connections, this)), m_notice(new Banner(this)),
+      m_tail(new TailView(happeningColumns(), tr("Filter what happened"), this))
+{
+    m_connectionsView->setRootIsDecorated(true);
+    m_connectionsView->setWideColumn(0);
+    m_connectionsView->setAccessibleName(tr("Connections and channels"));
+    m_tail->view().setAccessibleName(tr("What happens"));
+    m_tail->view().setEmptyText(tr("Changes of alerts, saves of dashboards and opened editors appear here."));
+    addActions(m_tail->acts());
+    auto *splitter = new QSplitter(Qt::Vertical, this);
+    splitter->addWidget(m_connectionsView);
+    splitter->addWidget(m_tail);
+    splitter->setChildrenCollapsible(false);
+    splitter->setHandleWidth(10);
+    splitter->setSizes({200, 480});
+    body().addWidget(m_notice);
+    body().addWidget(splitter, 1);
+    connect(&m_tail->view(), &RowsView::activated, this, [this](const QModelIndex &row) {
+        if (const QStringList link = row.data(KeyedModel::ValueRole).toStringList(); !link.isEmpty())
+            Q_EMIT pageWanted(link.first(), link.last());
+    });
+    hear();
+}
+
+void LivePage::hear()
+{
+    connect(&m_socket, &LiveTail::began, this, &LivePage::onBegan);
+    connect(&m_socket, &LiveTail::refused, this, [this](const QString &channel) { m_refused.append(channel); });
+    connect(&m_socket, &LiveTail::failed, this,
+            [this](const QString &problem) { m_notice->say(State::Warning, tr("Not listening."), problem); });
+    connect(&m_socket, &LiveTail::ended, this, [this] {
+        const Cell what{tr("Not listening"), {}, isVisible() ? State::Warning : State::Info};
+        m_tail->append(connectionHappening(what, m_node, tr("What happens meanwhile is not shown.")).cells);
+    });
+    connect(&m_socket, &LiveTail::heard, this, [this](const QString &channel, const JsonValue &news) {
+        for (Happening &one : happeningsIn(channel, news))
+            m_tail->append(std::move(one.cells), one.link);
+    });
+}
+
+void LivePage::onBegan(const QString &node)
+{
+    m_node = node;
+    m_tail->append(connectionHappening({tr("Listening"), {}, State::Ok}, node, {}).cells);
+    const QStringList refused = std::exchange(m_refused, {});
+    if (refused.contains(alertStatesChannel))
+        m_notice->say(State::Info, {},
+                      tr("This node does not know what the page asks for. It may run an older version than this program."));
+    else if (!refused.isEmpty())
+        m_notice->say(State::Info, {}, tr("Saves and editors are shown to administrators of the organisation only."));
+    else
+        m_notice->clear();
+    refresh();
+}
+
+void LivePage::refresh()
+{
+    if (std::exchange(m_isAsking, true))
+        return;
+    m_client.ask<ClusterLive>({.path = u"/api/cluster/live"_s}, this, [this](const Result<ClusterLive> &live) {
+        m_isAsking = false;
+        if (!live)
+            return setFailed(live.error());
+        m_connections.setRows(connectionRows(*live));
+        setReady();
+    });
+}
+
+void LivePage::showEvent(QShowEvent *event)
+{
+    Page::showEvent(event);
+    m_socket.setWanted(true);
+}
+
+void LivePage::hideEvent(QHideEvent *event)
+{
+    Page::hideEvent(event);
+    m_socket.setWanted(false);
+}
+
+} // namespace mdash::console
+
+#include "moc_livepage.cpp"

@@ -1,0 +1,137 @@
+#include "pages/live/liverows.h"
+
+#include "api/describedjson.h"
+#include "models/texts.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+struct LiveRows
+{
+    Q_DECLARE_TR_FUNCTIONS(LiveRows)
+};
+
+Cell countCell(qint64 count)
+{
+    return {numberText(static_cast<double>(count)), count};
+}
+
+Cell socketsCell(const LiveFigures &live)
+{
+    if (!live.mostSockets)
+        return countCell(live.sockets);
+    const QString text = LiveRows::tr("%1 of %2").arg(countCell(live.sockets).text, countCell(*live.mostSockets).text);
+    return {text, live.sockets, live.sockets >= *live.mostSockets ? State::Warning : State::None};
+}
+
+Row liveNodeRow(const LiveAtNode &node)
+{
+    const Cell name{.text = node.name, .order = {}, .icon = u"server"_s}, none{{}, -1};
+    if (!node.answer)
+        return {node.id, {name, {LiveRows::tr("No answer"), -1, State::Unknown}, none, none, none, none}};
+    const LiveFigures &live = *node.answer;
+    Row row{node.id,
+            {name, socketsCell(live), countCell(live.editors), countCell(live.channelCount), countCell(live.subscriptions),
+             countCell(live.perMinute)}};
+    for (const LiveChannelFigures &one : live.channels)
+        row.children.push_back({one.channel, {{one.channel, {}}, none, none, none, countCell(one.subscribers), countCell(one.perMinute)}});
+    return row;
+}
+
+std::vector<Cell> happeningCells(const QString &kind, const Cell &what, const QString &subject, const QString &node, const QString &details)
+{
+    return {{timeText(QDateTime::currentMSecsSinceEpoch()), {}}, {kind, {}}, what,
+            {subject.left(60), {}, State::None, subject},        {node, {}}, {details.simplified(), {}, State::None, details}};
+}
+
+Cell alertStateCell(const QString &state)
+{
+    const std::pair<QLatin1StringView, Cell> known[] = {
+        {"Normal"_L1, {LiveRows::tr("Normal"), {}, State::Ok}},       {"Pending"_L1, {LiveRows::tr("Pending"), {}, State::Degraded}},
+        {"Alerting"_L1, {LiveRows::tr("Firing"), {}, State::Down}},   {"Recovering"_L1, {LiveRows::tr("Recovering"), {}, State::Degraded}},
+        {"NoData"_L1, {LiveRows::tr("No data"), {}, State::Unknown}}, {"Error"_L1, {LiveRows::tr("Error"), {}, State::Warning}}};
+    for (const auto &[name, cell] : known) {
+        if (state == name)
+            return cell;
+    }
+    return {state, {}, State::Unknown};
+}
+
+std::vector<Happening> alertHappenings(const AlertStateNews &news)
+{
+    std::vector<Happening> all;
+    const QStringList link{u"alerting/rules"_s, news.ruleUid};
+    QString name = news.ruleUid;
+    for (const StateChange &change : news.transitions) {
+        QStringList details{LiveRows::tr("Before: %1.").arg(alertStateCell(change.from).text)};
+        for (const auto &[label, value] : change.labels) {
+            if (label == "alertname")
+                name = QString::fromStdString(value);
+            else
+                details.append(QString::fromStdString(label + '=' + value));
+        }
+        all.push_back({happeningCells(LiveRows::tr("Alert"), alertStateCell(change.to), name, news.node, details.join(u' ')), link});
+    }
+    if (news.more > 0)
+        all.push_back({happeningCells(LiveRows::tr("Alert"), {LiveRows::tr("%1 more").arg(news.more), {}}, name, news.node, {}), link});
+    return all;
+}
+
+Happening dashboardHappening(const JsonValue &news)
+{
+    const QString action = news["action"].text(), uid = news["uid"].text(), who = news["user"]["login"].text();
+    QStringList details{who, news["message"].text()};
+    details.removeAll(QString());
+    Cell what{action, {}};
+    if (action == "saved"_L1)
+        what = {.text = LiveRows::tr("Version %1 saved").arg(news["version"].integer()), .order = {}, .icon = u"save"_s};
+    else if (action == "deleted"_L1)
+        what = {.text = LiveRows::tr("Deleted"), .order = {}, .icon = u"trash-2"_s};
+    else if (action == "editing-started"_L1)
+        what = {.text = LiveRows::tr("Editor opened"), .order = {}, .icon = u"pencil"_s};
+    else if (action == "editing-ended"_L1)
+        what = {.text = LiveRows::tr("Editor closed"), .order = {}, .icon = u"x"_s};
+    return {happeningCells(LiveRows::tr("Dashboard"), what, news["title"].text(uid), news["node"].text(), details.join(u": "_s)),
+            action == "deleted"_L1 ? QStringList() : QStringList{u"dashboards"_s, uid}};
+}
+
+} // namespace
+
+std::vector<Column> connectionColumns()
+{
+    return {{u"name"_s, LiveRows::tr("Node and channel")},         {u"connections"_s, LiveRows::tr("Connections"), true},
+            {u"editors"_s, LiveRows::tr("Open editors"), true},    {u"channels"_s, LiveRows::tr("Channels"), true},
+            {u"subscribers"_s, LiveRows::tr("Subscribers"), true}, {u"rate"_s, LiveRows::tr("Messages/min"), true}};
+}
+
+std::vector<Row> connectionRows(const ClusterLive &live)
+{
+    std::vector<Row> rows;
+    std::ranges::transform(live.nodes, std::back_inserter(rows), liveNodeRow);
+    return rows;
+}
+
+std::vector<Column> happeningColumns()
+{
+    return {{u"time"_s, LiveRows::tr("Time")}, {u"kind"_s, LiveRows::tr("Kind")}, {u"event"_s, LiveRows::tr("Event")},
+            {u"name"_s, LiveRows::tr("Name")}, {u"node"_s, LiveRows::tr("Node")}, {u"details"_s, LiveRows::tr("Details")}};
+}
+
+std::vector<Happening> happeningsIn(const QString &channel, const JsonValue &data)
+{
+    if (channel != alertStatesChannel)
+        return {dashboardHappening(data)};
+    return readAnswer<AlertStateNews>(data.json()).map(alertHappenings).value_or(std::vector<Happening>());
+}
+
+Happening connectionHappening(const Cell &what, const QString &node, const QString &details)
+{
+    return {happeningCells(LiveRows::tr("Connection"), what, {}, node, details), {}};
+}
+
+} // namespace mdash::console

@@ -1,0 +1,107 @@
+#include "pages/nodes/allnodestab.h"
+
+#include "api/nodereports.h"
+#include "client/servertext.h"
+#include "models/clusterrows.h"
+#include "models/texts.h"
+#include "pages/nodes/nodematrix.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+template<class Answer>
+std::optional<Answer> bodyOf(const NodeOutcome &outcome)
+{
+    auto answer = readAnswer<Answer>(outcome.body.toStdString());
+    return answer ? std::optional(*std::move(answer)) : std::nullopt;
+}
+
+Cell sentenceCell(const QString &text, State state = State::None)
+{
+    return {text.isEmpty() ? u"–"_s : text, {}, state, text};
+}
+
+} // namespace
+
+AllNodesTab::AllNodesTab(ClusterClient &client, QWidget *parent)
+    : NodeTab(parent), m_client(client), m_matrix(new NodeMatrix(tr("All nodes"), tr("Asked at its own address"), this))
+{
+    body().addWidget(m_matrix, 1);
+}
+
+void AllNodesTab::look(const ClusterReport &cluster, const MemberReport &)
+{
+    m_matrix->setNodes(cluster, true);
+    const std::pair<QString, QString> rows[] = {
+        {u"address"_s, tr("Address")},      {u"answer"_s, tr("Answer")},     {u"name"_s, tr("Calls itself")},
+        {u"state"_s, tr("State")},          {u"database"_s, tr("Database")}, {u"waits"_s, tr("Waits for")},
+        {u"lag"_s, tr("Events behind by")}, {u"cluster"_s, tr("Cluster")},   {u"health"_s, tr("Its view of the cluster")},
+        {u"sees"_s, tr("Sees as ready")}};
+    for (const auto &[key, title] : rows)
+        m_matrix->addRow(key, {title, {}});
+    for (const MemberReport &node : cluster.nodes) {
+        const QString address = node.url.isEmpty() ? node.address : node.url;
+        m_matrix->set(u"address"_s, node.id, sentenceCell(address));
+        if (!m_asked.contains(node.id))
+            ask(node, address);
+    }
+}
+
+void AllNodesTab::ask(const MemberReport &node, const QString &address)
+{
+    m_asked.insert(node.id);
+    m_client.askAt(address, u"/readyz"_s, this, [this, id = node.id, address](const NodeOutcome &readiness) {
+        showReadiness(id, readiness);
+        if (readiness.kind != NodeOutcome::Kind::Answered)
+            return showView(id, {});
+        m_client.askAt(address, u"/api/cluster"_s, this, [this, id](const NodeOutcome &view) { showView(id, view); });
+    });
+}
+
+void AllNodesTab::showReadiness(const QString &nodeId, const NodeOutcome &outcome)
+{
+    const auto put = [&](const QString &row, const Cell &cell) { m_matrix->set(row, nodeId, cell); };
+    const bool isAnswered = outcome.kind == NodeOutcome::Kind::Answered;
+    const QString took = tr("%1 after %2 ms").arg(outcome.status == 200 ? tr("Ready") : tr("Not ready")).arg(outcome.took.count());
+    put(u"answer"_s,
+        isAnswered ? sentenceCell(took, outcome.status == 200 ? State::Ok : State::Degraded) : sentenceCell(outcome.problem, State::Down));
+    put(u"name"_s, sentenceCell(outcome.nodeName));
+    const auto readiness = bodyOf<ReadinessReport>(outcome);
+    if (!readiness) {
+        for (const QString &row : {u"state"_s, u"database"_s, u"waits"_s, u"lag"_s})
+            put(row, sentenceCell({}));
+        return;
+    }
+    MemberReport said;
+    said.state = readiness->state;
+    put(u"state"_s, stateCell(said, 0));
+    put(u"database"_s,
+        readiness->database == "ok"_L1 ? sentenceCell(tr("Reached"), State::Ok) : sentenceCell(tr("Not reached"), State::Down));
+    put(u"waits"_s, sentenceCell(serverText(readiness->waitingFor)));
+    put(u"lag"_s, sentenceCell(durationText(qRound64(readiness->eventLagSeconds * 1000))));
+}
+
+void AllNodesTab::showView(const QString &nodeId, const NodeOutcome &outcome)
+{
+    m_asked.remove(nodeId);
+    const auto put = [&](const QString &row, const Cell &cell) { m_matrix->set(row, nodeId, cell); };
+    const ClusterReport view = bodyOf<ClusterReport>(outcome).value_or(ClusterReport());
+    QStringList ready;
+    for (const MemberReport &node : view.nodes) {
+        if (node.state == "ready"_L1)
+            ready.append(node.name);
+    }
+    put(u"cluster"_s, sentenceCell(view.clusterId));
+    put(u"sees"_s, sentenceCell(ready.join(u", "_s)));
+    if (outcome.status == 200)
+        put(u"health"_s, sentenceCell(serverText(view.sentence.text), stateOfHealth(view.health)));
+    else
+        put(u"health"_s, outcome.status > 0 ? sentenceCell(tr("Refused with status %1").arg(outcome.status), State::Unknown)
+                                            : sentenceCell(outcome.problem));
+}
+
+} // namespace mdash::console
+
+#include "moc_allnodestab.cpp"

@@ -1,0 +1,91 @@
+#include "pages/nodes/configurationtab.h"
+
+#include "widgets/filterbar.h"
+#include "widgets/rowsview.h"
+
+#include <QAction>
+#include <QHeaderView>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+QString originText(const QString &origin)
+{
+    if (origin == "default"_L1)
+        return ConfigurationTab::tr("Default");
+    if (origin == "command line"_L1)
+        return ConfigurationTab::tr("Command line");
+    if (origin.startsWith("environment "_L1))
+        return ConfigurationTab::tr("Variable %1").arg(origin.section(u' ', 1));
+    if (origin.contains(" line "_L1))
+        return ConfigurationTab::tr("%1, line %2").arg(origin.section(u" line "_s, 0, -2), origin.section(u' ', -1));
+    return origin;
+}
+
+Row nodeSettingRow(const NodeSettingReport &setting)
+{
+    QStringList others;
+    for (const ValueAtOtherNode &other : setting.others)
+        others.append(u"%1: %2"_s.arg(other.node, other.value));
+    const QString name = setting.section == "DEFAULT"_L1 ? setting.key : setting.section + u'.' + setting.key,
+                  origin = originText(setting.origin);
+    return {name,
+            {{name, {}, State::None, name},
+             {setting.value, {}, State::None, setting.value},
+             {origin, {}, State::None, origin},
+             {others.join(u", "_s), {}, setting.differs ? State::Warning : State::None, others.join(u'\n')}}};
+}
+
+} // namespace
+
+ConfigurationTab::ConfigurationTab(ClusterClient &client, QWidget *parent)
+    : NodeTab(parent), m_client(client),
+      m_rows({{u"setting"_s, tr("Setting")}, {u"value"_s, tr("Value")}, {u"origin"_s, tr("Origin")}, {u"others"_s, tr("Differs at")}}),
+      m_view(new RowsView(m_rows, this)), m_onlyDifferent(new QAction(tr("Only differences"), this)),
+      m_onlySet(new QAction(tr("Only what is set"), this))
+{
+    auto *bar = new FilterBar(*m_view, tr("Filter the settings"), this);
+    for (QAction *act : {m_onlyDifferent, m_onlySet}) {
+        act->setCheckable(true);
+        bar->add(act);
+        connect(act, &QAction::toggled, this, &ConfigurationTab::showSettings);
+    }
+    m_view->setAccessibleName(tr("Configuration"));
+    m_view->header()->setSectionResizeMode(QHeaderView::Stretch);
+    body().addWidget(bar);
+    body().addWidget(m_view, 1);
+}
+
+void ConfigurationTab::look(const ClusterReport &, const MemberReport &selected)
+{
+    if (std::exchange(m_nodeId, selected.id) != selected.id)
+        setEnabled(m_settings.empty()); // the rows are another node's until the answer comes, and keep their place
+    const QString path = u"/api/cluster/nodes/%1/config"_s.arg(selected.id);
+    m_client.ask<NodeSettingsReport>({.path = path}, this, [this, id = selected.id](const Result<NodeSettingsReport> &report) {
+        if (id != m_nodeId)
+            return;
+        if (!report)
+            return sayProblem(report.error());
+        clearProblem();
+        setEnabled(true);
+        m_settings = report->settings;
+        showSettings();
+    });
+}
+
+void ConfigurationTab::showSettings()
+{
+    std::vector<Row> rows;
+    for (const NodeSettingReport &setting : m_settings) {
+        if ((setting.differs || !m_onlyDifferent->isChecked()) && (setting.origin != "default"_L1 || !m_onlySet->isChecked()))
+            rows.push_back(nodeSettingRow(setting));
+    }
+    m_rows.setRows(rows);
+    m_view->setEmptyText(tr("No setting matches."));
+}
+
+} // namespace mdash::console
+
+#include "moc_configurationtab.cpp"

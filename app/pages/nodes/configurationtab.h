@@ -1,0 +1,32 @@
+#pragma once
+
+#include "api/nodereports.h"
+#include "client/clusterclient.h"
+#include "models/keyedmodel.h"
+#include "pages/nodes/nodetab.h"
+
+namespace mdash::console {
+
+class RowsView;
+
+/// The selected node's effective settings, where each comes from, and which other node has another value.
+class ConfigurationTab final : public NodeTab
+{
+    Q_OBJECT
+
+public:
+    ConfigurationTab(ClusterClient &client, QWidget *parent);
+    void look(const ClusterReport &cluster, const MemberReport &selected) override;
+
+private:
+    void showSettings();
+
+    ClusterClient &m_client;
+    KeyedModel m_rows;
+    RowsView *m_view;
+    QAction *m_onlyDifferent, *m_onlySet;
+    QString m_nodeId;
+    std::vector<NodeSettingReport> m_settings;
+};
+
+} // namespace mdash::console

@@ -1,0 +1,225 @@
+#include "pages/nodes/nodespage.h"
+
+#include "client/wholefile.h"
+#include "models/clusterrows.h"
+#include "models/orders.h"
+#include "pages/nodes/allnodestab.h"
+#include "pages/nodes/configurationtab.h"
+#include "pages/nodes/logtab.h"
+#include "pages/nodes/metricstab.h"
+#include "pages/nodes/reachtab.h"
+#include "widgets/banner.h"
+#include "widgets/filechoice.h"
+#include "widgets/filterbar.h"
+#include "widgets/icons.h"
+#include "widgets/rowsview.h"
+
+#include <QKeyEvent>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QTabWidget>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+qsizetype countInState(const ClusterReport &cluster, const QString &state)
+{
+    return std::ranges::count(cluster.nodes, state, &MemberReport::state);
+}
+
+/// Of the nodes that run and take no requests; those that are gone count on the overview.
+Badge nodesBadge(const ClusterReport &cluster)
+{
+    const qsizetype resting = countInState(cluster, u"draining"_s) + countInState(cluster, u"starting"_s);
+    if (resting > 0)
+        return {NodesPage::tr("%1 not ready").arg(resting), State::Degraded};
+    return {QString::number(countInState(cluster, u"ready"_s))};
+}
+
+} // namespace
+
+NodesPage::NodesPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent)
+    : Page({u"nodes"_s, tr("Nodes"), {}, u"server"_s}, parent), m_client(client), m_news(news), m_jobs(jobs), m_nodes(nodeColumns()),
+      m_question(new Banner(this)), m_view(new RowsView(m_nodes, this)), m_tabs(new QTabWidget(this)),
+      m_metrics(new MetricsTab(client, this))
+{
+    auto *bar = new FilterBar(*m_view, tr("Filter the nodes"), this);
+    makeActs(*bar);
+    makeTabs();
+    m_view->setWideColumn(1);
+    m_view->setAccessibleName(tr("Nodes"));
+    m_view->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
+    body().addWidget(m_question);
+    body().addWidget(bar);
+    body().addWidget(m_view);
+    body().addWidget(m_tabs, 1);
+    connect(&news, &ClusterNews::changed, this, &NodesPage::follow);
+    connect(m_question, &Banner::acted, this, [this] { order(u"drain"_s, tr("Drain %1")); });
+    connect(m_view, &RowsView::selectionMoved, this, [this] {
+        const MemberReport *node = selected();
+        m_question->clear();
+        showSelected();
+        Q_EMIT objectChanged(node ? node->name : QString(), node ? node->name : QString());
+    });
+    showSelected();
+}
+
+void NodesPage::makeActs(FilterBar &bar)
+{
+    m_drain = changesCluster(addAction(icon(u"unplug"_s), tr("Drain…"), this, &NodesPage::askToDrain));
+    m_resume = changesCluster(addAction(icon(u"play"_s), tr("Resume"), this, [this] { order(u"resume"_s, tr("Have %1 serve again")); }));
+    m_diagnostics = addAction(icon(u"download"_s), tr("Diagnostics…"), this, [this] {
+        const MemberReport *node = selected();
+        const QString name = QString(node ? node->name : QString()).replace(QRegularExpression(u"[^\\w.-]"_s), u"_"_s);
+        chooseFileToWrite(this, tr("Save the diagnostics"), u"diagnostics-%1.json"_s.arg(name),
+                          [this](const QString &path) { saveDiagnostics(path); });
+    });
+    for (QAction *act : {m_drain, m_resume, m_diagnostics})
+        bar.add(act);
+}
+
+void NodesPage::makeTabs()
+{
+    m_tabs->setDocumentMode(true);
+    m_tabs->setAccessibleName(tr("About the selected node"));
+    m_tabs->addTab(m_metrics, tr("Metrics"));
+    m_tabs->addTab(new ConfigurationTab(m_client, this), tr("Configuration"));
+    m_tabs->addTab(new LogTab(m_client, this), tr("Log"));
+    m_tabs->addTab(new ReachTab(m_client, this), tr("Reach"));
+    const int all = m_tabs->addTab(new AllNodesTab(m_client, this), tr("All nodes"));
+    addAction(tr("Ask all nodes"), this, [this, all] { m_tabs->setCurrentIndex(all); });
+    connect(m_tabs, &QTabWidget::currentChanged, this, &NodesPage::lookAtTab);
+    const auto onCharts = [this] {
+        if (!m_news.error() && progress() == Progress::Loading)
+            setReady();
+    };
+    connect(&m_metrics->charts(), &NodeCharts::answered, this, onCharts);
+    connect(&m_metrics->charts(), &NodeCharts::failed, this, onCharts);
+}
+
+void NodesPage::refresh()
+{
+    m_news.refresh();
+}
+
+void NodesPage::follow()
+{
+    const auto &cluster = m_news.cluster();
+    if (cluster)
+        Q_EMIT badgeChanged(nodesBadge(*cluster));
+    if (!isVisible())
+        return;
+    if (cluster) {
+        m_nodes.setRows(nodeRows(*cluster));
+        selectWanted();
+        showSelected(); // also with an old table: logs and nodes may answer without the database
+    }
+    const bool awaitsCharts = progress() == Progress::Loading && m_tabs->currentWidget() == m_metrics && !m_metrics->charts().hasAnswer();
+    if (m_news.error())
+        setFailed(*m_news.error());
+    else if (!awaitsCharts)
+        setReady();
+}
+
+void NodesPage::showObject(const QString &name)
+{
+    m_wanted = name;
+    selectWanted();
+}
+
+/// At first the node that answers.
+void NodesPage::selectWanted()
+{
+    const auto &cluster = m_news.cluster();
+    if (!cluster || m_nodes.rowCount() == 0)
+        return;
+    const QString name = std::exchange(m_wanted, {});
+    auto node = std::ranges::find(cluster->nodes, name, &MemberReport::name);
+    if (node == cluster->nodes.end() && !m_view->currentIndex().isValid())
+        node = std::ranges::find(cluster->nodes, true, &MemberReport::self);
+    if (node != cluster->nodes.end())
+        m_view->setCurrentIndex(m_view->rows().mapFromSource(m_nodes.find(node->id)));
+}
+
+const MemberReport *NodesPage::selected() const
+{
+    const auto &cluster = m_news.cluster();
+    if (!cluster)
+        return nullptr;
+    const auto node = std::ranges::find(cluster->nodes, m_view->selectedKeys().value(0), &MemberReport::id);
+    return node == cluster->nodes.end() ? nullptr : &*node;
+}
+
+void NodesPage::showSelected()
+{
+    const MemberReport *node = selected();
+    m_drain->setEnabled(node && node->state == "ready"_L1);
+    m_resume->setEnabled(node && node->state == "draining"_L1);
+    m_diagnostics->setEnabled(node != nullptr);
+    m_tabs->setEnabled(node != nullptr);
+    lookAtTab();
+}
+
+void NodesPage::lookAtTab()
+{
+    const MemberReport *node = selected();
+    auto *tab = qobject_cast<NodeTab *>(m_tabs->currentWidget());
+    if (const auto &cluster = m_news.cluster(); cluster && node && tab)
+        tab->look(*cluster, *node);
+}
+
+void NodesPage::askToDrain()
+{
+    const MemberReport *node = selected();
+    const auto &cluster = m_news.cluster();
+    if (!node || !cluster)
+        return;
+    const qsizetype others = countInState(*cluster, u"ready"_s) - 1;
+    const QString impact =
+        others > 0
+            ? tr("Balancers stop sending to it; its live connections and its alert rules move to other nodes. Nodes that stay ready: %1.")
+                  .arg(others)
+            : tr("No other node is ready: balancers will have none to send to, and no node will record alerts.");
+    m_question->say(others > 0 ? State::Warning : State::Down, tr("Drain %1?").arg(node->name), impact + u' ' + tr("Esc keeps it serving."),
+                    tr("Drain it"));
+    if (auto *yes = m_question->findChild<QPushButton *>())
+        yes->setFocus();
+}
+
+void NodesPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Escape || m_question->isHidden())
+        return Page::keyPressEvent(event);
+    m_question->clear();
+    m_view->setFocus();
+}
+
+/// @p title has %1 for the node's name.
+void NodesPage::order(const QString &verb, const QString &title)
+{
+    m_question->clear();
+    m_view->setFocus();
+    if (const MemberReport *node = selected()) {
+        const ApiCall call = ApiCall::order("POST", u"/api/cluster/nodes/%1/%2"_s.arg(node->id, verb));
+        runOrders(m_client, m_jobs, this, title.arg(node->name), {{node->name, call}}, [this](const OrderResults &) { refresh(); });
+    }
+}
+
+void NodesPage::saveDiagnostics(const QString &path)
+{
+    const MemberReport *node = selected();
+    if (!node)
+        return;
+    const auto save = [path](const ApiAnswer &answer) {
+        return writeWhole(path, {answer.body.constData(), static_cast<std::size_t>(answer.body.size())});
+    };
+    const ApiCall call{.path = u"/api/cluster/nodes/%1/diagnostics"_s.arg(node->id)};
+    runOrders(m_client, m_jobs, this, tr("Save the diagnostics of %1 to %2").arg(node->name, path), {{node->name, call, save}}, {});
+}
+
+} // namespace mdash::console
+
+#include "moc_nodespage.cpp"

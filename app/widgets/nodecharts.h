@@ -1,0 +1,62 @@
+#pragma once
+
+#include "client/clusterclient.h"
+#include "models/nodefigures.h"
+
+#include <QWidget>
+
+class QLabel;
+
+namespace mdash::console {
+
+class Chart;
+
+struct NodeFigure
+{
+    enum class Kind { Level, Counter, Time }; // a counter is drawn as its growth a second; times of nodes do not add up
+
+    QString title;
+    std::string metric;
+    double factor = 1;
+    Kind kind = Kind::Level;
+};
+
+/// Key figures of the last hour, a chart each with a line for each node.
+class NodeCharts final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// The four of the overview, and with @p areAll two more in a second row.
+    NodeCharts(ClusterClient &client, bool areAll, QWidget *parent = nullptr);
+
+    /// Asks unless the last answer is younger than 15 s.
+    void refresh();
+    [[nodiscard]] bool hasAnswer() const { return m_answeredAt > 0; }
+    /// Lines take the colours of the nodes' table. That of the node named @p chosen stands out, and the numbers are its own.
+    void showNodes(const ClusterReport &cluster, const QString &chosen = {});
+
+Q_SIGNALS:
+    void answered();
+    void failed(const mdash::Error &error);
+
+private:
+    struct Card
+    {
+        NodeFigure figure;
+        Chart *chart = nullptr;
+        QLabel *newest = nullptr;
+    };
+
+    [[nodiscard]] QWidget *makeCard(const NodeFigure &figure);
+    void draw(const Card &card);
+
+    ClusterClient &m_client;
+    std::vector<Card> m_cards;
+    QStringList m_order; // names of the nodes: the number of a line is the place in it
+    QString m_chosen;
+    MetricReport m_metrics;
+    qint64 m_answeredAt = 0; // epoch ms
+};
+
+} // namespace mdash::console
