@@ -26,6 +26,7 @@ TailView::TailView(std::vector<Column> columns, const QString &hint, QWidget *pa
     for (QAction *act : acts()) {
         act->setCheckable(true);
         m_bar->add(act);
+        connect(act, &QAction::toggled, act, [act, off = act->icon()](bool isOn) { act->setIcon(isOn ? icon(u"check"_s) : off); });
         connect(act, &QAction::triggered, this, &TailView::showRows);
     }
     m_follow->setChecked(true);

@@ -3,7 +3,7 @@
 #include "widgets/filterbar.h"
 #include "widgets/rowsview.h"
 
-#include <QAction>
+#include <QCheckBox>
 #include <QHeaderView>
 
 using namespace Qt::Literals::StringLiterals;
@@ -43,17 +43,17 @@ Row nodeSettingRow(const NodeSettingReport &setting)
 ConfigurationTab::ConfigurationTab(ClusterClient &client, QWidget *parent)
     : NodeTab(parent), m_client(client),
       m_rows({{u"setting"_s, tr("Setting")}, {u"value"_s, tr("Value")}, {u"origin"_s, tr("Origin")}, {u"others"_s, tr("Differs at")}}),
-      m_view(new RowsView(m_rows, this)), m_onlyDifferent(new QAction(tr("Only differences"), this)),
-      m_onlySet(new QAction(tr("Only what is set"), this))
+      m_view(new RowsView(m_rows, this)), m_onlyDifferent(new QCheckBox(tr("Only differences"), this)),
+      m_onlySet(new QCheckBox(tr("Only what is set"), this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter the settings"), this);
-    for (QAction *act : {m_onlyDifferent, m_onlySet}) {
-        act->setCheckable(true);
-        bar->add(act);
-        connect(act, &QAction::toggled, this, &ConfigurationTab::showSettings);
+    for (QCheckBox *box : {m_onlyDifferent, m_onlySet}) {
+        bar->layout()->addWidget(box);
+        connect(box, &QCheckBox::toggled, this, &ConfigurationTab::showSettings);
     }
     m_view->setAccessibleName(tr("Configuration"));
     m_view->header()->setSectionResizeMode(QHeaderView::Stretch);
+    m_view->header()->setSectionResizeMode(0, QHeaderView::Interactive);
     body().addWidget(bar);
     body().addWidget(m_view, 1);
 }

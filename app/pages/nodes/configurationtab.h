@@ -5,6 +5,8 @@
 #include "models/keyedmodel.h"
 #include "pages/nodes/nodetab.h"
 
+class QCheckBox;
+
 namespace mdash::console {
 
 class RowsView;
@@ -24,7 +26,7 @@ private:
     ClusterClient &m_client;
     KeyedModel m_rows;
     RowsView *m_view;
-    QAction *m_onlyDifferent, *m_onlySet;
+    QCheckBox *m_onlyDifferent, *m_onlySet;
     QString m_nodeId;
     std::vector<NodeSettingReport> m_settings;
 };

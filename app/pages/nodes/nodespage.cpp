@@ -33,9 +33,7 @@ qsizetype countInState(const ClusterReport &cluster, const QString &state)
 Badge nodesBadge(const ClusterReport &cluster)
 {
     const qsizetype resting = countInState(cluster, u"draining"_s) + countInState(cluster, u"starting"_s);
-    if (resting > 0)
-        return {NodesPage::tr("%1 not ready").arg(resting), State::Degraded};
-    return {QString::number(countInState(cluster, u"ready"_s))};
+    return resting > 0 ? Badge{QString::number(resting), State::Degraded} : Badge();
 }
 
 } // namespace
