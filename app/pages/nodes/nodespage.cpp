@@ -17,7 +17,9 @@
 #include <QKeyEvent>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QTabBar>
 #include <QTabWidget>
+#include <QToolButton>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -83,6 +85,8 @@ void NodesPage::makeTabs()
 {
     m_tabs->setDocumentMode(true);
     m_tabs->setAccessibleName(tr("About the selected node"));
+    for (QToolButton *arrow : m_tabs->tabBar()->findChildren<QToolButton *>())
+        arrow->setAccessibleName(arrow->objectName() == "ScrollLeftButton"_L1 ? tr("Earlier tabs") : tr("Later tabs"));
     m_tabs->addTab(m_metrics, tr("Metrics"));
     m_tabs->addTab(new ConfigurationTab(m_client, this), tr("Configuration"));
     m_tabs->addTab(new LogTab(m_client, this), tr("Log"));
