@@ -9,6 +9,8 @@
 #include "pages/dashboards/dashboardspage.h"
 #include "pages/database/databasepage.h"
 #include "pages/licence/licencepage.h"
+#include "pages/live/livepage.h"
+#include "pages/nodes/nodespage.h"
 #include "pages/overview/overviewpage.h"
 #include "pages/users/userspage.h"
 
@@ -20,6 +22,7 @@ const std::vector<PageKind> &pageKinds()
 {
     static const std::vector<PageKind> kinds{
         {u"overview"_s, [](const PageNeeds &of) -> Page * { return new OverviewPage(of.client, of.news); }},
+        {u"nodes"_s, [](const PageNeeds &of) -> Page * { return new NodesPage(of.client, of.news, of.jobs); }},
         {u"users"_s, [](const PageNeeds &of) -> Page * { return new UsersPage(of.client, of.jobs); }},
         {u"dashboards"_s, [](const PageNeeds &of) -> Page * { return new DashboardsPage(of.client, of.jobs); }},
         {u"alerting/rules"_s, [](const PageNeeds &of) -> Page * { return new AlertRulesPage(of.client, of.jobs); }},
@@ -28,6 +31,7 @@ const std::vector<PageKind> &pageKinds()
         {u"alerting/policies"_s, [](const PageNeeds &of) -> Page * { return new PoliciesPage(of.client); }},
         {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.news, of.jobs); }},
         {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
+        {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
         {u"database"_s, [](const PageNeeds &of) -> Page * { return new DatabasePage(of.client); }},
     };

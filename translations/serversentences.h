@@ -190,3 +190,6 @@ QT_TRANSLATE_NOOP("Server", "It is tried again: %1."),
 QT_TRANSLATE_NOOP("Server", "The other nodes did not send it: the database gives a message to one node at a time."),
 QT_TRANSLATE_NOOP("Server", "Node %1 took it over from node %2, which had not finished in time."),
 QT_TRANSLATE_NOOP("Server", "It may have arrived more than once, with the same key, since nobody knows how attempt %1 of node %2 ended: %3."),
+
+// what nodes report of themselves
+QT_TRANSLATE_NOOP("Server", "%1 did not answer: it is busy, cut off, or of an older release."),

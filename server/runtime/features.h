@@ -9,6 +9,7 @@
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/integrations/integrationsfeature.h"
 #include "features/alerting/legacy/legacyalertingfeature.h"
+#include "features/alerting/news/alertnewsfeature.h"
 #include "features/alerting/rehearsal/rehearsalfeature.h"
 #include "features/alerting/trial/alerttrialfeature.h"
 #include "features/audit/auditfeature.h"
@@ -19,6 +20,7 @@
 #include "features/licence/licencefeature.h"
 #include "features/live/livefeature.h"
 #include "features/move/movefeature.h"
+#include "features/nodes/nodereportsfeature.h"
 #include "features/nodes/nodesfeature.h"
 #include "features/openapi/openapifeature.h"
 #include "features/panels/panelsfeature.h"
@@ -41,7 +43,8 @@ struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
                DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode,
                AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
-               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode, WhatIfNode, MoveNode>
+               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode, NodeReportsNode,
+               AlertNewsNode, WhatIfNode, MoveNode>
 {
     using PartList::PartList;
 };
@@ -56,7 +59,7 @@ struct WorkerFeatureParts final
                ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker, RehearsalWorker, PanelsWorker, SnapshotsWorker,
                PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
                ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ResourcesWorker,
-               OpenApiWorker, FrontendWorker, SourceReportsWorker, WhatIfWorker, MoveWorker>
+               OpenApiWorker, FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertNewsWorker, WhatIfWorker, MoveWorker>
 {
     using PartList::PartList;
 };

@@ -14,6 +14,7 @@
 #include "api/databasemove.h"
 #include "api/frontendsession.h"
 #include "api/licence.h"
+#include "api/nodereports.h"
 #include "api/people.h"
 #include "api/routereport.h"
 #include "api/sourcereports.h"
@@ -38,6 +39,7 @@ int main(int count, char *arguments[])
     types.add<AuditPage, WriteWindow, WriteWindowOpening>();
     types.add<DatabaseInUse, MoveRequest>();
     types.add<SourceHealthReport, SourceUsage>();
+    types.add<ClusterReach, ClusterLive, NodeLogReport, NodeSettingsReport, NodeDiagnostics>();
     types.add<AlertShardsAnswer, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<LicencePreview, LicenceBeliefList, LicenceHistory, LicenceUsage>();
     types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport, AlertOutage>();
