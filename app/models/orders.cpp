@@ -9,6 +9,65 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
+/// One order under way.
+struct Giving
+{
+    ClusterClient &client;
+    QObject *context;
+    Order order;
+    std::function<void(const Result<void> &)> done;
+    int doubts = 0; // times that it was sent with an unknown outcome
+};
+
+constexpr int mostDoubts = 3;
+
+/// A balancer answers 502 or 504 for a node that died, and a node 503 when the database went during a commit.
+bool leavesDoubt(const Error &error)
+{
+    const bool isOfNode = !error.messageId.isEmpty();
+    return error.code == ErrorCode::Unavailable || (!isOfNode && (error.code == ErrorCode::Timeout || error.code == ErrorCode::Internal));
+}
+
+void askProof(const std::shared_ptr<Giving> &giving, const OrderProof &proof, std::function<void(const Result<bool> &)> heard)
+{
+    giving->client.send({.path = proof.path}, giving->context,
+                        [isThere = proof.isThere, heard = std::move(heard)](const Result<ApiAnswer> &answer) {
+                            heard(!answer && answer.error().code == ErrorCode::NotFound ? Result<bool>(false) : answer.map(isThere));
+                        });
+}
+
+void sendGiving(const std::shared_ptr<Giving> &giving);
+
+void onGivingFailed(const std::shared_ptr<Giving> &giving, const Error &error)
+{
+    const Order &order = giving->order;
+    if (giving->doubts > 0 && order.twice == Order::Twice::FindsNothing && error.code == ErrorCode::NotFound)
+        return giving->done({});
+    const bool goesOn = leavesDoubt(error) && ++giving->doubts < mostDoubts;
+    if (order.proof && giving->doubts > 0) { // also after a refusal: a node that was only slow may have been first
+        return askProof(giving, *order.proof, [giving, goesOn, error](const Result<bool> &isThere) {
+            if (isThere && *isThere)
+                giving->done({});
+            else if (isThere && goesOn)
+                sendGiving(giving);
+            else
+                giving->done(tl::unexpected(error));
+        });
+    }
+    if (goesOn && order.twice != Order::Twice::Unknown)
+        return sendGiving(giving);
+    giving->done(tl::unexpected(error));
+}
+
+void sendGiving(const std::shared_ptr<Giving> &giving)
+{
+    giving->client.send(giving->order.call, giving->context, [giving](const Result<ApiAnswer> &answer) {
+        if (!answer)
+            return onGivingFailed(giving, answer.error());
+        giving->done(giving->order.take ? giving->order.take(*answer) : Result<void>());
+    });
+}
+
 /// One act under way; lives as long as an answer may come.
 struct Act
 {
@@ -51,20 +110,33 @@ void goOn(const std::shared_ptr<Act> &act)
         return goOn(act);
     }
     // The client is the context: what was ordered is reported even when its page is gone.
-    act->client.send(act->orders[act->results.size()].call, &act->client, [act](const Result<ApiAnswer> &answer) {
-        const Order &order = act->orders[act->results.size()];
-        if (!answer && answer.error().messageId == WriteGuard::refusal)
+    giveOnce(act->client, &act->client, act->orders[act->results.size()], [act](const Result<void> &result) {
+        if (!result && result.error().messageId == WriteGuard::refusal)
             act->isCancelled = true; // one no is for the whole act
-        if (!answer)
-            act->results.push_back(tl::unexpected(answer.error()));
-        else
-            act->results.push_back(order.take ? order.take(*answer) : Result<void>());
+        act->results.push_back(result);
         act->jobs.report(act->job, static_cast<int>(act->results.size()), static_cast<int>(act->orders.size()));
         goOn(act);
     });
 }
 
 } // namespace
+
+void giveOnce(ClusterClient &client, QObject *context, Order order, std::function<void(const Result<void> &)> done)
+{
+    const auto giving = std::make_shared<Giving>(Giving{client, context, std::move(order), std::move(done)});
+    const std::optional<OrderProof> &proof = giving->order.proof;
+    if (!proof)
+        return sendGiving(giving);
+    askProof(giving, *proof, [giving, isWelcome = proof->mayBeThereBefore](const Result<bool> &isThere) {
+        if (!isThere && leavesDoubt(isThere.error()))
+            return giving->done(tl::unexpected(isThere.error()));
+        if (isThere && *isThere && isWelcome)
+            return giving->done({});
+        if (!isThere || *isThere)
+            giving->order.proof.reset(); // it would prove nothing
+        sendGiving(giving);
+    });
+}
 
 void runOrders(ClusterClient &client, Jobs &jobs, QObject *context, const QString &title, std::vector<Order> orders,
                std::function<void(const OrderResults &)> done)

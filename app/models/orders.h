@@ -5,6 +5,14 @@
 
 namespace mdash::console {
 
+/// A question whose answer tells whether what an order makes is there. An answer 404 says that it is not.
+struct OrderProof
+{
+    QString path;
+    std::function<bool(const ApiAnswer &)> isThere;
+    bool mayBeThereBefore = false; // then nothing is sent; else the node refuses it
+};
+
 /// One of several orders or questions that belong to one act, such as "disable" for each of the selected users.
 struct Order
 {
@@ -12,7 +20,14 @@ struct Order
     ApiCall call;
     std::function<Result<void>(const ApiAnswer &)> take = {}; // does something with the answer, and may find it unusable
     bool needsTheOneBefore = false; // left out if that failed
+    /// What a second time does; Unknown is never sent again, unless there is a proof.
+    enum class Twice { Unknown, Harmless, FindsNothing } twice = Twice::Unknown;
+    std::optional<OrderProof> proof = {};
 };
+
+/// Gives @p order so that it takes effect once. If nobody knows what became of it, it goes on at the node that answers next, as far as
+/// `twice` or `proof` allow; `take` is not called where the proof stands for a lost answer. Calls @p done unless @p context is gone.
+void giveOnce(ClusterClient &client, QObject *context, Order order, std::function<void(const Result<void> &)> done);
 
 /// What became of each order, in their order; shorter if the act was cancelled.
 using OrderResults = std::vector<Result<void>>;

@@ -17,17 +17,27 @@ struct PeopleTexts
     Q_DECLARE_TR_FUNCTIONS(People)
 };
 
-/// The server says ten years ago of who was never there.
+} // namespace
+
 Cell lastSeenCell(const QString &isoTime)
 {
+    constexpr qint64 minute = 60'000, never = minute * 60 * 24 * 365 * 9; // the server says ten years ago of who was never there
     const QDateTime seen = QDateTime::fromString(isoTime, Qt::ISODate);
-    const qint64 age = seen.msecsTo(QDateTime::currentDateTime());
-    if (!seen.isValid() || seen.daysTo(QDateTime::currentDateTime()) > 9 * 365)
+    const qint64 age = seen.isValid() ? QDateTime::currentMSecsSinceEpoch() - seen.toMSecsSinceEpoch() : never;
+    if (age >= never)
         return {PeopleTexts::tr("never"), std::numeric_limits<qint64>::max()};
-    return {age < 60'000 ? PeopleTexts::tr("now") : durationText(age), age};
+    return {age < minute ? PeopleTexts::tr("now") : durationText(age), -seen.toMSecsSinceEpoch()};
 }
 
-} // namespace
+Cell accountStateCell(bool isDisabled)
+{
+    return isDisabled ? Cell{PeopleTexts::tr("Disabled"), 1, State::Unknown} : Cell{PeopleTexts::tr("Active"), 0, State::Ok};
+}
+
+QStringList organisationRoles()
+{
+    return {u"Viewer"_s, u"Editor"_s, u"Admin"_s, u"None"_s};
+}
 
 std::vector<Person> peopleOf(const std::vector<OrgUserReport> &members, const std::vector<UserReport> &all)
 {
@@ -68,8 +78,7 @@ std::vector<Row> peopleRows(const std::vector<Person> &people)
     for (const Person &person : people) {
         const QString role =
             person.isServerAdmin ? PeopleTexts::tr("%1, server administrator").arg(roleText(person.role)) : roleText(person.role);
-        const Cell state =
-            person.isDisabled ? Cell{PeopleTexts::tr("Disabled"), 1, State::Unknown} : Cell{PeopleTexts::tr("Active"), 0, State::Ok};
+        const Cell state = accountStateCell(person.isDisabled);
         rows.push_back({QString::number(person.id),
                         {{person.login, {}}, {person.name, {}}, {person.email, {}}, {role, {}}, state, lastSeenCell(person.lastSeenAt)},
                         {},

@@ -18,6 +18,11 @@ struct Person
 /// Members of the organisation, and everybody else as far as the caller may see them.
 [[nodiscard]] std::vector<Person> peopleOf(const std::vector<OrgUserReport> &members, const std::vector<UserReport> &all);
 
+/// How long ago; the latest sorts first.
+[[nodiscard]] Cell lastSeenCell(const QString &isoTime);
+[[nodiscard]] Cell accountStateCell(bool isDisabled);
+/// As the API names them.
+[[nodiscard]] QStringList organisationRoles();
 [[nodiscard]] QString roleText(const QString &role);
 [[nodiscard]] std::vector<Column> peopleColumns();
 /// Each row stands for its Person.

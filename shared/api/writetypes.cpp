@@ -1,4 +1,5 @@
 // Writes the types of the HTTP API as TypeScript to the file that it is told.
+#include "api/access.h"
 #include "api/administration.h"
 #include "api/alerthistory.h"
 #include "api/alertimport.h"
@@ -30,6 +31,7 @@ int main(int count, char *arguments[])
         qFatal("usage: mdash_write_types FILE");
     TypeScript types;
     types.add<OrganisationPage, OrganisationAccess, AccessExplanation, DependantsReport>();
+    types.add<SessionPage, GrantedAccess>();
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();

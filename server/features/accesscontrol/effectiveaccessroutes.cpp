@@ -1,6 +1,6 @@
 #include "features/accesscontrol/effectiveaccessroutes.h"
 
-#include "api/administration.h"
+#include "api/access.h"
 #include "api/describedjson.h"
 
 #include <algorithm>
@@ -32,12 +32,28 @@ AccessReason accessReasonOf(const ObjectGrant &grant, const std::vector<FolderEn
     return reason;
 }
 
+/// Strongest first.
+std::vector<AccessReason> accessReasonsOf(const std::vector<ObjectGrant> &grants, const std::vector<FolderEntry> &folders,
+                                          const std::function<bool(const Grantee &)> &counts)
+{
+    std::vector<AccessReason> reasons;
+    for (const Right strength : {Right::Admin, Right::Edit, Right::View}) {
+        for (const ObjectGrant &grant : grants) {
+            if (grant.right == strength && counts(grant.grantee))
+                reasons.push_back(accessReasonOf(grant, folders));
+        }
+    }
+    return reasons;
+}
+
 } // namespace
 
 void EffectiveAccessRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/access-control/:resource/:id/users/:userId",
                 Access::to("dashboards.permissions:read|folders.permissions:read"), 0, handler(this, &EffectiveAccessRoutes::explain)});
+    router.add({Method::Get, "/api/access-control/:resource/:id/teams/:teamId",
+                Access::to("dashboards.permissions:read|folders.permissions:read"), 0, handler(this, &EffectiveAccessRoutes::explainTeam)});
     router.add({Method::Get, "/api/org/access", Access::to("orgs:read"), 0, handler(this, &EffectiveAccessRoutes::ofViewers)});
     router.add({Method::Put, "/api/org/access", Access::to("orgs:write"), 1_KiB, handler(this, &EffectiveAccessRoutes::setOfViewers)});
 }
@@ -57,15 +73,35 @@ Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::subjectOf(const Re
     });
 }
 
+Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::administrated(const Request &request, const Principal &caller)
+{
+    return subjectOf(request, caller).and_then([&](const Subject &subject) {
+        const QString action = request.param("resource") + u".permissions:read"_s;
+        return m_permissions.require(caller, subject.secured, Right::Admin, action).map([&] { return subject; });
+    });
+}
+
+Result<Response> EffectiveAccessRoutes::explainTeam(const Request &request, const Principal &caller)
+{
+    const auto subject = administrated(request, caller);
+    if (!subject)
+        return tl::unexpected(subject.error());
+    const auto team = m_teams.find(caller, request.param("teamId"));
+    const auto grants = m_permissions.grantsOn(caller.orgId, subject->secured);
+    if (!team || !grants)
+        return tl::unexpected(!team ? team.error() : grants.error());
+    GrantedAccess told;
+    told.reasons = accessReasonsOf(*grants, subject->folders, [&](const Grantee &grantee) { return grantee.teamId == team->id; });
+    told.permission = told.reasons.empty() ? QString() : told.reasons.front().permission;
+    return Response::json(jsonOf(told));
+}
+
 Result<Response> EffectiveAccessRoutes::explain(const Request &request, const Principal &caller)
 {
-    const auto subject = subjectOf(request, caller);
+    const auto subject = administrated(request, caller);
     const auto id = request.idParam("userId");
     if (!subject || !id)
         return tl::unexpected(!subject ? subject.error() : id.error());
-    const QString action = request.param("resource") + u".permissions:read"_s;
-    if (const auto allowed = m_permissions.require(caller, subject->secured, Right::Admin, action); !allowed)
-        return tl::unexpected(allowed.error());
     const auto user = m_people.users.find(UserId{*id});
     const auto role = m_people.members.roleOf(caller.orgId, UserId{*id});
     if (!user || !role)
@@ -100,12 +136,8 @@ Result<Response> EffectiveAccessRoutes::explanation(const Subject &subject, cons
                            *queries && !user.isDisabled,
                            rightName(user.isDisabled ? Right::None : *right),
                            {}};
-    for (const Right strength : {Right::Admin, Right::Edit, Right::View}) {
-        for (const ObjectGrant &grant : *grants) {
-            if (grant.right == strength && isAmongGrantees(asUser, *teams, grant.grantee))
-                told.reasons.push_back(accessReasonOf(grant, subject.folders));
-        }
-    }
+    told.reasons =
+        accessReasonsOf(*grants, subject.folders, [&](const Grantee &grantee) { return isAmongGrantees(asUser, *teams, grantee); });
     return Response::json(jsonOf(told));
 }
 

@@ -26,6 +26,9 @@ private:
         std::vector<FolderEntry> folders; // that hold it
     };
     Result<Subject> subjectOf(const Request &request, const Principal &caller);
+    /// Fails unless the caller may read its permissions.
+    Result<Subject> administrated(const Request &request, const Principal &caller);
+    Result<Response> explainTeam(const Request &request, const Principal &caller);
     Result<Response> explain(const Request &request, const Principal &caller);
     Result<Response> explanation(const Subject &subject, const User &user, const Principal &asUser);
     Result<Response> ofViewers(const Request &request, const Principal &caller);

@@ -20,6 +20,7 @@ struct ServiceAccount
     bool isDisabled = false;
     qint64 tokens = 0; // how many it has
     qint64 createdAt = 0, updatedAt = 0; // ms
+    std::optional<qint64> firstExpiry{}; // of its tokens, ms; may be past
 };
 
 /// What a PATCH names.

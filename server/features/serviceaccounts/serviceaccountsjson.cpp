@@ -30,6 +30,8 @@ void writeServiceAccount(JsonWriter &json, const ServiceAccount &account, const 
     json.member("isExternal", false).member("role", roleName(account.role)).member("tokens", account.tokens);
     json.member("avatarUrl", avatarPath(QString(), account.login));
     json.member("createdAt", isoTime(account.createdAt)).member("updatedAt", isoTime(account.updatedAt));
+    if (account.firstExpiry)
+        json.member("firstTokenExpiration", isoTime(*account.firstExpiry));
     if (teams) {
         json.key("teams").beginArray();
         for (const QString &team : *teams)

@@ -8,7 +8,8 @@ namespace mdash {
 namespace {
 
 const QString accountColumns = u"SELECT u.id, m.org_id, u.uid, u.name, u.login, m.role, u.is_disabled, u.created_at, u.updated_at,"
-                        " (SELECT COUNT(*) FROM api_token t WHERE t.service_account_id = u.id)"_s;
+                               " (SELECT COUNT(*) FROM api_token t WHERE t.service_account_id = u.id),"
+                               " (SELECT MIN(t.expires_at) FROM api_token t WHERE t.service_account_id = u.id)"_s;
 const QString accounts = u" FROM org_user m JOIN user_account u ON u.id = m.user_id WHERE m.org_id = ? AND u.is_service_account = 1"_s;
 
 ServiceAccount readAccount(const Row &row)
@@ -19,6 +20,7 @@ ServiceAccount readAccount(const Row &row)
     account.createdAt = row.integer(7);
     account.updatedAt = row.integer(8);
     account.tokens = row.integer(9);
+    account.firstExpiry = row.optionalInteger(10);
     return account;
 }
 

@@ -1,10 +1,15 @@
 #include "features/sessions/sessionsroutes.h"
 
+#include "api/access.h"
 #include "api/bodyreader.h"
+#include "api/describedjson.h"
 #include "base/timeformat.h"
 #include "features/sessions/loginroutes.h"
 #include "features/sessions/useragent.h"
 #include "features/users/usersservice.h"
+#include "platform/http/paging.h"
+
+#include <map>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -21,6 +26,21 @@ void writeEntry(JsonWriter &json, const SessionEntry &entry, bool isActive)
     json.member("seenAt", formatIsoTime(TimePoint(Millis(entry.seenAt)))).endObject();
 }
 
+SessionPage sessionPageOf(const ListPage<OwnedSession> &found, SessionId active)
+{
+    SessionPage page{found.total, {}};
+    std::map<QString, UserAgent> agents; // few differ, and reading one is slow
+    for (const auto &[entry, userId, login, isBearer] : found.rows) {
+        if (!agents.contains(entry.userAgent))
+            agents.emplace(entry.userAgent, parseUserAgent(entry.userAgent));
+        const UserAgent &agent = agents[entry.userAgent];
+        page.sessions.push_back({entry.id.value, userId.value, login, entry.id == active, isBearer, entry.clientIp, agent.browser,
+                                 agent.browserVersion, agent.os, QString::fromStdString(formatIsoTime(TimePoint(Millis(entry.createdAt)))),
+                                 QString::fromStdString(formatIsoTime(TimePoint(Millis(entry.seenAt))))});
+    }
+    return page;
+}
+
 } // namespace
 
 void SessionsRoutes::declare(Router &router)
@@ -31,6 +51,7 @@ void SessionsRoutes::declare(Router &router)
     router.add({Method::Post, "/api/user/auth-tokens/rotate", person, 4_KiB, handler(this, &SessionsRoutes::rotate)});
     router.add({Method::Get, "/api/user/auth-tokens/rotate", person, 1_KiB, handler(this, &SessionsRoutes::rotateAndReturn)});
 
+    router.add({Method::Get, "/api/admin/sessions", Access::to("users.authtoken:read"), 1_KiB, handler(this, &SessionsRoutes::listAll)});
     const std::string user = "/api/admin/users/:id";
     router.add({Method::Get, user + "/auth-tokens", Access::to("users.authtoken:read"), 1_KiB, handler(this, &SessionsRoutes::listOf)});
     router.add({Method::Post, user + "/revoke-auth-token", Access::to("users.authtoken:write"), 4_KiB, handler(this, &SessionsRoutes::revokeOf)});
@@ -56,6 +77,15 @@ Result<Response> SessionsRoutes::rotateAndReturn(const Request &request, const P
 {
     const std::string target = request.query("redirectTo").value_or(QString()).toStdString();
     return Response::redirect(isOwnPath(target) ? target : m_subUrl + "/");
+}
+
+Result<Response> SessionsRoutes::listAll(const Request &request, const Principal &caller)
+{
+    const Paging paging = Paging::of(request);
+    const UserId owner{request.queryInteger("userId", 0)};
+    return m_sessions.list(owner, paging.offset(), paging.perPage).map([&](const ListPage<OwnedSession> &found) {
+        return Response::json(jsonOf(sessionPageOf(found, caller.sessionId)));
+    });
 }
 
 Result<Response> SessionsRoutes::listOf(const Request &request, const Principal &caller)

@@ -178,4 +178,29 @@ Result<std::vector<SessionEntry>> SessionsStore::listOf(UserId userId, const Ses
         });
 }
 
+Result<ListPage<OwnedSession>> SessionsStore::list(UserId owner, const SessionLifetimes &lifetimes, qint64 offset, qint64 limit)
+{
+    QString serving = u" FROM user_session s JOIN user_account u ON u.id = s.user_id WHERE s.revoked_at IS NULL"
+                      " AND u.is_disabled = 0 AND s.created_at > SCANNOW - ? AND s.rotated_at > SCANNOW - ?"_s;
+    SqlValues values{static_cast<qint64>(lifetimes.absolute.count()), static_cast<qint64>(lifetimes.idle.count())};
+    if (owner.isSet()) {
+        serving += u" AND s.user_id = ?"_s;
+        values.emplace_back(owner);
+    }
+    const auto total = m_database.selectOne(u"SELECT COUNT(*)"_s + serving, values, [](const Row &row) { return row.integer(0); });
+    if (!total)
+        return tl::unexpected(total.error());
+    values.emplace_back(limit);
+    values.emplace_back(offset);
+    const auto read = [](const Row &row) {
+        const SessionEntry entry{row.id<SessionId>(0), row.text(1), row.text(2), row.integer(3), row.integer(4)};
+        return OwnedSession{entry, row.id<UserId>(5), row.text(6), row.integer(7) == 0};
+    };
+    const QString columns = u"SELECT s.id, s.client_ip, s.user_agent, s.created_at, s.seen_at, u.id, u.login, s.n"_s;
+    return m_database.select(columns + serving + u" ORDER BY s.id LIMIT ? OFFSET ?"_s, values, read)
+        .map([&](std::vector<OwnedSession> rows) {
+            return ListPage<OwnedSession>{std::move(rows), total->value_or(0)};
+        });
+}
+
 } // namespace mdash

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/people/listpage.h"
 #include "features/sessions/identity.h"
 #include "features/sessions/sessionrules.h"
 #include "platform/storage/database.h"
@@ -22,6 +23,14 @@ struct SessionEntry
     SessionId id;
     QString clientIp, userAgent;
     qint64 createdAt = 0, seenAt = 0; // ms
+};
+
+struct OwnedSession
+{
+    SessionEntry entry;
+    UserId userId;
+    QString login;
+    bool isBearer = false;
 };
 
 /// Rows of user_session.
@@ -58,6 +67,8 @@ public:
     [[nodiscard]] Result<qint64> countSeenWithin(std::chrono::milliseconds span);
     /// Sessions that still serve, latest first.
     [[nodiscard]] Result<std::vector<SessionEntry>> listOf(UserId userId, const SessionLifetimes &lifetimes);
+    /// Those of all users, or of @p owner if that is set, in the order in which they began.
+    [[nodiscard]] Result<ListPage<OwnedSession>> list(UserId owner, const SessionLifetimes &lifetimes, qint64 offset, qint64 limit);
     /// Deletes at most @p most sessions that ended more than @p keptFor ago. Answers how many.
     Result<qint64> removeEnded(const SessionLifetimes &lifetimes, std::chrono::milliseconds keptFor, qint64 most);
 

@@ -1,0 +1,66 @@
+#include "pages/access/accesschange.h"
+
+#include <QJsonDocument>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+ApiCall callWithBody(const QByteArray &method, const QString &path, const QJsonObject &body)
+{
+    return ApiCall::order(method, path, QJsonDocument(body).toJson(QJsonDocument::Compact).toStdString());
+}
+
+} // namespace
+
+AccessChange AccessChange::undoneBy(AccessChange other) const
+{
+    AccessChange change = *this;
+    change.inverse = std::make_shared<const AccessChange>(std::move(other));
+    return change;
+}
+
+void runChangeSteps(ClusterClient &client, QObject *context, AccessChange::Steps steps, std::function<void(const StepsOutcome &)> done,
+                    bool hasChanged)
+{
+    for (; !steps.empty(); steps.pop_front()) {
+        const std::optional<Order> order = steps.front()();
+        if (!order)
+            continue;
+        const bool changes = hasChanged || !order->call.isRepeatable;
+        return giveOnce(client, context, *order, [&client, context, steps, done, hasChanged, changes](const Result<void> &result) {
+            if (!result)
+                return done({result, steps, hasChanged});
+            runChangeSteps(client, context, {std::next(steps.begin()), steps.end()}, done, changes);
+        });
+    }
+    done({{}, {}, hasChanged});
+}
+
+AccessChange::Step stepOf(Order order)
+{
+    return [given = std::move(order)] { return given; };
+}
+
+Order settingOrder(const QByteArray &method, const QString &path, const QJsonObject &body)
+{
+    return {.call = callWithBody(method, path, body), .twice = Order::Twice::Harmless};
+}
+
+Order removingOrder(const QByteArray &method, const QString &path, const QJsonObject &body)
+{
+    return {.call = callWithBody(method, path, body), .twice = Order::Twice::FindsNothing};
+}
+
+Order makingOrder(const QString &path, const QJsonObject &body, OrderProof proof)
+{
+    return {.call = callWithBody("POST", path, body), .proof = std::move(proof)};
+}
+
+QString queryValueOf(const QString &text)
+{
+    return QString::fromLatin1(QUrl::toPercentEncoding(text));
+}
+
+} // namespace mdash::console

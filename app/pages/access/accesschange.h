@@ -1,0 +1,71 @@
+#pragma once
+
+#include "models/orders.h"
+
+#include <QJsonObject>
+
+#include <deque>
+
+namespace mdash::console {
+
+/// One change to one user, team, session or account.
+struct AccessChange
+{
+    /// Is called when its turn has come, so it knows what the steps before it learnt. Nothing: it is not needed.
+    using Step = std::function<std::optional<Order>()>;
+    using Steps = std::deque<Step>;
+
+    QString key; // in a plan, a later change with the same key takes its place
+    QString about, what;
+    Steps steps;
+    QString impact = {}; // said before it is applied
+    QString usagePath = {}; // names what depends on the thing that is deleted
+    std::shared_ptr<const AccessChange> inverse = {};
+
+    [[nodiscard]] AccessChange undoneBy(AccessChange other) const;
+};
+using AccessChanges = std::vector<AccessChange>;
+using MaybeChange = std::optional<AccessChange>;
+
+/// An id that an earlier step finds.
+using FoundId = std::shared_ptr<qint64>;
+
+struct StepsOutcome
+{
+    Result<void> result;
+    AccessChange::Steps left; // from the one that failed
+    bool hasChanged = false; // an order was carried out
+};
+
+/// Gives the orders of @p steps until one fails. Calls @p done unless @p context is gone.
+void runChangeSteps(ClusterClient &client, QObject *context, AccessChange::Steps steps, std::function<void(const StepsOutcome &)> done,
+                    bool hasChanged = false);
+
+[[nodiscard]] AccessChange::Step stepOf(Order order);
+/// Sets something to a value, so a second time does no harm.
+[[nodiscard]] Order settingOrder(const QByteArray &method, const QString &path, const QJsonObject &body = {});
+[[nodiscard]] Order removingOrder(const QByteArray &method, const QString &path, const QJsonObject &body = {});
+[[nodiscard]] Order makingOrder(const QString &path, const QJsonObject &body, OrderProof proof);
+/// @p text as the value of a query's parameter.
+[[nodiscard]] QString queryValueOf(const QString &text);
+
+template<class Type>
+[[nodiscard]] Result<Type> answeredAs(const ApiAnswer &answer)
+{
+    return readAnswer<Type>(std::string_view(answer.body.constData(), static_cast<std::size_t>(answer.body.size())));
+}
+
+template<class Type, class Test>
+[[nodiscard]] OrderProof proofBy(const QString &path, Test isThere)
+{
+    return {path, [isThere](const ApiAnswer &answer) { return answeredAs<Type>(answer).map(isThere).value_or(false); }};
+}
+
+/// A step that only asks; @p learn may fail.
+template<class Type, class Learn>
+[[nodiscard]] AccessChange::Step askingStep(const QString &path, Learn learn)
+{
+    return stepOf({.call = {.path = path}, .take = [learn](const ApiAnswer &answer) { return answeredAs<Type>(answer).and_then(learn); }});
+}
+
+} // namespace mdash::console

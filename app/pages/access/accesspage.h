@@ -1,0 +1,89 @@
+#pragma once
+
+#include "pages/access/changeplan.h"
+#include "widgets/page.h"
+
+class QSplitter;
+class QTabWidget;
+
+namespace mdash::console {
+
+class AccessForm;
+class FilterBar;
+class RelatedRows;
+class RowActs;
+class RowsView;
+
+/// What the pages of access share: a list with its acts, forms above it, and below it details of the selected row and the plan.
+/// A row's key is the id of its thing, and its first cell the name by which addresses know it.
+class AccessPage : public Page
+{
+    Q_OBJECT
+
+public:
+    ~AccessPage() override;
+
+    void refresh() override;
+    void refreshBadge() override;
+    void showObject(const QString &object) override;
+
+protected:
+    struct Listing
+    {
+        QString path; // of the paged list
+        std::vector<Column> columns;
+        int wideColumn = 0;
+        QString filterHint, emptyText;
+    };
+    AccessPage(PagePlace place, const Listing &listing, ClusterClient &client, Jobs &jobs, QWidget *parent);
+
+    /// Asks for the whole list, and ends with showRows() or loadFailed().
+    virtual void load() = 0;
+    /// @p make runs on another thread.
+    void showRows(const std::function<std::vector<Row>()> &make);
+    void loadFailed(const Error &error);
+    [[nodiscard]] virtual Badge badgeOf(const std::vector<Row> &rows) const;
+
+    /// A button beside the filter.
+    QAction *addListAct(const QString &iconName, const QString &text, const std::function<void()> &run);
+    AccessForm *addForm(const QString &act);
+    void addAboveList(QWidget *widget);
+    RelatedRows *addTab(RelatedRows *tab);
+    void showTab(RelatedRows *tab);
+    /// Enter on a row of @p view shows the thing that its first cell names on the page @p id.
+    void link(RowsView &view, const QString &id);
+    /// Carries out what @p form asked for; it keeps what was typed unless that succeeds.
+    void perform(AccessForm &form, const AccessChange &change, const std::function<void()> &succeeded = {});
+
+    [[nodiscard]] ClusterClient &client() const { return m_client; }
+    [[nodiscard]] ChangePlan &plan() { return m_plan; }
+    [[nodiscard]] RowActs &acts() const { return *m_acts; }
+    [[nodiscard]] RowsView &list() const { return *m_view; }
+    /// Invalid unless exactly one row is selected.
+    [[nodiscard]] QVariant selectedValue() const;
+
+private:
+    void reload();
+    void loadEnded();
+    void onSelection();
+    void showDetails();
+    void selectWanted();
+    [[nodiscard]] QModelIndex selectedRow() const;
+
+    ClusterClient &m_client;
+    Jobs &m_jobs;
+    QString m_path;
+    KeyedModel m_rows;
+    ChangePlan m_plan;
+    RowsView *m_view;
+    FilterBar *m_bar;
+    RowActs *m_acts;
+    QSplitter *m_splitter;
+    QTabWidget *m_tabs;
+    QList<AccessForm *> m_forms;
+    QList<RelatedRows *> m_details;
+    QString m_wanted; // by showObject(), until the list has it
+    bool m_isLoading = false, m_isOutdated = false;
+};
+
+} // namespace mdash::console

@@ -1,0 +1,244 @@
+#include "pages/access/accessrows.h"
+
+#include "models/peoplerows.h"
+#include "models/texts.h"
+#include "pages/access/accesstexts.h"
+
+#include <QDateTime>
+#include <QLocale>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+template<class Report, class KeyOf, class CellsOf>
+std::vector<Row> rowsOfReports(const std::vector<Report> &reports, KeyOf keyOf, CellsOf cellsOf)
+{
+    std::vector<Row> rows;
+    for (const Report &report : reports)
+        rows.push_back({QVariant(std::invoke(keyOf, report)).toString(), cellsOf(report), {}, QVariant::fromValue(report)});
+    return rows;
+}
+
+Cell momentCell(const QString &isoTime)
+{
+    const QDateTime time = QDateTime::fromString(isoTime, Qt::ISODate);
+    return {time.isValid() ? time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s) : u"–"_s, time.toMSecsSinceEpoch()};
+}
+
+Cell amountCell(qint64 amount)
+{
+    return {QLocale().toString(amount), amount};
+}
+
+QString dependantKindText(const QString &kind)
+{
+    return kind == "tokens"_L1                 ? AccessTexts::tr("Tokens")
+           : kind == "teams"_L1                ? AccessTexts::tr("Teams")
+           : kind == "members"_L1              ? AccessTexts::tr("Members")
+           : kind == "folderPermissions"_L1    ? AccessTexts::tr("Permissions on folders")
+           : kind == "dashboardPermissions"_L1 ? AccessTexts::tr("Permissions on dashboards")
+                                               : kind;
+}
+
+} // namespace
+
+std::vector<Column> profileFactColumns()
+{
+    return {{u"field"_s, AccessTexts::tr("Field")}, {u"value"_s, AccessTexts::tr("Value")}};
+}
+
+std::vector<Row> profileFactRows(const ProfileReport &profile)
+{
+    const std::pair<QString, QString> facts[] = {
+        {AccessTexts::tr("Login"), profile.login},
+        {AccessTexts::tr("Name"), profile.name},
+        {AccessTexts::tr("E-mail"), profile.email},
+        {AccessTexts::tr("Server administrator"), profile.isGrafanaAdmin ? AccessTexts::tr("Yes") : AccessTexts::tr("No")},
+        {AccessTexts::tr("Created"), momentCell(profile.createdAt).text},
+        {AccessTexts::tr("Changed"), momentCell(profile.updatedAt).text}};
+    std::vector<Row> rows;
+    for (const auto &[field, value] : facts)
+        rows.push_back({field, {{field, static_cast<int>(rows.size())}, {value.isEmpty() ? u"–"_s : value}}});
+    return rows;
+}
+
+std::vector<Column> membershipColumns()
+{
+    return {{u"organisation"_s, AccessTexts::tr("Organisation")}, {u"role"_s, AccessTexts::tr("Role")}};
+}
+
+std::vector<Row> membershipRows(const std::vector<MembershipReport> &memberships)
+{
+    return rowsOfReports(memberships, &MembershipReport::orgId, [](const MembershipReport &each) {
+        return std::vector<Cell>{{each.name}, {roleText(each.role)}};
+    });
+}
+
+std::vector<Column> invitationColumns()
+{
+    return {{u"email"_s, AccessTexts::tr("E-mail")},
+            {u"name"_s, AccessTexts::tr("Name")},
+            {u"role"_s, AccessTexts::tr("Role")},
+            {u"by"_s, AccessTexts::tr("Invited by")},
+            {u"created"_s, AccessTexts::tr("Created")}};
+}
+
+std::vector<Row> invitationRows(const std::vector<InvitationReport> &invitations)
+{
+    return rowsOfReports(invitations, &InvitationReport::code, [](const InvitationReport &each) {
+        return std::vector<Cell>{{each.email}, {each.name}, {roleText(each.role)}, {each.invitedByLogin}, momentCell(each.createdOn)};
+    });
+}
+
+std::vector<Column> teamColumns()
+{
+    return {
+        {u"name"_s, AccessTexts::tr("Name")}, {u"email"_s, AccessTexts::tr("E-mail")}, {u"members"_s, AccessTexts::tr("Members"), true}};
+}
+
+std::vector<Row> teamRows(const std::vector<TeamReport> &teams)
+{
+    return rowsOfReports(teams, &TeamReport::id, [](const TeamReport &team) {
+        return std::vector<Cell>{{team.name}, {team.email}, amountCell(team.memberCount)};
+    });
+}
+
+std::vector<Column> teamMemberColumns()
+{
+    return {{u"login"_s, AccessTexts::tr("Login")},
+            {u"name"_s, AccessTexts::tr("Name")},
+            {u"email"_s, AccessTexts::tr("E-mail")},
+            {u"role"_s, AccessTexts::tr("Role in the team")}};
+}
+
+std::vector<Row> teamMemberRows(const std::vector<TeamMemberReport> &people)
+{
+    return rowsOfReports(people, &TeamMemberReport::userId, [](const TeamMemberReport &each) {
+        const QString role = each.permission == teamAdministrator ? roleText(u"Admin"_s) : AccessTexts::tr("Member");
+        return std::vector<Cell>{{each.login}, {each.name}, {each.email}, {role}};
+    });
+}
+
+QString sessionClientText(const SessionReport &session)
+{
+    if (session.isActive)
+        return AccessTexts::tr("This console");
+    if (session.isConsole)
+        return AccessTexts::tr("Console");
+    const QString program = session.browser == "Other"_L1 ? AccessTexts::tr("Other program")
+                                                          : u"%1 %2"_s.arg(session.browser, session.browserVersion.section(u'.', 0, 0));
+    return session.os == "Other"_L1 ? program : u"%1, %2"_s.arg(program, session.os);
+}
+
+std::vector<Column> sessionColumns()
+{
+    return {{u"user"_s, AccessTexts::tr("User")},
+            {u"client"_s, AccessTexts::tr("Client")},
+            {u"address"_s, AccessTexts::tr("Address")},
+            {u"started"_s, AccessTexts::tr("Signed in")},
+            {u"seen"_s, AccessTexts::tr("Last seen"), true}};
+}
+
+std::vector<Row> sessionRows(const std::vector<SessionReport> &sessions)
+{
+    return rowsOfReports(sessions, &SessionReport::id, [](const SessionReport &each) {
+        return std::vector<Cell>{
+            {each.login}, {sessionClientText(each)}, {each.clientIp}, momentCell(each.createdAt), lastSeenCell(each.seenAt)};
+    });
+}
+
+Cell tokenExpiryCell(const std::optional<QString> &isoTime)
+{
+    constexpr qint64 minute = 60'000, warning = minute * 60 * 24 * 14;
+    if (!isoTime)
+        return {u"–"_s, std::numeric_limits<qint64>::max()};
+    Cell cell = momentCell(*isoTime);
+    const qint64 left = cell.order.toLongLong() - QDateTime::currentMSecsSinceEpoch();
+    if (left <= 0)
+        return {AccessTexts::tr("Expired on %1").arg(cell.text), cell.order, State::Down};
+    if (left < warning)
+        return {AccessTexts::tr("Expires in %1").arg(durationText(left)), cell.order, State::Warning, cell.text};
+    return cell;
+}
+
+std::vector<Column> serviceAccountColumns()
+{
+    return {{u"name"_s, AccessTexts::tr("Name")},           {u"login"_s, AccessTexts::tr("Login")},
+            {u"role"_s, AccessTexts::tr("Role")},           {u"state"_s, AccessTexts::tr("State")},
+            {u"tokens"_s, AccessTexts::tr("Tokens"), true}, {u"expiry"_s, AccessTexts::tr("First expiry")}};
+}
+
+std::vector<Row> serviceAccountRows(const std::vector<ServiceAccountReport> &accounts)
+{
+    return rowsOfReports(accounts, &ServiceAccountReport::id, [](const ServiceAccountReport &each) {
+        return std::vector<Cell>{{each.name},
+                                 {each.login},
+                                 {roleText(each.role)},
+                                 accountStateCell(each.isDisabled),
+                                 amountCell(each.tokens),
+                                 tokenExpiryCell(each.firstTokenExpiration)};
+    });
+}
+
+std::vector<Column> tokenColumns()
+{
+    return {{u"name"_s, AccessTexts::tr("Name")},
+            {u"expiry"_s, AccessTexts::tr("Expiry")},
+            {u"created"_s, AccessTexts::tr("Created")},
+            {u"used"_s, AccessTexts::tr("Last used"), true}};
+}
+
+std::vector<Row> tokenRows(const std::vector<TokenReport> &tokens)
+{
+    return rowsOfReports(tokens, &TokenReport::id, [](const TokenReport &each) {
+        return std::vector<Cell>{
+            {each.name}, tokenExpiryCell(each.expiration), momentCell(each.created), lastSeenCell(each.lastUsedAt.value_or(QString()))};
+    });
+}
+
+QString grantedPermissionText(const QString &permission)
+{
+    return permission == "View"_L1    ? AccessTexts::tr("View", "permission")
+           : permission == "Edit"_L1  ? AccessTexts::tr("Edit", "permission")
+           : permission == "Admin"_L1 ? AccessTexts::tr("Admin", "permission")
+                                      : permission;
+}
+
+std::vector<Column> reasonColumns()
+{
+    return {
+        {u"permission"_s, AccessTexts::tr("Permission")}, {u"to"_s, AccessTexts::tr("Given to")}, {u"on"_s, AccessTexts::tr("Given on")}};
+}
+
+std::vector<Row> reasonRows(const std::vector<AccessReason> &reasons)
+{
+    std::vector<Row> rows;
+    for (const AccessReason &reason : reasons) {
+        const QString grantee = !reason.team.isEmpty()  ? AccessTexts::tr("The team %1").arg(reason.team)
+                                : reason.role.isEmpty() ? AccessTexts::tr("This account")
+                                : reason.isDefault      ? AccessTexts::tr("The role %1, by default").arg(roleText(reason.role))
+                                                        : AccessTexts::tr("The role %1").arg(roleText(reason.role));
+        const QString holder =
+            reason.folderUid.isEmpty() ? AccessTexts::tr("This one itself") : AccessTexts::tr("The folder %1").arg(reason.folderTitle);
+        const int place = static_cast<int>(rows.size());
+        rows.push_back({QString::number(place), {{grantedPermissionText(reason.permission), place}, {grantee}, {holder}}});
+    }
+    return rows;
+}
+
+QString dependantsText(const DependantsReport &report)
+{
+    QStringList sentences;
+    for (const Dependants &each : report.uses) {
+        QStringList titles(each.titles.begin(), each.titles.end());
+        if (each.count > titles.size())
+            titles.append(AccessTexts::tr("%1 in all").arg(each.count));
+        if (each.count > 0)
+            sentences.append(AccessTexts::tr("%1: %2.").arg(dependantKindText(each.kind), titles.join(u", "_s)));
+    }
+    return sentences.isEmpty() ? AccessTexts::tr("Nothing depends on it.") : sentences.join(u' ');
+}
+
+} // namespace mdash::console

@@ -1,0 +1,39 @@
+#pragma once
+
+#include "api/access.h"
+#include "api/accesslists.h"
+#include "models/keyedmodel.h"
+
+namespace mdash::console {
+
+/// Tables of the pages of access. Each row stands for the report that it was made of.
+
+[[nodiscard]] std::vector<Column> profileFactColumns();
+[[nodiscard]] std::vector<Row> profileFactRows(const ProfileReport &profile);
+[[nodiscard]] std::vector<Column> membershipColumns();
+[[nodiscard]] std::vector<Row> membershipRows(const std::vector<MembershipReport> &memberships);
+[[nodiscard]] std::vector<Column> invitationColumns();
+[[nodiscard]] std::vector<Row> invitationRows(const std::vector<InvitationReport> &invitations);
+[[nodiscard]] std::vector<Column> teamColumns();
+[[nodiscard]] std::vector<Row> teamRows(const std::vector<TeamReport> &teams);
+[[nodiscard]] std::vector<Column> teamMemberColumns();
+[[nodiscard]] std::vector<Row> teamMemberRows(const std::vector<TeamMemberReport> &people);
+[[nodiscard]] std::vector<Column> sessionColumns();
+[[nodiscard]] std::vector<Row> sessionRows(const std::vector<SessionReport> &sessions);
+[[nodiscard]] std::vector<Column> serviceAccountColumns();
+[[nodiscard]] std::vector<Row> serviceAccountRows(const std::vector<ServiceAccountReport> &accounts);
+[[nodiscard]] std::vector<Column> tokenColumns();
+[[nodiscard]] std::vector<Row> tokenRows(const std::vector<TokenReport> &tokens);
+[[nodiscard]] std::vector<Column> reasonColumns();
+[[nodiscard]] std::vector<Row> reasonRows(const std::vector<AccessReason> &reasons);
+
+inline constexpr int teamAdministrator = 4;
+
+/// Down if it is past, Warning within 14 days.
+[[nodiscard]] Cell tokenExpiryCell(const std::optional<QString> &isoTime);
+[[nodiscard]] QString sessionClientText(const SessionReport &session);
+[[nodiscard]] QString grantedPermissionText(const QString &permission);
+/// What goes with a user, team or service account, as sentences.
+[[nodiscard]] QString dependantsText(const DependantsReport &report);
+
+} // namespace mdash::console

@@ -1,0 +1,12 @@
+#pragma once
+
+#include <QCoreApplication>
+
+namespace mdash::console {
+
+struct AccessTexts
+{
+    Q_DECLARE_TR_FUNCTIONS(AccessTexts)
+};
+
+} // namespace mdash::console

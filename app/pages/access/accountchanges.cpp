@@ -1,0 +1,121 @@
+#include "pages/access/accountchanges.h"
+
+#include "models/peoplerows.h"
+#include "pages/access/accesstexts.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+using Tokens = std::vector<TokenReport>;
+
+QString serviceAccountPath(const ServiceAccountReport &account, const QString &below = {})
+{
+    return u"/api/serviceaccounts/"_s + QString::number(account.id) + below;
+}
+
+AccessChange patchOfAccount(const ServiceAccountReport &account, const QString &what, const QString &field, const QJsonValue &value)
+{
+    return {serviceAccountPath(account, u' ' + field),
+            account.name,
+            what,
+            {stepOf(settingOrder("PATCH", serviceAccountPath(account), {{field, value}}))}};
+}
+
+/// 0 if there is none.
+qint64 idOfToken(const Tokens &tokens, const QString &name)
+{
+    const auto found = std::ranges::find(tokens, name, &TokenReport::name);
+    return found == tokens.end() ? 0 : found->id;
+}
+
+} // namespace
+
+AccessChange serviceAccountCreation(const QString &name, const QString &role)
+{
+    const QString search = u"/api/serviceaccounts/search?query="_s + queryValueOf(name);
+    const auto hasIt = [name](const ServiceAccountPage &found) {
+        return std::ranges::find(found.serviceAccounts, name, &ServiceAccountReport::name) != found.serviceAccounts.end();
+    };
+    return {search,
+            name,
+            AccessTexts::tr("Add service account"),
+            {stepOf(makingOrder(u"/api/serviceaccounts"_s, {{u"name"_s, name}, {u"role"_s, role}},
+                                proofBy<ServiceAccountPage>(search, hasIt)))}};
+}
+
+AccessChange serviceAccountRenaming(const ServiceAccountReport &account, const QString &name)
+{
+    return patchOfAccount(account, AccessTexts::tr("Rename to %1").arg(name), u"name"_s, name);
+}
+
+MaybeChange serviceAccountRoleChange(const ServiceAccountReport &account, const QString &role)
+{
+    const auto change = [&account](const QString &from, const QString &to) {
+        return patchOfAccount(account, AccessTexts::tr("Role: %1 → %2").arg(roleText(from), roleText(to)), u"role"_s, to);
+    };
+    if (account.role == role)
+        return {};
+    return change(account.role, role).undoneBy(change(role, account.role));
+}
+
+MaybeChange serviceAccountSwitch(const ServiceAccountReport &account, bool isDisabled)
+{
+    const auto change = [&account](bool disables) {
+        return patchOfAccount(account, disables ? AccessTexts::tr("Disable") : AccessTexts::tr("Enable"), u"isDisabled"_s, disables);
+    };
+    if (account.isDisabled == isDisabled)
+        return {};
+    return change(isDisabled).undoneBy(change(!isDisabled));
+}
+
+AccessChange serviceAccountDeletion(const ServiceAccountReport &account)
+{
+    const QString path = serviceAccountPath(account);
+    return {path,
+            account.name,
+            AccessTexts::tr("Delete service account"),
+            {stepOf(removingOrder("DELETE", path))},
+            AccessTexts::tr("Cannot be undone."),
+            u"/api/orgs/%1/users/%2/usage"_s.arg(account.orgId).arg(account.id)};
+}
+
+AccessChange tokenCreation(const ServiceAccountReport &account, const QString &name, int days,
+                           const std::function<void(const Secret &)> &showKey)
+{
+    const QString path = serviceAccountPath(account, u"/tokens"_s);
+    const auto isShown = std::make_shared<bool>(false);
+    const auto lost = std::make_shared<qint64>();
+    Order make = makingOrder(path, {{u"name"_s, name}, {u"secondsToLive"_s, qint64{days} * 86'400}},
+                             proofBy<Tokens>(path, [name](const Tokens &tokens) { return idOfToken(tokens, name) != 0; }));
+    make.take = [isShown, showKey](const ApiAnswer &answer) {
+        return answeredAs<MadeToken>(answer).map([&](const MadeToken &made) {
+            *isShown = true;
+            showKey(made.key);
+        });
+    };
+    const auto findLost = askingStep<Tokens>(path, [name, lost](const Tokens &tokens) {
+        *lost = idOfToken(tokens, name);
+        return Result<void>();
+    });
+    const auto deleteLost = [path, lost] { return removingOrder("DELETE", path + u'/' + QString::number(*lost)); };
+    Order makeAgain = make;
+    makeAgain.proof.reset(); // a second lost key has to be said
+    AccessChange change{path + u' ' + name, account.name, AccessTexts::tr("Add the token %1").arg(name), {stepOf(make)}};
+    for (const AccessChange::Step &step : AccessChange::Steps{findLost, deleteLost, stepOf(makeAgain)})
+        change.steps.push_back([isShown, step] { return *isShown ? std::nullopt : step(); });
+    return change;
+}
+
+AccessChange tokenDeletion(const ServiceAccountReport &account, const TokenReport &token)
+{
+    const QString path = serviceAccountPath(account, u"/tokens/%1"_s.arg(token.id));
+    return {path,
+            account.name,
+            AccessTexts::tr("Delete the token %1").arg(token.name),
+            {stepOf(removingOrder("DELETE", path))},
+            AccessTexts::tr("Programs that use it are refused from then on.")};
+}
+
+} // namespace mdash::console

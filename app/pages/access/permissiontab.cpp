@@ -1,0 +1,98 @@
+#include "pages/access/permissiontab.h"
+
+#include "api/content.h"
+#include "pages/access/accessrows.h"
+#include "pages/access/rowacts.h"
+#include "widgets/icons.h"
+
+#include <QComboBox>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+PermissionTab::PermissionTab(ClusterClient &client, QWidget &page, QString grantees)
+    : RelatedRows(client, page, tr("Permission"), reasonColumns(), {}), m_grantees(std::move(grantees)), m_search(new QLineEdit(this)),
+      m_things(new QComboBox(this)), m_verdict(new QLabel(this))
+{
+    m_search->setPlaceholderText(tr("Find a folder or dashboard"));
+    m_search->setAccessibleName(m_search->placeholderText());
+    m_things->setAccessibleName(tr("Folder or dashboard"));
+    m_things->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_verdict->setTextFormat(Qt::PlainText);
+    m_verdict->setWordWrap(true);
+    m_verdict->setMargin(4);
+    auto *choice = new QHBoxLayout;
+    choice->addWidget(m_search, 1);
+    choice->addWidget(m_things, 1);
+    column().insertLayout(0, choice);
+    column().insertWidget(1, m_verdict);
+    acts().hide();
+    connect(m_search, &QLineEdit::textChanged, this, &PermissionTab::search);
+    connect(m_things, &QComboBox::currentIndexChanged, this, &PermissionTab::explain);
+}
+
+void PermissionTab::showFor(qint64 id)
+{
+    m_id = id;
+    if (m_things->count() == 0 && isVisible())
+        search();
+    explain();
+}
+
+void PermissionTab::search()
+{
+    using Hits = std::vector<ContentHit>;
+    const QString text = m_search->text();
+    client().ask<Hits>({.path = u"/api/search?limit=100&query="_s + queryValueOf(text)}, this, [this, text](const Result<Hits> &hits) {
+        if (text != m_search->text())
+            return;
+        if (!hits)
+            return m_verdict->setText(hits.error().detail);
+        m_things->clear();
+        for (const ContentHit &hit : *hits) {
+            const bool isFolder = hit.type == "dash-folder"_L1;
+            m_things->addItem(icon(isFolder ? u"folder"_s : u"layout-dashboard"_s),
+                              hit.folderUid && hit.folderTitle ? u"%1 / %2"_s.arg(*hit.folderTitle, hit.title) : hit.title,
+                              QString((isFolder ? u"folders/"_s : u"dashboards/"_s) + queryValueOf(hit.uid)));
+        }
+    });
+}
+
+void PermissionTab::explain()
+{
+    const QString thing = m_things->currentData().toString();
+    const QString path =
+        m_id && !thing.isEmpty() ? u"/api/access-control/%1/%2/%3"_s.arg(thing, m_grantees, QString::number(m_id)) : QString();
+    if (std::exchange(m_explained, path) != path || path.isEmpty()) {
+        m_verdict->clear();
+        put({}, !m_id ? tr("Select one row of the list above.") : thing.isEmpty() ? tr("No folder or dashboard matches.") : QString());
+    }
+    if (path.isEmpty() || !isVisible())
+        return;
+    client().ask<GrantedAccess>({.path = path}, this, [this, path](const Result<GrantedAccess> &access) {
+        if (path != m_explained)
+            return;
+        if (access)
+            say(*access);
+        else
+            m_verdict->setText(access.error().detail);
+    });
+}
+
+void PermissionTab::say(const GrantedAccess &access)
+{
+    const QString thing = m_things->currentText();
+    m_verdict->setText(access.isDisabled ? tr("No permission on %1: the account is disabled.").arg(thing)
+                       : access.permission.isEmpty()
+                           ? tr("No permission on %1.").arg(thing)
+                           : tr("Permission on %1: %2. The strongest entry counts.").arg(thing, grantedPermissionText(access.permission)));
+    put(reasonRows(access.reasons), tr("No entry here or on a folder above applies."));
+}
+
+} // namespace mdash::console
+
+#include "moc_permissiontab.cpp"

@@ -1,0 +1,56 @@
+#include "pages/access/relatedrows.h"
+
+#include "pages/access/longlists.h"
+#include "pages/access/rowacts.h"
+#include "widgets/rowsview.h"
+
+#include <QVBoxLayout>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+RelatedRows::RelatedRows(ClusterClient &client, QWidget &page, const QString &title, std::vector<Column> columns, const QString &none)
+    : QWidget(&page), m_client(client), m_rows(std::move(columns)), m_view(new RowsView(m_rows, this)), m_acts(new RowActs(*m_view, page)),
+      m_layout(new QVBoxLayout(this)), m_none(none)
+{
+    setWindowTitle(title);
+    m_view->setAccessibleName(tr("Details: %1").arg(title));
+    m_view->setWideColumn(1);
+    m_layout->setContentsMargins(0, 4, 0, 0);
+    m_layout->setSpacing(2);
+    m_layout->addWidget(m_view, 1);
+    m_layout->addWidget(m_acts);
+}
+
+void RelatedRows::put(const std::vector<Row> &rows, const QString &whenEmpty)
+{
+    m_rows.setRows(rows);
+    m_view->setEmptyText(whenEmpty);
+    m_acts->follow();
+}
+
+void RelatedRows::showFor(qint64 id)
+{
+    const QString path = !m_path.contains("%1"_L1) ? m_path : id ? QString(m_path).replace("%1"_L1, QString::number(id)) : QString();
+    if (std::exchange(m_askedPath, path) != path || path.isEmpty())
+        put({}, path.isEmpty() ? tr("Select one row of the list above.") : QString());
+    if (path.isEmpty() || !isVisible())
+        return;
+    m_client.send({.path = path}, this, [this, path](const Result<ApiAnswer> &answer) {
+        workAside(
+            this, [answer, rowsOf = m_rowsOf] { return answer.and_then(rowsOf); },
+            [this, path](const Result<std::vector<Row>> &rows) {
+                if (path != m_askedPath)
+                    return;
+                if (rows)
+                    put(*rows, m_none);
+                else
+                    m_view->setEmptyText(rows.error().detail);
+            });
+    });
+}
+
+} // namespace mdash::console
+
+#include "moc_relatedrows.cpp"

@@ -1,0 +1,132 @@
+#include "pages/access/serviceaccountspage.h"
+
+#include "pages/access/accessform.h"
+#include "pages/access/accessrows.h"
+#include "pages/access/accountchanges.h"
+#include "pages/access/longlists.h"
+#include "pages/access/permissiontab.h"
+#include "pages/access/rowacts.h"
+
+#include <QClipboard>
+#include <QComboBox>
+#include <QGuiApplication>
+#include <QLineEdit>
+#include <QPushButton>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+ServiceAccountsPage::ServiceAccountsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
+    : AccessPage({u"service-accounts"_s, tr("Service accounts"), tr("Access"), u"key-round"_s},
+                 {u"/api/serviceaccounts/search"_s, serviceAccountColumns(), 1, tr("Filter, such as role:admin expiry:expire"),
+                  tr("No service account matches. Programs sign in with the tokens of one.")},
+                 client, jobs, parent),
+      m_keyForm(new AccessForm(tr("Copy token"), this)), m_key(m_keyForm->addText(tr("Token")))
+{
+    using Account = ServiceAccountReport;
+    m_keyForm->cancelButton()->setText(tr("Close"));
+    addAboveList(m_keyForm);
+    offerAdding();
+    acts().forEachWithRole<Account>(tr("Set role"), &serviceAccountRoleChange);
+    offerRenaming();
+    acts().forEach<Account>(u"pause"_s, tr("Disable"), [](const Account &account) { return serviceAccountSwitch(account, true); });
+    acts().forEach<Account>(u"play"_s, tr("Enable"), [](const Account &account) { return serviceAccountSwitch(account, false); });
+    acts().forEach<Account>(u"trash-2"_s, tr("Delete"), &serviceAccountDeletion);
+    addTokensTab();
+    addTab(new PermissionTab(client, *this, u"users"_s));
+}
+
+void ServiceAccountsPage::load()
+{
+    askAllPages(client(), this, u"/api/serviceaccounts/search"_s, &ServiceAccountPage::serviceAccounts,
+                [this](const Result<std::vector<ServiceAccountReport>> &accounts) {
+                    if (!accounts)
+                        return loadFailed(accounts.error());
+                    showRows([all = *accounts] { return serviceAccountRows(all); });
+                });
+}
+
+void ServiceAccountsPage::refreshBadge()
+{
+    client().ask<ServiceAccountPage>({.path = u"/api/serviceaccounts/search"_s}, this, [this](const Result<ServiceAccountPage> &first) {
+        if (first && std::cmp_equal(first->serviceAccounts.size(), first->totalCount))
+            Q_EMIT badgeChanged(badgeOf(serviceAccountRows(first->serviceAccounts)));
+    });
+}
+
+/// How many accounts have a token that has expired or will soon, if any has.
+Badge ServiceAccountsPage::badgeOf(const std::vector<Row> &rows) const
+{
+    const auto expiring = std::ranges::count_if(rows, [](const Row &row) {
+        const auto account = row.value.value<ServiceAccountReport>();
+        return !account.isDisabled && tokenExpiryCell(account.firstTokenExpiration).state != State::None;
+    });
+    return expiring > 0 ? Badge{QString::number(expiring), State::Warning} : AccessPage::badgeOf(rows);
+}
+
+void ServiceAccountsPage::offerAdding()
+{
+    AccessForm *form = addForm(tr("Add service account"));
+    QLineEdit *name = form->addText(tr("Name"));
+    QComboBox *role = form->addRole();
+    const auto submit = [=, this] {
+        const QString wanted = name->text().trimmed();
+        if (wanted.isEmpty())
+            return form->refuse(tr("Expected a name."));
+        perform(*form, serviceAccountCreation(wanted, role->currentData().toString()), [this, wanted] { showObject(wanted); });
+    };
+    changesCluster(addListAct(u"plus"_s, tr("Add service account…"), [form, submit] { form->open(tr("New service account"), submit); }));
+}
+
+void ServiceAccountsPage::offerRenaming()
+{
+    AccessForm *form = addForm(tr("Save"));
+    QLineEdit *name = form->addText(tr("Name"));
+    const auto open = [=, this](const ServiceAccountReport &account) {
+        const auto submit = [=, this] { perform(*form, serviceAccountRenaming(account, name->text().trimmed())); };
+        if (form->open(tr("The service account %1").arg(account.name), submit))
+            name->setText(account.name);
+    };
+    acts().place(changesCluster(acts().ofOne<ServiceAccountReport>(u"pencil"_s, tr("Rename…"), open)));
+}
+
+void ServiceAccountsPage::addTokensTab()
+{
+    RelatedRows *tab =
+        addTab(new RelatedRows(client(), *this, tr("Tokens"), tokenColumns(), tr("No program can use this account until it has a token.")));
+    tab->readFrom<std::vector<TokenReport>>(u"/api/serviceaccounts/%1/tokens"_s, &tokenRows);
+    AccessForm *form = addForm(tr("Add token"));
+    QLineEdit *name = form->addText(tr("Name"));
+    QComboBox *life = form->addChoice(tr("Expiry"));
+    for (const int days : {90, 1, 7, 30, 365})
+        life->addItem(days == 1 ? tr("After a day") : tr("After %1 days").arg(days), days);
+    life->addItem(tr("Never"), 0);
+    const auto add = [=, this](const ServiceAccountReport &account) {
+        const QString token = name->text().trimmed();
+        if (token.isEmpty())
+            return form->refuse(tr("Expected a name."));
+        perform(*form,
+                tokenCreation(account, token, life->currentData().toInt(), [this, token](const Secret &key) { showKey(token, key); }));
+    };
+    const auto open = [form, add](const ServiceAccountReport &account) {
+        form->open(tr("New token of %1").arg(account.name), [add, account] { add(account); });
+    };
+    tab->acts().place(changesCluster(acts().ofOne<ServiceAccountReport>(u"plus"_s, tr("Add token…"), open)));
+    tab->acts().forEach<TokenReport>(u"trash-2"_s, tr("Delete token"), [this](const TokenReport &token) {
+        return tokenDeletion(selectedValue().value<ServiceAccountReport>(), token);
+    });
+}
+
+void ServiceAccountsPage::showKey(const QString &token, const Secret &key)
+{
+    m_keyForm->open(tr("Copy the token %1 now: it is not shown again.").arg(token),
+                    [this] { QGuiApplication::clipboard()->setText(m_key->text()); });
+    m_key->setText(QString::fromUtf8(key.reveal()));
+    m_key->setReadOnly(true);
+    m_key->selectAll();
+}
+
+} // namespace mdash::console
+
+#include "moc_serviceaccountspage.cpp"

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "pages/access/accesspage.h"
+
+namespace mdash::console {
+
+/// Who is signed in, at whichever node.
+class SessionsPage final : public AccessPage
+{
+    Q_OBJECT
+
+public:
+    SessionsPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
+
+private:
+    void load() override;
+};
+
+} // namespace mdash::console

@@ -1,0 +1,144 @@
+#include "pages/access/teamchanges.h"
+
+#include "pages/access/accessrows.h"
+#include "pages/access/accesstexts.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+using TeamMembers = std::vector<TeamMemberReport>;
+/// The permission that somebody had in a team before a change; nothing: no member.
+using FoundPermission = std::shared_ptr<std::optional<int>>;
+
+QString teamPath(const TeamReport &team, const QString &below = {})
+{
+    return u"/api/teams/"_s + QString::number(team.id) + below;
+}
+
+QString teamMemberPath(const TeamReport &team, qint64 userId)
+{
+    return teamPath(team, u"/members/%1"_s.arg(userId));
+}
+
+QString teamSearchPath(const TeamReport &team, const QString &login)
+{
+    return teamPath(team, u"/members?query="_s + queryValueOf(login));
+}
+
+std::optional<int> permissionAmong(const TeamMembers &people, qint64 userId)
+{
+    const auto found = std::ranges::find(people, userId, &TeamMemberReport::userId);
+    return found == people.end() ? std::nullopt : std::optional(found->permission);
+}
+
+AccessChange::Step findingMember(const TeamReport &team, const QString &login, const FoundId &userId, const FoundPermission &before)
+{
+    return askingStep<TeamMembers>(teamSearchPath(team, login), [userId, before](const TeamMembers &people) {
+        *before = permissionAmong(people, *userId);
+        return Result<void>();
+    });
+}
+
+AccessChange::Step findingUser(const QString &login, const FoundId &userId)
+{
+    using Hits = std::vector<MemberHit>;
+    return askingStep<Hits>(u"/api/org/users/lookup?query="_s + queryValueOf(login), [login, userId](const Hits &hits) -> Result<void> {
+        const auto hit = std::ranges::find(hits, login.toLower(), [](const MemberHit &each) { return each.login.toLower(); });
+        if (hit == hits.end())
+            return fail(ErrorCode::NotFound, AccessTexts::tr("Nobody in this organisation has the login %1.").arg(login));
+        *userId = hit->userId;
+        return {};
+    });
+}
+
+Order addingToTeam(const TeamReport &team, const QString &login, qint64 userId)
+{
+    OrderProof proof = proofBy<TeamMembers>(teamSearchPath(team, login),
+                                            [userId](const TeamMembers &people) { return permissionAmong(people, userId).has_value(); });
+    proof.mayBeThereBefore = true;
+    return makingOrder(teamPath(team, u"/members"_s), {{u"userId"_s, userId}}, proof);
+}
+
+Order settingTeamRole(const TeamReport &team, qint64 userId, int permission)
+{
+    return settingOrder("PUT", teamMemberPath(team, userId), {{u"permission"_s, permission}});
+}
+
+AccessChange changeOfTeamMember(const TeamReport &team, const QString &login, bool joins, AccessChange::Steps steps)
+{
+    return {teamSearchPath(team, login.toLower()), login,
+            (joins ? AccessTexts::tr("Add to the team %1") : AccessTexts::tr("Remove from the team %1")).arg(team.name), std::move(steps)};
+}
+
+} // namespace
+
+AccessChange teamCreation(const QString &name, const QString &email)
+{
+    const QString search = u"/api/teams/search?name="_s + queryValueOf(name);
+    return {search,
+            name,
+            AccessTexts::tr("Add team"),
+            {stepOf(makingOrder(u"/api/teams"_s, {{u"name"_s, name}, {u"email"_s, email}},
+                                proofBy<CountedPage>(search, [](const CountedPage &found) { return found.totalCount > 0; })))}};
+}
+
+AccessChange teamEdit(const TeamReport &team, const QString &name, const QString &email)
+{
+    return {teamPath(team, u" name"_s),
+            team.name,
+            AccessTexts::tr("Rename to %1").arg(name),
+            {stepOf(settingOrder("PUT", teamPath(team), {{u"name"_s, name}, {u"email"_s, email}}))}};
+}
+
+AccessChange teamDeletion(const TeamReport &team)
+{
+    return {teamPath(team),
+            team.name,
+            AccessTexts::tr("Delete team"),
+            {stepOf(removingOrder("DELETE", teamPath(team)))},
+            AccessTexts::tr("Cannot be undone."),
+            teamPath(team, u"/usage"_s)};
+}
+
+AccessChange teamJoining(const TeamReport &team, const QString &login, FoundId userId)
+{
+    const auto before = std::make_shared<std::optional<int>>();
+    AccessChange::Steps steps;
+    if (!userId) {
+        userId = std::make_shared<qint64>();
+        steps.push_back(findingUser(login, userId));
+    }
+    steps.push_back(findingMember(team, login, userId, before));
+    steps.push_back([=] { return *before ? std::nullopt : std::optional(addingToTeam(team, login, *userId)); });
+    const auto leave = [=] { return *before ? std::nullopt : std::optional(removingOrder("DELETE", teamMemberPath(team, *userId))); };
+    return changeOfTeamMember(team, login, true, steps).undoneBy(changeOfTeamMember(team, login, false, {leave}));
+}
+
+AccessChange teamLeaving(const TeamReport &team, const QString &login, qint64 userId)
+{
+    const auto before = std::make_shared<std::optional<int>>();
+    const AccessChange::Steps steps{findingMember(team, login, std::make_shared<qint64>(userId), before),
+                                    stepOf(removingOrder("DELETE", teamMemberPath(team, userId)))};
+    const auto regainRole = [=] {
+        return *before == teamAdministrator ? std::optional(settingTeamRole(team, userId, teamAdministrator)) : std::nullopt;
+    };
+    return changeOfTeamMember(team, login, false, steps)
+        .undoneBy(changeOfTeamMember(team, login, true, {stepOf(addingToTeam(team, login, userId)), regainRole}));
+}
+
+MaybeChange teamRoleChange(const TeamReport &team, const TeamMemberReport &person, int permission)
+{
+    const auto changeTo = [&](int wanted) {
+        const QString what = wanted == teamAdministrator ? AccessTexts::tr("Make admin of the team %1")
+                                                         : AccessTexts::tr("Make plain member of the team %1");
+        return AccessChange{
+            teamMemberPath(team, person.userId), person.login, what.arg(team.name), {stepOf(settingTeamRole(team, person.userId, wanted))}};
+    };
+    if (person.permission == permission)
+        return {};
+    return changeTo(permission).undoneBy(changeTo(person.permission));
+}
+
+} // namespace mdash::console

@@ -1,0 +1,92 @@
+#include "pages/access/teamspage.h"
+
+#include "pages/access/accessform.h"
+#include "pages/access/accessrows.h"
+#include "pages/access/longlists.h"
+#include "pages/access/permissiontab.h"
+#include "pages/access/rowacts.h"
+#include "pages/access/teamchanges.h"
+
+#include <QLineEdit>
+#include <QRegularExpression>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+TeamsPage::TeamsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
+    : AccessPage({u"teams"_s, tr("Teams"), tr("Access"), u"layers"_s},
+                 {u"/api/teams/search"_s, teamColumns(), 1, tr("Filter by name or e-mail"),
+                  tr("No team matches. A team gives all its members the same permissions.")},
+                 client, jobs, parent)
+{
+    offerNaming();
+    acts().forEach<TeamReport>(u"trash-2"_s, tr("Delete"), &teamDeletion);
+    addMembersTab();
+    addTab(new PermissionTab(client, *this, u"teams"_s));
+}
+
+void TeamsPage::load()
+{
+    askAllPages(client(), this, u"/api/teams/search"_s, &TeamPage::teams, [this](const Result<std::vector<TeamReport>> &teams) {
+        if (!teams)
+            return loadFailed(teams.error());
+        showRows([all = *teams] { return teamRows(all); });
+    });
+}
+
+void TeamsPage::offerNaming()
+{
+    AccessForm *form = addForm(tr("Save"));
+    QLineEdit *name = form->addText(tr("Name")), *email = form->addText(tr("E-mail"));
+    const auto save = [=, this](const std::optional<TeamReport> &team) {
+        const QString wanted = name->text().trimmed(), address = email->text().trimmed();
+        if (wanted.isEmpty())
+            return form->refuse(tr("Expected a name."));
+        perform(*form, team ? teamEdit(*team, wanted, address) : teamCreation(wanted, address), [this, wanted] { showObject(wanted); });
+    };
+    const auto rename = [=](const TeamReport &team) {
+        if (!form->open(tr("The team %1").arg(team.name), [save, team] { save(team); }))
+            return;
+        name->setText(team.name);
+        email->setText(team.email);
+    };
+    changesCluster(addListAct(u"plus"_s, tr("Add team…"), [form, save] { form->open(tr("New team"), [save] { save({}); }); }));
+    acts().place(changesCluster(acts().ofOne<TeamReport>(u"pencil"_s, tr("Rename…"), rename)));
+}
+
+void TeamsPage::addMembersTab()
+{
+    RelatedRows *tab = addTab(new RelatedRows(client(), *this, tr("Members"), teamMemberColumns(), tr("This team has no members yet.")));
+    tab->readFrom<std::vector<TeamMemberReport>>(u"/api/teams/%1/members"_s, &teamMemberRows);
+    link(tab->view(), u"users"_s);
+    AccessForm *form = addForm(tr("Add members"));
+    QLineEdit *logins = form->addText(tr("Logins, with commas between them"));
+    const auto add = [=, this](const TeamReport &team) {
+        AccessChanges changes;
+        for (const QString &login : logins->text().trimmed().split(QRegularExpression(u"\\s*[,;\\n]\\s*"_s), Qt::SkipEmptyParts))
+            changes.push_back(teamJoining(team, login));
+        if (changes.size() == 1)
+            return perform(*form, changes.front());
+        form->finish();
+        plan().collect(changes);
+    };
+    const auto open = [form, add](const TeamReport &team) {
+        form->open(tr("New members of %1").arg(team.name), [add, team] { add(team); });
+    };
+    RowActs &memberActs = tab->acts();
+    memberActs.place(changesCluster(acts().ofOne<TeamReport>(u"plus"_s, tr("Add members…"), open)));
+    const auto selected = [this] { return selectedValue().value<TeamReport>(); };
+    memberActs.forEach<TeamMemberReport>(u"shield-check"_s, tr("Make admin"), [selected](const TeamMemberReport &each) {
+        return teamRoleChange(selected(), each, teamAdministrator);
+    });
+    memberActs.forEach<TeamMemberReport>(u"users"_s, tr("Make plain member"),
+                                         [selected](const TeamMemberReport &each) { return teamRoleChange(selected(), each, 0); });
+    memberActs.forEach<TeamMemberReport>(u"x"_s, tr("Remove from the team"), [selected](const TeamMemberReport &each) {
+        return teamLeaving(selected(), each.login, each.userId);
+    });
+}
+
+} // namespace mdash::console
+
+#include "moc_teamspage.cpp"

@@ -1,0 +1,199 @@
+#include "pages/access/userchanges.h"
+
+#include "pages/access/accessrows.h"
+#include "pages/access/accesstexts.h"
+#include "pages/access/teamchanges.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+QString adminPathOf(qint64 userId, const QString &act = {})
+{
+    return u"/api/admin/users/"_s + QString::number(userId) + act;
+}
+
+QString membershipPath(qint64 orgId, qint64 userId)
+{
+    return u"/api/orgs/%1/users/%2"_s.arg(orgId).arg(userId);
+}
+
+AccessChange switchOfUser(const Person &person, bool isDisabled)
+{
+    return {adminPathOf(person.id, u" state"_s),
+            person.login,
+            isDisabled ? AccessTexts::tr("Disable") : AccessTexts::tr("Enable"),
+            {stepOf(settingOrder("POST", adminPathOf(person.id, isDisabled ? u"/disable"_s : u"/enable"_s)))}};
+}
+
+Order joiningOrder(const Person &person, qint64 orgId, const QString &role)
+{
+    const QString path = u"/api/orgs/%1/users"_s.arg(orgId);
+    const auto hasHim = [id = person.id](const std::vector<OrgUserReport> &found) {
+        return std::ranges::find(found, id, &OrgUserReport::userId) != found.end();
+    };
+    return makingOrder(path, {{u"loginOrEmail"_s, person.login}, {u"role"_s, role}},
+                       proofBy<std::vector<OrgUserReport>>(path + u"?query="_s + queryValueOf(person.login), hasHim));
+}
+
+AccessChange changeOfMembership(const Person &person, const MembershipReport &now, const QString &role)
+{
+    const QString path = membershipPath(now.orgId, person.id);
+    if (role.isEmpty()) {
+        return {path,
+                person.login,
+                AccessTexts::tr("Remove from %1").arg(now.name),
+                {stepOf(removingOrder("DELETE", path))},
+                AccessTexts::tr("The account stays."),
+                path + u"/usage"_s};
+    }
+    if (now.role.isEmpty())
+        return {path,
+                person.login,
+                AccessTexts::tr("Add to %1 as %2").arg(now.name, roleText(role)),
+                {stepOf(joiningOrder(person, now.orgId, role))}};
+    return {path,
+            person.login,
+            AccessTexts::tr("Role in %1: %2 → %3").arg(now.name, roleText(now.role), roleText(role)),
+            {stepOf(settingOrder("PATCH", path, {{u"role"_s, role}}))}};
+}
+
+} // namespace
+
+AccessChange userCreation(const Person &wanted, const QString &password, qint64 orgId, const std::vector<TeamReport> &teams)
+{
+    const QString login = wanted.login.isEmpty() ? wanted.email : wanted.login;
+    const QString lookup = u"/api/users/lookup?loginOrEmail="_s + queryValueOf(login);
+    const QJsonObject body{
+        {u"login"_s, login}, {u"name"_s, wanted.name}, {u"email"_s, wanted.email}, {u"password"_s, password}, {u"orgId"_s, orgId}};
+    const auto id = std::make_shared<qint64>();
+    AccessChange change{lookup,
+                        login,
+                        AccessTexts::tr("Add user"),
+                        {stepOf(makingOrder(u"/api/admin/users"_s, body, {lookup, [](const ApiAnswer &) { return true; }})),
+                         askingStep<ProfileReport>(lookup, [id](const ProfileReport &made) {
+                             *id = made.id;
+                             return Result<void>();
+                         })}};
+    if (!wanted.role.isEmpty()) {
+        change.what = AccessTexts::tr("Add user as %1").arg(roleText(wanted.role));
+        change.steps.push_back([id, orgId, role = wanted.role] {
+            return settingOrder("PATCH", membershipPath(orgId, *id), {{u"role"_s, role}});
+        });
+    }
+    if (wanted.isDisabled) {
+        change.what += u"; "_s + AccessTexts::tr("Disable");
+        change.steps.push_back([id] { return settingOrder("POST", adminPathOf(*id, u"/disable"_s)); });
+    }
+    for (const TeamReport &team : teams) {
+        const AccessChange joining = teamJoining(team, login, id);
+        change.what += u"; "_s + joining.what;
+        change.steps.insert(change.steps.end(), joining.steps.begin(), joining.steps.end());
+    }
+    return change;
+}
+
+AccessChange userEdit(const Person &before, const Person &wanted)
+{
+    const QString path = u"/api/users/%1"_s.arg(before.id);
+    QStringList names{wanted.login, wanted.name, wanted.email};
+    names.removeAll(QString());
+    AccessChange change{path, before.login, AccessTexts::tr("Change the profile: %1").arg(names.join(u", "_s)), {}};
+    if (std::tie(before.login, before.name, before.email) != std::tie(wanted.login, wanted.name, wanted.email)) {
+        const auto stored = std::make_shared<ProfileReport>(); // the order replaces all of it
+        change.steps.push_back(askingStep<ProfileReport>(path, [stored](const ProfileReport &profile) {
+            *stored = profile;
+            return Result<void>();
+        }));
+        change.steps.push_back([path, stored, before, wanted] {
+            return settingOrder("PUT", path,
+                                {{u"login"_s, wanted.login == before.login ? stored->login : wanted.login},
+                                 {u"name"_s, wanted.name == before.name ? stored->name : wanted.name},
+                                 {u"email"_s, wanted.email == before.email ? stored->email : wanted.email},
+                                 {u"theme"_s, stored->theme}});
+        });
+    }
+    if (before.isServerAdmin != wanted.isServerAdmin)
+        change.steps.push_back(
+            stepOf(settingOrder("PUT", adminPathOf(before.id, u"/permissions"_s), {{u"isGrafanaAdmin"_s, wanted.isServerAdmin}})));
+    return change;
+}
+
+AccessChange userPasswordChange(const Person &person, const QString &password)
+{
+    const QString path = adminPathOf(person.id, u"/password"_s);
+    return {path, person.login, AccessTexts::tr("Set password"), {stepOf(settingOrder("PUT", path, {{u"password"_s, password}}))}};
+}
+
+MaybeChange userSwitch(const Person &person, bool isDisabled)
+{
+    if (person.isDisabled == isDisabled)
+        return {};
+    return switchOfUser(person, isDisabled).undoneBy(switchOfUser(person, !isDisabled));
+}
+
+AccessChange userSignOut(qint64 userId, const QString &login)
+{
+    const QString path = adminPathOf(userId, u"/logout"_s);
+    return {path,
+            login,
+            AccessTexts::tr("Sign out everywhere"),
+            {stepOf(settingOrder("POST", path))},
+            AccessTexts::tr("All sessions of this user end.")};
+}
+
+AccessChange userDeletion(const Person &person, qint64 orgId)
+{
+    const QString path = adminPathOf(person.id);
+    return {path,
+            person.login,
+            AccessTexts::tr("Delete user"),
+            {stepOf(removingOrder("DELETE", path))},
+            AccessTexts::tr("Cannot be undone."),
+            membershipPath(orgId, person.id) + u"/usage"_s};
+}
+
+MaybeChange membershipChange(const Person &person, const MembershipReport &now, const QString &role)
+{
+    if (now.role == role)
+        return {};
+    const AccessChange change = changeOfMembership(person, now, role);
+    return role.isEmpty() ? change : change.undoneBy(changeOfMembership(person, {now.orgId, now.name, role}, now.role));
+}
+
+MaybeChange sessionRevocation(const SessionReport &session)
+{
+    if (session.isActive)
+        return {};
+    return AccessChange{
+        u"session %1"_s.arg(session.id),
+        session.login,
+        AccessTexts::tr("Revoke the session of %1 at %2").arg(sessionClientText(session), session.clientIp),
+        {stepOf(removingOrder("POST", adminPathOf(session.userId, u"/revoke-auth-token"_s), {{u"authTokenId"_s, session.id}}))}};
+}
+
+AccessChange userInvitation(const QString &address, const QString &name, const QString &role, bool sendsMail)
+{
+    const QString path = u"/api/org/invites"_s, found = path + u"?query="_s + queryValueOf(address);
+    const auto hasIt = [address](const std::vector<InvitationReport> &waiting) {
+        return std::ranges::find(waiting, address, &InvitationReport::email) != waiting.end();
+    };
+    const QJsonObject body{{u"loginOrEmail"_s, address}, {u"name"_s, name}, {u"role"_s, role}, {u"sendEmail"_s, sendsMail}};
+    return {found,
+            address,
+            AccessTexts::tr("Invite as %1").arg(roleText(role)),
+            {stepOf(makingOrder(path, body, proofBy<std::vector<InvitationReport>>(found, hasIt)))}};
+}
+
+AccessChange invitationRevocation(const InvitationReport &invitation)
+{
+    const QString path = u"/api/org/invites/%1/revoke"_s.arg(queryValueOf(invitation.code));
+    return {path,
+            invitation.email,
+            AccessTexts::tr("Revoke invitation"),
+            {stepOf(removingOrder("DELETE", path))},
+            AccessTexts::tr("Its link stops working.")};
+}
+
+} // namespace mdash::console

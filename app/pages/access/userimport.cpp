@@ -1,0 +1,83 @@
+#include "pages/access/userimport.h"
+
+#include "pages/access/accesstexts.h"
+#include "pages/access/teamchanges.h"
+#include "pages/access/userchanges.h"
+
+#include <QRandomGenerator>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+QString unknownPassword()
+{
+    std::array<quint32, 6> bits{};
+    QRandomGenerator::system()->fillRange(bits.data(), static_cast<qsizetype>(bits.size()));
+    return QString::fromLatin1(QByteArray(reinterpret_cast<const char *>(bits.data()), sizeof(bits)).toBase64());
+}
+
+Result<std::vector<TeamReport>> teamsOfListed(const ListedUser &user, const QHash<QString, TeamReport> &teams)
+{
+    std::vector<TeamReport> found;
+    for (const QString &name : user.teams) {
+        if (!teams.contains(name.toLower()))
+            return fail(ErrorCode::InvalidInput,
+                        AccessTexts::tr("Line %1: there is no team “%2”. Add it first.").arg(QString::number(user.line), name));
+        found.push_back(teams[name.toLower()]);
+    }
+    return found;
+}
+
+void addDifferences(AccessChanges &changes, const Person &person, const ListedUser &user, const OrganisationHit &organisation)
+{
+    Person wanted = person;
+    wanted.name = user.name.isEmpty() ? person.name : user.name;
+    wanted.email = user.email.isEmpty() || user.email.compare(person.email, Qt::CaseInsensitive) == 0 ? person.email : user.email;
+    if (wanted != person)
+        changes.push_back(userEdit(person, wanted).undoneBy(userEdit(wanted, person)));
+    const QString role = user.role.isEmpty() ? person.role : user.role;
+    for (const MaybeChange &change : {membershipChange(person, {organisation.id, organisation.name, person.role}, role),
+                                      userSwitch(person, user.isDisabled.value_or(person.isDisabled))}) {
+        if (change)
+            changes.push_back(*change);
+    }
+}
+
+} // namespace
+
+Result<AccessChanges> importChangesOf(const std::vector<ListedUser> &listed, const std::vector<Person> &people,
+                                      const std::vector<TeamReport> &teams, const OrganisationHit &organisation)
+{
+    QHash<QString, TeamReport> teamsByName;
+    for (const TeamReport &team : teams)
+        teamsByName.insert(team.name.toLower(), team);
+    QHash<QString, const Person *> byLogin, byEmail;
+    for (const Person &person : people) {
+        byLogin.insert(person.login.toLower(), &person);
+        byEmail.insert(person.email.toLower(), &person);
+    }
+    AccessChanges changes;
+    for (const ListedUser &user : listed) {
+        const auto joined = teamsOfListed(user, teamsByName);
+        if (!joined)
+            return tl::unexpected(joined.error());
+        const Person *known = user.login.isEmpty() ? byEmail.value(user.email.toLower()) : byLogin.value(user.login.toLower());
+        if (!known) {
+            const Person wanted{.login = user.login,
+                                .name = user.name,
+                                .email = user.email,
+                                .role = user.role,
+                                .isDisabled = user.isDisabled.value_or(false)};
+            changes.push_back(userCreation(wanted, user.password.isEmpty() ? unknownPassword() : user.password, organisation.id, *joined));
+            continue;
+        }
+        addDifferences(changes, *known, user, organisation);
+        for (const TeamReport &team : *joined)
+            changes.push_back(teamJoining(team, known->login, std::make_shared<qint64>(known->id)));
+    }
+    return changes;
+}
+
+} // namespace mdash::console

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "api/administration.h"
+#include "models/peoplerows.h"
+#include "pages/access/accesspage.h"
+
+namespace mdash::console {
+
+/// Who may use the cluster, with their organisations, teams, sessions and permissions.
+class UsersPage final : public AccessPage
+{
+    Q_OBJECT
+
+public:
+    UsersPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
+
+    /// Puts what the file asks for into the plan.
+    void importFrom(const QString &path);
+    /// The selected users if there are several, else all that the filter shows.
+    void exportTo(const QString &path);
+
+private:
+    void load() override;
+    void loadPeople();
+    void offerAdding();
+    void offerFiles();
+    void offerChanges();
+    void offerTeams();
+    void offerEditing(RowActs &profileActs);
+    void offerPassword(RowActs &profileActs);
+    void addProfileTab();
+    void addOrganisationsTab();
+    void addTeamsTab();
+    void addSessionsTab();
+    void addInvitationsTab();
+    [[nodiscard]] Person selected() const { return selectedValue().value<Person>(); }
+
+    Banner *m_fileNote;
+    OrganisationHit m_organisation; // that the caller works in
+    std::shared_ptr<const std::vector<Person>> m_people;
+};
+
+} // namespace mdash::console

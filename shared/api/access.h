@@ -1,0 +1,53 @@
+#pragma once
+
+#include "api/administration.h"
+
+namespace mdash {
+
+/// A session that still serves.
+struct SessionReport
+{
+    qint64 id = 0, userId = 0;
+    QString login;
+    bool isActive = false; // the caller's own
+    bool isConsole = false; // begun by /api/login/console
+    QString clientIp, browser, browserVersion, os;
+    QString createdAt, seenAt; // ISO times
+};
+
+/// GET /api/admin/sessions.
+struct SessionPage
+{
+    qint64 totalCount = 0;
+    std::vector<SessionReport> sessions;
+};
+
+/// GET /api/access-control/:resource/:id/teams/:teamId. An AccessExplanation can be read as one.
+struct GrantedAccess
+{
+    QString permission; // View, Edit, Admin; empty: none
+    std::vector<AccessReason> reasons; // strongest first
+    bool isDisabled = false;
+};
+
+template<>
+inline constexpr auto members<SessionReport> = std::tuple{member("id", &SessionReport::id),
+                                                          member("userId", &SessionReport::userId),
+                                                          member("login", &SessionReport::login),
+                                                          member("isActive", &SessionReport::isActive),
+                                                          member("isConsole", &SessionReport::isConsole),
+                                                          member("clientIp", &SessionReport::clientIp),
+                                                          member("browser", &SessionReport::browser),
+                                                          member("browserVersion", &SessionReport::browserVersion),
+                                                          member("os", &SessionReport::os),
+                                                          member("createdAt", &SessionReport::createdAt),
+                                                          member("seenAt", &SessionReport::seenAt)};
+template<>
+inline constexpr auto members<SessionPage> =
+    std::tuple{member("totalCount", &SessionPage::totalCount), member("sessions", &SessionPage::sessions)};
+template<>
+inline constexpr auto members<GrantedAccess> =
+    std::tuple{member("permission", &GrantedAccess::permission), member("reasons", &GrantedAccess::reasons),
+               sparse("isDisabled", &GrantedAccess::isDisabled)};
+
+} // namespace mdash

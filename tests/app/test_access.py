@@ -1,0 +1,130 @@
+"""The steps of tst_access.cpp: the pages of users, teams, sessions and service accounts."""
+import contextlib
+import http.client
+import http.server
+import sqlite3
+import threading
+import types
+
+import pytest
+import requests
+
+from cluster import Cluster, own_database_server
+from conftest import begin_step, finish
+from node import PASSWORD, Node
+
+FIREFOX = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"
+
+
+@pytest.fixture(scope="module")
+def peopled():
+    node = Node().start()
+    api = node.api()
+    team = api("POST", "/api/teams", json={"name": "sre", "email": "sre@example.org"}).json()["teamId"]
+    for login, name in [("ana", "Ana López"), ("kim", "<h1>Kim</h1>"), ("ole", "Ole Berg")]:
+        user = {"login": login, "name": name, "email": f"{login}@example.org", "password": PASSWORD}
+        made = api("POST", "/api/admin/users", json=user).json()
+    api("POST", f"/api/teams/{team}/members", json={"userId": made["id"]})
+    api("POST", "/api/orgs", json={"name": "Other"})
+    api("POST", "/api/folders", json={"uid": "prod", "title": "Production"})
+    api("POST", "/api/dashboards/db", json={"folderUid": "prod", "dashboard": {"title": "Latency"}})
+    api("POST", f"/api/access-control/folders/prod/teams/{team}", json={"permission": "Admin"})
+    api("POST", "/api/serviceaccounts", json={"name": "backup"})
+    yield node
+    node.remove()
+
+
+@pytest.mark.parametrize("step", ["filesAreReadAsPeopleSaveThem", "aPlanIsAppliedRetriedAndUndone", "usersAreImportedAndExported",
+                                  "aTeamIsMadeFilledAndDeleted", "aTokenIsShownOnce"])
+def test_step(peopled, tmp_path, step):
+    finish(begin_step("access", step, peopled, tmp_path))
+
+
+def test_a_new_user_signs_in_with_the_password_that_was_set(peopled, tmp_path):
+    finish(begin_step("access", "aUserIsAddedEditedAndExplained", peopled, tmp_path))
+    assert peopled.api("noor", "another-one")("GET", "/api/user").status_code == 200
+
+
+def test_revoked_sessions_serve_no_more(peopled, tmp_path):
+    cookies = [requests.post(peopled.url + "/login", json={"user": login, "password": PASSWORD}, headers={"User-Agent": FIREFOX},
+                             timeout=30).cookies for login in ("ana", "kim", "kim")]
+    finish(begin_step("access", "sessionsAreRevoked", peopled, tmp_path))
+    assert [requests.get(peopled.url + "/api/user", cookies=each, timeout=30).status_code for each in cookies] == [401] * 3
+
+
+def test_more_users_than_the_longest_page(tmp_path):
+    node = Node().start()
+    try:
+        with contextlib.closing(sqlite3.connect(next((node.folder / "data").glob("*.db")))) as database, database:
+            numbers = [{"n": number, "id": number + 100} for number in range(1, 5101)]
+            database.executemany("INSERT INTO user_account (id, uid, login, email, name, org_id, is_admin, is_disabled, is_service_account, theme,"
+                                 " help_flags, created_at, updated_at) VALUES (:id, 'u' || :n, 'u' || :n, '', '', 1, 0, 0, 0, '', 0, 0, 0)", numbers)
+            database.executemany("INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (1, :id, 'Editor', 0, 0)", numbers)
+        finish(begin_step("access", "allOfManyUsersAreListed", node, tmp_path))
+    finally:
+        node.remove()
+
+
+@contextlib.contextmanager
+def dying_at(node, order, is_done):
+    """A way to `node`, which is killed at the request that begins as `order`: before it hears of it, or before its answer is passed on."""
+    class Relay(http.server.BaseHTTPRequestHandler):
+        def relay(self):
+            body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+            is_last = self.requestline.startswith(order)
+            if is_last and not is_done:
+                node.kill()
+            with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port)) as line:
+                line.request(self.command, self.path, body, {name: value for name, value in self.headers.items() if name != "Accept-Encoding"})
+                answer = line.getresponse()
+                said = answer.read()
+                if is_last:
+                    node.kill()
+                else:
+                    self.wfile.write(f"HTTP/1.1 {answer.status} -\r\nContent-Length: {len(said)}\r\nConnection: close\r\n\r\n".encode() + said)
+
+        do_GET = do_POST = do_DELETE = relay
+
+    if not node.is_running:
+        node.start()
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Relay) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield types.SimpleNamespace(url=f"http://127.0.0.1:{server.server_port}")
+        finally:
+            server.shutdown()
+    assert not node.is_running
+
+
+@pytest.fixture(scope="module")
+def pair():
+    with own_database_server("postgres") as server, Cluster(server, count=2, balancer=None) as cluster:
+        yield cluster
+
+
+@pytest.mark.parametrize("login, is_done", [("unheard", False), ("unanswered", True)])
+def test_a_user_is_added_once_although_the_node_dies(pair, tmp_path, login, is_done):
+    with dying_at(pair.nodes[0], "POST /api/admin/users ", is_done) as way:
+        finish(begin_step("access", "aUserIsAddedWhileTheNodeDies", way, tmp_path, MDASH_LOGIN=login))
+    api = pair.nodes[1].api()
+    assert [each["role"] for each in api("GET", f"/api/org/users?query={login}").json()] == ["Editor"]
+    assert {each["result"] for each in api("GET", "/api/audit?kind=user").json()["events"]} == {"ok"}  # nothing was sent twice
+
+
+def test_a_plan_goes_on_at_the_other_node(pair, tmp_path):
+    api = pair.nodes[1].api()
+    for name in ("one", "two", "three"):
+        api("POST", "/api/teams", json={"name": name})
+    with dying_at(pair.nodes[0], "DELETE /api/teams/", True) as way:
+        finish(begin_step("access", "aPlanGoesOnWhileTheNodeDies", way, tmp_path))
+    assert api("GET", "/api/teams/search").json()["totalCount"] == 0
+
+
+def test_a_token_whose_key_was_lost_is_replaced(pair, tmp_path):
+    api = pair.nodes[1].api()
+    tokens = f"/api/serviceaccounts/{api('POST', '/api/serviceaccounts', json={'name': 'robot'}).json()['id']}/tokens"
+    with dying_at(pair.nodes[0], f"POST {tokens}", True) as way:
+        finish(begin_step("access", "aTokenIsMadeWhileTheNodeDies", way, tmp_path, MDASH_KEY=str(tmp_path / "key")))
+    assert [each["name"] for each in api("GET", tokens).json()] == ["ci"]
+    signed = {"Authorization": "Bearer " + (tmp_path / "key").read_text()}
+    assert requests.get(pair.nodes[1].url + "/api/search", headers=signed, timeout=30).status_code == 200

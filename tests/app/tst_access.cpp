@@ -1,0 +1,348 @@
+// The pages Users, Teams, Sessions and Service accounts against real nodes, which test_access.py fills, kills and looks at afterwards.
+#include "client/wholefile.h"
+#include "pages/access/usersfile.h"
+#include "pages/access/userspage.h"
+#include "windowkit.h"
+
+#include <QClipboard>
+#include <QStringEncoder>
+#include <QTabWidget>
+
+using namespace mdash;
+using namespace mdash::console;
+
+namespace {
+
+/// A console that shows one page, with a tester on each of its models.
+struct OnPage
+{
+    explicit OnPage(const QString &id, bool testsModels = true)
+        : console({.name = u"lab"_s, .nodes = {nodeUrl()}}, id), page(*window.page(id))
+    {
+        window.resize(1400, 950);
+        for (RowsView *view : testsModels ? page.findChildren<RowsView *>() : QList<RowsView *>())
+            testers.push_back(std::make_unique<QAbstractItemModelTester>(view->model()));
+    }
+
+    /// Selects the rows of a list by their first cells.
+    void select(const QString &list, const QStringList &names) const
+    {
+        auto &view = part<RowsView>(page, list);
+        view.clearSelection();
+        for (int row = 0; row < view.model()->rowCount(); ++row) {
+            if (const QModelIndex first = view.model()->index(row, 0); names.contains(first.data().toString()))
+                view.selectionModel()->select(first, QItemSelectionModel::Select | QItemSelectionModel::Rows);
+        }
+    }
+    void openTab(const QString &title) const
+    {
+        auto &tabs = part<QTabWidget>(page, [](const QTabWidget &) { return true; });
+        for (int tab = 0; tab < tabs.count(); ++tab) {
+            if (tabs.tabText(tab) == title)
+                tabs.setCurrentIndex(tab);
+        }
+    }
+    template<class Field = QLineEdit>
+    [[nodiscard]] Field &field(const QString &name) const
+    {
+        return part<Field>(page, [&name](const Field &each) { return each.isVisible() && each.accessibleName() == name; });
+    }
+    /// Types into the fields of the open form, and ends with Enter.
+    void fill(const QList<std::pair<QString, QString>> &values) const
+    {
+        for (const auto &[name, value] : values)
+            field(name).setText(value);
+        QTest::keyClick(&field(values.back().first), Qt::Key_Return);
+    }
+    [[nodiscard]] QAction &action(const QString &text) const
+    {
+        return part<QAction>(page, [&text](const QAction &each) { return each.text() == text; });
+    }
+    [[nodiscard]] UsersPage &users() const { return dynamic_cast<UsersPage &>(page); }
+
+    Started console;
+    MainWindow &window = console.cluster->window();
+    Page &page;
+    std::vector<std::unique_ptr<QAbstractItemModelTester>> testers;
+};
+
+/// What is read of a file with @p bytes: `login/name/role/teams/disabled` of each user, or the error without the file's name.
+QString readBack(const QByteArray &bytes)
+{
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(u"users.csv"_s);
+    const auto file = writeWhole(path, bytes.toStdString()).and_then([&path] { return readUsersFile(path); });
+    if (!file)
+        return QString(file.error().detail).remove(path);
+    QStringList users;
+    for (const ListedUser &user : file->users)
+        users.append(
+            QStringList{user.login, user.name, user.role, user.teams.join(u'+'), user.isDisabled == true ? u"off"_s : u""_s}.join(u'/'));
+    return users.join(u' ');
+}
+
+} // namespace
+
+#define WAIT_NOT_TO_SEE(window, text) QTRY_VERIFY2_WITH_TIMEOUT(!seenIn(window).contains(text), qPrintable(seenIn(window)), 15'000)
+
+class tst_Access : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { prepareApplication(); }
+
+    void filesAreReadAsPeopleSaveThem()
+    {
+        const QString both = u"ana/López, Ana/Admin/sre+db/ kim/Jürgen \"K\"/Viewer//off"_s;
+        const QString plain =
+            u"login,name,role,teams,state\nana,\"López, Ana\",Admin,sre;db,active\nkim,\"Jürgen \"\"K\"\"\",Viewer,,disabled"_s;
+        QCOMPARE(readBack(plain.toUtf8()), both);
+        QCOMPARE(readBack(plain.toLatin1().replace("\n", "\r")), both);
+        QCOMPARE(readBack(QStringEncoder(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom)(plain)), both);
+        QCOMPARE(readBack("\xEF\xBB\xBFsep=;\r\nUsers\r\n;;\r\n Rolle ;User Name;FULL_NAME;Team;Active;Phone;\r\n"
+                          "ADMIN; ana ;López, Ana;sre, db;yes;1;\r\n\r\n# gone\r\nbetrachter;kim;Jürgen \"K\";;FALSE\r\n"),
+                 both);
+        QCOMPARE(readBack("Login\tName\nana\tA, B; C"), u"ana/A, B; C///"_s);
+        QCOMPARE(readBack(usersCsvOf({{.login = u"ana"_s, .name = u"'=1+1\n\"x\""_s}})), u"ana/'=1+1\n\"x\"///"_s);
+
+        QCOMPARE(readBack("login,role\nana,Boss"), u": Line 2: role is “Boss”, expected Viewer, Editor, Admin, None."_s);
+        QCOMPARE(readBack("login\nana\nAna"), u": Line 3: ana is in line 2 already."_s);
+        QCOMPARE(readBack("login,name\nana,López, Ana"), u": Line 2: the number of cells is 3, expected 2."_s);
+        QCOMPARE(readBack("Staff\nlogin,name\nana,\"Ana\nkim,Kim"), u": Line 3: a quotation mark is never closed."_s);
+        QVERIFY(readBack("ana,Ana").contains(u"names the columns"_s));
+        QVERIFY(readBack(QByteArray(9 << 20, 'x')).contains(u"8 MiB"_s));
+    }
+
+    void aPlanIsAppliedRetriedAndUndone()
+    {
+        const OnPage on(u"users"_s);
+        WAIT_TO_SEE(on.page, u"kim|<h1>Kim</h1>|"_s);
+        on.select(u"Users"_s, {u"ana"_s, u"kim"_s});
+        press(on.page, u"Disable"_s);
+        WAIT_TO_SEE(on.page, u"kim|Disable|Planned|"_s);
+        press(on.page, u"Discard the plan"_s);
+
+        on.select(u"Users"_s, {u"admin"_s, u"ana"_s, u"kim"_s});
+        on.action(u"Set role: Editor"_s).trigger();
+        on.select(u"Users"_s, {u"ana"_s});
+        on.action(u"Set role: Admin"_s).trigger(); // takes the place of her other role, after the one of the last admin
+        press(on.page, u"Apply the plan"_s);
+        WAIT_TO_SEE(on.page, u"0 to do, 2 done, 1 failed"_s);
+        WAIT_TO_SEE(on.page, u"|Admin|Active|"_s);
+        savePictures(on.window, u"access-plan"_s);
+
+        on.select(u"Plan"_s, {u"admin"_s});
+        press(on.page, u"Leave out"_s);
+        press(on.page, u"Undo"_s);
+        WAIT_TO_SEE(on.page, u"Editor → Viewer|Done|"_s);
+        WAIT_NOT_TO_SEE(on.page, u"|Admin|Active|"_s);
+
+        on.select(u"Users"_s, {u"ole"_s});
+        press(on.page, u"Delete"_s);
+        WAIT_TO_SEE(on.page, u"Cannot be undone. Teams: sre."_s);
+        press(on.page, u"Apply the plan"_s);
+        WAIT_NOT_TO_SEE(on.page, u"ole@example.org"_s);
+    }
+
+    void aUserIsAddedEditedAndExplained()
+    {
+        const OnPage on(u"users"_s);
+        WAIT_TO_SEE(on.page, u"kim|"_s);
+        press(on.page, u"Add user…"_s);
+        on.field<QComboBox>(u"Role"_s).setCurrentText(u"Editor"_s);
+        on.fill({{u"Login"_s, u"kim"_s}, {u"Name"_s, u"Noor"_s}, {u"Password"_s, password}});
+        WAIT_TO_SEE(on.page, u"already exists"_s);
+        savePictures(on.window, u"access-new-user"_s);
+        on.fill({{u"Login"_s, u"noor+1&%1"_s}});
+        WAIT_TO_SEE(on.page, u"Login|noor+1&%1|"_s);
+
+        press(on.page, u"Edit user…"_s);
+        on.fill({{u"Login"_s, u"noor"_s}});
+        WAIT_TO_SEE(on.page, u"noor|Noor||Editor|"_s);
+        press(on.page, u"Set password…"_s);
+        on.fill({{u"New password"_s, u"another-one"_s}, {u"Once more"_s, u"another-one"_s}});
+        WAIT_NOT_TO_SEE(on.page, u"New password"_s);
+
+        press(on.page, u"Add to team…"_s);
+        QTRY_VERIFY(on.field<QComboBox>(u"Team"_s).count() > 0);
+        on.field<QComboBox>(u"Team"_s).setCurrentText(u"sre"_s);
+        press(on.page, u"Add to the team"_s);
+        WAIT_TO_SEE(on.page, u"noor|Add to the team sre|Done|"_s);
+        on.openTab(u"Permission"_s);
+        on.fill({{u"Find a folder or dashboard"_s, u"latency"_s}});
+        WAIT_TO_SEE(on.page, u"Permission on Production / Latency: Admin."_s);
+        WAIT_TO_SEE(on.page, u"Admin|The team sre|The folder Production|"_s);
+        savePictures(on.window, u"access-permission"_s);
+
+        on.openTab(u"Organisations"_s);
+        press(on.page, u"Add to an organisation…"_s);
+        QTRY_COMPARE(on.field<QComboBox>(u"Organisation"_s).count(), 2);
+        on.field<QComboBox>(u"Organisation"_s).setCurrentText(u"Other"_s);
+        press(on.page, u"Add to the organisation"_s);
+        WAIT_TO_SEE(on.page, u"Other|Viewer|"_s);
+
+        press(on.page, u"Invite…"_s);
+        on.fill({{u"E-mail or login"_s, u"guest@example.org"_s}});
+        WAIT_TO_SEE(on.page, u"guest@example.org||Viewer|admin|"_s);
+        on.select(u"Details: All invitations"_s, {u"guest@example.org"_s});
+        press(on.page, u"Copy link"_s);
+        QVERIFY(QGuiApplication::clipboard()->text().contains(u"/invite/"_s));
+    }
+
+    void usersAreImportedAndExported()
+    {
+        const OnPage on(u"users"_s);
+        WAIT_TO_SEE(on.page, u"kim|"_s);
+        const QString file = on.console.folder.filePath(u"users.csv"_s);
+        QVERIFY(writeWhole(file, "Login;Teams\numa;nope\n"));
+        on.users().importFrom(file);
+        WAIT_TO_SEE(on.page, u"Line 2: there is no team"_s);
+
+        QVERIFY(writeWhole(file, "Login;Name;Role;Teams;State;Phone\numa;=1+1;editor;SRE;disabled;1\nANA;Ana L.;;;;2\n"));
+        on.users().importFrom(file);
+        WAIT_TO_SEE(on.page, u"Columns that are ignored: Phone."_s);
+        press(on.page, u"Apply the plan"_s);
+        WAIT_TO_SEE(on.page, u"uma|=1+1||Editor|Disabled|"_s);
+        WAIT_TO_SEE(on.page, u"ana|Ana L.|ana@example.org|"_s);
+
+        on.users().exportTo(file);
+        WAIT_TO_SEE(on.page, u"Users written to"_s);
+        QVERIFY(readSmall(file).value_or(QByteArray()).contains("\"uma\",\"'=1+1\",\"\",\"Editor\",\"disabled\",\"false\",\"\"\r\n"));
+        on.users().importFrom(file);
+        WAIT_TO_SEE(on.page, u"Changes that wait in the plan: 0."_s);
+    }
+
+    void aTeamIsMadeFilledAndDeleted()
+    {
+        const OnPage on(u"teams"_s);
+        WAIT_TO_SEE(on.page, u"sre|"_s);
+        press(on.page, u"Add team…"_s);
+        on.fill({{u"Name"_s, u"<b>db</b>"_s}});
+        WAIT_TO_SEE(on.page, u"admin|"_s);
+        press(on.page, u"Add members…"_s);
+        on.fill({{u"Logins, with commas between them"_s, u"Kim, late"_s}});
+        press(on.page, u"Apply the plan"_s);
+        WAIT_TO_SEE(on.page, u"Nobody in this organisation has the login late."_s);
+        const std::string late = R"({"login":"late","password":"a-password"})";
+        on.console.cluster->client().send(ApiCall::order("POST", u"/api/admin/users"_s, late), this,
+                                          [&on](const Result<ApiAnswer> &) { press(on.page, u"Retry what failed"_s); });
+        WAIT_TO_SEE(on.page, u"late|||Member|"_s);
+
+        on.select(u"Details: Members"_s, {u"late"_s});
+        press(on.page, u"Make admin"_s);
+        WAIT_TO_SEE(on.page, u"late|||Admin|"_s);
+        savePictures(on.window, u"access-teams"_s);
+        press(on.page, u"Remove from the team"_s);
+        WAIT_NOT_TO_SEE(on.page, u"late|||"_s);
+        press(on.page, u"Undo"_s);
+        WAIT_TO_SEE(on.page, u"late|||Admin|"_s);
+
+        press(on.page, u"Rename…"_s);
+        on.fill({{u"Name"_s, u"dba"_s}});
+        WAIT_TO_SEE(on.page, u"dba||3|"_s);
+        press(on.page, u"Delete"_s);
+        WAIT_TO_SEE(on.page, u"Members: admin, kim, late."_s);
+        press(on.page, u"Apply the plan"_s);
+        WAIT_NOT_TO_SEE(on.page, u"dba||3|"_s);
+
+        on.page.showObject(u"sre"_s);
+        on.openTab(u"Permission"_s);
+        WAIT_TO_SEE(on.page, u"Admin|The team sre|"_s);
+    }
+
+    void sessionsAreRevoked()
+    {
+        const OnPage on(u"sessions"_s);
+        WAIT_TO_SEE(on.page, u"ana|Firefox 140, Linux|127.0.0.1|"_s);
+        WAIT_TO_SEE(on.page, u"admin|This console|"_s);
+        on.select(u"Sessions"_s, {u"kim"_s});
+        press(on.page, u"Sign out everywhere"_s);
+        on.select(u"Sessions"_s, {u"ana"_s});
+        press(on.page, u"Revoke session"_s);
+        savePictures(on.window, u"access-sessions"_s);
+        press(on.page, u"Apply the plan"_s);
+        WAIT_TO_SEE(on.page, u"0 to do, 2 done, 0 failed"_s);
+        WAIT_NOT_TO_SEE(on.page, u"|Firefox"_s);
+    }
+
+    void aTokenIsShownOnce()
+    {
+        const OnPage on(u"service-accounts"_s);
+        WAIT_TO_SEE(on.page, u"backup|"_s);
+        press(on.page, u"Add service account…"_s);
+        on.fill({{u"Name"_s, u"deploy"_s}});
+        WAIT_TO_SEE(on.page, u"deploy|sa-1-deploy|Viewer|Active|0|"_s);
+        press(on.page, u"Add token…"_s);
+        on.field<QComboBox>(u"Expiry"_s).setCurrentIndex(2);
+        on.fill({{u"Name"_s, u"ci"_s}});
+        WAIT_TO_SEE(on.page, u"|1|Expires in 6 d 23 h|"_s);
+        savePictures(on.window, u"access-token"_s);
+        const QLineEdit &key = on.field(u"Token"_s);
+        press(on.page, u"Copy token"_s);
+        QVERIFY(key.text().size() > 30 && QGuiApplication::clipboard()->text() == key.text());
+        press(on.page, u"Close"_s);
+        QVERIFY(key.text().isEmpty());
+
+        on.action(u"Set role: Editor"_s).trigger();
+        WAIT_TO_SEE(on.page, u"|Editor|Active|"_s);
+        WAIT_TO_SEE(on.page, u"ci|Expires in"_s);
+        on.select(u"Details: Tokens"_s, {u"ci"_s});
+        press(on.page, u"Delete token"_s);
+        press(on.page, u"Apply the plan"_s);
+        WAIT_TO_SEE(on.page, u"|Editor|Active|0|"_s);
+        on.openTab(u"Permission"_s);
+        WAIT_TO_SEE(on.page, u"Edit|The role Editor, by default|"_s);
+        press(on.page, u"Disable"_s);
+        WAIT_TO_SEE(on.page, u"the account is disabled"_s);
+    }
+
+    void allOfManyUsersAreListed()
+    {
+        const OnPage on(u"users"_s, false);
+        on.page.showObject(u"u5100"_s);
+        auto &users = part<RowsView>(on.page, u"Users"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(users.model()->rowCount(), 5101, 60000);
+        QCOMPARE(users.currentIndex().siblingAtColumn(3).data().toString(), u"Editor"_s);
+    }
+
+    void aUserIsAddedWhileTheNodeDies()
+    {
+        const OnPage on(u"users"_s);
+        WAIT_TO_SEE(on.window, u"2 of 2 up"_s);
+        WAIT_TO_SEE(on.page, u"admin|"_s);
+        press(on.page, u"Add user…"_s);
+        on.field<QComboBox>(u"Role"_s).setCurrentText(u"Editor"_s);
+        const QString login = qEnvironmentVariable("MDASH_LOGIN");
+        on.fill({{u"Login"_s, login}, {u"Name"_s, u"Typed"_s}, {u"Password"_s, password}});
+        WAIT_TO_SEE(on.page, login + u"|Typed||Editor|"_s);
+        QVERIFY(!seenIn(on.page).contains(u"New user"_s));
+    }
+
+    void aPlanGoesOnWhileTheNodeDies()
+    {
+        const OnPage on(u"teams"_s);
+        WAIT_TO_SEE(on.window, u"2 of 2 up"_s);
+        WAIT_TO_SEE(on.page, u"three|"_s);
+        on.select(u"Teams"_s, {u"one"_s, u"two"_s, u"three"_s});
+        press(on.page, u"Delete"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(on.action(u"Apply the plan"_s).isEnabled(), 15'000);
+        press(on.page, u"Apply the plan"_s);
+        WAIT_TO_SEE(on.page, u"0 to do, 3 done, 0 failed"_s);
+    }
+
+    void aTokenIsMadeWhileTheNodeDies()
+    {
+        const OnPage on(u"service-accounts"_s);
+        WAIT_TO_SEE(on.window, u"2 of 2 up"_s);
+        WAIT_TO_SEE(on.page, u"robot|"_s);
+        on.select(u"Service accounts"_s, {u"robot"_s});
+        press(on.page, u"Add token…"_s);
+        on.fill({{u"Name"_s, u"ci"_s}});
+        WAIT_TO_SEE(on.page, u"Copy the token ci now"_s);
+        QVERIFY(writeWhole(qEnvironmentVariable("MDASH_KEY"), on.field(u"Token"_s).text().toStdString()));
+    }
+};
+
+QTEST_MAIN(tst_Access)
+#include "tst_access.moc"
