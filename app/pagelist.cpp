@@ -2,6 +2,10 @@
 
 #include "pages/alerting/alertrulespage.h"
 #include "pages/alerting/contactpointspage.h"
+#include "pages/access/serviceaccountspage.h"
+#include "pages/access/sessionspage.h"
+#include "pages/access/teamspage.h"
+#include "pages/access/userspage.h"
 #include "pages/alerting/hapage.h"
 #include "pages/alerting/policiespage.h"
 #include "pages/alerting/silencespage.h"
@@ -12,7 +16,6 @@
 #include "pages/live/livepage.h"
 #include "pages/nodes/nodespage.h"
 #include "pages/overview/overviewpage.h"
-#include "pages/users/userspage.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -24,6 +27,9 @@ const std::vector<PageKind> &pageKinds()
         {u"overview"_s, [](const PageNeeds &of) -> Page * { return new OverviewPage(of.client, of.news); }},
         {u"nodes"_s, [](const PageNeeds &of) -> Page * { return new NodesPage(of.client, of.news, of.jobs); }},
         {u"users"_s, [](const PageNeeds &of) -> Page * { return new UsersPage(of.client, of.jobs); }},
+        {u"teams"_s, [](const PageNeeds &of) -> Page * { return new TeamsPage(of.client, of.jobs); }},
+        {u"sessions"_s, [](const PageNeeds &of) -> Page * { return new SessionsPage(of.client, of.jobs); }},
+        {u"service-accounts"_s, [](const PageNeeds &of) -> Page * { return new ServiceAccountsPage(of.client, of.jobs); }},
         {u"dashboards"_s, [](const PageNeeds &of) -> Page * { return new DashboardsPage(of.client, of.jobs); }},
         {u"alerting/rules"_s, [](const PageNeeds &of) -> Page * { return new AlertRulesPage(of.client, of.jobs); }},
         {u"alerting/silences"_s, [](const PageNeeds &of) -> Page * { return new SilencesPage(of.client, of.jobs); }},
