@@ -1,11 +1,11 @@
 #include "pagelist.h"
 
-#include "pages/alerting/alertrulespage.h"
-#include "pages/alerting/contactpointspage.h"
 #include "pages/access/serviceaccountspage.h"
 #include "pages/access/sessionspage.h"
 #include "pages/access/teamspage.h"
 #include "pages/access/userspage.h"
+#include "pages/alerting/alertrulespage.h"
+#include "pages/alerting/contactpointspage.h"
 #include "pages/alerting/hapage.h"
 #include "pages/alerting/policiespage.h"
 #include "pages/alerting/silencespage.h"

@@ -15,10 +15,7 @@ function useNews(onEditors: (names: string[]) => void): News | undefined {
   const { uid, stored, dialog } = useEditing()
   const [heard, setHeard] = useState<{ news: News; after: number }>()
   const [orgId, after] = [settings.value?.liveEnabled && organisationId.value, stored.value.version]
-  useEffect(
-    () => (orgId ? followNews(orgId, uid, after, (news) => setHeard({ news, after }), onEditors) : undefined),
-    [orgId, after],
-  )
+  useEffect(() => (orgId ? followNews(orgId, uid, after, (news) => setHeard({ news, after }), onEditors) : undefined), [orgId, after])
   // The socket may tell of one's own save before its answer has come.
   return heard?.after === after && !dialog.value ? heard.news : undefined
 }
