@@ -1,6 +1,10 @@
 #include "models/dashboardrows.h"
 
+#include "models/dashboardfolders.h"
+#include "models/texts.h"
+
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QHash>
 #include <QSet>
 
@@ -16,16 +20,18 @@ struct DashboardTexts
 
 using HitsByFolder = QHash<QString, std::vector<const ContentHit *>>;
 
-std::vector<Row> rowsIn(const QString &folder, const HitsByFolder &hits)
+std::vector<Row> rowsIn(const QString &folder, const HitsByFolder &hits, const QStringList &drafted)
 {
     std::vector<Row> rows;
     for (const ContentHit *hit : hits.value(folder)) {
-        const bool isFolder = hit->type == "dash-folder"_L1;
+        const bool isFolder = isFolderHit(*hit);
         const QString order = (isFolder ? u"0 "_s : u"1 "_s) + hit->title; // folders first
-        const Cell name{hit->title, order, State::None, hit->title, -1, isFolder ? u"folder"_s : u"layout-dashboard"_s};
+        const bool hasDraft = !isFolder && drafted.contains(hit->uid);
+        const QString title = hasDraft ? DashboardTexts::tr("%1 (draft)").arg(hit->title) : hit->title;
+        const Cell name{title, order, State::None, title, -1, isFolder ? u"folder"_s : hasDraft ? u"pencil"_s : u"layout-dashboard"_s};
         rows.push_back({(isFolder ? u"folder/"_s : u"dashboard/"_s) + hit->uid,
                         {name, {hit->tags.join(u", "_s), {}}},
-                        isFolder && !hit->uid.isEmpty() ? rowsIn(hit->uid, hits) : std::vector<Row>(),
+                        isFolder && !hit->uid.isEmpty() ? rowsIn(hit->uid, hits, drafted) : std::vector<Row>(),
                         QVariant::fromValue(*hit)});
     }
     return rows;
@@ -38,11 +44,11 @@ std::vector<Column> dashboardColumns()
     return {{u"name"_s, DashboardTexts::tr("Name")}, {u"tag"_s, DashboardTexts::tr("Tags")}};
 }
 
-std::vector<Row> dashboardRows(const std::vector<ContentHit> &hits)
+std::vector<Row> dashboardRows(const std::vector<ContentHit> &hits, const QStringList &drafted)
 {
     QSet<QString> folders;
     for (const ContentHit &hit : hits) {
-        if (hit.type == "dash-folder"_L1)
+        if (isFolderHit(hit))
             folders.insert(hit.uid);
     }
     HitsByFolder byFolder;
@@ -50,7 +56,21 @@ std::vector<Row> dashboardRows(const std::vector<ContentHit> &hits)
         const QString folder = hit.folderUid.value_or(QString());
         byFolder[folders.contains(folder) ? folder : QString()].push_back(&hit);
     }
-    return rowsIn({}, byFolder);
+    return rowsIn({}, byFolder, drafted);
+}
+
+QString isoTimeText(const QString &iso)
+{
+    return timeText(QDateTime::fromString(iso, Qt::ISODate).toMSecsSinceEpoch());
+}
+
+QString titlesText(const std::vector<ContentHit> &hits)
+{
+    QStringList titles;
+    for (const ContentHit &each : hits)
+        titles.append(each.title);
+    return titles.size() > 3 ? DashboardTexts::tr("%1 and %2 more").arg(titles.first(3).join(u", "_s), QString::number(titles.size() - 3))
+                             : titles.join(u", "_s);
 }
 
 } // namespace mdash::console

@@ -4,8 +4,9 @@
 #include "panels/upgrade/dashboardfile.h"
 
 #include <QCoreApplication>
-
-#include <algorithm>
+#include <QJsonDocument>
+#include <QRegularExpression>
+#include <QUrl>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -17,7 +18,59 @@ struct FileTexts
     Q_DECLARE_TR_FUNCTIONS(DashboardFiles)
 };
 
-/// @p json, which is compact and good, with line breaks; changes no value.
+QString syntaxText(QJsonParseError::ParseError error)
+{
+    switch (error) {
+    case QJsonParseError::UnterminatedObject: return FileTexts::tr("Expected a comma, a name in quotation marks, or }.");
+    case QJsonParseError::UnterminatedArray:
+    case QJsonParseError::MissingValueSeparator: return FileTexts::tr("Expected a comma or ].");
+    case QJsonParseError::MissingNameSeparator: return FileTexts::tr("Expected a colon after the name.");
+    case QJsonParseError::MissingObject: return FileTexts::tr("Expected no comma before a closing bracket.");
+    case QJsonParseError::UnterminatedString: return FileTexts::tr("Expected a closing quotation mark.");
+    case QJsonParseError::GarbageAtEnd: return FileTexts::tr("Expected nothing after the last bracket.");
+    default: return FileTexts::tr("Expected a value of JSON.");
+    }
+}
+
+/// Qt's parser lets a text run over the end of its line, and so finds a missing quotation mark too late.
+int lineWithOpenText(const QByteArray &json)
+{
+    int line = 1;
+    bool isText = false;
+    for (qsizetype i = 0; i < json.size(); ++i) {
+        if (json[i] == '\n' && isText)
+            return line;
+        line += json[i] == '\n' ? 1 : 0;
+        isText = isText != (json[i] == '"');
+        i += isText && json[i] == '\\' ? 1 : 0;
+    }
+    return 0;
+}
+
+int lineOfTopMember(const QByteArray &json, const QByteArray &name)
+{
+    return static_cast<int>(json.left(json.indexOf("\n  \"" + name + '"') + 1).count('\n')) + 1;
+}
+
+} // namespace
+
+QString dashboardPath(const QString &uid)
+{
+    return u"/api/dashboards/uid/"_s + QString::fromLatin1(QUrl::toPercentEncoding(uid));
+}
+
+QString storedDashboardPath(const QString &uid, int version)
+{
+    return dashboardPath(uid) + (version > 0 ? u"/versions/%1"_s.arg(version) : QString()) + "?apiVersion=stored"_L1;
+}
+
+std::string jsonText(const QString &text)
+{
+    std::string json;
+    JsonWriter(json).value(text);
+    return json;
+}
+
 std::string withLines(std::string_view json)
 {
     std::string text;
@@ -51,53 +104,63 @@ std::string withLines(std::string_view json)
     return text + '\n';
 }
 
-QString sourceFor(const QString &type, const std::vector<DataSourceReport> &sources)
+std::string portableText(const JsonValue &dashboard)
 {
-    const DataSourceReport *chosen = nullptr;
-    for (const DataSourceReport &source : sources) {
-        if (source.type == type && (!chosen || source.isDefault))
-            chosen = &source;
+    std::string text;
+    JsonWriter json(text);
+    json.beginObject();
+    for (const auto &[name, value] : dashboard.members()) {
+        if (name != "version")
+            json.rawMember(name, name == "id" ? "null" : value.json());
     }
-    return chosen ? chosen->uid : QString();
+    json.endObject();
+    return withLines(text);
 }
-
-} // namespace
 
 Result<std::string> fileTextOf(std::string_view answer)
 {
     const auto document = JsonDocument::parse(answer);
     if (!document || !document->root()["dashboard"].isObject())
         return fail(ErrorCode::BadGateway, FileTexts::tr("The answer has no dashboard."));
-    return withTopLevelMembers(document->root()["dashboard"].json(), {{"id", "null"}}).map([](const std::string &json) {
-        return withLines(json);
-    });
+    return portableText(document->root()["dashboard"]);
+}
+
+QString safeNameOf(const QString &title)
+{
+    constexpr qsizetype mostBytes = 180; // file systems take 255, and a uid has up to 40
+    static const QRegularExpression edges(u"^[. ]+|[. ]+$"_s);
+    static const QRegularExpression device(u"^(con|prn|aux|nul|com\\d|lpt\\d)($|[.])"_s, QRegularExpression::CaseInsensitiveOption);
+    QString name;
+    for (const QChar character : title.simplified().left(100))
+        name += character.unicode() < 32 || u"/\\:*?\"<>|"_s.contains(character) ? u'-' : character;
+    while (name.toUtf8().size() > mostBytes || (!name.isEmpty() && name.back().isHighSurrogate()))
+        name.chop(1);
+    name.remove(edges);
+    return name.isEmpty() || name.contains(device) ? u'_' + name : name;
 }
 
 QString fileNameOf(const QString &title, const QString &uid)
 {
-    QString name;
-    for (const QChar character : title.simplified())
-        name += character.unicode() < 32 || u"/\\:*?\"<>|"_s.contains(character) ? u'-' : character;
-    while (name.startsWith(u'.'))
-        name.remove(0, 1);
-    return u"%1 (%2).json"_s.arg(name.left(100).trimmed(), QString(uid).replace(u'/', u'-'));
+    return u"%1 (%2).json"_s.arg(safeNameOf(title), safeNameOf(uid));
 }
 
-Result<DashboardToImport> importOf(std::string_view fileText, const std::vector<DataSourceReport> &sources)
+std::optional<TextProblem> problemOfDraft(const QByteArray &text, const QString &uid)
 {
-    const auto document = dashboardInFile(fileText).and_then([](const std::string &json) { return JsonDocument::parse(json); });
-    if (!document)
-        return fail(ErrorCode::InvalidInput, FileTexts::tr("It is no JSON: %1").arg(document.error().detail));
-    const JsonValue dashboard = document->root();
-    if (!dashboard["title"].isString())
-        return fail(ErrorCode::InvalidInput, FileTexts::tr("Expected a dashboard with a title."));
-    DashboardToImport wanted{.dashboard = {dashboard.json()}, .folderUid = {}, .inputs = {}};
-    for (const JsonValue &input : dashboard["__inputs"].elements()) {
-        const bool isSource = input["type"].string() == "datasource";
-        wanted.inputs.push_back({input["name"].text(), input["type"].text(), input["pluginId"].text(),
-                                 isSource ? sourceFor(input["pluginId"].text(), sources) : input["value"].text()});
-    }
-    return wanted;
+    if (const int line = lineWithOpenText(text))
+        return TextProblem{line, syntaxText(QJsonParseError::UnterminatedString)};
+    QJsonParseError syntax;
+    QJsonDocument::fromJson(text, &syntax);
+    if (syntax.error != QJsonParseError::NoError)
+        return TextProblem{static_cast<int>(text.left(syntax.offset).count('\n')) + 1, syntaxText(syntax.error)};
+    const auto flat = dashboardInFile(text.toStdString()).and_then([](const std::string &json) { return JsonDocument::parse(json); });
+    if (!flat)
+        return TextProblem{1, flat.error().detail};
+    if (flat->root()["title"].text().trimmed().isEmpty())
+        return TextProblem{lineOfTopMember(text, "title"), FileTexts::tr("Expected a dashboard with a title.")};
+    if (const QString named = flat->root()["uid"].text(); !named.isEmpty() && named != uid)
+        return TextProblem{lineOfTopMember(text, "uid"),
+                           FileTexts::tr("uid is %1, expected %2. Importing a file makes another dashboard.").arg(named.left(60), uid)};
+    return std::nullopt;
 }
 
 } // namespace mdash::console

@@ -1,219 +1,198 @@
 #include "widgets/chart.h"
 
-#include "drawing/ticks.h"
-#include "frames/valueformat.h"
+#include "client/wholefile.h"
+#include "models/texts.h"
+#include "widgets/chartcursor.h"
+#include "widgets/chartvalues.h"
 #include "widgets/colours.h"
+#include "widgets/filechoice.h"
 
-#include <QAreaSeries>
-#include <QCategoryAxis>
-#include <QChart>
-#include <QChartView>
-#include <QEvent>
-#include <QGraphicsLayout>
-#include <QLineSeries>
+#include <QBuffer>
+#include <QContextMenuEvent>
+#include <QListWidget>
+#include <QMenu>
+#include <QPainter>
+#include <QStackedLayout>
+#include <QSvgGenerator>
+#include <QTableWidget>
 #include <QToolTip>
-#include <QVBoxLayout>
-
-#include <cmath>
-#include <limits>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
-namespace {
 
-struct Bounds
+Chart::Chart(QWidget *parent) : QWidget(parent), m_stack(new QStackedLayout), m_legend(new QListWidget(this))
 {
-    double low = std::numeric_limits<double>::infinity();
-    double high = -std::numeric_limits<double>::infinity();
-};
-
-/// Of the values' axis: from 0 where that is near enough.
-Bounds boundsOf(const ChartContent &content)
-{
-    Bounds bounds;
-    for (const ChartLine &line : content.lines) {
-        for (const QPointF &point : line.points) {
-            if (std::isfinite(point.y()))
-                bounds = {std::min(bounds.low, point.y()), std::max(bounds.high, point.y())};
-        }
-    }
-    if (bounds.low > bounds.high)
-        bounds = {0, 1};
-    if (bounds.low > 0 && bounds.low < bounds.high * 0.7)
-        bounds.low = 0;
-    bounds = {content.min.value_or(bounds.low), content.max.value_or(bounds.high)};
-    if (bounds.high <= bounds.low)
-        bounds.high = bounds.low + std::max(1.0, std::abs(bounds.low) * 0.1);
-    return bounds;
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addLayout(m_stack, 1);
+    layout->addWidget(m_legend);
+    m_legend->setAccessibleName(tr("Lines"));
+    m_legend->setFlow(QListView::LeftToRight);
+    m_legend->setWrapping(true);
+    m_legend->setResizeMode(QListView::Adjust);
+    m_legend->setFrameShape(QFrame::NoFrame);
+    m_legend->setSelectionMode(QAbstractItemView::NoSelection);
+    m_legend->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_legend->hide();
+    connect(m_legend, &QListWidget::itemChanged, this,
+            [this](const QListWidgetItem *item) { hideLine(item->text(), item->checkState() == Qt::Unchecked); });
 }
 
-/// Both axes carry texts of ours at round places.
-QCategoryAxis *makeAxis(QChart &chart, Qt::Alignment side)
+void Chart::setCanvas(QWidget *canvas)
 {
-    auto *axis = new QCategoryAxis(&chart);
-    axis->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
-    axis->setTruncateLabels(false);
-    axis->setLineVisible(false);
-    chart.addAxis(axis, side);
-    return axis;
+    m_canvas = canvas;
+    m_stack->addWidget(canvas);
+    m_cursor = new ChartCursor(
+        m_visible, [this] { return plotArea(); }, canvas);
+    connect(m_cursor, &ChartCursor::zoomWanted, this, &Chart::zoom);
 }
 
-void setTicks(QCategoryAxis &axis, const std::vector<drawing::Tick> &ticks, double low, double high)
+void Chart::show(const ChartContent &content)
 {
-    for (const QString &label : axis.categoriesLabels())
-        axis.remove(label);
-    axis.setRange(low, high);
-    axis.setStartValue(low - (high - low) * 1e-3);
-    QString unique; // the axis knows its texts by their names
-    for (const drawing::Tick &tick : ticks) {
-        const bool isTaken = axis.categoriesLabels().contains(tick.text);
-        unique += isTaken ? u"\u200b"_s : QString();
-        axis.append(isTaken ? tick.text + unique : tick.text, tick.at);
-    }
+    if (content == m_whole)
+        return;
+    m_whole = content;
+    if (m_zoomTo <= content.from || m_zoomFrom >= content.to)
+        m_zoomFrom = m_zoomTo = 0;
+    redraw();
 }
 
-class QtChart final : public Chart
+void Chart::zoom(qint64 from, qint64 to)
 {
-public:
-    explicit QtChart(QWidget *parent) : Chart(parent), m_chart(new QChart), m_view(new QChartView(m_chart, this))
-    {
-        auto *layout = new QVBoxLayout(this);
-        layout->setContentsMargins({});
-        layout->addWidget(m_view);
-        m_view->setRenderHint(QPainter::Antialiasing);
-        m_view->setFrameShape(QFrame::NoFrame);
-        m_view->setFocusPolicy(Qt::NoFocus);
-        m_chart->setAnimationOptions(QChart::NoAnimation);
-        m_chart->legend()->hide();
-        m_chart->setMargins({0, 8, 8, 0});
-        m_chart->setBackgroundRoundness(0);
-        m_chart->layout()->setContentsMargins(0, 0, 0, 0);
-        m_time = makeAxis(*m_chart, Qt::AlignBottom);
-        m_value = makeAxis(*m_chart, Qt::AlignLeft);
-        m_time->setGridLineVisible(false);
-        setMinimumSize(120, 80);
-        paintAnew();
-    }
+    constexpr qint64 narrowest = 100;
+    const bool isWhole = from >= to || (from <= m_whole.from && to >= m_whole.to);
+    if (!isWhole && to - from < narrowest)
+        return;
+    m_zoomFrom = isWhole ? 0 : std::max(from, m_whole.from);
+    m_zoomTo = isWhole ? 0 : std::min(to, m_whole.to);
+    redraw();
+}
 
-    void show(const ChartContent &content) override
-    {
-        if (content == m_content)
-            return;
-        m_content = content;
-        m_chart->removeAllSeries();
-        for (const ChartLine &line : content.lines)
-            addLine(line);
-        placeTicks();
-        paintAnew();
-    }
-
-protected:
-    void resizeEvent(QResizeEvent *event) override
-    {
-        Chart::resizeEvent(event);
-        placeTicks();
-    }
-    void changeEvent(QEvent *event) override
-    {
-        if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
-            paintAnew();
-        Chart::changeEvent(event);
-    }
-
-private:
-    /// A gap ends a line; the next one has the same colour.
-    void addLine(const ChartLine &line)
-    {
-        QList<QPointF> run;
-        const auto flush = [&] {
-            if (run.isEmpty())
-                return;
-            auto *series = new QLineSeries(m_chart);
-            series->setName(line.name);
-            series->setProperty("colour", line.colour);
-            series->setProperty("width", line.width);
-            series->setPointsVisible(run.size() == 1);
-            series->replace(run);
-            if (line.fill > 0)
-                addGround(*series, line);
-            attach(series);
-            run.clear();
-        };
-        for (const QPointF &point : line.points) {
-            if (std::isfinite(point.y()))
-                run.append(point);
-            else
-                flush();
-        }
-        flush();
-    }
-    void addGround(const QLineSeries &top, const ChartLine &line)
-    {
-        auto *upper = new QLineSeries(m_chart);
-        upper->replace(top.points());
-        auto *area = new QAreaSeries(upper);
-        upper->setParent(area);
-        area->setProperty("colour", line.colour);
-        area->setProperty("fill", line.fill);
-        area->setPen(Qt::NoPen);
-        attach(area);
-    }
-    void attach(QAbstractSeries *series)
-    {
-        m_chart->addSeries(series);
-        series->attachAxis(m_time);
-        series->attachAxis(m_value);
-    }
-    void placeTicks()
-    {
-        if (m_content.to <= m_content.from)
-            return;
-        const Bounds bounds = boundsOf(m_content);
-        const auto numbers = drawing::roundNumbers(bounds.low, bounds.high, std::clamp(height() / 45, 1, 5));
-        const ValueFormat format(m_content.unit.id, m_content.unit.decimals);
-        std::vector<drawing::Tick> ticks;
-        for (const double number : numbers)
-            ticks.push_back({number, QString::fromStdString(format.format(number).joined())});
-        setTicks(*m_value, ticks, m_content.min.value_or(numbers.front()), m_content.max.value_or(numbers.back()));
-        setTicks(*m_time, drawing::timeTicks(m_content.from, m_content.to, std::clamp(width() / 75, 1, 10)),
-                 static_cast<double>(m_content.from), static_cast<double>(m_content.to));
-    }
-    void paintAnew()
-    {
-        const QPalette palette = this->palette();
-        m_chart->setBackgroundBrush(palette.color(QPalette::Base));
-        m_chart->setBackgroundPen(Qt::NoPen);
-        m_view->setBackgroundBrush(palette.color(QPalette::Base));
-        QFont small = font();
-        small.setPointSizeF(font().pointSizeF() * 0.85);
-        for (QCategoryAxis *axis : {m_time, m_value}) {
-            axis->setLabelsFont(small);
-            axis->setLabelsColor(console::colour(palette, u"axisText"_s));
-            axis->setGridLineColor(console::colour(palette, u"gridLine"_s));
-        }
-        for (QAbstractSeries *series : m_chart->series()) {
-            QColor ink = panelColour(palette, series->property("colour").toString());
-            if (auto *line = qobject_cast<QLineSeries *>(series)) {
-                line->setPen(QPen(ink, series->property("width").toDouble()));
-            } else if (auto *area = qobject_cast<QAreaSeries *>(series)) {
-                ink.setAlphaF(static_cast<float>(series->property("fill").toDouble()));
-                area->setBrush(ink);
-            }
-        }
-    }
-
-    QChart *m_chart; // the view owns it
-    QChartView *m_view;
-    QCategoryAxis *m_time = nullptr, *m_value = nullptr;
-    ChartContent m_content;
-};
-
-} // namespace
-
-Chart *Chart::make(QWidget *parent)
+void Chart::hideLine(const QString &name, bool isHidden)
 {
-    return new QtChart(parent);
+    if (isHidden)
+        m_hidden.insert(name);
+    else
+        m_hidden.remove(name);
+    redraw();
+}
+
+void Chart::redraw()
+{
+    m_visible = partOfChart(m_whole, m_hidden, m_zoomFrom, m_zoomTo);
+    draw(m_visible);
+    setAccessibleDescription(chartSummary(m_visible));
+    m_canvas->setAccessibleDescription(accessibleDescription());
+    m_cursor->follow(m_zoomFrom < m_zoomTo);
+    fillLegend();
+    showTable(m_stack->currentWidget() == m_table);
+}
+
+void Chart::fillLegend()
+{
+    const QSignalBlocker quiet(m_legend);
+    const int count = m_whole.hasLegend ? static_cast<int>(m_whole.lines.size()) : 0;
+    while (m_legend->count() > count)
+        delete m_legend->takeItem(count);
+    for (int row = 0; row < count; ++row) {
+        const ChartLine &line = m_whole.lines[static_cast<std::size_t>(row)];
+        QListWidgetItem *item = row < m_legend->count() ? m_legend->item(row) : new QListWidgetItem(m_legend);
+        QPixmap sample(12, 3);
+        sample.fill(panelColour(palette(), line.colour));
+        item->setIcon(sample);
+        item->setText(line.name);
+        item->setCheckState(m_hidden.contains(line.name) ? Qt::Unchecked : Qt::Checked);
+    }
+    m_legend->setFixedHeight((count > 4 ? 2 : 1) * std::max(m_legend->sizeHintForRow(0), fontMetrics().height()) + 2);
+    m_legend->setVisible(count > 0);
+}
+
+void Chart::showTable(bool isShown)
+{
+    constexpr int mostCells = 5'000;
+    if (!isShown)
+        return m_stack->setCurrentWidget(m_canvas);
+    if (!m_table) {
+        m_table = new QTableWidget(this);
+        m_table->setAccessibleName(ChartCursor::tr("Values of the chart"));
+        m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
+        m_table->setTabKeyNavigation(false);
+        m_stack->addWidget(m_table);
+    }
+    const auto rows = chartRows(m_visible);
+    QStringList names, times;
+    for (const ChartLine &line : m_visible.lines)
+        names.append(line.name);
+    const auto columns = static_cast<int>(names.size());
+    m_table->setColumnCount(columns);
+    m_table->setRowCount(std::min(static_cast<int>(rows.size()), mostCells / std::max(1, columns)));
+    for (auto row = rows.rbegin(); times.size() < m_table->rowCount(); ++row) {
+        for (int column = 0; const double value : row->second)
+            m_table->setItem(static_cast<int>(times.size()), column++, new QTableWidgetItem(chartValueText(m_visible, value)));
+        times.append(timeText(row->first));
+    }
+    m_table->setHorizontalHeaderLabels(names);
+    m_table->setVerticalHeaderLabels(times);
+    m_stack->setCurrentWidget(m_table);
+}
+
+Result<void> Chart::saveAs(const QString &path)
+{
+    QBuffer file;
+    if (path.endsWith(".csv"_L1, Qt::CaseInsensitive)) {
+        file.setData(chartCsv(m_visible));
+    } else if (path.endsWith(".svg"_L1, Qt::CaseInsensitive)) {
+        QSvgGenerator picture;
+        picture.setOutputDevice(&file);
+        picture.setViewBox(rect());
+        picture.setResolution(logicalDpiX());
+        QPainter painter(&picture);
+        render(&painter);
+    } else {
+        grab().save(&file, "PNG");
+    }
+    return writeWhole(path, file.data().toStdString());
+}
+
+void Chart::chooseFile(const QString &ending)
+{
+    chooseFileToWrite(this, tr("Save the chart"), u"chart."_s + ending, [this](const QString &path) {
+        if (const auto saved = saveAs(path); !saved)
+            QToolTip::showText(mapToGlobal(rect().center()), plainTip(saved.error().detail), this);
+    });
+}
+
+void Chart::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
+        fillLegend();
+    QWidget::changeEvent(event);
+}
+
+void Chart::contextMenuEvent(QContextMenuEvent *event)
+{
+    auto *menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    const auto addSwitch = [this](QMenu &to, const QString &text, bool isOn, const std::function<void(bool)> &switched) {
+        auto *action = new QAction(text, &to);
+        action->setCheckable(true);
+        action->setChecked(isOn);
+        connect(action, &QAction::toggled, this, switched);
+        to.addAction(action);
+    };
+    menu->addAction(tr("Reset zoom"), this, [this] { zoom(0, 0); })->setEnabled(m_zoomFrom < m_zoomTo);
+    auto *lines = new QMenu(tr("Lines"), menu);
+    menu->addMenu(lines);
+    for (const ChartLine &line : m_whole.lines)
+        addSwitch(*lines, QString(line.name).replace(u'&', u"&&"_s), !m_hidden.contains(line.name),
+                  [this, name = line.name](bool isOn) { hideLine(name, !isOn); });
+    addSwitch(*menu, tr("Show as a table"), m_stack->currentWidget() == m_table, [this](bool isOn) { showTable(isOn); });
+    menu->addSeparator();
+    for (const QString &ending : {u"png"_s, u"svg"_s, u"csv"_s})
+        menu->addAction(tr("Save as %1…").arg(ending.toUpper()), this, [this, ending] { chooseFile(ending); });
+    menu->popup(event->globalPos());
 }
 
 } // namespace mdash::console

@@ -1,14 +1,22 @@
 #pragma once
 
+#include "base/error.h"
 #include "frames/unittable.h"
 
 #include <QPointF>
+#include <QSet>
 #include <QWidget>
 
 #include <optional>
 #include <vector>
 
+class QListWidget;
+class QStackedLayout;
+class QTableWidget;
+
 namespace mdash::console {
+
+class ChartCursor;
 
 /// One line of a chart.
 struct ChartLine
@@ -27,23 +35,56 @@ struct ChartContent
     std::vector<ChartLine> lines;
     Unit unit;
     std::optional<double> min, max; // of the values' axis; absent: as the lines need it
+    bool hasLegend = false;
     friend bool operator==(const ChartContent &, const ChartContent &) = default;
 };
 
-/// Values over time. What draws it stands in one source file, so that another library can take its place.
+/// Values over time, with a read-out, zoom, lines that can be hidden, a table and exports. What draws it stands in one source file, so
+/// that another library can take its place.
 class Chart : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// Never animates; keeps what is drawn until it is called again.
-    virtual void show(const ChartContent &content) = 0;
+    /// Never animates; keeps what is drawn until it is called again. Zoom and hidden lines stay.
+    void show(const ChartContent &content);
     using QWidget::show;
+
+    /// What is seen of it.
+    [[nodiscard]] const ChartContent &visible() const { return m_visible; }
+    /// As SVG or CSV if @p path ends so, else as PNG. Fails with a sentence that names it.
+    [[nodiscard]] Result<void> saveAs(const QString &path);
 
     [[nodiscard]] static Chart *make(QWidget *parent = nullptr);
 
 protected:
-    using QWidget::QWidget;
+    explicit Chart(QWidget *parent);
+
+    /// Once, by the constructor of what draws.
+    void setCanvas(QWidget *canvas);
+    virtual void draw(const ChartContent &content) = 0;
+    /// Between the axes, on the canvas.
+    [[nodiscard]] virtual QRectF plotArea() const = 0;
+
+    void changeEvent(QEvent *event) override;
+    void contextMenuEvent(QContextMenuEvent *event) override;
+
+private:
+    void zoom(qint64 from, qint64 to);
+    void hideLine(const QString &name, bool isHidden);
+    void redraw();
+    void fillLegend();
+    void showTable(bool isShown);
+    void chooseFile(const QString &ending);
+
+    ChartContent m_whole, m_visible;
+    qint64 m_zoomFrom = 0, m_zoomTo = 0;
+    QSet<QString> m_hidden;
+    QStackedLayout *m_stack;
+    QListWidget *m_legend;
+    QWidget *m_canvas = nullptr;
+    ChartCursor *m_cursor = nullptr;
+    QTableWidget *m_table = nullptr;
 };
 
 } // namespace mdash::console

@@ -1,10 +1,17 @@
 #include "pages/dashboards/dashboardpreview.h"
 
-#include "pages/dashboards/panelcard.h"
+#include "models/dashboardtext.h"
+#include "models/offthread.h"
+#include "pages/dashboards/previewbar.h"
+#include "widgets/icons.h"
+#include "widgets/panelcard.h"
 
 #include <QLabel>
+#include <QScrollArea>
 #include <QScrollBar>
 #include <QTimeZone>
+#include <QToolButton>
+#include <QVBoxLayout>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -12,63 +19,110 @@ namespace mdash::console {
 namespace {
 
 constexpr int gridColumns = 24, rowHeight = 30, gridGap = 8;
-constexpr double askedWindows = 2; // panels further down are not worked out
-
-std::string viewBody(const QSize &window)
-{
-    std::string body;
-    JsonWriter json(body);
-    json.beginObject().member("browserZone", QString::fromUtf8(QTimeZone::systemTimeZoneId()));
-    json.key("window")
-        .beginObject()
-        .member("width", window.width())
-        .member("height", window.height() * askedWindows)
-        .endObject()
-        .endObject();
-    return body;
-}
 
 } // namespace
 
-DashboardPreview::DashboardPreview(ClusterClient &client, QWidget *parent) : QScrollArea(parent), m_client(client)
+DashboardPreview::DashboardPreview(ClusterClient &client, QWidget *parent)
+    : QWidget(parent), m_client(client), m_bar(new PreviewBar(this)), m_area(new QScrollArea(this))
 {
-    setWidgetResizable(true);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setAccessibleName(tr("Preview"));
+    auto *layout = new QVBoxLayout(this);
+    layout->addWidget(m_bar);
+    layout->addWidget(m_area, 1);
+    m_area->setWidgetResizable(true);
+    m_area->setFrameShape(QFrame::NoFrame);
+    m_area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_area->setAccessibleName(tr("Preview"));
+    m_area->viewport()->installEventFilter(this);
+    m_scrolled.setSingleShot(true);
+    m_scrolled.setInterval(150);
+    connect(&m_scrolled, &QTimer::timeout, this, &DashboardPreview::loadSeen);
+    connect(m_area->verticalScrollBar(), &QScrollBar::valueChanged, &m_scrolled, qOverload<>(&QTimer::start));
+    connect(m_bar, &PreviewBar::chosen, this, &DashboardPreview::load);
     say(tr("Choose a dashboard to see it."));
 }
 
-void DashboardPreview::open(const ContentHit &dashboard)
+void DashboardPreview::open(const QString &uid)
 {
-    if (m_uid == dashboard.uid)
-        return;
-    m_uid = dashboard.uid;
-    say(tr("Loading %1").arg(dashboard.title));
-    refresh();
+    m_uid = uid;
+    m_openRows.clear();
+    m_bar->forgetVariables();
+    say(uid.isEmpty() ? tr("Choose a dashboard to see it.") : tr("Loading"));
 }
 
-void DashboardPreview::refresh()
+void DashboardPreview::follow(int version)
+{
+    if (std::exchange(m_version, version) != version)
+        load();
+}
+
+void DashboardPreview::ask(view::ViewRequest request, const std::function<void(const Result<DashboardContent> &)> &done)
+{
+    m_bar->fill(request);
+    request.browserZone = QTimeZone::systemTimeZoneId().toStdString();
+    request.rows = m_openRows;
+    request.everyTab = true;
+    const auto deliver = [this, done, question = m_question](const Result<DashboardContent> &content) {
+        if (question == m_question)
+            done(content);
+    };
+    const ApiCall call{.path = dashboardPath(m_uid) + "/view"_L1, .method = "POST", .body = jsonOf(request)};
+    m_client.send(call, this, [this, deliver](const Result<ApiAnswer> &answer) {
+        if (!answer)
+            return deliver(tl::unexpected(answer.error()));
+        offThread(
+            this, [body = answer->body] { return readDashboardContent(body); }, deliver);
+    });
+}
+
+void DashboardPreview::load()
 {
     if (m_uid.isEmpty())
         return;
-    const QString path = u"/api/dashboards/uid/%1/view"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(m_uid)));
-    const ApiCall call{.path = path, .method = "POST", .body = viewBody(viewport()->size())};
-    m_client.send(call, this, [this, question = ++m_question](const Result<ApiAnswer> &answer) {
-        if (question != m_question)
-            return;
-        const auto content = answer ? readDashboardContent(answer->body) : Result<DashboardContent>(tl::unexpected(answer.error()));
+    ++m_question;
+    const view::WindowSize window{static_cast<double>(m_area->viewport()->width()), m_area->viewport()->height() * 2.0};
+    ask({.window = window}, [this](const Result<DashboardContent> &content) {
+        if (content)
+            m_bar->offer(*content);
         if (content && content->problem.isEmpty() && !content->dashboard.layout.empty())
-            return show(*content);
-        say(!content                            ? content.error().detail
-            : content->dashboard.layout.empty() ? tr("%1 has no panels yet.").arg(QString::fromStdString(content->dashboard.title))
-                                                : content->problem);
-        m_isShown = true;
+            return layOut(*content);
+        const int version = content && content->problem.isEmpty() ? m_version : 0;
+        say(!content                     ? content.error().detail
+            : content->problem.isEmpty() ? tr("%1 has no panels yet.").arg(QString::fromStdString(content->dashboard.title))
+                                         : content->problem);
+        m_version = version;
         Q_EMIT ready();
+    });
+}
+
+void DashboardPreview::loadSeen()
+{
+    const QRect seen = m_area->viewport()->rect().translated(0, m_area->verticalScrollBar()->value());
+    std::vector<view::WantedPanel> wanted;
+    std::vector<std::pair<view::Placed, QPointer<PanelCard>>> cards;
+    for (Shown &each : m_panels) {
+        if (!each.awaiting || !each.widget->geometry().intersects(seen))
+            continue;
+        const QSizeF size = each.widget->size();
+        wanted.push_back({each.place.id, each.place.repeatIndex, size.width(), size.height(), {}});
+        cards.emplace_back(each.place, std::exchange(each.awaiting, nullptr));
+    }
+    if (wanted.empty())
+        return;
+    ask({.panels = wanted}, [this, cards](const Result<DashboardContent> &content) {
+        for (const auto &[place, card] : cards) {
+            if (const PanelView *view = content ? content->viewOf(place) : nullptr; view && card)
+                m_toDraw.emplace_back(card, *view);
+            else if (card)
+                card->say(content ? content->problem : content.error().detail, true);
+        }
+        drawNext();
     });
 }
 
 void DashboardPreview::say(const QString &sentence)
 {
+    ++m_question;
+    m_version = 0;
     m_panels.clear();
     m_toDraw.clear();
     m_canvas = nullptr;
@@ -76,59 +130,73 @@ void DashboardPreview::say(const QString &sentence)
     label->setTextFormat(Qt::PlainText);
     label->setAlignment(Qt::AlignCenter);
     label->setWordWrap(true);
-    setWidget(label);
+    m_area->setWidget(label);
 }
 
-void DashboardPreview::show(const DashboardContent &content)
+QWidget *DashboardPreview::makeRow(const view::Placed &place, QWidget *canvas)
+{
+    const bool isClosed = place.collapsed.value_or(false);
+    auto *row = new QToolButton(canvas);
+    row->setText(QString::fromStdString(place.title).replace(u'&', u"&&"_s));
+    row->setIcon(icon(isClosed ? u"chevron-right"_s : u"chevron-down"_s));
+    row->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    row->setAutoRaise(true);
+    connect(row, &QToolButton::clicked, this, [this, id = place.id, isClosed] {
+        m_openRows[std::to_string(id)] = isClosed;
+        load();
+    });
+    return row;
+}
+
+void DashboardPreview::layOut(const DashboardContent &content)
 {
     m_panels.clear();
     m_toDraw.clear();
     auto *canvas = new QWidget;
     for (const view::Placed &place : content.dashboard.layout) {
         if (place.type == "row") {
-            auto *title = new QLabel(QString::fromStdString(place.title), canvas);
-            title->setTextFormat(Qt::PlainText);
-            m_panels.emplace_back(place, title);
+            if (place.h > 0)
+                m_panels.push_back({place, makeRow(place, canvas)});
             continue;
         }
         auto *card = new PanelCard(QString::fromStdString(place.title), canvas);
-        if (const PanelView *view = content.viewOf(place))
+        const PanelView *view = content.viewOf(place);
+        if (view)
             m_toDraw.emplace_back(card, *view);
-        m_panels.emplace_back(place, card);
+        m_panels.push_back({place, card, view ? nullptr : card});
     }
-    const int position = verticalScrollBar()->value();
+    const int position = m_area->verticalScrollBar()->value();
     m_canvas = canvas;
-    setWidget(canvas);
     arrange();
-    verticalScrollBar()->setValue(position);
+    m_area->setWidget(canvas);
+    m_area->verticalScrollBar()->setValue(position);
     drawNext();
 }
 
 /// One panel a turn of the event loop, so that the window answers in between.
 void DashboardPreview::drawNext()
 {
-    if (m_toDraw.empty()) {
-        m_isShown = true;
+    if (m_toDraw.empty())
         return Q_EMIT ready();
-    }
     m_toDraw.front().first->show(m_toDraw.front().second);
     m_toDraw.erase(m_toDraw.begin());
     QTimer::singleShot(0, m_canvas, [this] { drawNext(); });
 }
 
-void DashboardPreview::resizeEvent(QResizeEvent *event)
+bool DashboardPreview::eventFilter(QObject *watched, QEvent *event)
 {
-    QScrollArea::resizeEvent(event);
-    arrange();
+    if (event->type() == QEvent::Resize)
+        arrange();
+    return QWidget::eventFilter(watched, event);
 }
 
 void DashboardPreview::arrange()
 {
     if (!m_canvas)
         return;
-    const double column = static_cast<double>(viewport()->width() + gridGap) / gridColumns;
+    const double column = static_cast<double>(m_area->viewport()->width() + gridGap) / gridColumns;
     int bottom = 0;
-    for (const auto &[place, widget] : m_panels) {
+    for (const auto &[place, widget, awaiting] : m_panels) {
         const int height = place.h * (rowHeight + gridGap) - gridGap;
         const QRect where(static_cast<int>(place.x * column), place.y * (rowHeight + gridGap), static_cast<int>(place.w * column) - gridGap,
                           height);
@@ -136,6 +204,7 @@ void DashboardPreview::arrange()
         bottom = std::max(bottom, where.bottom() + 1);
     }
     m_canvas->setMinimumHeight(bottom);
+    m_scrolled.start();
 }
 
 } // namespace mdash::console

@@ -1,48 +1,64 @@
 #pragma once
 
-#include "api/content.h"
 #include "api/dashboardcontent.h"
 #include "client/clusterclient.h"
 
-#include <QScrollArea>
+#include <QWidget>
+
+class QScrollArea;
 
 namespace mdash::console {
 
 class PanelCard;
+class PreviewBar;
 
-/// A dashboard's first panels, drawn in their places from what a node worked out for them.
-class DashboardPreview final : public QScrollArea
+/// A dashboard's panels, drawn in their places from what a node worked out for them. Those further down are asked for when they are seen.
+class DashboardPreview final : public QWidget
 {
     Q_OBJECT
 
 public:
     explicit DashboardPreview(ClusterClient &client, QWidget *parent = nullptr);
 
-    void open(const ContentHit &dashboard);
-    /// Whether it shows a dashboard, or why not.
-    [[nodiscard]] bool isShown() const { return m_isShown; }
-    /// Asks for the open dashboard anew.
-    void refresh();
+    void open(const QString &uid);
+    /// Asks anew unless it shows this version.
+    void follow(int version);
+    /// Instead of panels.
+    void say(const QString &sentence);
 
 Q_SIGNALS:
+    /// It shows a dashboard, or why not.
     void ready();
 
 protected:
-    void resizeEvent(QResizeEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void show(const DashboardContent &content);
-    using QWidget::show;
+    struct Shown
+    {
+        view::Placed place;
+        QWidget *widget = nullptr;
+        PanelCard *awaiting = nullptr; // the same, until it is asked for
+    };
+
+    void load();
+    void loadSeen();
+    void ask(view::ViewRequest request, const std::function<void(const Result<DashboardContent> &)> &done);
+    void layOut(const DashboardContent &content);
+    [[nodiscard]] QWidget *makeRow(const view::Placed &place, QWidget *canvas);
     void drawNext();
-    void say(const QString &sentence);
     void arrange();
 
     ClusterClient &m_client;
+    PreviewBar *m_bar;
+    QScrollArea *m_area;
     QString m_uid;
+    int m_version = 0; // that was asked for
+    std::map<std::string, bool> m_openRows;
     QWidget *m_canvas = nullptr;
-    std::vector<std::pair<view::Placed, QWidget *>> m_panels;
+    std::vector<Shown> m_panels;
     std::vector<std::pair<PanelCard *, PanelView>> m_toDraw;
-    bool m_isShown = false;
+    QTimer m_scrolled;
     int m_question = 0; // the newest; answers of older ones are dropped
 };
 

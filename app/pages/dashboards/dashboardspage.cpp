@@ -1,166 +1,245 @@
 #include "pages/dashboards/dashboardspage.h"
 
-#include "client/wholefile.h"
+#include "models/dashboardexport.h"
 #include "models/dashboardtext.h"
-#include "pages/dashboards/dashboardpreview.h"
-#include "widgets/banner.h"
+#include "pages/dashboards/dashboarddetail.h"
+#include "pages/dashboards/deletionbar.h"
+#include "pages/dashboards/importpane.h"
+#include "pages/dashboards/movebar.h"
+#include "widgets/filechoice.h"
 #include "widgets/filterbar.h"
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
 
-#include <QAction>
-#include <QDir>
+#include <QDesktopServices>
 #include <QDragEnterEvent>
 #include <QFileDialog>
+#include <QMenu>
 #include <QMimeData>
+#include <QScopedValueRollback>
 #include <QSplitter>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
-namespace {
-
-constexpr qint64 greatestDashboard = 16 << 20;
-
-std::string_view viewOf(const QByteArray &bytes)
-{
-    return {bytes.constData(), static_cast<std::size_t>(bytes.size())};
-}
-
-QString pathOf(const ContentHit &dashboard)
-{
-    return u"/api/dashboards/uid/"_s + QString::fromLatin1(QUrl::toPercentEncoding(dashboard.uid));
-}
-
-/// Writes the dashboard in @p answer into @p folder; the whole file or none.
-Result<void> writeFile(const QString &folder, const ContentHit &dashboard, const ApiAnswer &answer)
-{
-    const auto text = fileTextOf(viewOf(answer.body));
-    if (!text)
-        return tl::unexpected(text.error());
-    return writeWhole(QDir(folder).filePath(fileNameOf(dashboard.title, dashboard.uid)), *text);
-}
-
-QString namesOf(const std::vector<ContentHit> &dashboards)
-{
-    QStringList names;
-    for (const ContentHit &each : dashboards)
-        names.append(each.title);
-    return names.size() > 3 ? DashboardsPage::tr("%1 and %2 more").arg(names.first(3).join(u", "_s)).arg(names.size() - 3)
-                            : names.join(u", "_s);
-}
-
-} // namespace
 
 DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"dashboards"_s, tr("Dashboards"), tr("Content"), u"layout-dashboard"_s}, parent), m_client(client), m_jobs(jobs),
-      m_tree(dashboardColumns()), m_view(new RowsView(m_tree, this)), m_preview(new DashboardPreview(client, this)),
-      m_question(new Banner(this)), m_undo(new Banner(this)), m_conflict(new Banner(this))
+      m_tree(dashboardColumns()), m_move(new MoveBar(client, jobs, this)), m_deletion(new DeletionBar(client, jobs, this)),
+      m_splitter(new QSplitter(this)), m_view(new RowsView(m_tree, m_splitter)), m_detail(new DashboardDetail(client, jobs, m_splitter)),
+      m_import(new ImportPane(client, jobs, this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter, such as tag:linux node"), this);
+    makeFileActs(*bar);
     makeActs(*bar);
     m_view->setRootIsDecorated(true);
     m_view->setWideColumn(0);
     m_view->setAccessibleName(tr("Dashboards"));
     m_view->setEmptyText(tr("No dashboards. Import one, or drop its file here."));
-    auto *splitter = new QSplitter(this);
-    splitter->addWidget(m_view);
-    splitter->addWidget(m_preview);
-    splitter->setStretchFactor(1, 1);
-    splitter->setSizes({380, 900});
-    splitter->setChildrenCollapsible(false);
-    for (QWidget *part : std::initializer_list<QWidget *>{bar, m_question, m_undo, m_conflict})
+    m_splitter->setStretchFactor(1, 1);
+    m_splitter->setSizes({340, 900});
+    m_splitter->setChildrenCollapsible(false);
+    m_import->hide();
+    for (QWidget *part : std::initializer_list<QWidget *>{bar, m_move, m_deletion})
         body().addWidget(part);
-    body().addWidget(splitter, 1);
+    body().addWidget(m_splitter, 1);
+    body().addWidget(m_import, 1);
     connect(m_view, &RowsView::selectionMoved, this, &DashboardsPage::onSelection);
-    connect(m_question, &Banner::acted, this, &DashboardsPage::deleteSelected);
-    connect(m_undo, &Banner::acted, this, &DashboardsPage::undoDelete);
-    connect(m_conflict, &Banner::acted, this, [this] {
-        for (DashboardToImport &dashboard : m_conflicts)
-            dashboard.overwrite = true;
-        import(m_conflictNames, m_conflicts);
+    connect(m_detail, &DashboardDetail::ready, this, [this] {
+        if (!std::exchange(m_isDetailReady, true))
+            setReady();
     });
-    connect(m_preview, &DashboardPreview::ready, this, &DashboardsPage::setReady);
+    connect(m_detail, &DashboardDetail::draftsChanged, this, &DashboardsPage::showTree, Qt::QueuedConnection);
+    connect(m_detail, &DashboardDetail::saved, this, &DashboardsPage::refresh);
+    connect(m_move, &MoveBar::done, this, &DashboardsPage::refresh);
+    connect(m_deletion, &DeletionBar::done, this, &DashboardsPage::refresh);
+    connect(m_import, &ImportPane::imported, this, &DashboardsPage::refresh);
+    connect(m_import, &ImportPane::closed, m_import, &QWidget::hide);
+    connect(m_import, &ImportPane::closed, m_splitter, &QWidget::show);
     setAcceptDrops(true);
     onSelection();
 }
 
+QAction *DashboardsPage::act(const QString &text, const QString &iconName, std::function<void()> run)
+{
+    auto *action = new QAction(icon(iconName), text, this);
+    connect(action, &QAction::triggered, this, std::move(run));
+    addAction(action);
+    return action;
+}
+
+void DashboardsPage::makeFileActs(FilterBar &bar)
+{
+    const auto addMenu = [&](const QString &text, const QString &iconName, const QList<QAction *> &actions) {
+        auto *menu = new QMenu(this);
+        menu->addActions(actions);
+        auto *opener = new QAction(icon(iconName), text, this);
+        opener->setMenu(menu);
+        bar.add(opener);
+    };
+    const auto importing = [this](const QString &text, bool isDirectory) {
+        return act(text, isDirectory ? u"folder"_s : u"file-text"_s, [this, isDirectory] {
+            choosePaths(tr("Import dashboards"), isDirectory, [this](const QStringList &paths) { importFrom(paths); });
+        });
+    };
+    const auto exporting = [this](const QString &text, bool isAll) {
+        return act(text, u"folder"_s, [this, isAll] {
+            choosePaths(tr("Export into a folder"), true, [this, isAll](const QStringList &paths) { exportTree(paths.value(0), isAll); });
+        });
+    };
+    m_onOne.append(act(tr("Export as one file…"), u"file-text"_s, [this] { exportOne(); }));
+    m_onDashboards.append(exporting(tr("Export the selection as a folder tree…"), false));
+    addMenu(tr("Import"), u"download"_s, {importing(tr("Import files…"), false), importing(tr("Import a folder tree…"), true)});
+    addMenu(tr("Export"), u"save"_s, {m_onOne.back(), m_onDashboards.back(), exporting(tr("Export all as a folder tree…"), true)});
+}
+
 void DashboardsPage::makeActs(FilterBar &bar)
 {
-    const auto act = [&](const QString &text, const QString &iconName, void (DashboardsPage::*run)()) {
-        auto *action = new QAction(icon(iconName), text, this);
-        connect(action, &QAction::triggered, this, run);
-        addAction(action);
+    QAction *browse = act(tr("Open in the browser"), u"external-link"_s, [this] { openInBrowser(); });
+    QAction *relocate = changesCluster(act(tr("Move…"), u"arrow-right"_s, [this] { m_move->ask(selectedTops(), m_hits); }));
+    QAction *remove = changesCluster(act(tr("Delete…"), u"trash-2"_s, [this] { m_deletion->ask(selectedDashboards()); }));
+    remove->setShortcut(QKeySequence::Delete);
+    remove->setShortcutContext(Qt::WidgetShortcut);
+    m_view->addAction(remove);
+    m_onAny = {browse, relocate};
+    m_onDashboards.append(remove);
+    for (QAction *action : {browse, relocate, remove})
         bar.add(action);
-        return action;
-    };
-    act(tr("Import…"), u"download"_s, &DashboardsPage::chooseFiles);
-    m_export = act(tr("Export…"), u"save"_s, &DashboardsPage::chooseFolder);
-    m_delete = act(tr("Delete…"), u"trash-2"_s, &DashboardsPage::askToDelete);
-    m_delete->setShortcut(QKeySequence::Delete);
-    m_delete->setShortcutContext(Qt::WidgetWithChildrenShortcut);
 }
 
 void DashboardsPage::refresh()
 {
-    m_client.ask<std::vector<ContentHit>>({.path = u"/api/search?limit=5000"_s}, this, [this](const Result<std::vector<ContentHit>> &hits) {
-        if (!hits)
-            return setFailed(hits.error());
-        const bool isFirst = m_tree.rowCount() == 0;
-        m_tree.setRows(dashboardRows(*hits));
-        if (isFirst)
-            m_view->expandToDepth(0);
-        const auto count = std::count_if(hits->begin(), hits->end(), [](const ContentHit &hit) { return hit.type == "dash-db"_L1; });
-        Q_EMIT badgeChanged({QString::number(count)});
-        if (isFirst && !m_view->selectionModel()->hasSelection()) {
-            for (const ContentHit &hit : *hits) {
-                if (hit.type == "dash-db"_L1) {
-                    m_view->setCurrentIndex(m_view->rows().mapFromSource(m_tree.find(u"dashboard/"_s + hit.uid)));
-                    break;
-                }
-            }
-        }
-        if (count == 0 || m_preview->isShown())
-            setReady();
-    });
+    askForHits(1, {});
+    m_detail->refresh();
 }
 
-std::vector<ContentHit> DashboardsPage::selected() const
+void DashboardsPage::askForHits(int page, std::vector<ContentHit> before)
+{
+    constexpr std::size_t perPage = 5'000;
+    const auto onHits = [this, page, before = std::move(before)](const Result<std::vector<ContentHit>> &hits) {
+        if (!hits)
+            return setFailed(hits.error());
+        std::vector<ContentHit> all = before;
+        all.insert(all.end(), hits->begin(), hits->end());
+        hits->size() == perPage &&page < 10 ? askForHits(page + 1, std::move(all)) : take(std::move(all));
+    };
+    m_client.ask<std::vector<ContentHit>>({.path = u"/api/search?limit=%1&page=%2"_s.arg(perPage).arg(page)}, this, onHits);
+}
+
+void DashboardsPage::take(std::vector<ContentHit> hits)
+{
+    const bool isFirst = m_tree.rowCount() == 0;
+    if (!std::exchange(m_hasHits, true) || hits != m_hits) {
+        m_hits = std::move(hits);
+        m_import->follow(m_hits);
+        showTree();
+    }
+    if (isFirst)
+        m_view->expandToDepth(0);
+    if (const auto first = std::ranges::find_if_not(m_hits, isFolderHit); isFirst && m_wanted.isEmpty() && first != m_hits.end())
+        m_wanted = first->uid;
+    if (!m_wanted.isEmpty())
+        showObject(m_wanted);
+    m_wanted.clear();
+    if (m_detail->uid().isEmpty() || m_isDetailReady)
+        setReady();
+}
+
+/// A draft keeps its row when its dashboard is deleted, and the open dashboard stays open when it goes to another folder.
+void DashboardsPage::showTree()
+{
+    std::vector<ContentHit> hits = m_hits;
+    QStringList drafted;
+    for (const ContentHit &draft : m_detail->drafted()) {
+        drafted.append(draft.uid);
+        if (std::ranges::count(m_hits, draft.uid, &ContentHit::uid) == 0)
+            hits.push_back(draft);
+    }
+    const QStringList selected = m_view->selectedKeys();
+    {
+        const QScopedValueRollback updating(m_isUpdating, true);
+        m_tree.setRows(dashboardRows(hits, drafted));
+        if (m_view->selectedKeys() != selected)
+            m_view->setCurrentIndex(m_view->rows().mapFromSource(m_tree.find(u"dashboard/"_s + m_detail->uid())));
+    }
+    if (!m_tree.find(u"dashboard/"_s + m_detail->uid()).isValid())
+        m_detail->open({});
+    if (m_view->selectedKeys() != selected)
+        onSelection();
+    const QString count = QString::number(std::ssize(m_hits) - std::ranges::count_if(m_hits, isFolderHit));
+    Q_EMIT badgeChanged(drafted.isEmpty() ? Badge{count}
+                                          : Badge{tr("%n draft(s)", nullptr, static_cast<int>(drafted.size())), State::Info});
+}
+
+void DashboardsPage::showObject(const QString &object)
+{
+    const QModelIndex row = m_view->rows().mapFromSource(m_tree.find(u"dashboard/"_s + object));
+    m_wanted = row.isValid() ? QString() : object;
+    if (row.isValid()) {
+        m_view->setCurrentIndex(row);
+        m_view->scrollTo(row);
+    }
+}
+
+std::vector<ContentHit> DashboardsPage::selectedTops() const
+{
+    std::vector<ContentHit> tops;
+    for (const QModelIndex &index : m_view->selectionModel()->selectedRows()) {
+        QModelIndex above = index.parent();
+        while (above.isValid() && !m_view->selectionModel()->isSelected(above))
+            above = above.parent();
+        if (!above.isValid())
+            tops.push_back(index.data(KeyedModel::ValueRole).value<ContentHit>());
+    }
+    return tops;
+}
+
+std::vector<ContentHit> DashboardsPage::selectedDashboards() const
 {
     std::vector<ContentHit> found;
-    const std::function<void(const QModelIndex &)> take = [&](const QModelIndex &index) {
-        const auto hit = index.data(KeyedModel::ValueRole).value<ContentHit>();
-        if (hit.type == "dash-db"_L1 && std::find(found.begin(), found.end(), hit) == found.end())
+    QSet<QString> uids;
+    const std::function<void(const QModelIndex &)> collect = [&](const QModelIndex &index) {
+        if (const auto hit = index.data(KeyedModel::ValueRole).value<ContentHit>(); !isFolderHit(hit) && !uids.contains(hit.uid)) {
+            uids.insert(hit.uid);
             found.push_back(hit);
-        for (int row = 0; row < index.model()->rowCount(index); ++row)
-            take(index.model()->index(row, 0, index));
+        }
+        for (int row = 0; row < m_view->rows().rowCount(index); ++row)
+            collect(m_view->rows().index(row, 0, index));
     };
     for (const QModelIndex &index : m_view->selectionModel()->selectedRows())
-        take(index);
+        collect(index);
     return found;
 }
 
 void DashboardsPage::onSelection()
 {
-    const auto dashboards = selected();
-    m_export->setEnabled(!dashboards.empty());
-    m_delete->setEnabled(!dashboards.empty());
-    if (dashboards.size() == 1)
-        m_preview->open(dashboards.front());
+    if (m_isUpdating)
+        return;
+    const auto tops = selectedTops();
+    const bool isOne = tops.size() == 1 && !isFolderHit(tops.front());
+    for (const auto &[actions, isOn] :
+         {std::pair(m_onOne, isOne), std::pair(m_onDashboards, !selectedDashboards().empty()), std::pair(m_onAny, !tops.empty())}) {
+        for (QAction *action : actions)
+            action->setEnabled(isOn);
+    }
+    if (isOne)
+        m_detail->open(tops.front());
+    Q_EMIT objectChanged(isOne ? tops.front().uid : QString(), isOne ? tops.front().title : QString());
 }
 
-void DashboardsPage::chooseFiles()
+void DashboardsPage::choosePaths(const QString &title, bool isDirectory, std::function<void(const QStringList &)> chosen)
 {
-    auto *dialog = new QFileDialog(this, tr("Import dashboards"), {}, tr("Dashboards (*.json)"));
+    auto *dialog = new QFileDialog(this, title, {}, isDirectory ? QString() : tr("Dashboards (*.json)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFiles);
-    connect(dialog, &QFileDialog::filesSelected, this, &DashboardsPage::importFiles);
+    dialog->setFileMode(isDirectory ? QFileDialog::Directory : QFileDialog::ExistingFiles);
+    connect(dialog, &QFileDialog::filesSelected, this, std::move(chosen));
     dialog->open();
 }
 
 void DashboardsPage::dragEnterEvent(QDragEnterEvent *event)
 {
-    if (event->mimeData()->hasUrls())
+    const QList<QUrl> urls = event->mimeData()->urls();
+    if (!urls.isEmpty() && std::ranges::all_of(urls, &QUrl::isLocalFile))
         event->acceptProposedAction();
 }
 
@@ -169,124 +248,44 @@ void DashboardsPage::dropEvent(QDropEvent *event)
     QStringList paths;
     for (const QUrl &url : event->mimeData()->urls())
         paths.append(url.toLocalFile());
-    importFiles(paths);
+    importFrom(paths);
 }
 
-void DashboardsPage::importFiles(const QStringList &paths)
+void DashboardsPage::importFrom(const QStringList &paths)
 {
-    m_client.ask<std::vector<DataSourceReport>>(
-        {.path = u"/api/datasources"_s}, this, [this, paths](const Result<std::vector<DataSourceReport>> &sources) {
-            QStringList names;
-            std::vector<DashboardToImport> dashboards;
-            for (const QString &path : paths) {
-                QFile file(path);
-                const bool isOpen = file.open(QIODevice::ReadOnly) && file.size() <= greatestDashboard;
-                const auto wanted =
-                    isOpen ? importOf(viewOf(file.readAll()), sources.value_or(std::vector<DataSourceReport>()))
-                           : Result<DashboardToImport>(
-                                 fail(ErrorCode::InvalidInput, file.isOpen() ? tr("It is longer than 16 MB.") : file.errorString()));
-                const QString name = QFileInfo(path).fileName();
-                if (!wanted) {
-                    m_jobs.fail(m_jobs.start(tr("Import %1").arg(name)), wanted.error());
-                    continue;
-                }
-                names.append(name);
-                dashboards.push_back(*wanted);
-            }
-            if (!dashboards.empty())
-                import(names, dashboards);
+    m_splitter->hide();
+    m_import->show();
+    m_import->open(paths);
+}
+
+void DashboardsPage::exportTree(const QString &directory, bool isAll)
+{
+    std::vector<ContentHit> dashboards = isAll ? m_hits : selectedDashboards();
+    std::erase_if(dashboards, isFolderHit);
+    if (!directory.isEmpty())
+        runOrders(m_client, m_jobs, this, tr("Export %1 to %2").arg(titlesText(dashboards), directory),
+                  treeExportOrders(dashboards, DashboardFolders(m_hits), directory), {});
+}
+
+void DashboardsPage::exportOne()
+{
+    for (const ContentHit &one : selectedDashboards()) {
+        chooseFileToWrite(this, tr("Export"), fileNameOf(one.title, one.uid), [this, one](const QString &path) {
+            runOrders(m_client, m_jobs, this, tr("Export %1 to %2").arg(one.title, path), {fileExportOrder(one, path)}, {});
         });
-}
-
-void DashboardsPage::import(const QStringList &names, const std::vector<DashboardToImport> &dashboards)
-{
-    m_conflict->clear();
-    std::vector<Order> orders;
-    for (std::size_t i = 0; i < dashboards.size(); ++i)
-        orders.push_back({names[static_cast<qsizetype>(i)], ApiCall::order("POST", u"/api/dashboards/import"_s, jsonOf(dashboards[i]))});
-    runOrders(m_client, m_jobs, this, tr("Import %1").arg(names.join(u", "_s)), orders,
-              [this, names, dashboards](const OrderResults &results) {
-                  m_conflictNames.clear();
-                  m_conflicts.clear();
-                  for (std::size_t i = 0; i < results.size(); ++i) {
-                      if (!results[i] && results[i].error().code == ErrorCode::PreconditionFailed) {
-                          m_conflictNames.append(names[static_cast<qsizetype>(i)]);
-                          m_conflicts.push_back(dashboards[i]);
-                      }
-                  }
-                  if (!m_conflicts.empty())
-                      m_conflict->say(
-                          State::Warning, {},
-                          tr("There already: %1. The versions that are there stay in their history.").arg(m_conflictNames.join(u", "_s)),
-                          tr("Replace"));
-                  refresh();
-              });
-}
-
-void DashboardsPage::chooseFolder()
-{
-    auto *dialog = new QFileDialog(this, tr("Export into a folder"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::Directory);
-    connect(dialog, &QFileDialog::fileSelected, this, &DashboardsPage::exportTo);
-    dialog->open();
-}
-
-void DashboardsPage::exportTo(const QString &folder)
-{
-    const auto dashboards = selected();
-    std::vector<Order> orders;
-    for (const ContentHit &each : dashboards)
-        orders.push_back({each.title, {.path = pathOf(each) + "?apiVersion=stored"_L1}, [folder, each](const ApiAnswer &answer) {
-                              return writeFile(folder, each, answer);
-                          }});
-    runOrders(m_client, m_jobs, this, tr("Export %1 to %2").arg(namesOf(dashboards), folder), orders, {});
-}
-
-void DashboardsPage::askToDelete()
-{
-    m_toDelete = selected();
-    m_question->say(State::Warning, {}, tr("Delete %1?").arg(namesOf(m_toDelete)), tr("Delete"));
-}
-
-/// Each is read before it is deleted, so that it can come back.
-void DashboardsPage::deleteSelected()
-{
-    m_question->clear();
-    const auto deleted = std::make_shared<std::vector<Deleted>>();
-    std::vector<Order> orders;
-    for (const ContentHit &each : std::exchange(m_toDelete, {})) {
-        orders.push_back(
-            {each.title, {.path = pathOf(each) + "?apiVersion=stored"_L1}, [deleted, each](const ApiAnswer &answer) -> Result<void> {
-                 return fileTextOf(viewOf(answer.body)).map([&](const std::string &text) {
-                     deleted->push_back(
-                         {{.dashboard = {text}, .folderUid = each.folderUid, .overwrite = false, .message = tr("Deletion undone")},
-                          each.title});
-                 });
-             }});
-        orders.push_back({.about = each.title, .call = ApiCall::order("DELETE", pathOf(each)), .needsTheOneBefore = true});
     }
-    runOrders(m_client, m_jobs, this, tr("Delete dashboards"), orders, [this, deleted](const OrderResults &results) {
-        m_deleted = std::make_shared<std::vector<Deleted>>();
-        for (std::size_t i = 1, next = 0; i < results.size(); i += 2) {
-            if (results[i - 1] && results[i])
-                m_deleted->push_back((*deleted)[next]);
-            next += results[i - 1] ? 1 : 0;
-        }
-        if (!m_deleted->empty())
-            m_undo->say(State::Info, {},
-                        tr("Deleted: %1. Undo brings the newest version back, without its history.").arg(m_deleted->size()), tr("Undo"));
-        refresh();
-    });
 }
 
-void DashboardsPage::undoDelete()
+void DashboardsPage::openInBrowser()
 {
-    m_undo->clear();
-    std::vector<Order> orders;
-    for (const Deleted &each : *std::exchange(m_deleted, std::make_shared<std::vector<Deleted>>()))
-        orders.push_back({each.title, ApiCall::order("POST", u"/api/dashboards/db"_s, jsonOf(each.dashboard))});
-    runOrders(m_client, m_jobs, this, tr("Bring deleted dashboards back"), orders, [this](const OrderResults &) { refresh(); });
+    const auto tops = selectedTops();
+    if (tops.empty())
+        return;
+    QUrl address = m_client.state().node;
+    address.setPath(tops.front().url, QUrl::TolerantMode);
+    if (!QDesktopServices::openUrl(address))
+        m_jobs.fail(m_jobs.start(tr("Open in the browser")),
+                    {ErrorCode::Unavailable, tr("No browser opens %1.").arg(address.toString()), {}, {}});
 }
 
 } // namespace mdash::console

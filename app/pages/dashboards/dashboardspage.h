@@ -4,12 +4,18 @@
 #include "models/orders.h"
 #include "widgets/page.h"
 
+class QSplitter;
+
 namespace mdash::console {
 
-class DashboardPreview;
+class DashboardDetail;
+class DeletionBar;
+class FilterBar;
+class ImportPane;
+class MoveBar;
 class RowsView;
 
-/// Dashboards by folder: look at one, import, export, delete.
+/// Dashboards by folder: look at one, edit, import, export, move, delete.
 class DashboardsPage final : public Page
 {
     Q_OBJECT
@@ -18,42 +24,46 @@ public:
     DashboardsPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
 
     void refresh() override;
+    /// The uid of a dashboard.
+    void showObject(const QString &object) override;
+
+    /// Begins the dry run of files and directories.
+    void importFrom(const QStringList &paths);
+    void exportTree(const QString &directory, bool isAll);
 
 protected:
     void dragEnterEvent(QDragEnterEvent *event) override;
     void dropEvent(QDropEvent *event) override;
 
 private:
-    struct Deleted
-    {
-        DashboardToSave dashboard;
-        QString title;
-    };
-
-    void makeActs(class FilterBar &bar);
+    QAction *act(const QString &text, const QString &iconName, std::function<void()> run);
+    void makeActs(FilterBar &bar);
+    void makeFileActs(FilterBar &bar);
+    void askForHits(int page, std::vector<ContentHit> before);
+    void take(std::vector<ContentHit> hits);
+    void showTree();
     void onSelection();
-    void chooseFiles();
-    void importFiles(const QStringList &paths);
-    void import(const QStringList &names, const std::vector<DashboardToImport> &dashboards);
-    void chooseFolder();
-    void exportTo(const QString &folder);
-    void askToDelete();
-    void deleteSelected();
-    void undoDelete();
+    void choosePaths(const QString &title, bool isDirectory, std::function<void(const QStringList &)> chosen);
+    void exportOne();
+    void openInBrowser();
     /// Selected dashboards, and those in selected folders.
-    [[nodiscard]] std::vector<ContentHit> selected() const;
+    [[nodiscard]] std::vector<ContentHit> selectedDashboards() const;
+    /// Selected dashboards and folders that are in no selected folder.
+    [[nodiscard]] std::vector<ContentHit> selectedTops() const;
 
     ClusterClient &m_client;
     Jobs &m_jobs;
     KeyedModel m_tree;
+    MoveBar *m_move;
+    DeletionBar *m_deletion;
+    QSplitter *m_splitter;
     RowsView *m_view;
-    DashboardPreview *m_preview;
-    Banner *m_question, *m_undo, *m_conflict;
-    QAction *m_export = nullptr, *m_delete = nullptr;
-    std::vector<ContentHit> m_toDelete;
-    std::shared_ptr<std::vector<Deleted>> m_deleted; // by the last act, for its undoing
-    QStringList m_conflictNames;
-    std::vector<DashboardToImport> m_conflicts;
+    DashboardDetail *m_detail;
+    ImportPane *m_import;
+    QList<QAction *> m_onOne, m_onDashboards, m_onAny;
+    std::vector<ContentHit> m_hits;
+    QString m_wanted; // by showObject(), until the next answer
+    bool m_isDetailReady = false, m_hasHits = false, m_isUpdating = false;
 };
 
 } // namespace mdash::console

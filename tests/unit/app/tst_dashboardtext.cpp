@@ -1,3 +1,5 @@
+#include "models/dashboarddifference.h"
+#include "models/dashboardimport.h"
 #include "models/dashboardrows.h"
 #include "models/dashboardtext.h"
 
@@ -13,8 +15,8 @@ class tst_DashboardText : public QObject
 private Q_SLOTS:
     void fileTextOf_keepsOrderAndNumbers()
     {
-        const auto text =
-            fileTextOf("{\"meta\":{},\"dashboard\":{\"id\":7,\"title\":\"a \\\"b\\\" {\",\"z\":[],\"a\":[1.5,{\"x\":12345678901234567}]}}");
+        const auto text = fileTextOf(
+            "{\"meta\":{},\"dashboard\":{\"id\":7,\"version\":3,\"title\":\"a \\\"b\\\" {\",\"z\":[],\"a\":[1.5,{\"x\":12345678901234567}]}}");
         const std::string expected = "{\n  \"id\": null,\n  \"title\": \"a \\\"b\\\" {\",\n  \"z\": [],\n  \"a\": [\n    1.5,\n    {\n"
                                      "      \"x\": 12345678901234567\n    }\n  ]\n}\n";
         QCOMPARE(text.value(), expected);
@@ -22,21 +24,87 @@ private Q_SLOTS:
 
     void fileNameOf_staysInItsFolder() { QCOMPARE(fileNameOf(u"../../etc/pass*wd"_s, u"a/b"_s), u"-..-etc-pass-wd (a-b).json"_s); }
 
-    void importOf_takesFilesAndAnswers()
+    void safeNameOf_isTakenByEverySystem()
     {
-        QCOMPARE(importOf(R"({"title":"t"})", {})->dashboard.text, std::string(R"({"title":"t"})"));
-        QCOMPARE(importOf(R"({"meta":{},"dashboard":{"title":"t"}})", {})->dashboard.text, std::string(R"({"title":"t"})"));
-        QVERIFY(!importOf("[]", {}));
-        QVERIFY(!importOf("no JSON", {}));
+        QCOMPARE(safeNameOf(u".."_s), u"_"_s);
+        QCOMPARE(safeNameOf(u"NUL"_s), u"_NUL"_s);
+        QCOMPARE(safeNameOf(u"a. "_s), u"a"_s);
+        QVERIFY(fileNameOf(QString(255, u'表'), QString(40, u'u')).toUtf8().size() < 240);
     }
 
-    void importOf_choosesTheDefaultSourceOfTheType()
+    void problemOfDraft_namesTheLine()
+    {
+        const auto lineOf = [](const char *text) { return problemOfDraft(text, u"u"_s).value_or(TextProblem{0, {}}).line; };
+        QCOMPARE(lineOf("{\n  \"title\": \"a \\\" b\"\n}"), 0);
+        QCOMPARE(lineOf("{\n  \"title\": \"a,\n  \"b\": 1\n}"), 2);
+        QCOMPARE(lineOf("{\n  \"title\": \"a\",\n  \"b\": x\n}"), 3);
+        QCOMPARE(lineOf("{\n  \"title\": \"a\",\n  \"uid\": \"other\"\n}"), 3);
+        QCOMPARE(lineOf("[]"), 1);
+    }
+
+    void dashboardFileOf_takesFilesAndAnswers()
+    {
+        QCOMPARE(dashboardFileOf(R"({"title":"t"})").title, u"t"_s);
+        QCOMPARE(dashboardFileOf(R"({"meta":{},"dashboard":{"title":"t"}})").title, u"t"_s);
+        for (const char *bad : {"[]", "no JSON", "{}", R"({"title":"t","uid":"a/b"})"})
+            QVERIFY2(!dashboardFileOf(bad).problem.isEmpty(), bad);
+    }
+
+    void sourcesFor_beginWithTheDefaultOfTheType()
     {
         const std::vector<mdash::DataSourceReport> sources{{.uid = u"one"_s, .name = {}, .type = u"prometheus"_s},
                                                            {.uid = u"two"_s, .name = {}, .type = u"prometheus"_s, .isDefault = true},
                                                            {.uid = u"logs"_s, .name = {}, .type = u"loki"_s}};
-        const auto wanted = importOf(R"({"title":"t","__inputs":[{"name":"DS","type":"datasource","pluginId":"prometheus"}]})", sources);
-        QCOMPARE(wanted->inputs.front().value, u"two"_s);
+        const auto fitting = sourcesFor({.pluginId = u"prometheus"_s}, sources);
+        QCOMPARE(fitting.size(), 2U);
+        QCOMPARE(fitting.at(0).uid, u"two"_s);
+    }
+
+    void planImport_settlesClashes()
+    {
+        using Verdict = ImportStep::Verdict;
+        const std::vector<mdash::ContentHit> hits{{.uid = u"f"_s, .title = u"F"_s, .type = u"dash-folder"_s},
+                                                  {.uid = u"a"_s, .title = u"A"_s, .type = u"dash-db"_s, .folderUid = u"f"_s},
+                                                  {.uid = u"b"_s, .title = u"B"_s, .type = u"dash-db"_s}};
+        std::vector<DashboardFile> files;
+        for (const char *text :
+             {R"({"uid":"a","title":"A"})", R"({"uid":"x","title":"B"})", R"({"uid":"a","title":"C"})", R"({"title":"F"})"})
+            files.push_back(dashboardFileOf(text));
+
+        const auto replacing = planImport(files, hits, {.clash = ImportChoices::Clash::Replace});
+        QVERIFY(replacing.at(0).verdict == Verdict::Replace && replacing.at(0).folderUid == u"f"_s);
+        QVERIFY(replacing.at(1).verdict == Verdict::Replace && replacing.at(1).file.uid == u"b"_s);
+        QVERIFY(replacing.at(2).verdict == Verdict::Refused && replacing.at(3).verdict == Verdict::Refused);
+        const auto copying = planImport(files, hits, {.clash = ImportChoices::Clash::Copy});
+        QVERIFY(copying.at(0).file.uid != u"a"_s);
+        QCOMPARE(copying.at(1).file.title, u"B (2)"_s);
+        QVERIFY(importOrders(planImport(files, hits, {})).empty());
+    }
+
+    void changesBetween_goByPanelAndIgnoreOrder()
+    {
+        const auto changes = changesBetween(
+            R"({"title":"t","version":1,"panels":[{"id":1,"title":"A","type":"stat"},{"id":2,"title":"B","targets":[{"refId":"Q","expr":"a"}]},{"id":3}]})",
+            R"({"version":2,"title":"t","panels":[{"id":2,"title":"B","targets":[{"refId":"Q","expr":"b"}]},{"type":"stat","title":"A","id":1}]})");
+        QCOMPARE(changes.value().size(), 2U);
+        QCOMPARE(changes.value().at(0).what, QStringList{u"query Q"_s});
+        QVERIFY(changes.value().at(1).kind == PartChange::Kind::Removed);
+    }
+
+    void changesBetween_readSchemaV2()
+    {
+        const auto with = [](const std::string &title) {
+            return R"({"title":"t","layout":{"kind":"GridLayout"},"elements":{"p":{"kind":"Panel","spec":{"title":")" + title + "\"}}}}";
+        };
+        const auto changes = changesBetween(with("Old"), with("New")).value();
+        QCOMPARE(changes.size(), 1U);
+        QCOMPARE(changes.at(0).name, u"Panel New"_s);
+        QVERIFY(changesBetween(R"({"title":"t","panels":[]})", with("New")));
+    }
+
+    void lineDifference_leavesOutWhatIsFarAway()
+    {
+        QCOMPARE(lineDifference(u"1\n2\n3\n4\n5\n6"_s, u"1\n2\n3\n4\nx\n6"_s), u"…\n 2\n 3\n 4\n-5\n+x\n 6"_s);
     }
 
     void dashboardRows_stackFolders()

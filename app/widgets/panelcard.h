@@ -21,10 +21,11 @@ public:
 
     void show(const PanelView &view);
     using QWidget::show;
+    /// Instead of a view.
+    void say(const QString &sentence, bool isError);
 
 private:
     void setContent(QWidget *content);
-    void say(const QString &sentence, bool isError);
 
     QLabel *m_title;
     QVBoxLayout *m_layout;

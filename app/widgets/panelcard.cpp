@@ -1,4 +1,4 @@
-#include "pages/dashboards/panelcard.h"
+#include "widgets/panelcard.h"
 
 #include "client/servertext.h"
 #include "models/texts.h"
@@ -51,6 +51,7 @@ QWidget *drawn(const view::TimeSeriesBody &body, QWidget *parent)
         content.min = body.axes.front().min;
         content.max = body.axes.front().max;
     }
+    content.hasLegend = content.lines.size() > 1;
     Chart *chart = Chart::make(parent);
     chart->show(content);
     return chart;
@@ -109,6 +110,7 @@ QTableWidget *makeTable(const QStringList &columns, int rows, QWidget *parent)
     table->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table->setFrameShape(QFrame::NoFrame);
     table->setShowGrid(false);
+    table->setTabKeyNavigation(false);
     table->horizontalHeader()->setStretchLastSection(true);
     return table;
 }
@@ -214,6 +216,7 @@ void PanelCard::setContent(QWidget *content)
     if (m_layout->count() > 1)
         delete m_layout->takeAt(1);
     m_layout->addWidget(content, 1);
+    content->setAccessibleName(m_title->text());
 }
 
 void PanelCard::say(const QString &sentence, bool isError)

@@ -1,0 +1,56 @@
+#include "models/dashboardfolders.h"
+
+#include "models/dashboardtext.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+QString namesakeKey(const ContentHit &folder)
+{
+    return folder.folderUid.value_or(QString()) + u'/' + safeNameOf(folder.title).toCaseFolded();
+}
+
+} // namespace
+
+bool isFolderHit(const ContentHit &hit)
+{
+    return hit.type == "dash-folder"_L1;
+}
+
+DashboardFolders::DashboardFolders(const std::vector<ContentHit> &hits)
+{
+    for (const ContentHit &hit : hits) {
+        if (isFolderHit(hit)) {
+            m_folders.insert(hit.uid, hit);
+            ++m_namesakes[namesakeKey(hit)];
+        }
+    }
+}
+
+std::vector<ContentHit> DashboardFolders::chainTo(const QString &uid) const
+{
+    std::vector<ContentHit> chain;
+    for (QString next = uid; m_folders.contains(next) && std::ssize(chain) < m_folders.size();) {
+        chain.insert(chain.begin(), m_folders.value(next));
+        next = m_folders.value(next).folderUid.value_or(QString());
+    }
+    return chain;
+}
+
+QString DashboardFolders::pathText(const QString &uid) const
+{
+    QStringList titles;
+    for (const ContentHit &folder : chainTo(uid))
+        titles.append(folder.title);
+    return titles.join(u" / "_s);
+}
+
+QString DashboardFolders::directoryOf(const ContentHit &folder) const
+{
+    const QString name = safeNameOf(folder.title);
+    return m_namesakes.value(namesakeKey(folder)) > 1 ? u"%1 (%2)"_s.arg(name, safeNameOf(folder.uid)) : name;
+}
+
+} // namespace mdash::console

@@ -1,0 +1,96 @@
+#include "pages/dashboards/differenceview.h"
+
+#include "models/dashboarddifference.h"
+#include "models/offthread.h"
+#include "widgets/colours.h"
+#include "widgets/rowsview.h"
+
+#include <QFontDatabase>
+#include <QPlainTextEdit>
+#include <QTextBlock>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+Row changeRow(const PartChange &change)
+{
+    const QString kind = change.kind == PartChange::Kind::Added     ? DifferenceView::tr("Added")
+                         : change.kind == PartChange::Kind::Removed ? DifferenceView::tr("Removed")
+                                                                    : DifferenceView::tr("Changed");
+    const QString what = change.what.join(u", "_s);
+    return {change.key, {{change.name, {}}, {kind, {}}, {what, {}, State::None, what}}, {}, change.lines};
+}
+
+} // namespace
+
+DifferenceView::DifferenceView(QWidget *parent)
+    : QSplitter(Qt::Vertical, parent), m_changes({{u"part"_s, tr("Part")}, {u"change"_s, tr("Change")}, {u"what"_s, tr("What differs")}}),
+      m_view(new RowsView(m_changes, this)), m_lines(new QPlainTextEdit(this))
+{
+    setChildrenCollapsible(false);
+    setStretchFactor(1, 1);
+    setSizes({130, 200});
+    m_view->setAccessibleName(tr("Difference by panel"));
+    m_view->setWideColumn(2);
+    m_lines->setAccessibleName(tr("Difference by line"));
+    m_lines->setReadOnly(true);
+    m_lines->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_lines->setLineWrapMode(QPlainTextEdit::NoWrap);
+    m_lines->setFont(QFont(QFontDatabase::systemFont(QFontDatabase::FixedFont).family()));
+    connect(m_view, &RowsView::selectionMoved, this, &DifferenceView::showLines);
+}
+
+void DifferenceView::say(const QString &sentence)
+{
+    ++m_question;
+    m_changes.setRows({});
+    m_view->setEmptyText(sentence);
+    m_lines->clear();
+}
+
+void DifferenceView::compare(std::string before, std::string after)
+{
+    say(tr("Comparing"));
+    offThread(
+        this, [old = std::move(before), now = std::move(after)] { return changesBetween(old, now); },
+        [this, question = m_question](const Result<std::vector<PartChange>> &changes) {
+            if (question != m_question)
+                return;
+            if (!changes || changes->empty())
+                return say(changes ? tr("They are the same.") : changes.error().detail);
+            std::vector<Row> rows;
+            for (const PartChange &change : *changes)
+                rows.push_back(changeRow(change));
+            m_changes.setRows(rows);
+            m_view->setCurrentIndex(m_view->rows().index(0, 0));
+        });
+}
+
+void DifferenceView::showLines()
+{
+    m_lines->setPlainText(m_view->selectedValues().value(0).toString());
+    QList<QTextEdit::ExtraSelection> marks;
+    for (QTextBlock block = m_lines->document()->begin(); block.isValid(); block = block.next()) {
+        const bool isAdded = block.text().startsWith(u'+');
+        if (!isAdded && !block.text().startsWith(u'-'))
+            continue;
+        QTextCharFormat format;
+        format.setBackground(stateColours(palette(), isAdded ? State::Ok : State::Down).ground);
+        format.setProperty(QTextFormat::FullWidthSelection, true);
+        marks.append({QTextCursor(block), format});
+    }
+    m_lines->setExtraSelections(marks);
+}
+
+void DifferenceView::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::PaletteChange)
+        showLines();
+    QSplitter::changeEvent(event);
+}
+
+} // namespace mdash::console
+
+#include "moc_differenceview.cpp"

@@ -1,0 +1,254 @@
+#include "pages/dashboards/importpane.h"
+
+#include "models/offthread.h"
+#include "pages/dashboards/folderchoice.h"
+#include "widgets/banner.h"
+#include "widgets/page.h"
+#include "widgets/rowsview.h"
+
+#include <QComboBox>
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScrollArea>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+constexpr int fixedImportRows = 2; // of the form, above the inputs
+
+Cell verdictCell(const ImportStep &step)
+{
+    const State writing = step.lacksSource ? State::Warning : State::Info;
+    switch (step.verdict) {
+    case ImportStep::Verdict::New: return {ImportPane::tr("Is new"), {}, writing};
+    case ImportStep::Verdict::Replace: return {ImportPane::tr("Replaces"), {}, State::Warning};
+    case ImportStep::Verdict::Copy: return {ImportPane::tr("Becomes a copy"), {}, writing};
+    case ImportStep::Verdict::Keep: return {ImportPane::tr("Is left out"), {}, State::Unknown};
+    case ImportStep::Verdict::Refused: break;
+    }
+    return {ImportPane::tr("Refused"), {}, State::Down};
+}
+
+} // namespace
+
+ImportPane::ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_summary(new Banner(this)), m_choices(new QWidget(this)),
+      m_form(new QFormLayout(m_choices)), m_folder(new QComboBox(m_choices)), m_clash(new QComboBox(m_choices)),
+      m_rows({{u"file"_s, tr("File")}, {u"result"_s, tr("Result")}, {u"target"_s, tr("Dashboard")}, {u"note"_s, tr("Note")}}),
+      m_view(new RowsView(m_rows, this)), m_close(new QPushButton(tr("Close"), this)),
+      m_run(changesCluster(new QPushButton(tr("Import"), this)))
+{
+    m_clash->addItems({tr("Keep what is there"), tr("Replace it"), tr("Import as a copy")}); // as ImportChoices::Clash
+    m_clash->setAccessibleName(tr("If it is there already"));
+    m_folder->setAccessibleName(tr("Into the folder"));
+    m_form->addRow(m_folder->accessibleName(), m_folder);
+    m_form->addRow(m_clash->accessibleName(), m_clash);
+    m_view->setAccessibleName(tr("Report of the import"));
+    m_view->setWideColumn(3);
+    auto *area = new QScrollArea(this);
+    area->setWidget(m_choices);
+    area->setWidgetResizable(true);
+    area->setFrameShape(QFrame::NoFrame);
+    auto *buttons = new QHBoxLayout;
+    buttons->addStretch();
+    buttons->addWidget(m_close);
+    buttons->addWidget(m_run);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->addWidget(m_summary);
+    layout->addWidget(area, 1);
+    layout->addWidget(m_view, 3);
+    layout->addLayout(buttons);
+    for (const QComboBox *choice : {m_folder, m_clash})
+        connect(choice, &QComboBox::activated, this, &ImportPane::plan);
+    connect(m_run, &QPushButton::clicked, this, &ImportPane::run);
+    connect(m_summary, &Banner::acted, this, [this] {
+        for (auto each = m_outcomes.rbegin(); each != m_outcomes.rend(); ++each) {
+            if (each->second)
+                m_files.erase(m_files.begin() + static_cast<std::ptrdiff_t>(each->first));
+        }
+        setChoosing(true);
+    });
+    connect(m_close, &QPushButton::clicked, this, [this] {
+        forget();
+        Q_EMIT closed();
+    });
+}
+
+void ImportPane::forget()
+{
+    ++m_question;
+    setChoosing(false);
+    m_files.clear();
+    m_steps.clear();
+    m_inputs.clear();
+    m_rows.setRows({});
+    while (m_form->rowCount() > fixedImportRows)
+        m_form->removeRow(fixedImportRows);
+}
+
+void ImportPane::open(const QStringList &paths)
+{
+    if (m_isRunning)
+        return;
+    forget();
+    m_summary->say(State::Info, {}, tr("Reading the files"));
+    const auto onFiles = [this, question = m_question](const Result<std::vector<DashboardFile>> &files) {
+        if (question != m_question)
+            return;
+        if (!files || files->empty())
+            return m_summary->say(State::Warning, {}, files ? tr("No file there ends with .json.") : files.error().detail);
+        m_client.ask<std::vector<DataSourceReport>>({.path = u"/api/datasources"_s}, this,
+                                                    [this, question, files](const Result<std::vector<DataSourceReport>> &sources) {
+                                                        if (question == m_question)
+                                                            take(*files, sources.value_or(std::vector<DataSourceReport>()));
+                                                    });
+    };
+    offThread(
+        this, [paths] { return readDashboardFiles(paths); }, onFiles);
+}
+
+void ImportPane::take(std::vector<DashboardFile> files, const std::vector<DataSourceReport> &sources)
+{
+    constexpr qsizetype mostInputs = 100;
+    m_files = std::move(files);
+    offerFolders(*m_folder, m_hits);
+    for (const DashboardFile &file : m_files) {
+        for (const DashboardInput &input : file.inputs) {
+            if (!m_inputs.contains(inputKey(input)) && m_inputs.size() < mostInputs)
+                addInput(input, sources);
+        }
+    }
+    setChoosing(true);
+    m_folder->setFocus();
+}
+
+void ImportPane::addInput(const DashboardInput &input, const std::vector<DataSourceReport> &sources)
+{
+    const QString key = inputKey(input);
+    const auto choose = [this, key](const QString &value) {
+        m_inputs.insert(key, value);
+        plan();
+    };
+    QWidget *field = nullptr;
+    if (input.type == "datasource"_L1) {
+        auto *choice = new QComboBox(m_choices);
+        for (const DataSourceReport &source : sourcesFor(input, sources))
+            choice->addItem(source.name, source.uid);
+        choice->addItem(tr("No data source"), QString());
+        connect(choice, &QComboBox::currentIndexChanged, this, [choice, choose] { choose(choice->currentData().toString()); });
+        choose(choice->currentData().toString());
+        field = choice;
+    } else {
+        auto *line = new QLineEdit(m_choices);
+        line->setPlaceholderText(input.value); // files may propose different ones
+        connect(line, &QLineEdit::textChanged, this, choose);
+        choose({});
+        field = line;
+    }
+    auto *label = new QLabel(key.left(60), m_choices);
+    label->setTextFormat(Qt::PlainText);
+    field->setAccessibleName(key);
+    m_form->addRow(label, field);
+}
+
+void ImportPane::follow(const std::vector<ContentHit> &hits)
+{
+    if (hits == m_hits)
+        return;
+    m_hits = hits;
+    offerFolders(*m_folder, m_hits);
+    plan();
+}
+
+void ImportPane::setChoosing(bool isChoosing)
+{
+    m_isChoosing = isChoosing;
+    m_choices->setEnabled(isChoosing);
+    m_run->setEnabled(false);
+    plan();
+}
+
+void ImportPane::plan()
+{
+    if (!m_isChoosing)
+        return;
+    m_outcomes.clear();
+    m_steps = planImport(m_files, m_hits,
+                         {m_folder->currentData().toString(), static_cast<ImportChoices::Clash>(m_clash->currentIndex()), m_inputs});
+    showSteps();
+    const auto count = [this](ImportStep::Verdict verdict) { return std::ranges::count(m_steps, verdict, &ImportStep::verdict); };
+    std::size_t folders = 0;
+    for (const ImportStep &step : m_steps)
+        folders += step.newFolders.size();
+    m_summary->say(State::Info, tr("Nothing is written yet."),
+                   tr("New: %1. Replaced: %2. Left out: %3. Refused: %4. New folders: %5.")
+                       .arg(count(ImportStep::Verdict::New) + count(ImportStep::Verdict::Copy))
+                       .arg(count(ImportStep::Verdict::Replace))
+                       .arg(count(ImportStep::Verdict::Keep))
+                       .arg(count(ImportStep::Verdict::Refused))
+                       .arg(folders));
+    m_run->setEnabled(std::ranges::any_of(m_steps, &ImportStep::writes));
+}
+
+void ImportPane::showSteps()
+{
+    std::vector<Row> rows;
+    for (const ImportStep &step : m_steps) {
+        Cell result = verdictCell(step);
+        QString note = step.note;
+        if (const auto outcome = m_outcomes.find(rows.size()); outcome != m_outcomes.end()) {
+            result = outcome->second ? Cell{tr("Imported"), {}, State::Ok} : Cell{tr("Failed"), {}, State::Down};
+            note = outcome->second ? note : outcome->second.error().detail;
+        }
+        const QString target = step.folderText.isEmpty() ? step.file.title : step.folderText + u" / "_s + step.file.title;
+        const auto brief = [](const QString &text) {
+            return Cell{text.size() > 44 ? u'…' + text.right(42) : text, text, State::None, text};
+        };
+        rows.push_back({QString::number(rows.size()), {brief(step.file.name), result, brief(target), {note, {}, State::None, note}}});
+    }
+    m_rows.setRows(rows);
+}
+
+void ImportPane::run()
+{
+    setChoosing(false);
+    m_isRunning = true;
+    m_close->setEnabled(false);
+    m_summary->say(State::Info, {}, tr("Importing. It can be cancelled in the list of jobs."));
+    offThread(
+        this, [steps = m_steps] { return importOrders(steps); },
+        [this](std::vector<Order> orders) {
+            runOrders(m_client, m_jobs, this, tr("Import dashboards"), std::move(orders),
+                      [this](const OrderResults &results) { report(results); });
+        });
+}
+
+void ImportPane::report(const OrderResults &results)
+{
+    std::size_t orders = 0, wanted = 0, done = 0;
+    for (std::size_t i = 0; i < m_steps.size(); ++i) {
+        if (!m_steps[i].writes())
+            continue;
+        ++wanted;
+        orders += m_steps[i].newFolders.size() + 1;
+        if (orders <= results.size()) {
+            m_outcomes.emplace(i, results[orders - 1]);
+            done += results[orders - 1] ? 1 : 0;
+        }
+    }
+    m_isRunning = false;
+    m_close->setEnabled(true);
+    showSteps();
+    m_summary->say(done == wanted ? State::Ok : State::Warning, {}, tr("Imported: %1 of %2.").arg(done).arg(wanted),
+                   done == wanted ? QString() : tr("Dry run of the rest"));
+    Q_EMIT imported();
+}
+
+} // namespace mdash::console
+
+#include "moc_importpane.cpp"

@@ -1,0 +1,176 @@
+#include "pages/dashboards/jsoneditor.h"
+
+#include "widgets/colours.h"
+#include "widgets/icons.h"
+
+#include <QFontDatabase>
+#include <QMimeData>
+#include <QPainter>
+#include <QRegularExpression>
+#include <QSyntaxHighlighter>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+class JsonColours final : public QSyntaxHighlighter
+{
+public:
+    explicit JsonColours(QWidget *editor) : QSyntaxHighlighter(editor), m_editor(*editor) {}
+
+protected:
+    void highlightBlock(const QString &line) override
+    {
+        static const QRegularExpression token(uR"(("(?:[^"\\]++|\\.)*+")(\s*:)?|[-\w.+]+)"_s);
+        for (const QRegularExpressionMatch &found : token.globalMatch(line.left(1'000))) {
+            const QString ink = found.capturedLength(1) > 0 ? u"codeString"_s : u"codeNumber"_s;
+            if (found.capturedLength(2) == 0)
+                setFormat(static_cast<int>(found.capturedStart()), static_cast<int>(found.capturedLength()),
+                          colour(m_editor.palette(), ink));
+        }
+    }
+
+private:
+    const QWidget &m_editor;
+};
+
+} // namespace
+
+JsonEditor::JsonEditor(QWidget *parent)
+    : QPlainTextEdit(parent), m_gutter(new QWidget(this)), m_nothing(makeDocument({}, this)), m_colours(new JsonColours(this))
+{
+    setFont(QFont(QFontDatabase::systemFont(QFontDatabase::FixedFont).family()));
+    setLineWrapMode(NoWrap);
+    setTabChangesFocus(true);
+    setAcceptDrops(false);
+    m_gutter->installEventFilter(this);
+    connect(this, &QPlainTextEdit::blockCountChanged, this, &JsonEditor::placeGutter);
+    connect(this, &QPlainTextEdit::updateRequest, m_gutter, qOverload<>(&QWidget::update));
+    edit(nullptr);
+}
+
+QTextDocument *JsonEditor::makeDocument(const QString &text, QObject *owner)
+{
+    auto *made = new QTextDocument(text, owner);
+    made->setDocumentLayout(new QPlainTextDocumentLayout(made));
+    made->clearUndoRedoStacks();
+    made->setModified(false);
+    return made;
+}
+
+void JsonEditor::edit(QTextDocument *text)
+{
+    constexpr int longestColoured = 100'000; // all of it is coloured at once
+    setReadOnly(!text);
+    QTextDocument *shown = text ? text : m_nothing;
+    if (shown == document())
+        return;
+    markLine(0);
+    shown->setDefaultFont(font());
+    setDocument(shown);
+    m_colours->setDocument(shown->characterCount() <= longestColoured ? shown : nullptr);
+    placeGutter();
+}
+
+void JsonEditor::markLine(int line)
+{
+    m_marked = std::min(line, blockCount());
+    QList<QTextEdit::ExtraSelection> marks;
+    if (m_marked > 0) {
+        QTextCharFormat format;
+        format.setBackground(stateColours(palette(), State::Down).ground);
+        format.setProperty(QTextFormat::FullWidthSelection, true);
+        marks.append({QTextCursor(document()->findBlockByNumber(m_marked - 1)), format});
+    }
+    setExtraSelections(marks);
+    m_gutter->update();
+}
+
+void JsonEditor::goToLine(int line)
+{
+    setTextCursor(QTextCursor(document()->findBlockByNumber(std::clamp(line, 1, blockCount()) - 1)));
+    centerCursor();
+    setFocus();
+}
+
+bool JsonEditor::seek(const QString &words, bool isBackwards)
+{
+    const QTextDocument::FindFlags flags = isBackwards ? QTextDocument::FindBackward : QTextDocument::FindFlags();
+    QTextCursor found = document()->find(words, textCursor(), flags);
+    if (found.isNull())
+        found = document()->find(words, isBackwards ? document()->characterCount() - 1 : 0, flags);
+    if (!found.isNull())
+        setTextCursor(found);
+    return !found.isNull();
+}
+
+bool JsonEditor::event(QEvent *event)
+{
+    if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->matches(QKeySequence::Find)) {
+        event->accept(); // else the page's filter gets it
+        return true;
+    }
+    const bool isHandled = QPlainTextEdit::event(event);
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange || event->type() == QEvent::Show)
+        placeGutter();
+    if (event->type() == QEvent::PaletteChange) {
+        m_colours->rehighlight();
+        markLine(m_marked);
+    }
+    return isHandled;
+}
+
+bool JsonEditor::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched == m_gutter && event->type() == QEvent::Paint)
+        paintGutter();
+    return QPlainTextEdit::eventFilter(watched, event);
+}
+
+void JsonEditor::keyPressEvent(QKeyEvent *event)
+{
+    if (event->matches(QKeySequence::Find))
+        return Q_EMIT searchWanted();
+    const QString line = textCursor().block().text().left(textCursor().positionInBlock());
+    QPlainTextEdit::keyPressEvent(event);
+    if (event->matches(QKeySequence::InsertParagraphSeparator) && !isReadOnly())
+        insertPlainText(QString(std::ranges::find_if(line, [](QChar each) { return each != u' '; }) - line.begin(), u' '));
+}
+
+void JsonEditor::insertFromMimeData(const QMimeData *source)
+{
+    const QTextCursor replaced = textCursor();
+    if (source->text().size() + document()->characterCount() - (replaced.selectionEnd() - replaced.selectionStart()) > longestText)
+        return Q_EMIT tooLong();
+    QPlainTextEdit::insertFromMimeData(source);
+}
+
+void JsonEditor::placeGutter()
+{
+    const int wide = 24 + fontMetrics().horizontalAdvance(QString::number(std::max(100, blockCount())));
+    if (viewportMargins().left() != wide)
+        setViewportMargins(wide, 0, 0, 0);
+    m_gutter->setGeometry(QRect(contentsRect().topLeft(), QSize(wide, contentsRect().height())));
+}
+
+void JsonEditor::paintGutter()
+{
+    QPainter painter(m_gutter);
+    painter.fillRect(m_gutter->rect(), colour(palette(), u"sunken"_s));
+    painter.setFont(font());
+    for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
+        const QRectF line = blockBoundingGeometry(block).translated(contentOffset());
+        if (line.top() > m_gutter->height())
+            break;
+        if (block.blockNumber() + 1 == m_marked)
+            drawState(painter, QRectF(3, line.center().y() - 6, 12, 12), State::Down, palette());
+        painter.setPen(colour(palette(), u"text3"_s));
+        painter.drawText(QRectF(0, line.top(), m_gutter->width() - 5, line.height()), Qt::AlignRight,
+                         QString::number(block.blockNumber() + 1));
+    }
+}
+
+} // namespace mdash::console
+
+#include "moc_jsoneditor.cpp"

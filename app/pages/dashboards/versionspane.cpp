@@ -1,0 +1,142 @@
+#include "pages/dashboards/versionspane.h"
+
+#include "client/servertext.h"
+#include "models/dashboardrows.h"
+#include "models/dashboardtext.h"
+#include "models/orders.h"
+#include "pages/dashboards/differenceview.h"
+#include "widgets/banner.h"
+#include "widgets/page.h"
+#include "widgets/rowsview.h"
+
+#include <QLabel>
+#include <QPushButton>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+VersionsPane::VersionsPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
+    : QWidget(parent), m_client(client), m_jobs(jobs),
+      m_versions({{u"version"_s, tr("Version"), true}, {u"time"_s, tr("Time")}, {u"user"_s, tr("User")}, {u"message"_s, tr("Message")}}),
+      m_view(new RowsView(m_versions, this)), m_compared(new QLabel(this)),
+      m_restore(changesCluster(new QPushButton(tr("Restore…"), this))), m_question(new Banner(this)), m_difference(new DifferenceView(this))
+{
+    m_view->setAccessibleName(tr("Versions"));
+    m_view->setWideColumn(3);
+    m_view->sortByColumn(0, Qt::DescendingOrder);
+    m_compared->setWordWrap(true);
+    auto *row = new QHBoxLayout;
+    row->addWidget(m_compared, 1);
+    row->addWidget(m_restore);
+    auto *layout = new QVBoxLayout(this);
+    layout->addWidget(m_view, 1);
+    layout->addLayout(row);
+    layout->addWidget(m_question);
+    layout->addWidget(m_difference, 3);
+    connect(m_view, &RowsView::selectionMoved, this, &VersionsPane::onSelection);
+    connect(m_restore, &QPushButton::clicked, this, [this] {
+        m_question->say(
+            State::Warning, {},
+            tr("Version %1 becomes the newest, for all who look at the dashboard. The others stay.").arg(selectedVersions().value(0)),
+            tr("Restore"));
+    });
+    connect(m_question, &Banner::acted, this, &VersionsPane::restore);
+    onSelection();
+}
+
+void VersionsPane::open(const QString &uid)
+{
+    m_uid = uid;
+    m_newest = 0;
+    m_view->clearSelection();
+    m_versions.setRows({});
+    m_view->setEmptyText({});
+}
+
+void VersionsPane::follow(const StoredDashboard &stored)
+{
+    m_title = stored.title;
+    if (stored.meta.version == m_newest)
+        return;
+    m_client.ask<std::vector<DashboardRevision>>({.path = dashboardPath(m_uid) + "/versions"_L1}, this,
+                                                 [this, uid = m_uid](const Result<std::vector<DashboardRevision>> &versions) {
+                                                     if (uid == m_uid)
+                                                         versions ? showVersions(*versions) : m_view->setEmptyText(versions.error().detail);
+                                                 });
+}
+
+void VersionsPane::showVersions(const std::vector<DashboardRevision> &versions)
+{
+    std::vector<Row> rows;
+    for (const DashboardRevision &each : versions) {
+        const QString number = QString::number(each.version);
+        m_newest = std::max(m_newest, each.version);
+        rows.push_back({number,
+                        {{number, each.version},
+                         {isoTimeText(each.created), each.version},
+                         {each.createdBy, {}},
+                         {serverText(each.message), {}, State::None, each.message}}});
+    }
+    m_versions.setRows(rows);
+    if (selectedVersions().isEmpty())
+        m_view->setCurrentIndex(m_view->rows().index(0, 0));
+    m_restore->setEnabled(selectedVersions().size() == 1 && selectedVersions().front() != m_newest);
+}
+
+QList<int> VersionsPane::selectedVersions() const
+{
+    QList<int> versions;
+    for (const QString &key : m_view->selectedKeys())
+        versions.append(key.toInt());
+    std::sort(versions.begin(), versions.end());
+    return versions;
+}
+
+void VersionsPane::onSelection()
+{
+    const QList<int> versions = selectedVersions();
+    ++m_comparison;
+    m_question->clear();
+    m_compared->clear();
+    m_restore->setEnabled(versions.size() == 1 && versions.front() != m_newest);
+    if (versions.isEmpty())
+        return m_difference->say(tr("Select a version to see what it changed, or two to compare them."));
+    const int before = versions.size() > 1 ? versions.front() : versions.front() - 1;
+    if (!m_versions.find(QString::number(before)).isValid())
+        return m_difference->say(tr("No version before this one is kept."));
+    compare(before, versions.back());
+}
+
+void VersionsPane::compare(int before, int after)
+{
+    m_compared->setText(tr("From version %1 to version %2").arg(before).arg(after));
+    m_difference->say(DifferenceView::tr("Comparing"));
+    const auto read = [this, comparison = m_comparison](int version, const std::function<void(const std::string &)> &done) {
+        m_client.ask<DashboardRevision>(
+            {.path = storedDashboardPath(m_uid, version)}, this, [this, comparison, done](const Result<DashboardRevision> &found) {
+                if (comparison == m_comparison)
+                    found ? done(found->data.value_or(RawJson()).text) : m_difference->say(found.error().detail);
+            });
+    };
+    read(before, [this, read, after](const std::string &old) {
+        read(after, [this, old](const std::string &now) { m_difference->compare(old, now); });
+    });
+}
+
+void VersionsPane::restore()
+{
+    m_question->clear();
+    const int version = selectedVersions().value(0);
+    const ApiCall call = ApiCall::order("POST", dashboardPath(m_uid) + "/restore"_L1, R"({"version":)" + std::to_string(version) + '}');
+    runOrders(m_client, m_jobs, this, tr("Restore version %1 of %2").arg(QString::number(version), m_title), {{m_title, call}},
+              [this](const OrderResults &results) {
+                  if (!results.empty() && !results.front())
+                      m_question->say(State::Down, {}, results.front().error().detail);
+                  Q_EMIT restored();
+              });
+}
+
+} // namespace mdash::console
+
+#include "moc_versionspane.cpp"

@@ -1,0 +1,54 @@
+#pragma once
+
+#include "api/contentdetails.h"
+#include "models/dashboardsave.h"
+#include "models/jobs.h"
+
+#include <QWidget>
+
+class QLabel;
+class QPushButton;
+
+namespace mdash::console {
+
+class Banner;
+class DifferenceView;
+class RowsView;
+
+/// The versions of a dashboard: what one changed, how two differ, and the way back to one.
+class VersionsPane final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    VersionsPane(ClusterClient &client, Jobs &jobs, QWidget *parent);
+
+    void open(const QString &uid);
+    /// Asks for the list if @p stored is not its newest.
+    void follow(const StoredDashboard &stored);
+
+Q_SIGNALS:
+    void restored();
+
+private:
+    void showVersions(const std::vector<DashboardRevision> &versions);
+    /// Ascending.
+    [[nodiscard]] QList<int> selectedVersions() const;
+    void onSelection();
+    void compare(int before, int after);
+    void restore();
+
+    ClusterClient &m_client;
+    Jobs &m_jobs;
+    KeyedModel m_versions;
+    RowsView *m_view;
+    QLabel *m_compared;
+    QPushButton *m_restore;
+    Banner *m_question;
+    DifferenceView *m_difference;
+    QString m_uid, m_title;
+    int m_newest = 0;
+    int m_comparison = 0; // the newest; answers of older ones are dropped
+};
+
+} // namespace mdash::console

@@ -1,0 +1,61 @@
+#pragma once
+
+#include "models/jobs.h"
+#include "pages/datasources/sourcerows.h"
+#include "widgets/page.h"
+
+class QTabWidget;
+
+namespace mdash::console {
+
+class FilterBar;
+class QueryBox;
+class RowsView;
+class SourceForm;
+
+/// Data sources: which node reaches them, what uses them, what they answer; add, change, delete.
+class DataSourcesPage final : public Page
+{
+    Q_OBJECT
+
+public:
+    DataSourcesPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
+
+    void refresh() override;
+    /// The uid of a data source.
+    void showObject(const QString &object) override;
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    void makeActs(FilterBar &bar);
+    void makeTabs();
+    void showSources();
+    void showSelected();
+    void edit(const QString &uid);
+    void test(const QString &uid);
+    void askToDelete();
+    void sayImpact(const ListedSource &source, const Result<SourceUsage> &usage);
+    void deleteDoomed();
+    /// Without a uid if there is none.
+    [[nodiscard]] ListedSource selected() const;
+
+    ClusterClient &m_client;
+    Jobs &m_jobs;
+    SourceSurvey<SourceHealthReport> m_health;
+    SourceSurvey<SourceUsage> m_usage;
+    KeyedModel m_rows, m_healthRows, m_usageRows;
+    Banner *m_question;
+    RowsView *m_view;
+    QTabWidget *m_tabs;
+    RowsView *m_healthView, *m_usageView;
+    QueryBox *m_query;
+    SourceForm *m_form;
+    QAction *m_edit = nullptr, *m_test = nullptr, *m_delete = nullptr;
+    std::vector<ListedSource> m_sources;
+    QString m_wanted; // by showObject(), until it is listed
+    ListedSource m_doomed;
+};
+
+} // namespace mdash::console

@@ -1,0 +1,105 @@
+#include "pages/datasources/querybox.h"
+
+#include "models/offthread.h"
+#include "pages/datasources/sourcekinds.h"
+#include "panels/upgrade/jsontree.h"
+#include "widgets/panelcard.h"
+#include "widgets/rangechoice.h"
+
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTimeZone>
+#include <QVBoxLayout>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+QueryBox::QueryBox(ClusterClient &client, QWidget *parent)
+    : QWidget(parent), m_client(client), m_query(new QLineEdit(this)), m_range(makeRangeChoice(this)), m_form(new QComboBox(this)),
+      m_card(new PanelCard(tr("Result"), this))
+{
+    m_query->setAccessibleName(tr("Query"));
+    m_range->setCurrentIndex(1);
+    m_form->setAccessibleName(tr("Show it as"));
+    m_form->addItem(tr("Chart"), u"timeseries"_s);
+    m_form->addItem(tr("Table"), u"table"_s);
+    m_form->addItem(tr("Log lines"), u"logs"_s);
+    auto *go = new QPushButton(tr("Run"), this);
+    auto *row = new QHBoxLayout;
+    row->addWidget(m_query, 1);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_range, m_form, go})
+        row->addWidget(part);
+    auto *layout = new QVBoxLayout(this);
+    layout->addLayout(row);
+    layout->addWidget(m_card, 1);
+    connect(go, &QPushButton::clicked, this, &QueryBox::run);
+    connect(m_query, &QLineEdit::returnPressed, this, &QueryBox::run);
+    setEnabled(false);
+}
+
+void QueryBox::open(const ListedSource &source)
+{
+    const QString before = std::exchange(m_source, source).uid;
+    if (before == source.uid)
+        return;
+    ++m_question;
+    const SourceKind kind = sourceKindOf(source.type);
+    m_typed.insert(before, m_query->text());
+    m_query->setText(m_typed.value(source.uid));
+    m_query->setPlaceholderText(kind.queryExample);
+    m_form->setCurrentIndex(kind.queryMember == "rawSql" ? 1 : kind.type == "loki"_L1 ? 2 : 0);
+    m_card->say(tr("Type a query and press Enter."), false);
+    setEnabled(!source.uid.isEmpty());
+}
+
+std::string QueryBox::requestBody() const
+{
+    const SourceKind kind = sourceKindOf(m_source.type);
+    const std::string form = m_form->currentData().toString().toStdString();
+    const QString text = m_query->text().isEmpty() ? kind.queryExample : m_query->text();
+    const JsonTree source = JsonTree::object({{"uid", m_source.uid.toStdString()}, {"type", m_source.type.toStdString()}});
+    JsonTree query = JsonTree::object({{"refId", "A"}, {"datasource", source}, {"rawQuery", true}, {kind.queryMember, text.toStdString()}});
+    query.set("format", form == "table" ? "table" : "time_series");
+    if (form == "logs" && kind.queryMember == "query")
+        query.set("metrics", JsonTree::array({JsonTree::object({{"id", "1"}, {"type", "logs"}})}));
+    const JsonTree place = JsonTree::object({{"x", 0}, {"y", 0}, {"w", 24}, {"h", 8}});
+    const JsonTree panel =
+        JsonTree::object({{"id", 1}, {"type", form}, {"gridPos", place}, {"datasource", source}, {"targets", JsonTree::array({query})}});
+    return JsonTree::object(
+               {{"from", m_range->currentData().toString().toStdString()},
+                {"to", "now"},
+                {"browserZone", QTimeZone::systemTimeZoneId().toStdString()},
+                {"dashboard", JsonTree::object({{"title", "query"}, {"schemaVersion", 39}, {"panels", JsonTree::array({panel})}})}})
+        .json();
+}
+
+void QueryBox::run()
+{
+    const auto settings = JsonDocument::parse(m_source.jsonData.text);
+    const bool mayWrite = settings && settings->root()["allowWrites"].boolean(); // then it is an order: guarded, and never repeated
+    const auto deliver = [this, question = ++m_question](const Result<DashboardContent> &content) {
+        if (question == m_question)
+            take(content);
+    };
+    m_card->say(tr("Loading"), false);
+    const ApiCall call{.path = u"/api/panels/preview"_s, .method = "POST", .body = requestBody(), .isRepeatable = !mayWrite};
+    m_client.send(call, this, [this, deliver](const Result<ApiAnswer> &answer) {
+        if (!answer)
+            return deliver(tl::unexpected(answer.error()));
+        offThread(
+            this, [body = answer->body] { return readDashboardContent(body); }, deliver);
+    });
+}
+
+void QueryBox::take(const Result<DashboardContent> &content)
+{
+    if (content && !content->views.empty())
+        m_card->show(content->views.begin()->second);
+    else
+        m_card->say(content ? content->problem : content.error().detail, true);
+}
+
+} // namespace mdash::console
+
+#include "moc_querybox.cpp"

@@ -1,0 +1,173 @@
+#include "pages/datasources/sourceform.h"
+
+#include "base/utf8.h"
+#include "models/orderonce.h"
+#include "pages/datasources/sourcefields.h"
+#include "widgets/banner.h"
+#include "widgets/page.h"
+
+#include <QComboBox>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QUuid>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+GuardedOrder sourceOrder(const JsonTree &source)
+{
+    const QString path = dataSourcePath(fromUtf8(source["uid"].text()));
+    const bool isNew = !source.has("version");
+    const auto isDone = [source, isNew](std::string_view answer) {
+        const auto document = JsonDocument::parse(answer);
+        const JsonTree stored = document ? JsonTree(document->root()) : JsonTree();
+        const auto isEqual = [&](const char *name) { return stored[name] == source[name]; };
+        return isNew ||
+               (stored["version"].integer() == source["version"].integer() + 1 &&
+                std::ranges::all_of(std::array{"name", "url", "user", "database", "isDefault", "basicAuthUser", "jsonData"}, isEqual));
+    };
+    return {ApiCall::order(isNew ? "POST" : "PUT", isNew ? u"/api/datasources"_s : path, source.json()), {.path = path}, isDone};
+}
+
+} // namespace
+
+SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_banner(new Banner(this)), m_type(new QComboBox(this)),
+      m_area(new QScrollArea(this)), m_cancel(new QPushButton(tr("Cancel"), this)),
+      m_save(changesCluster(new QPushButton(tr("Save and test from all nodes"), this)))
+{
+    m_type->setAccessibleName(tr("Type"));
+    m_area->setWidgetResizable(true);
+    m_area->setFocusPolicy(Qt::NoFocus);
+    auto *buttons = new QHBoxLayout;
+    buttons->addStretch();
+    buttons->addWidget(m_cancel);
+    buttons->addWidget(m_save);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->addWidget(m_banner);
+    layout->addWidget(m_type, 0, Qt::AlignLeft);
+    layout->addWidget(m_area, 1);
+    layout->addLayout(buttons);
+    connect(m_type, &QComboBox::activated, this, [this] {
+        m_base.set("type", m_type->currentData().toString().toStdString());
+        showFields();
+    });
+    connect(m_save, &QPushButton::clicked, this, &SourceForm::save);
+    connect(m_banner, &Banner::acted, this, [this] {
+        m_base = m_theirs;
+        save();
+    });
+    connect(m_cancel, &QPushButton::clicked, this, [this] {
+        forget();
+        Q_EMIT closed();
+    });
+}
+
+void SourceForm::forget()
+{
+    ++m_question;
+    delete std::exchange(m_fields, nullptr);
+    m_type->clear();
+    m_banner->clear();
+}
+
+void SourceForm::open(const QString &uid)
+{
+    if (m_fields && (m_fields->isChanged() || !m_cancel->isEnabled()))
+        return m_banner->say(State::Info, {}, tr("Save or cancel this one first."));
+    forget();
+    m_type->setEnabled(uid.isEmpty());
+    if (uid.isEmpty()) {
+        for (const SourceKind &kind : sourceKinds())
+            m_type->addItem(kind.name, kind.type);
+        const std::string fresh = QUuid::createUuid().toString(QUuid::Id128).left(14).toStdString();
+        m_base = JsonTree::object({{"uid", fresh}, {"access", "proxy"}, {"type", m_type->currentData().toString().toStdString()}});
+        showFields();
+        return m_type->setFocus();
+    }
+    read(uid, [this](const Result<JsonTree> &stored) {
+        if (!stored)
+            return m_banner->say(State::Down, {}, stored.error().detail);
+        m_base = *stored;
+        m_type->addItem(sourceKindOf(fromUtf8(m_base["type"].text())).name);
+        showFields();
+        m_fields->setFocus();
+    });
+}
+
+void SourceForm::read(const QString &uid, const std::function<void(const Result<JsonTree> &)> &done)
+{
+    m_client.send({.path = dataSourcePath(uid)}, this, [this, done, question = m_question](const Result<ApiAnswer> &answer) {
+        if (question == m_question)
+            done(answer.and_then([](const ApiAnswer &good) { return JsonDocument::parse(good.body.toStdString()); })
+                     .map([](const JsonDocument &document) { return JsonTree(document.root()); }));
+    });
+}
+
+void SourceForm::showFields()
+{
+    auto *fields = new SourceFields(m_base, this);
+    if (m_fields)
+        fields->inherit(*m_fields);
+    m_fields = fields;
+    m_area->setWidget(fields);
+    QWidget *before = m_type;
+    for (QWidget *each : fields->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
+        if (each->focusPolicy() != Qt::NoFocus)
+            setTabOrder(std::exchange(before, each), each);
+    }
+}
+
+void SourceForm::setBusy(bool isBusy)
+{
+    for (QWidget *part : std::initializer_list<QWidget *>{m_area, m_cancel, m_save})
+        part->setEnabled(!isBusy);
+    m_type->setEnabled(!isBusy && !m_base.has("version"));
+}
+
+void SourceForm::save()
+{
+    if (!m_fields)
+        return;
+    const JsonTree source = m_fields->appliedTo(m_base);
+    const QString name = fromUtf8(source["name"].text()), uid = fromUtf8(source["uid"].text());
+    if (name.isEmpty()) {
+        m_fields->setFocus();
+        return m_banner->say(State::Warning, {}, tr("Expected a name."));
+    }
+    m_banner->say(State::Info, {}, tr("Saving"));
+    setBusy(true);
+    const Jobs::Number job = m_jobs.start(tr("Save %1").arg(name));
+    orderOnce(m_client, this, sourceOrder(source), [this, job, uid](const Result<void> &result) {
+        setBusy(false);
+        if (!result) {
+            m_jobs.fail(job, result.error());
+            return refuse(result.error());
+        }
+        m_jobs.finish(job);
+        forget();
+        Q_EMIT closed();
+        Q_EMIT saved(uid);
+    });
+}
+
+void SourceForm::refuse(const Error &error)
+{
+    m_banner->say(State::Down, {}, error.detail);
+    if (error.code != ErrorCode::Conflict)
+        return;
+    read(fromUtf8(m_base["uid"].text()), [this](const Result<JsonTree> &stored) {
+        if (!stored || (*stored)["version"] == m_base["version"])
+            return;
+        m_theirs = *stored;
+        m_banner->say(State::Warning, {}, tr("It was changed meanwhile. Saving again sets only the fields that you changed."),
+                      tr("Save again"));
+    });
+}
+
+} // namespace mdash::console
+
+#include "moc_sourceform.cpp"

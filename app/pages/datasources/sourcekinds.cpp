@@ -1,0 +1,86 @@
+#include "pages/datasources/sourcekinds.h"
+
+#include "panels/queries/datasourcelist.h"
+
+#include <QCoreApplication>
+#include <QUrl>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+struct KindTable
+{
+    Q_DECLARE_TR_FUNCTIONS(SourceKinds)
+
+public:
+    using Form = SourceField::Form;
+    using Fields = std::vector<SourceField>;
+
+    static Fields fieldsAt(const QString &example, Fields own, const Fields &access)
+    {
+        own.insert(own.begin(), {"", "url", tr("Address"), Form::Text, {example}});
+        own.insert(own.end(), access.begin(), access.end());
+        own.push_back({"jsonData", "timeout", tr("Timeout in seconds"), Form::Count});
+        return own;
+    }
+
+    static std::vector<SourceKind> all()
+    {
+        const Fields http{{"", "basicAuth", tr("Basic authentication"), Form::Switch},
+                          {"", "basicAuthUser", tr("Its user")},
+                          {"secureJsonData", "basicAuthPassword", tr("Its password")},
+                          {"jsonData", "httpHeaderName1", tr("Name of a header"), Form::Text, {u"Authorization"_s}},
+                          {"secureJsonData", "httpHeaderValue1", tr("Value of the header")},
+                          {"jsonData", "tlsSkipVerify", tr("Trust any certificate"), Form::Switch}};
+        const SourceField step{"jsonData", "timeInterval", tr("Least step"), Form::Text, {u"15s"_s}};
+        const SourceField database{"", "database", tr("Database")}, user{"", "user", tr("User")};
+        const SourceField secret{"secureJsonData", "password", tr("Password")};
+        const Fields influx{{"jsonData", "version", tr("Query language"), Form::Choice, {u"InfluxQL"_s, u"Flux"_s}},
+                            database,
+                            user,
+                            secret,
+                            {"jsonData", "organization", tr("Organisation")},
+                            {"secureJsonData", "token", tr("Token")}};
+        const Fields search{{"jsonData", "index", tr("Indices")},
+                            {"jsonData", "timeField", tr("Field of the time"), Form::Text, {u"@timestamp"_s}}};
+        const SourceField tls{"jsonData", "sslmode", tr("TLS mode"), Form::Choice,
+                              u"disable prefer require verify-ca verify-full"_s.split(u' ')};
+        return {
+            {u"prometheus"_s, u"Prometheus"_s, "expr", u"up"_s, fieldsAt(u"http://localhost:9090"_s, {step}, http)},
+            {u"loki"_s, u"Loki"_s, "expr", u"{job=\"node\"}"_s, fieldsAt(u"http://localhost:3100"_s, {}, http)},
+            {u"influxdb"_s, u"InfluxDB"_s, "query", u"SHOW MEASUREMENTS"_s, fieldsAt(u"http://localhost:8086"_s, influx, http)},
+            {u"postgres"_s, u"PostgreSQL"_s, "rawSql", u"SELECT 1"_s,
+             fieldsAt(u"localhost:5432"_s, {database, user, secret, tls, step}, {})},
+            {u"mysql"_s, u"MySQL, MariaDB"_s, "rawSql", u"SELECT 1"_s, fieldsAt(u"localhost:3306"_s, {database, user, secret, step}, {})},
+            {u"graphite"_s, u"Graphite"_s, "target", u"servers.*.load"_s, fieldsAt(u"http://localhost:8080"_s, {}, http)},
+            {u"elasticsearch"_s, u"Elasticsearch"_s, "query", u"*"_s, fieldsAt(u"http://localhost:9200"_s, search, http)},
+            {u"grafana-opensearch-datasource"_s, u"OpenSearch"_s, "query", u"*"_s, fieldsAt(u"http://localhost:9200"_s, search, http)},
+            {u"testdata"_s, u"TestData"_s, "scenarioId", u"random_walk"_s, {}},
+        };
+    }
+};
+
+} // namespace
+
+std::vector<SourceKind> sourceKinds()
+{
+    return KindTable::all();
+}
+
+SourceKind sourceKindOf(const QString &type)
+{
+    for (const SourceKind &kind : sourceKinds()) {
+        if (plainSourceType(kind.type.toStdString()) == plainSourceType(type.toStdString()))
+            return kind;
+    }
+    return {type, type, "expr", {}, KindTable::fieldsAt({}, {}, {})};
+}
+
+QString dataSourcePath(const QString &uid)
+{
+    return u"/api/datasources/uid/"_s + QString::fromLatin1(QUrl::toPercentEncoding(uid));
+}
+
+} // namespace mdash::console

@@ -1,0 +1,131 @@
+#include "pages/datasources/sourcerows.h"
+
+#include "client/servertext.h"
+#include "models/texts.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+struct SourceTexts
+{
+    Q_DECLARE_TR_FUNCTIONS(DataSources)
+};
+
+template<class Entry>
+Cell unknownReportCell(const Entry &entry)
+{
+    return {u"–"_s, -1, State::None, entry.report && !*entry.report ? entry.report->error().detail : QString()};
+}
+
+Cell sourceHealthCell(const SourceHealthEntry &health)
+{
+    if (!health.report || !*health.report)
+        return unknownReportCell(health);
+    const auto &nodes = (*health.report)->nodes;
+    QStringList others;
+    for (const SourceHealthAtNode &node : nodes) {
+        if (node.status != "OK"_L1)
+            others.append(node.name);
+    }
+    const QString tip = SourceTexts::tr("Tested at %1").arg(timeText(health.at));
+    if (others.isEmpty())
+        return {SourceTexts::tr("Works from %n node(s)", nullptr, static_cast<int>(nodes.size())), 0, State::Ok, tip};
+    if (others.size() == std::ssize(nodes))
+        return {SourceTexts::tr("Works from no node"), 2, State::Down, tip};
+    return {SourceTexts::tr("Not from %1").arg(others.join(u", "_s)), 1, State::Degraded, tip};
+}
+
+Cell sourceUsageCell(const SourceUsageEntry &usage)
+{
+    if (!usage.report || !*usage.report)
+        return unknownReportCell(usage);
+    const SourceUsage &found = **usage.report;
+    const QString text = sourceUsageText(found);
+    return {text.isEmpty() ? SourceTexts::tr("Nothing") : text,
+            static_cast<int>(found.dashboards.size() + found.libraryPanels.size() + found.rules.size())};
+}
+
+} // namespace
+
+std::vector<Column> sourceColumns()
+{
+    return {{u"name"_s, SourceTexts::tr("Name")},       {u"type"_s, SourceTexts::tr("Type")},    {u"url"_s, SourceTexts::tr("Address")},
+            {u"default"_s, SourceTexts::tr("Default")}, {u"used"_s, SourceTexts::tr("Used by")}, {u"health"_s, SourceTexts::tr("Health")}};
+}
+
+Row sourceRow(const ListedSource &source, const SourceUsageEntry &usage, const SourceHealthEntry &health)
+{
+    static const QRegularExpression credentials(u"[^/]*@|[?#].*"_s);
+    const QString url = QString(source.url).remove(credentials);
+    return {source.uid,
+            {{source.readOnly ? SourceTexts::tr("%1 (provisioned)").arg(source.name) : source.name, {}},
+             {source.typeName.isEmpty() ? source.type : source.typeName, {}},
+             {url, {}, State::None, url},
+             {source.isDefault ? SourceTexts::tr("Yes") : QString(), {}},
+             sourceUsageCell(usage),
+             sourceHealthCell(health)}};
+}
+
+std::vector<Column> sourceHealthColumns()
+{
+    return {{u"node"_s, SourceTexts::tr("Node")},
+            {u"health"_s, SourceTexts::tr("Health")},
+            {u"time"_s, SourceTexts::tr("Time")},
+            {u"message"_s, SourceTexts::tr("Message")}};
+}
+
+std::vector<Row> sourceHealthRows(const SourceHealthEntry &health)
+{
+    std::vector<Row> rows;
+    if (!health.report || !*health.report)
+        return rows;
+    for (const SourceHealthAtNode &node : (*health.report)->nodes) {
+        const Cell state = node.status == "OK"_L1      ? Cell{SourceTexts::tr("Works"), {}, State::Ok}
+                           : node.status == "ERROR"_L1 ? Cell{SourceTexts::tr("Fails"), {}, State::Down}
+                                                       : Cell{SourceTexts::tr("No answer"), {}, State::Unknown};
+        const QString message = serverText(node.message);
+        rows.push_back(
+            {QString::number(rows.size()), {{node.name, {}}, state, {timeText(health.at), {}}, {message, {}, State::None, message}}});
+    }
+    return rows;
+}
+
+std::vector<Column> sourceUsageColumns()
+{
+    return {{u"kind"_s, SourceTexts::tr("Kind")}, {u"name"_s, SourceTexts::tr("Name")}};
+}
+
+std::vector<Row> sourceUsageRows(const SourceUsageEntry &usage)
+{
+    std::vector<Row> rows;
+    if (!usage.report || !*usage.report)
+        return rows;
+    const auto add = [&rows](const std::vector<SourceUser> &users, const QString &kind, const QString &page) {
+        for (const SourceUser &user : users)
+            rows.push_back({page + u'/' + user.uid, {{kind, {}}, {user.title, {}}}, {}, QStringList{page, user.uid}});
+    };
+    add((*usage.report)->dashboards, SourceTexts::tr("Dashboard"), u"dashboards"_s);
+    add((*usage.report)->libraryPanels, SourceTexts::tr("Library panel"), {});
+    add((*usage.report)->rules, SourceTexts::tr("Alert rule"), u"alerting/rules"_s);
+    return rows;
+}
+
+QString sourceUsageText(const SourceUsage &usage)
+{
+    QStringList parts;
+    if (!usage.dashboards.empty())
+        parts.append(SourceTexts::tr("%n dashboard(s)", nullptr, static_cast<int>(usage.dashboards.size())));
+    if (!usage.libraryPanels.empty())
+        parts.append(SourceTexts::tr("%n library panel(s)", nullptr, static_cast<int>(usage.libraryPanels.size())));
+    if (!usage.rules.empty())
+        parts.append(SourceTexts::tr("%n alert rule(s)", nullptr, static_cast<int>(usage.rules.size())));
+    if (usage.more)
+        parts.append(SourceTexts::tr("perhaps more"));
+    return parts.join(u", "_s);
+}
+
+} // namespace mdash::console

@@ -1,0 +1,21 @@
+#pragma once
+
+#include "models/keyedmodel.h"
+#include "pages/datasources/sourcesurvey.h"
+
+namespace mdash::console {
+
+[[nodiscard]] std::vector<Column> sourceColumns();
+/// Its key is the uid.
+[[nodiscard]] Row sourceRow(const ListedSource &source, const SourceUsageEntry &usage, const SourceHealthEntry &health);
+
+[[nodiscard]] std::vector<Column> sourceHealthColumns();
+[[nodiscard]] std::vector<Row> sourceHealthRows(const SourceHealthEntry &health);
+
+[[nodiscard]] std::vector<Column> sourceUsageColumns();
+/// Each stands for a QStringList: the page that shows it and its uid.
+[[nodiscard]] std::vector<Row> sourceUsageRows(const SourceUsageEntry &usage);
+/// `3 dashboards, 1 alert rule`; empty if nothing uses it.
+[[nodiscard]] QString sourceUsageText(const SourceUsage &usage);
+
+} // namespace mdash::console

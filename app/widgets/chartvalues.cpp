@@ -1,0 +1,107 @@
+#include "widgets/chartvalues.h"
+
+#include "frames/valueformat.h"
+#include "models/texts.h"
+
+#include <QDateTime>
+#include <QLocale>
+
+#include <algorithm>
+#include <cmath>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+auto firstPointFrom(const std::vector<QPointF> &points, double time)
+{
+    return std::ranges::lower_bound(points, time, {}, &QPointF::x);
+}
+
+QString csvHeading(QString name)
+{
+    if (!name.isEmpty() && u"=+-@\t\r"_s.contains(name.front()))
+        name.prepend(u'\'');
+    return u'"' + name.replace(u'"', u"\"\""_s) + u'"';
+}
+
+} // namespace
+
+std::optional<QPointF> pointNear(const ChartLine &line, double time)
+{
+    if (line.points.empty())
+        return std::nullopt;
+    const auto next = firstPointFrom(line.points, time);
+    if (next == line.points.begin())
+        return *next;
+    return next == line.points.end() || time - (next - 1)->x() < next->x() - time ? *(next - 1) : *next;
+}
+
+QString chartValueText(const ChartContent &content, double value)
+{
+    return std::isfinite(value) ? QString::fromStdString(ValueFormat(content.unit.id, content.unit.decimals).format(value).joined())
+                                : u"–"_s;
+}
+
+ChartContent partOfChart(const ChartContent &content, const QSet<QString> &hidden, qint64 from, qint64 to)
+{
+    ChartContent part = content;
+    std::erase_if(part.lines, [&hidden](const ChartLine &line) { return hidden.contains(line.name); });
+    if (from >= to)
+        return part;
+    part.from = from;
+    part.to = to;
+    for (ChartLine &line : part.lines) {
+        const auto first = firstPointFrom(line.points, static_cast<double>(from)),
+                   last = firstPointFrom(line.points, static_cast<double>(to));
+        line.points = std::vector<QPointF>(first == line.points.cbegin() ? first : first - 1, last == line.points.cend() ? last : last + 1);
+    }
+    return part;
+}
+
+QString chartSummary(const ChartContent &content)
+{
+    QStringList sentences{Chart::tr("%n line(s) from %1 to %2.", nullptr, static_cast<int>(content.lines.size()))
+                              .arg(timeText(content.from), timeText(content.to))};
+    for (const ChartLine &line : content.lines) {
+        if (sentences.size() > 8)
+            break;
+        double low = NAN, high = NAN, last = NAN;
+        for (const QPointF &point : line.points) {
+            low = std::fmin(low, point.y());
+            high = std::fmax(high, point.y());
+            last = std::isnan(point.y()) ? last : point.y();
+        }
+        sentences.append(Chart::tr("%1: lowest %2, highest %3, last %4.")
+                             .arg(line.name, chartValueText(content, low), chartValueText(content, high), chartValueText(content, last)));
+    }
+    return sentences.join(u' ');
+}
+
+std::map<qint64, std::vector<double>> chartRows(const ChartContent &content)
+{
+    std::map<qint64, std::vector<double>> rows;
+    for (std::size_t column = 0; column < content.lines.size(); ++column) {
+        for (const QPointF &point : content.lines[column].points) {
+            if (const auto time = static_cast<qint64>(point.x()); time >= content.from && time <= content.to)
+                rows.try_emplace(time, content.lines.size(), double{NAN}).first->second.at(column) = point.y();
+        }
+    }
+    return rows;
+}
+
+QByteArray chartCsv(const ChartContent &content)
+{
+    QString text = u"time"_s;
+    for (const ChartLine &line : content.lines)
+        text += u',' + csvHeading(line.name);
+    for (const auto &[time, values] : chartRows(content)) {
+        text += u"\r\n"_s + QDateTime::fromMSecsSinceEpoch(time, Qt::UTC).toString(Qt::ISODateWithMs);
+        for (const double value : values)
+            text += u',' + (std::isfinite(value) ? QString::number(value, 'g', QLocale::FloatingPointShortest) : QString());
+    }
+    return text.toUtf8() + "\r\n";
+}
+
+} // namespace mdash::console

@@ -1,0 +1,112 @@
+"""The steps of tst_content.cpp, and what they leave in the cluster and on the disk."""
+import json
+
+import pytest
+
+from cluster import Cluster, own_database_server
+from conftest import begin_step, finish
+from node import Node
+from ports import free_port, wait_until
+
+
+def panel(number, title, source="made-up", kind="timeseries", x=0, y=0, **query):
+    return {"id": number, "type": kind, "title": title, "gridPos": {"x": x, "y": y, "w": 12, "h": 8},
+            "datasource": {"type": "testdata", "uid": source}, "targets": [{"refId": "A", "scenarioId": "random_walk", **query}]}
+
+
+def dashboard(uid, title, *panels, **more):
+    return {"uid": uid, "title": title, "schemaVersion": 39, "panels": panels, **more}
+
+
+def post(api, path, **body):
+    answer = api("POST", path, json=body)
+    assert answer.ok, answer.text
+    return answer.json()
+
+
+@pytest.fixture(scope="module")
+def filled():
+    node = Node(settings={"instance_name": "node-a"}).start()
+    api = node.api()
+    for uid, name in [("made-up", "Made up"), ("spare", "Spare"), ("doomed", "Doomed")]:
+        post(api, "/api/datasources", uid=uid, name=name, type="testdata", access="proxy", isDefault=uid == "made-up")
+    post(api, "/api/folders", uid="prod", title="<b>Prod</b>")
+    load = panel(1, "Load of $host")
+    load["targets"].append({"refId": "B", "scenarioId": "random_walk", "alias": "=1+1"})
+    host = {"name": "host", "type": "custom", "query": "web-1,web-2"}
+    post(api, "/api/dashboards/db", folderUid="prod", dashboard=dashboard(
+        "hosts", "Hosts", load, panel(2, "Memory", "doomed", "stat", x=12), panel(3, "Processes", kind="table", y=8),
+        tags=["linux"], templating={"list": [host]}))
+    post(api, "/api/dashboards/db", dashboard=dashboard("edited", "Edited", panel(1, "<i>CPU</i>")))
+    post(api, "/api/playlists", name="Wall", interval="5m", items=[{"type": "dashboard_by_uid", "value": "hosts"}])
+    yield node
+    node.remove()
+
+
+def run(step, node, home):
+    finish(begin_step("content", step, node, home, MDASH_FILES=str(home), MDASH_NOBODY=f"http://127.0.0.1:{free_port()}"))
+
+
+def stored(node, uid):
+    return node.api()("GET", f"/api/dashboards/uid/{uid}?apiVersion=stored").json()
+
+
+def test_the_preview(filled, tmp_path):
+    run("thePreviewFollowsVariablesAndItsChartIsRead", filled, tmp_path)
+
+
+def test_a_draft(filled, tmp_path):
+    run("aDraftOutlivesMistakesAndAConflict", filled, tmp_path)
+    assert stored(filled, "edited")["dashboard"]["panels"][0]["targets"][0]["scenarioId"] == "logs"
+
+
+def test_import_and_export(filled, tmp_path):
+    second = post(filled.api(), "/api/dashboards/convert", to="v2", dashboard=dashboard("second", "Second", panel(1, "Old name")))["dashboard"]
+    inputs = [{"name": "DS", "type": "datasource", "pluginId": "testdata"}]
+    (tmp_path / "in/Team").mkdir(parents=True)
+    for name, content in {"Team/shared.json": dashboard("shared", "../Shared", panel(1, "CPU", "${DS}"), __inputs=inputs),
+                          "Team/second.json": second, "hosts.json": dashboard("hosts", "Hosts")}.items():
+        (tmp_path / "in" / name).write_text(json.dumps(content))
+    (tmp_path / "in/broken.json").write_text('{\n"title": "a",\n}')
+    with (tmp_path / "in/huge.json").open("w") as huge:
+        huge.truncate(50 << 20)
+
+    run("dashboardsAreImportedMovedDeletedAndExported", filled, tmp_path)
+
+    assert stored(filled, "shared")["dashboard"]["panels"][0]["datasource"]["uid"] == "spare"
+    assert len(stored(filled, "hosts")["dashboard"]["panels"]) == 3
+    assert json.loads((tmp_path / "out/Team/-Shared (shared).json").read_text())["title"] == "../Shared"
+    assert json.loads((tmp_path / "out/-b-Prod--b-/.folder.json").read_text()) == {"uid": "prod", "title": "<b>Prod</b>"}
+    exported = json.loads((tmp_path / "out/-b-Prod--b-/Second (second).json").read_text())
+    assert [each["spec"]["title"] for each in exported["elements"].values()] == ["New name"]
+    assert exported["id"] is None and "version" not in exported
+
+
+def test_data_sources(filled, tmp_path):
+    run("aDataSourceIsAddedAskedAndDeleted", filled, tmp_path)
+    source = filled.api()("GET", "/api/datasources/name/Theirs").json()
+    assert (source["jsonData"], source["secureJsonFields"]) == ({"own": 1, "timeout": 7}, {"basicAuthPassword": True})
+
+
+def test_a_save_goes_on_at_another_node_once(tmp_path):
+    with own_database_server("postgres") as server, Cluster(server, balancer=None, start=False) as cluster:
+        first, *others = cluster.nodes
+        first.environment["MD_FAILPOINT"] = "dashboard.saved:exit"
+        cluster.start()
+        post(others[0].api(), "/api/dashboards/db", dashboard=dashboard("one", "One", description="first"))
+        steps = begin_step("content", "aSaveOutlivesItsNode", first, tmp_path, MDASH_FILES=str(tmp_path))
+        try:
+            wait_until(lambda: (tmp_path / "freeze").exists() or steps.poll() is not None, 90, "the first save")
+            if steps.poll() is None:
+                others.sort(key=lambda node: node.name != (tmp_path / "freeze").read_text())
+                others[0].freeze()
+        finally:
+            (tmp_path / "frozen").touch()
+            finish(steps)
+        assert not first.is_running
+        others[0].thaw()  # now it reads the save that waited for it
+        others[0].wait_ready()
+        api = others[0].api()
+        versions = [each["version"] for each in api("GET", "/api/dashboards/uid/one/versions").json()]
+        texts = [api("GET", f"/api/dashboards/uid/one/versions/{number}").json()["data"]["description"] for number in versions]
+        assert texts == ["third", "second", "first"]
