@@ -62,8 +62,7 @@ ChartContent partOfChart(const ChartContent &content, const QSet<QString> &hidde
 
 QString chartSummary(const ChartContent &content)
 {
-    QStringList sentences{Chart::tr("%n line(s) from %1 to %2.", nullptr, static_cast<int>(content.lines.size()))
-                              .arg(timeText(content.from), timeText(content.to))};
+    QStringList sentences{Chart::tr("Chart from %1 to %2.").arg(timeText(content.from), timeText(content.to))};
     for (const ChartLine &line : content.lines) {
         if (sentences.size() > 8)
             break;

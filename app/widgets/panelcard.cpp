@@ -111,6 +111,8 @@ QTableWidget *makeTable(const QStringList &columns, int rows, QWidget *parent)
     table->setFrameShape(QFrame::NoFrame);
     table->setShowGrid(false);
     table->setTabKeyNavigation(false);
+    table->setWordWrap(false);
+    table->horizontalHeader()->setDefaultSectionSize(table->fontMetrics().horizontalAdvance(u'0') * 20);
     table->horizontalHeader()->setStretchLastSection(true);
     return table;
 }

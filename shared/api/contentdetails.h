@@ -29,13 +29,12 @@ struct DashboardGrant
     QString userLogin, team, role;
     int permission = 0; // 1 view, 2 edit, 4 admin
     bool inherited = false;
-    QString title; // of the folder or dashboard that has it
 };
 template<>
 inline constexpr auto members<DashboardGrant> =
     std::tuple{sparse("userLogin", &DashboardGrant::userLogin), sparse("team", &DashboardGrant::team),
-               sparse("role", &DashboardGrant::role),           member("permission", &DashboardGrant::permission),
-               sparse("inherited", &DashboardGrant::inherited), sparse("title", &DashboardGrant::title)};
+               sparse("role", &DashboardGrant::role), member("permission", &DashboardGrant::permission),
+               sparse("inherited", &DashboardGrant::inherited)};
 
 /// POST /api/folders.
 struct FolderToMake

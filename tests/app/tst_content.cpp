@@ -106,7 +106,7 @@ private Q_SLOTS:
             QVERIFY2(readSmall(console.folder.filePath(name)).value_or(QByteArray()).startsWith(begin), qPrintable(name));
         }
         console.showTab(3);
-        WAIT_TO_SEE(console.page, u"|Folder <b>Prod</b>|"_s);
+        WAIT_TO_SEE(console.page, u"|May view|A folder above it|"_s);
     }
 
     void aDraftOutlivesMistakesAndAConflict()
@@ -210,7 +210,7 @@ private Q_SLOTS:
     {
         ContentConsole console(u"data-sources"_s);
         WAIT_TO_SEE(console.page, u"Made up|TestData||Yes|"_s);
-        WAIT_TO_SEE(console.page, u"|Works from 1 node|"_s);
+        WAIT_TO_SEE(console.page, u"|Works from all nodes|"_s);
         press(console.page, u"Add data source…"_s);
         part<QLineEdit>(console.page, u"Name"_s).setText(u"Made up"_s);
         part<QLineEdit>(console.page, u"Address"_s).setText(qEnvironmentVariable("MDASH_NOBODY"));
@@ -241,7 +241,7 @@ private Q_SLOTS:
         QTRY_VERIFY2_WITH_TIMEOUT(console.page.findChild<Chart *>(), qPrintable(seenIn(console.page)), 15'000);
         savePictures(console.window, u"data-source-query"_s);
         press(console.page, u"Delete…"_s);
-        WAIT_TO_SEE(console.page, u"These get no data any more: 1 dashboard."_s);
+        WAIT_TO_SEE(console.page, u"(Dashboards: 1)"_s);
         press(console.page, u"Delete"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!seenIn(console.page).contains(u"Doomed|"_s), 15'000);
     }

@@ -25,7 +25,7 @@ Row grantRow(const DashboardGrant &grant, std::size_t number)
     const QString right = grant.permission >= 4   ? DashboardDetail::tr("May administer")
                           : grant.permission >= 2 ? DashboardDetail::tr("May edit")
                                                   : DashboardDetail::tr("May view");
-    const QString source = grant.inherited ? DashboardDetail::tr("Folder %1").arg(grant.title) : DashboardDetail::tr("This dashboard");
+    const QString source = grant.inherited ? DashboardDetail::tr("A folder above it") : DashboardDetail::tr("This dashboard");
     return {QString::number(number), {{who, {}}, {right, grant.permission}, {source, {}}}};
 }
 

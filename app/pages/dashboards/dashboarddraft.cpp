@@ -110,8 +110,10 @@ void DashboardDraft::onRefused(const Error &error)
         return set(Phase::Failed, error.detail);
     readStoredDashboard(m_client, this, m_base.uid, [this, error](const Result<StoredDashboard> &stored) {
         set(Phase::Failed, error.detail);
-        if (stored)
-            follow(*stored);
+        if (!stored)
+            return;
+        m_newest = *stored; // also with a lower version: it may have been deleted and made anew
+        follow(*stored);
     });
 }
 

@@ -109,7 +109,8 @@ void DashboardPreview::loadSeen()
     if (wanted.empty())
         return;
     ask({.panels = wanted}, [this, cards](const Result<DashboardContent> &content) {
-        for (const auto &[place, card] : cards) {
+        for (const auto &[place, guard] : cards) {
+            PanelCard *card = guard;
             if (const PanelView *view = content ? content->viewOf(place) : nullptr; view && card)
                 m_toDraw.emplace_back(card, *view);
             else if (card)

@@ -22,6 +22,15 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+namespace {
+
+/// The view's own setCurrentIndex() adds to the selection while Ctrl is held.
+void selectAlone(RowsView &view, const QModelIndex &row)
+{
+    view.selectionModel()->setCurrentIndex(row, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+}
+
+} // namespace
 
 DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"dashboards"_s, tr("Dashboards"), tr("Content"), u"layout-dashboard"_s}, parent), m_client(client), m_jobs(jobs),
@@ -29,9 +38,9 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, QWidget *paren
       m_splitter(new QSplitter(this)), m_view(new RowsView(m_tree, m_splitter)), m_detail(new DashboardDetail(client, jobs, m_splitter)),
       m_import(new ImportPane(client, jobs, this))
 {
-    auto *bar = new FilterBar(*m_view, tr("Filter, such as tag:linux node"), this);
-    makeFileActs(*bar);
-    makeActs(*bar);
+    m_bar = new FilterBar(*m_view, tr("Filter, such as tag:linux node"), this);
+    makeFileActs(*m_bar);
+    makeActs(*m_bar);
     m_view->setRootIsDecorated(true);
     m_view->setWideColumn(0);
     m_view->setAccessibleName(tr("Dashboards"));
@@ -40,7 +49,7 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, QWidget *paren
     m_splitter->setSizes({340, 900});
     m_splitter->setChildrenCollapsible(false);
     m_import->hide();
-    for (QWidget *part : std::initializer_list<QWidget *>{bar, m_move, m_deletion})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_bar, m_move, m_deletion})
         body().addWidget(part);
     body().addWidget(m_splitter, 1);
     body().addWidget(m_import, 1);
@@ -56,6 +65,7 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, QWidget *paren
     connect(m_import, &ImportPane::imported, this, &DashboardsPage::refresh);
     connect(m_import, &ImportPane::closed, m_import, &QWidget::hide);
     connect(m_import, &ImportPane::closed, m_splitter, &QWidget::show);
+    connect(m_import, &ImportPane::closed, m_bar, &QWidget::show);
     setAcceptDrops(true);
     onSelection();
 }
@@ -139,8 +149,7 @@ void DashboardsPage::take(std::vector<ContentHit> hits)
     if (const auto first = std::ranges::find_if_not(m_hits, isFolderHit); isFirst && m_wanted.isEmpty() && first != m_hits.end())
         m_wanted = first->uid;
     if (!m_wanted.isEmpty())
-        showObject(m_wanted);
-    m_wanted.clear();
+        showObject(QString(m_wanted));
     if (m_detail->uid().isEmpty() || m_isDetailReady)
         setReady();
 }
@@ -160,15 +169,14 @@ void DashboardsPage::showTree()
         const QScopedValueRollback updating(m_isUpdating, true);
         m_tree.setRows(dashboardRows(hits, drafted));
         if (m_view->selectedKeys() != selected)
-            m_view->setCurrentIndex(m_view->rows().mapFromSource(m_tree.find(u"dashboard/"_s + m_detail->uid())));
+            selectAlone(*m_view, m_view->rows().mapFromSource(m_tree.find(u"dashboard/"_s + m_detail->uid())));
     }
     if (!m_tree.find(u"dashboard/"_s + m_detail->uid()).isValid())
         m_detail->open({});
     if (m_view->selectedKeys() != selected)
         onSelection();
     const QString count = QString::number(std::ssize(m_hits) - std::ranges::count_if(m_hits, isFolderHit));
-    Q_EMIT badgeChanged(drafted.isEmpty() ? Badge{count}
-                                          : Badge{tr("%n draft(s)", nullptr, static_cast<int>(drafted.size())), State::Info});
+    Q_EMIT badgeChanged(drafted.isEmpty() ? Badge{count} : Badge{QString::number(drafted.size()), State::Info});
 }
 
 void DashboardsPage::showObject(const QString &object)
@@ -176,7 +184,7 @@ void DashboardsPage::showObject(const QString &object)
     const QModelIndex row = m_view->rows().mapFromSource(m_tree.find(u"dashboard/"_s + object));
     m_wanted = row.isValid() ? QString() : object;
     if (row.isValid()) {
-        m_view->setCurrentIndex(row);
+        selectAlone(*m_view, row);
         m_view->scrollTo(row);
     }
 }
@@ -216,6 +224,8 @@ void DashboardsPage::onSelection()
     if (m_isUpdating)
         return;
     const auto tops = selectedTops();
+    if (!tops.empty())
+        m_wanted.clear();
     const bool isOne = tops.size() == 1 && !isFolderHit(tops.front());
     for (const auto &[actions, isOn] :
          {std::pair(m_onOne, isOne), std::pair(m_onDashboards, !selectedDashboards().empty()), std::pair(m_onAny, !tops.empty())}) {
@@ -253,6 +263,7 @@ void DashboardsPage::dropEvent(QDropEvent *event)
 
 void DashboardsPage::importFrom(const QStringList &paths)
 {
+    m_bar->hide();
     m_splitter->hide();
     m_import->show();
     m_import->open(paths);

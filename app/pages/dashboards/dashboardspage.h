@@ -54,6 +54,7 @@ private:
     ClusterClient &m_client;
     Jobs &m_jobs;
     KeyedModel m_tree;
+    FilterBar *m_bar = nullptr;
     MoveBar *m_move;
     DeletionBar *m_deletion;
     QSplitter *m_splitter;
@@ -62,7 +63,7 @@ private:
     ImportPane *m_import;
     QList<QAction *> m_onOne, m_onDashboards, m_onAny;
     std::vector<ContentHit> m_hits;
-    QString m_wanted; // by showObject(), until the next answer
+    QString m_wanted; // by showObject(), until it is listed or another is selected
     bool m_isDetailReady = false, m_hasHits = false, m_isUpdating = false;
 };
 

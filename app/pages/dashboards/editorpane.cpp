@@ -190,8 +190,8 @@ void EditorPane::check(const std::function<void(DashboardDraft &)> &ifGood)
     offThread(
         this, [text = m_open->text(), uid = m_open->newest().uid] { return problemOfDraft(text.toUtf8(), uid); },
         [this, ifGood, draft = QPointer(m_open), question = ++m_question](const std::optional<TextProblem> &problem) {
-            if (!problem && ifGood && draft && draft->phase() != DashboardDraft::Phase::Saving)
-                ifGood(*draft);
+            if (DashboardDraft *checked = draft; !problem && ifGood && checked && checked->phase() != DashboardDraft::Phase::Saving)
+                ifGood(*checked);
             if (question != m_question)
                 return;
             m_editor->markLine(problem ? problem->line : 0);

@@ -45,6 +45,7 @@ DataSourcesPage::DataSourcesPage(ClusterClient &client, Jobs &jobs, QWidget *par
     body().addWidget(m_question);
     body().addWidget(splitter, 1);
     connect(m_view, &RowsView::selectionMoved, this, [this] {
+        m_wanted.clear();
         m_doomed = {};
         m_question->clear();
         showSelected();
@@ -126,9 +127,10 @@ void DataSourcesPage::showSources()
         troubled += state == State::Down || state == State::Degraded ? 1 : 0;
         uids.append(source.uid);
     }
+    const QString wanted = m_wanted; // a row that comes above the selected one counts as a move of the selection
     m_rows.setRows(rows);
-    if (!m_wanted.isEmpty())
-        showObject(QString(m_wanted));
+    if (!wanted.isEmpty())
+        showObject(wanted);
     showSelected();
     Q_EMIT badgeChanged(troubled > 0 ? Badge{QString::number(troubled), State::Warning} : Badge{QString::number(rows.size())});
     if (!isVisible())
@@ -144,7 +146,7 @@ void DataSourcesPage::showObject(const QString &object)
     const QModelIndex row = m_view->rows().mapFromSource(m_rows.find(object));
     m_wanted = row.isValid() ? QString() : object;
     if (row.isValid())
-        m_view->setCurrentIndex(row);
+        m_view->selectionModel()->setCurrentIndex(row, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
 ListedSource DataSourcesPage::selected() const
@@ -200,7 +202,7 @@ void DataSourcesPage::sayImpact(const ListedSource &source, const Result<SourceU
     if (!usage)
         return m_question->say(State::Down, {}, tr("It is not deleted while nobody knows what uses it: %1").arg(usage.error().detail));
     const QString users = sourceUsageText(*usage);
-    QStringList sentences{users.isEmpty() ? tr("Nothing uses it.") : tr("These get no data any more: %1.").arg(users)};
+    QStringList sentences{users.isEmpty() ? tr("Nothing uses it.") : tr("What uses it gets no data any more (%1).").arg(users)};
     if (source.isDefault)
         sentences.append(tr("It is the default data source."));
     sentences.append(tr("Its secrets go with it, so this cannot be undone."));

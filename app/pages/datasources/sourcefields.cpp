@@ -65,7 +65,7 @@ SourceFields::SourceFields(const JsonTree &source, QWidget *parent) : QWidget(pa
         if (std::ranges::none_of(m_entries, [&](const Entry &each) { return each.field.isSecret() && each.field.key == stored.first; }))
             add({"secureJsonData", stored.first, fromUtf8(stored.first)}, source);
     }
-    setFocusProxy(m_entries.front().widget);
+    setFocusProxy(m_entries.at(0).widget);
 }
 
 void SourceFields::add(const SourceField &field, const JsonTree &source)

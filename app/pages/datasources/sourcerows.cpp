@@ -33,7 +33,7 @@ Cell sourceHealthCell(const SourceHealthEntry &health)
     }
     const QString tip = SourceTexts::tr("Tested at %1").arg(timeText(health.at));
     if (others.isEmpty())
-        return {SourceTexts::tr("Works from %n node(s)", nullptr, static_cast<int>(nodes.size())), 0, State::Ok, tip};
+        return {SourceTexts::tr("Works from all nodes"), 0, State::Ok, tip};
     if (others.size() == std::ssize(nodes))
         return {SourceTexts::tr("Works from no node"), 2, State::Down, tip};
     return {SourceTexts::tr("Not from %1").arg(others.join(u", "_s)), 1, State::Degraded, tip};
@@ -118,11 +118,11 @@ QString sourceUsageText(const SourceUsage &usage)
 {
     QStringList parts;
     if (!usage.dashboards.empty())
-        parts.append(SourceTexts::tr("%n dashboard(s)", nullptr, static_cast<int>(usage.dashboards.size())));
+        parts.append(SourceTexts::tr("Dashboards: %1").arg(usage.dashboards.size()));
     if (!usage.libraryPanels.empty())
-        parts.append(SourceTexts::tr("%n library panel(s)", nullptr, static_cast<int>(usage.libraryPanels.size())));
+        parts.append(SourceTexts::tr("Library panels: %1").arg(usage.libraryPanels.size()));
     if (!usage.rules.empty())
-        parts.append(SourceTexts::tr("%n alert rule(s)", nullptr, static_cast<int>(usage.rules.size())));
+        parts.append(SourceTexts::tr("Alert rules: %1").arg(usage.rules.size()));
     if (usage.more)
         parts.append(SourceTexts::tr("perhaps more"));
     return parts.join(u", "_s);

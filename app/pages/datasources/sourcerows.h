@@ -15,7 +15,7 @@ namespace mdash::console {
 [[nodiscard]] std::vector<Column> sourceUsageColumns();
 /// Each stands for a QStringList: the page that shows it and its uid.
 [[nodiscard]] std::vector<Row> sourceUsageRows(const SourceUsageEntry &usage);
-/// `3 dashboards, 1 alert rule`; empty if nothing uses it.
+/// `Dashboards: 3, Alert rules: 1`; empty if nothing uses it.
 [[nodiscard]] QString sourceUsageText(const SourceUsage &usage);
 
 } // namespace mdash::console

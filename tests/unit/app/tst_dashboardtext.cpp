@@ -29,7 +29,7 @@ private Q_SLOTS:
         QCOMPARE(safeNameOf(u".."_s), u"_"_s);
         QCOMPARE(safeNameOf(u"NUL"_s), u"_NUL"_s);
         QCOMPARE(safeNameOf(u"a. "_s), u"a"_s);
-        QVERIFY(fileNameOf(QString(255, u'表'), QString(40, u'u')).toUtf8().size() < 240);
+        QVERIFY(fileNameOf(QString(255, QChar(0x8868)), QString(40, u'u')).toUtf8().size() < 240);
     }
 
     void problemOfDraft_namesTheLine()
@@ -93,8 +93,9 @@ private Q_SLOTS:
 
     void changesBetween_readSchemaV2()
     {
-        const auto with = [](const std::string &title) {
-            return R"({"title":"t","layout":{"kind":"GridLayout"},"elements":{"p":{"kind":"Panel","spec":{"title":")" + title + "\"}}}}";
+        const auto with = [](const char *title) {
+            return R"({"title":"t","layout":{"kind":"GridLayout"},"elements":{"p":{"kind":"Panel","spec":{"title":)" +
+                   jsonText(QString::fromUtf8(title)) + "}}}}";
         };
         const auto changes = changesBetween(with("Old"), with("New")).value();
         QCOMPARE(changes.size(), 1U);
