@@ -12,6 +12,7 @@
 #include "pages/audit/auditlogpage.h"
 #include "pages/dashboards/dashboardspage.h"
 #include "pages/database/databasepage.h"
+#include "pages/datasources/datasourcespage.h"
 #include "pages/licence/licencepage.h"
 #include "pages/live/livepage.h"
 #include "pages/nodes/nodespage.h"
@@ -31,6 +32,7 @@ const std::vector<PageKind> &pageKinds()
         {u"sessions"_s, [](const PageNeeds &of) -> Page * { return new SessionsPage(of.client, of.jobs); }},
         {u"service-accounts"_s, [](const PageNeeds &of) -> Page * { return new ServiceAccountsPage(of.client, of.jobs); }},
         {u"dashboards"_s, [](const PageNeeds &of) -> Page * { return new DashboardsPage(of.client, of.jobs); }},
+        {u"data-sources"_s, [](const PageNeeds &of) -> Page * { return new DataSourcesPage(of.client, of.jobs); }},
         {u"alerting/rules"_s, [](const PageNeeds &of) -> Page * { return new AlertRulesPage(of.client, of.jobs); }},
         {u"alerting/silences"_s, [](const PageNeeds &of) -> Page * { return new SilencesPage(of.client, of.jobs); }},
         {u"alerting/contact-points"_s, [](const PageNeeds &of) -> Page * { return new ContactPointsPage(of.client, of.jobs); }},
