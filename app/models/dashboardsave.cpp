@@ -44,7 +44,7 @@ void readStoredDashboard(ClusterClient &client, QObject *context, const QString 
     });
 }
 
-Result<GuardedOrder> saveOrder(const StoredDashboard &base, std::string_view text, const QString &message)
+Result<Order> saveOrder(const StoredDashboard &base, std::string_view text, const QString &message)
 {
     const auto flat = dashboardInFile(text);
     if (!flat)
@@ -52,13 +52,12 @@ Result<GuardedOrder> saveOrder(const StoredDashboard &base, std::string_view tex
     const std::string model = withMembersOfObject(
         *flat, {{"id", std::to_string(base.id)}, {"uid", jsonText(base.uid)}, {"version", std::to_string(base.meta.version)}});
     const DashboardToSave save{.dashboard = {model}, .folderUid = base.meta.folderUid, .overwrite = false, .message = message};
-    const auto isDone = [model](std::string_view answer) {
-        const auto ours = JsonDocument::parse(model), theirs = JsonDocument::parse(answer);
+    const auto isDone = [model](const ApiAnswer &answer) {
+        const auto ours = JsonDocument::parse(model), theirs = JsonDocument::parse(answer.body.toStdString());
         return ours && theirs && whatWasTyped(ours->root()) == whatWasTyped(theirs->root()["data"]);
     };
-    return GuardedOrder{ApiCall::order("POST", u"/api/dashboards/db"_s, jsonOf(save)),
-                        {.path = storedDashboardPath(base.uid, base.meta.version + 1)},
-                        isDone};
+    return Order{.call = ApiCall::order("POST", u"/api/dashboards/db"_s, jsonOf(save)),
+                 .proof = OrderProof{storedDashboardPath(base.uid, base.meta.version + 1), isDone, OrderProof::Before::Impossible}};
 }
 
 } // namespace mdash::console

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/content.h"
-#include "models/orderonce.h"
+#include "models/orders.h"
 
 namespace mdash::console {
 
@@ -20,6 +20,6 @@ void readStoredDashboard(ClusterClient &client, QObject *context, const QString 
 
 /// Makes @p text the version after @p base; refused with PreconditionFailed if there is one. A base without id and version makes the
 /// dashboard anew. Fails with InvalidInput if the text is no dashboard.
-[[nodiscard]] Result<GuardedOrder> saveOrder(const StoredDashboard &base, std::string_view text, const QString &message);
+[[nodiscard]] Result<Order> saveOrder(const StoredDashboard &base, std::string_view text, const QString &message);
 
 } // namespace mdash::console

@@ -1,6 +1,7 @@
 #include "models/orders.h"
 
 #include "client/writeguard.h"
+#include "models/offthread.h"
 
 #include <algorithm>
 
@@ -19,7 +20,7 @@ struct Giving
     int doubts = 0; // times that it was sent with an unknown outcome
 };
 
-constexpr int mostDoubts = 3;
+constexpr int mostDoubts = 4;
 
 /// A balancer answers 502 or 504 for a node that died, and a node 503 when the database went during a commit.
 bool leavesDoubt(const Error &error)
@@ -31,12 +32,21 @@ bool leavesDoubt(const Error &error)
 void askProof(const std::shared_ptr<Giving> &giving, const OrderProof &proof, std::function<void(const Result<bool> &)> heard)
 {
     giving->client.send({.path = proof.path}, giving->context,
-                        [isThere = proof.isThere, heard = std::move(heard)](const Result<ApiAnswer> &answer) {
-                            heard(!answer && answer.error().code == ErrorCode::NotFound ? Result<bool>(false) : answer.map(isThere));
+                        [context = giving->context, isThere = proof.isThere, heard = std::move(heard)](const Result<ApiAnswer> &answer) {
+                            if (!answer)
+                                return heard(answer.error().code == ErrorCode::NotFound ? Result<bool>(false)
+                                                                                        : tl::unexpected(answer.error()));
+                            offThread(
+                                context, [isThere, stored = *answer] { return isThere(stored); }, heard);
                         });
 }
 
 void sendGiving(const std::shared_ptr<Giving> &giving);
+
+void sendGivingAgain(const std::shared_ptr<Giving> &giving)
+{
+    QTimer::singleShot(std::chrono::seconds(giving->doubts - 1), giving->context, [giving] { sendGiving(giving); });
+}
 
 void onGivingFailed(const std::shared_ptr<Giving> &giving, const Error &error)
 {
@@ -49,13 +59,13 @@ void onGivingFailed(const std::shared_ptr<Giving> &giving, const Error &error)
             if (isThere && *isThere)
                 giving->done({});
             else if (isThere && goesOn)
-                sendGiving(giving);
+                sendGivingAgain(giving);
             else
                 giving->done(tl::unexpected(error));
         });
     }
     if (goesOn && order.twice != Order::Twice::Unknown)
-        return sendGiving(giving);
+        return sendGivingAgain(giving);
     giving->done(tl::unexpected(error));
 }
 
@@ -125,9 +135,9 @@ void giveOnce(ClusterClient &client, QObject *context, Order order, std::functio
 {
     const auto giving = std::make_shared<Giving>(Giving{client, context, std::move(order), std::move(done)});
     const std::optional<OrderProof> &proof = giving->order.proof;
-    if (!proof)
+    if (!proof || proof->before == OrderProof::Before::Impossible)
         return sendGiving(giving);
-    askProof(giving, *proof, [giving, isWelcome = proof->mayBeThereBefore](const Result<bool> &isThere) {
+    askProof(giving, *proof, [giving, isWelcome = proof->before == OrderProof::Before::Welcome](const Result<bool> &isThere) {
         if (!isThere && leavesDoubt(isThere.error()))
             return giving->done(tl::unexpected(isThere.error()));
         if (isThere && *isThere && isWelcome)

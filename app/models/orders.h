@@ -9,8 +9,9 @@ namespace mdash::console {
 struct OrderProof
 {
     QString path;
-    std::function<bool(const ApiAnswer &)> isThere;
-    bool mayBeThereBefore = false; // then nothing is sent; else the node refuses it
+    std::function<bool(const ApiAnswer &)> isThere; // called on another thread
+    /// What it means to be there before the order: the node will refuse, nothing need be sent, or nobody need ask.
+    enum class Before { Refused, Welcome, Impossible } before = Before::Refused;
 };
 
 /// One of several orders or questions that belong to one act, such as "disable" for each of the selected users.

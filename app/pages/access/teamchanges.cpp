@@ -57,7 +57,7 @@ Order addingToTeam(const TeamReport &team, const QString &login, qint64 userId)
 {
     OrderProof proof = proofBy<TeamMembers>(teamSearchPath(team, login),
                                             [userId](const TeamMembers &people) { return permissionAmong(people, userId).has_value(); });
-    proof.mayBeThereBefore = true;
+    proof.before = OrderProof::Before::Welcome;
     return makingOrder(teamPath(team, u"/members"_s), {{u"userId"_s, userId}}, proof);
 }
 

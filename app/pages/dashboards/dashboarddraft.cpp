@@ -71,7 +71,7 @@ void DashboardDraft::save()
         return set(Phase::Failed, order.error().detail);
     set(Phase::Saving);
     const Jobs::Number job = m_jobs.start(tr("Save %1").arg(m_base.title));
-    orderOnce(m_client, this, *order, [this, job, typed](const Result<void> &result) {
+    giveOnce(m_client, this, *order, [this, job, typed](const Result<void> &result) {
         if (!result) {
             m_jobs.fail(job, result.error());
             return onRefused(result.error());

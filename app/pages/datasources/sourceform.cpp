@@ -1,7 +1,7 @@
 #include "pages/datasources/sourceform.h"
 
 #include "base/utf8.h"
-#include "models/orderonce.h"
+#include "models/orders.h"
 #include "pages/datasources/sourcefields.h"
 #include "widgets/banner.h"
 #include "widgets/page.h"
@@ -16,19 +16,20 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-GuardedOrder sourceOrder(const JsonTree &source)
+Order sourceOrder(const JsonTree &source)
 {
     const QString path = dataSourcePath(fromUtf8(source["uid"].text()));
     const bool isNew = !source.has("version");
-    const auto isDone = [source, isNew](std::string_view answer) {
-        const auto document = JsonDocument::parse(answer);
+    const auto isDone = [source, isNew](const ApiAnswer &answer) {
+        const auto document = JsonDocument::parse(answer.body.toStdString());
         const JsonTree stored = document ? JsonTree(document->root()) : JsonTree();
         const auto isEqual = [&](const char *name) { return stored[name] == source[name]; };
         return isNew ||
                (stored["version"].integer() == source["version"].integer() + 1 &&
                 std::ranges::all_of(std::array{"name", "url", "user", "database", "isDefault", "basicAuthUser", "jsonData"}, isEqual));
     };
-    return {ApiCall::order(isNew ? "POST" : "PUT", isNew ? u"/api/datasources"_s : path, source.json()), {.path = path}, isDone};
+    return {.call = ApiCall::order(isNew ? "POST" : "PUT", isNew ? u"/api/datasources"_s : path, source.json()),
+            .proof = OrderProof{path, isDone, OrderProof::Before::Impossible}};
 }
 
 } // namespace
@@ -141,7 +142,7 @@ void SourceForm::save()
     m_banner->say(State::Info, {}, tr("Saving"));
     setBusy(true);
     const Jobs::Number job = m_jobs.start(tr("Save %1").arg(name));
-    orderOnce(m_client, this, sourceOrder(source), [this, job, uid](const Result<void> &result) {
+    giveOnce(m_client, this, sourceOrder(source), [this, job, uid](const Result<void> &result) {
         setBusy(false);
         if (!result) {
             m_jobs.fail(job, result.error());
