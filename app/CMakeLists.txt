@@ -30,6 +30,7 @@ file(GLOB pages RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/pages CONFIGURE_DEPENDS pag
 foreach(page IN LISTS pages)
     mdash_add_console_library(mdash_console_page_${page} pages/${page} LINKS mdash_console_widgets)
 endforeach()
+target_link_libraries(mdash_console_page_settings PUBLIC mdash_console_shell)
 list(TRANSFORM pages PREPEND mdash_console_page_)
 
 mdash_add_console_library(mdash_console_desk ${CMAKE_CURRENT_SOURCE_DIR} LINKS ${pages} mdash_console_shell)

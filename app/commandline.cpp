@@ -19,7 +19,7 @@ struct CommandLine
 
 QString helpText(const QStringList &pages)
 {
-    return CommandLine::tr("Usage: metrics-dashboard-console [options]\n\n"
+    return CommandLine::tr("Usage: metrics-dashboard-console [options] [mdash://PROFILE/PAGE?object=…&filter=…]\n\n"
                            "Shows and administers a cluster of Metrics Dashboard. Any of its nodes will do.\n\n"
                            "Options:\n"
                            "  --profile NAME         a cluster of the list; default: the last one, unless it is production\n"
@@ -33,9 +33,10 @@ QString helpText(const QStringList &pages)
                            "  --page PAGE            %1\n"
                            "  --picture FILE         save the page as PNG as soon as its data is there, and end\n"
                            "  --size WIDTHxHEIGHT    of the window, such as 1600x1000\n"
-                           "  --look NAME            light, dark or contrast; default: as the desktop\n"
+                           "  --look NAME            light, dark or contrast; default: as chosen in the menu, else as the desktop\n"
                            "  --language TAG         %2; default: as chosen in the menu, else as the desktop\n"
                            "  --help, --version\n\n"
+                           "An address opens a cluster of the list, but never one of production.\n"
                            "Without a screen: QT_QPA_PLATFORM=offscreen\n")
         .arg(pages.join(u", "_s), Language::tags().join(u", "_s));
 }
@@ -91,21 +92,27 @@ Result<QSize> sizeIn(const QString &text)
     return size;
 }
 
-Result<Looks::Choice> looksIn(const QString &text)
+Result<std::optional<PageAddress>> addressIn(const QCommandLineParser &parser, const QStringList &pages)
 {
-    const std::pair<QString, Looks::Choice> names[] = {
-        {u"light"_s, Looks::Choice::Light}, {u"dark"_s, Looks::Choice::Dark}, {u"contrast"_s, Looks::Choice::Contrast}};
-    for (const auto &[name, choice] : names) {
-        if (text == name)
-            return choice;
-    }
-    return fail(ErrorCode::InvalidInput, CommandLine::tr("--look is \"%1\", expected light, dark or contrast").arg(text));
+    const QStringList words = parser.positionalArguments();
+    if (words.isEmpty())
+        return std::nullopt;
+    if (words.size() > 1 || !isPageAddress(words.first()))
+        return fail(ErrorCode::InvalidInput,
+                    CommandLine::tr("unknown argument \"%1\", see --help").arg(words.value(isPageAddress(words.first()) ? 1 : 0)));
+    if (parser.isSet(u"profile"_s) || parser.isSet(u"connect"_s) || parser.isSet(u"page"_s))
+        return fail(ErrorCode::InvalidInput, CommandLine::tr("An address: expected no --profile, --connect or --page"));
+    return parsePageAddress(words.first(), pages);
 }
 
 /// The rest of what opens the window.
 Result<Command> commandIn(const QCommandLineParser &parser, const QStringList &pages)
 {
+    const auto address = addressIn(parser, pages);
+    if (!address)
+        return tl::unexpected(address.error());
     Command command;
+    command.address = *address;
     command.page = parser.value(u"page"_s);
     if (!command.page.isEmpty() && !pages.contains(command.page))
         return fail(ErrorCode::InvalidInput,
@@ -127,22 +134,20 @@ Result<Command> commandIn(const QCommandLineParser &parser, const QStringList &p
             return tl::unexpected(size.error());
         command.size = *size;
     }
-    if (parser.isSet(u"look"_s)) {
-        const auto looks = looksIn(parser.value(u"look"_s));
-        if (!looks)
-            return tl::unexpected(looks.error());
-        command.looks = *looks;
-    }
+    command.look = parser.value(u"look"_s);
+    if (parser.isSet(u"look"_s) && !QStringList{u"light"_s, u"dark"_s, u"contrast"_s}.contains(command.look))
+        return fail(ErrorCode::InvalidInput, CommandLine::tr("--look is \"%1\", expected light, dark or contrast").arg(command.look));
     if (const QString language = parser.value(u"language"_s); parser.isSet(u"language"_s) && !Language::nearest(language))
         return fail(ErrorCode::InvalidInput,
                     CommandLine::tr("--language is \"%1\", expected one of %2").arg(language, Language::tags().join(u", "_s)));
+    const bool namesCluster = !command.node.isEmpty() || !command.profile.isEmpty() || command.address;
     command.picture = parser.value(u"picture"_s);
-    if (parser.isSet(u"picture"_s) && (command.picture.isEmpty() || (command.node.isEmpty() && command.profile.isEmpty())))
+    if (parser.isSet(u"picture"_s) && (command.picture.isEmpty() || !namesCluster))
         return fail(ErrorCode::InvalidInput, CommandLine::tr("--picture: expected a file, and --connect or --profile"));
     const auto credentials = credentialsIn(parser);
     if (!credentials)
         return tl::unexpected(credentials.error());
-    if (!credentials->secret.isEmpty() && command.node.isEmpty() && command.profile.isEmpty())
+    if (!credentials->secret.isEmpty() && !namesCluster)
         return fail(ErrorCode::InvalidInput, CommandLine::tr("A password, token or code: expected --connect or --profile, too"));
     command.credentials = *credentials;
     return command;
@@ -173,9 +178,6 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QStringList
     QCommandLineParser parser;
     if (!readArguments(parser, arguments))
         return fail(ErrorCode::InvalidInput, CommandLine::tr("%1 See --help.").arg(parser.errorText()));
-    if (!parser.positionalArguments().isEmpty())
-        return fail(ErrorCode::InvalidInput,
-                    CommandLine::tr("unknown argument \"%1\", see --help").arg(parser.positionalArguments().first()));
     if (parser.isSet(u"help"_s) || parser.isSet(u"version"_s)) {
         Command command;
         command.kind = parser.isSet(u"help"_s) ? Command::Kind::Help : Command::Kind::Version;

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "base/error.h"
+#include "client/pageaddress.h"
 #include "client/signin.h"
-#include "shell/looks.h"
 
 #include <QSize>
 
@@ -20,7 +20,8 @@ struct Command
     QString page; // id; empty: the first
     QString picture; // file; empty: none
     QSize size;
-    std::optional<Looks::Choice> looks;
+    QString look; // a choice of that preference; empty: as it was chosen
+    std::optional<PageAddress> address; // then there is no profile, node or page
     QString helpText;
 };
 

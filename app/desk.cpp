@@ -8,6 +8,8 @@
 
 #include <algorithm>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::console {
 namespace {
 
@@ -22,20 +24,42 @@ void bringToFront(QWidget &window)
 } // namespace
 
 Desk::Desk(Command command, const QString &folder)
-    : m_command(std::move(command)), m_store(folder), m_lookout(m_store.certificatesFile(), [this](const QString &id) {
+    : m_command(std::move(command)), m_preferences(folder), m_appearance(m_preferences), m_store(folder),
+      m_lookout(m_store.certificatesFile(), [this](const QString &id) {
           OpenCluster *cluster = find(id);
           return cluster ? &cluster->client() : nullptr;
       })
 {
-    if (m_command.looks)
-        m_looks.choose(*m_command.looks);
+    if (!m_command.look.isEmpty())
+        m_preferences.chooseForThisRun(u"look"_s, m_command.look);
     connect(&m_lookout, &Lookout::looked, this, &Desk::onLooked);
 }
 
 Desk::~Desk() = default;
 
-Result<std::optional<Profile>> Desk::wantedProfile() const
+/// Anybody can send an address, so it opens neither production nor what is not in the list.
+Result<Profile> Desk::profileOf(const PageAddress &address)
 {
+    const auto alike = std::ranges::find_if(m_store.all(), [&address](const Profile &each) {
+        return each.name.compare(address.profile, Qt::CaseInsensitive) == 0; // desktops take it for a host, and lower its case
+    });
+    auto profile = m_store.named(address.profile);
+    if (!profile && alike != m_store.all().end())
+        profile = *alike;
+    if (!profile || profile->environment != Environment::Production)
+        return profile;
+    if (OpenCluster *known = find(profile->id); known && known->window().isVisible())
+        return profile;
+    m_refused = address;
+    m_refused->profile = profile->name;
+    return fail(ErrorCode::Forbidden,
+                tr("%1 is production, which an address does not open. Open it from the list of clusters to go there.").arg(profile->name));
+}
+
+Result<std::optional<Profile>> Desk::wantedProfile()
+{
+    if (m_command.address)
+        return profileOf(*m_command.address);
     if (!m_command.profile.isEmpty())
         return m_store.named(m_command.profile);
     if (m_command.node.isEmpty())
@@ -48,6 +72,11 @@ Result<std::optional<Profile>> Desk::wantedProfile() const
 Result<OpenCluster *> Desk::start()
 {
     auto wanted = wantedProfile();
+    if (!wanted && m_command.address && m_command.picture.isEmpty()) { // started by a click, so without a terminal
+        startWatching();
+        showClusters().complain(wanted.error().detail);
+        return nullptr;
+    }
     if (!wanted)
         return tl::unexpected(wanted.error());
     Result<OpenCluster *> cluster = nullptr;
@@ -57,7 +86,7 @@ Result<OpenCluster *> Desk::start()
             profile->keepsSecret = false; // that is somebody else's
         cluster = add(*profile);
     }
-    if (!cluster && (!m_command.profile.isEmpty() || !m_command.node.isEmpty()))
+    if (!cluster && (!m_command.profile.isEmpty() || !m_command.node.isEmpty() || !m_command.picture.isEmpty()))
         return cluster;
     OpenCluster *first = cluster.value_or(nullptr);
     if (first) {
@@ -85,13 +114,48 @@ Result<OpenCluster *> Desk::add(Profile profile)
     if (!tls)
         return tl::unexpected(tls.error());
     profile.isReadOnly = profile.isReadOnly || m_command.isReadOnly;
-    OpenCluster &cluster = *m_open.emplace_back(std::make_unique<OpenCluster>(profile, *tls, m_store, m_keychain, m_looks));
-    cluster.window().go(m_command.page);
+    OpenCluster &cluster = *m_open.emplace_back(std::make_unique<OpenCluster>(profile, *tls, m_store, m_keychain, m_preferences));
+    if (m_command.picture.isEmpty() && !profile.id.isEmpty()) // a picture is the same whatever was done in the window
+        cluster.window().layouts().restoreWindow(profile.id);
+    cluster.window().visit(std::exchange(m_command.address, std::nullopt).value_or(PageAddress{.page = m_command.page}));
     if (m_command.size.isValid())
         cluster.window().resize(m_command.size);
-    connect(&cluster.window(), &MainWindow::clustersWanted, this, [this] { showClusters(); });
-    connect(&cluster.window(), &MainWindow::closed, this, [this, &cluster] { onClosed(cluster); });
+    connectWindow(cluster);
     return &cluster;
+}
+
+void Desk::connectWindow(OpenCluster &cluster)
+{
+    MainWindow &window = cluster.window();
+    window.search().setClusters([this, &cluster] {
+        QStringList names;
+        for (const Profile &profile : m_store.all()) {
+            if (profile.id != cluster.profile().id)
+                names.append(profile.name);
+        }
+        return names;
+    });
+    connect(&window.search(), &WindowSearch::clusterChosen, this, [this](const QString &name) {
+        if (const auto profile = m_store.named(name))
+            open(*profile, {});
+    });
+    connect(&window, &MainWindow::clustersWanted, this, [this] { showClusters(); });
+    connect(&window, &MainWindow::addressWanted, this, [this, &window](const PageAddress &address) { follow(address, window); });
+    connect(&window, &MainWindow::closed, this, [this, &cluster] { onClosed(cluster); });
+    connect(&window, &MainWindow::activated, this, [this, &cluster] {
+        for (const auto &each : m_open)
+            each->window().clock().setInBackground(each.get() != &cluster);
+    });
+}
+
+void Desk::follow(const PageAddress &address, MainWindow &from)
+{
+    const auto profile = profileOf(address);
+    if (!profile)
+        return from.notify(profile.error().detail);
+    open(*profile, {});
+    if (OpenCluster *cluster = find(profile->id))
+        cluster->window().visit(address);
 }
 
 void Desk::present(OpenCluster &cluster)
@@ -116,7 +180,10 @@ void Desk::open(const Profile &profile, const Credentials &typed)
     else if (!known)
         (*cluster)->start({});
     present(**cluster);
-    m_clusters->hide();
+    if (m_refused && m_refused->profile == profile.name)
+        (*cluster)->window().visit(*std::exchange(m_refused, std::nullopt));
+    if (m_clusters)
+        m_clusters->hide();
 }
 
 /// A watched cluster stays signed in behind the tray, so that its messages are still seen.
@@ -128,6 +195,8 @@ void Desk::onClosed(OpenCluster &cluster)
         cluster.guard().close();
     else
         end(cluster);
+    for (const auto &each : m_open) // until one of them is used
+        each->window().clock().setInBackground(false);
 }
 
 void Desk::end(OpenCluster &cluster)

@@ -3,6 +3,7 @@
 #include "commandline.h"
 #include "models/alarms.h"
 #include "opencluster.h"
+#include "shell/appearance.h"
 
 namespace mdash::console {
 
@@ -22,15 +23,19 @@ public:
     /// Opens what the command names; else the cluster that was opened last, unless it is production; else the list. Returns the cluster,
     /// or null.
     [[nodiscard]] Result<OpenCluster *> start();
+    /// Brings up the window of @p profile. The secret is empty unless it was typed.
+    void open(const Profile &profile, const Credentials &typed);
     /// Ends all sessions; takes at most a second.
     void signOut();
 
 private:
-    [[nodiscard]] Result<std::optional<Profile>> wantedProfile() const;
+    [[nodiscard]] Result<std::optional<Profile>> wantedProfile();
+    [[nodiscard]] Result<Profile> profileOf(const PageAddress &address);
     [[nodiscard]] OpenCluster *find(const QString &id) const;
     [[nodiscard]] Result<OpenCluster *> add(Profile profile);
     void present(OpenCluster &cluster);
-    void open(const Profile &profile, const Credentials &typed);
+    void connectWindow(OpenCluster &cluster);
+    void follow(const PageAddress &address, MainWindow &from);
     void onClosed(OpenCluster &cluster);
     void end(OpenCluster &cluster);
     void startWatching();
@@ -39,7 +44,9 @@ private:
     ClustersWindow &showClusters();
 
     Command m_command;
-    Looks m_looks;
+    Preferences m_preferences;
+    Appearance m_appearance;
+    std::optional<PageAddress> m_refused; // of production: shown when a person opens that cluster
     ProfileStore m_store;
     Keychain m_keychain;
     std::vector<std::unique_ptr<OpenCluster>> m_open, m_ending;

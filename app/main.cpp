@@ -53,7 +53,7 @@ int open(const Command &command)
     if (!first)
         return reportFatal(first.error());
     if (OpenCluster *cluster = *first; cluster && !command.picture.isEmpty()) {
-        new Picture(cluster->window(), cluster->client(), *cluster->window().page(command.page), command.picture,
+        new Picture(cluster->window(), cluster->client(), *cluster->window().page(cluster->window().address().page), command.picture,
                     [](const mdash::Result<void> &saved) { QApplication::exit(saved ? 0 : reportFatal(saved.error())); });
     }
     const int verdict = QApplication::exec();

@@ -18,14 +18,12 @@ WriteGuard::Policy policyOf(const Profile &profile)
 } // namespace
 
 OpenCluster::OpenCluster(Profile profile, const std::optional<QSslConfiguration> &tls, ProfileStore &store, Keychain &keychain,
-                         Looks &looks)
+                         Preferences &preferences)
     : m_profile(std::move(profile)), m_store(store), m_keychain(keychain), m_client(store.certificatesFile()),
-      m_guard(m_client, policyOf(m_profile)), m_news(m_client), m_window(m_profile, m_client, m_guard, m_news, m_jobs, looks)
+      m_guard(m_client, policyOf(m_profile)), m_news(m_client),
+      m_window(m_profile, m_client, m_guard, m_news, m_jobs, preferences, pageSource({m_client, m_news, m_jobs, preferences, keychain}))
 {
     m_client.useTls(tls);
-    for (const PageKind &kind : pageKinds())
-        m_window.add(kind.make({m_client, m_news, m_jobs}));
-    m_window.go({});
     connect(&m_window.connectPanel(), &ConnectPanel::entered, this, &OpenCluster::signIn);
     connect(&m_client, &ClusterClient::signedIn, this, &OpenCluster::remember);
     connect(&keychain, &Keychain::failed, this, [this](const QString &id, const QString &sentence) {

@@ -12,7 +12,8 @@ class OpenCluster final : public QObject
     Q_OBJECT
 
 public:
-    OpenCluster(Profile profile, const std::optional<QSslConfiguration> &tls, ProfileStore &store, Keychain &keychain, Looks &looks);
+    OpenCluster(Profile profile, const std::optional<QSslConfiguration> &tls, ProfileStore &store, Keychain &keychain,
+                Preferences &preferences);
 
     /// With a secret from the command line, which is stored nowhere; without one, with that of the keychain, or the window asks.
     void start(const Credentials &given);
@@ -25,6 +26,7 @@ public:
     [[nodiscard]] const Profile &profile() const { return m_profile; }
     [[nodiscard]] ClusterClient &client() { return m_client; }
     [[nodiscard]] WriteGuard &guard() { return m_guard; }
+    [[nodiscard]] Jobs &jobs() { return m_jobs; }
     [[nodiscard]] MainWindow &window() { return m_window; }
 
 private:

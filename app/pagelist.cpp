@@ -5,7 +5,9 @@
 #include "pages/dashboards/dashboardspage.h"
 #include "pages/licence/licencepage.h"
 #include "pages/overview/overviewpage.h"
+#include "pages/settings/settingspage.h"
 #include "pages/users/userspage.h"
+#include "things.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -20,6 +22,7 @@ const std::vector<PageKind> &pageKinds()
         {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.news); }},
         {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
+        {u"settings"_s, [](const PageNeeds &of) -> Page * { return new SettingsPage(of.client, of.news, of.preferences, of.keychain); }},
     };
     return kinds;
 }
@@ -30,6 +33,12 @@ QStringList pageIds()
     for (const PageKind &kind : pageKinds())
         ids.append(kind.id);
     return ids;
+}
+
+PageSource pageSource(const PageNeeds &needs)
+{
+    const auto make = [needs](const QString &id) { return pageKinds().at(static_cast<std::size_t>(pageIds().indexOf(id))).make(needs); };
+    return {pageIds(), make, thingKinds(needs.client, needs.news)};
 }
 
 } // namespace mdash::console

@@ -1,8 +1,10 @@
 #pragma once
 
 #include "client/clusternews.h"
+#include "client/keychain.h"
 #include "models/jobs.h"
-#include "widgets/page.h"
+#include "shell/pageshelf.h"
+#include "shell/preferences.h"
 
 namespace mdash::console {
 
@@ -12,6 +14,8 @@ struct PageNeeds
     ClusterClient &client;
     ClusterNews &news;
     Jobs &jobs;
+    Preferences &preferences;
+    Keychain &keychain;
 };
 
 struct PageKind
@@ -23,5 +27,6 @@ struct PageKind
 /// In the order of the navigation.
 [[nodiscard]] const std::vector<PageKind> &pageKinds();
 [[nodiscard]] QStringList pageIds();
+[[nodiscard]] PageSource pageSource(const PageNeeds &needs);
 
 } // namespace mdash::console

@@ -17,6 +17,14 @@ ClusterNews::ClusterNews(ClusterClient &client, QObject *parent) : QObject(paren
     connect(&client, &ClusterClient::wentOn, this, &ClusterNews::refresh);
 }
 
+const MemberReport *ClusterNews::answeringNode() const
+{
+    if (!m_cluster)
+        return nullptr;
+    const auto found = std::ranges::find(m_cluster->nodes, true, &MemberReport::self);
+    return found == m_cluster->nodes.end() ? nullptr : &*found;
+}
+
 void ClusterNews::refresh()
 {
     if (std::exchange(m_isAsking, true))

@@ -19,6 +19,8 @@ public:
     void refresh();
     /// The newest answer; not there before the first one.
     [[nodiscard]] const std::optional<ClusterReport> &cluster() const { return m_cluster; }
+    /// The node that gave it; null if there is none. Holds until the next change.
+    [[nodiscard]] const MemberReport *answeringNode() const;
     /// Why the last question got no answer; what cluster() holds is then older.
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
 

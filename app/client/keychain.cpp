@@ -31,6 +31,19 @@ QString noKeychainSentence()
 
 } // namespace
 
+void Keychain::hear(const QString &id, bool answers)
+{
+    m_answers = answers;
+    Q_EMIT asked();
+    if (!answers)
+        Q_EMIT failed(id, noKeychainSentence());
+}
+
+void Keychain::check()
+{
+    read(u"no-profile"_s, this, [](const Secret &) {});
+}
+
 void Keychain::read(const QString &id, QObject *context, std::function<void(const Secret &)> done)
 {
     if (m_known.contains(id)) {
@@ -39,10 +52,7 @@ void Keychain::read(const QString &id, QObject *context, std::function<void(cons
         return;
     }
     auto *job = keychainJob<QKeychain::ReadPasswordJob>(id);
-    connect(job, &QKeychain::Job::finished, this, [this, job, id] {
-        if (hasFailed(*job))
-            Q_EMIT failed(id, noKeychainSentence());
-    });
+    connect(job, &QKeychain::Job::finished, this, [this, job, id] { hear(id, !hasFailed(*job)); });
     connect(job, &QKeychain::Job::finished, context, [job, done = std::move(done)] { done(Secret(job->textData().toUtf8())); });
     job->start();
 }
@@ -52,10 +62,7 @@ void Keychain::write(const QString &id, const Secret &secret)
     m_known.insert(id, secret);
     auto *job = keychainJob<QKeychain::WritePasswordJob>(id);
     job->setTextData(QString::fromUtf8(secret.reveal()));
-    connect(job, &QKeychain::Job::finished, this, [this, job, id] {
-        if (hasFailed(*job))
-            Q_EMIT failed(id, noKeychainSentence());
-    });
+    connect(job, &QKeychain::Job::finished, this, [this, job, id] { hear(id, !hasFailed(*job)); });
     job->start();
 }
 

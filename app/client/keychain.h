@@ -6,6 +6,7 @@
 #include <QObject>
 
 #include <functional>
+#include <optional>
 
 namespace mdash::console {
 
@@ -22,13 +23,22 @@ public:
     void read(const QString &id, QObject *context, std::function<void(const Secret &)> done);
     void write(const QString &id, const Secret &secret);
     void forget(const QString &id);
+    /// Asks for an entry that there is not, to learn whether a keychain answers.
+    void check();
+
+    /// Whether it did the last time; nothing before it was asked.
+    [[nodiscard]] std::optional<bool> answers() const { return m_answers; }
 
 Q_SIGNALS:
+    void asked();
     /// The keychain did not do what it was asked for the profile @p id.
     void failed(const QString &id, const QString &sentence);
 
 private:
+    void hear(const QString &id, bool answers);
+
     QHash<QString, Secret> m_known;
+    std::optional<bool> m_answers;
 };
 
 } // namespace mdash::console

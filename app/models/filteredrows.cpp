@@ -1,13 +1,13 @@
 #include "models/filteredrows.h"
 
-#include "models/keyedmodel.h"
-
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 namespace {
+
+constexpr int manyRows = 500; // Qt takes each run of rows out by itself, in time that grows with their square
 
 /// The words of @p text; "two words" in quotation marks are one.
 QStringList wordsOf(const QString &text)
@@ -26,21 +26,23 @@ QStringList wordsOf(const QString &text)
     return words;
 }
 
-int columnCalled(const QAbstractItemModel &model, const QString &name)
+int columnCalled(const KeyedModel &model, const QString &name)
 {
-    const auto *keyed = qobject_cast<const KeyedModel *>(&model);
-    for (int column = 0; column < model.columnCount(); ++column) {
-        const QString title = model.headerData(column, Qt::Horizontal).toString();
-        if (title.compare(name, Qt::CaseInsensitive) == 0 ||
-            (keyed && keyed->columns()[static_cast<std::size_t>(column)].id == name.toLower()))
-            return column;
-    }
-    return -1;
+    const auto found = std::ranges::find_if(model.columns(), [&name](const Column &column) {
+        return column.title.compare(name, Qt::CaseInsensitive) == 0 || column.id == name.toLower();
+    });
+    return found == model.columns().end() ? -1 : static_cast<int>(found - model.columns().begin());
+}
+
+const Cell &cellAt(const std::vector<Cell> &cells, int column)
+{
+    static const Cell none;
+    return column >= 0 && column < std::ssize(cells) ? cells[static_cast<std::size_t>(column)] : none;
 }
 
 } // namespace
 
-FilteredRows::FilteredRows(QAbstractItemModel &source, QObject *parent) : QSortFilterProxyModel(parent)
+FilteredRows::FilteredRows(KeyedModel &source, QObject *parent) : QSortFilterProxyModel(parent), m_source(source)
 {
     setSourceModel(&source);
     setRecursiveFilteringEnabled(true);
@@ -58,32 +60,38 @@ void FilteredRows::setFilter(const QString &text)
         if (one.isUnwanted)
             word.remove(0, 1);
         if (const qsizetype colon = word.indexOf(u':'); colon > 0)
-            one.column = columnCalled(*sourceModel(), word.left(colon));
+            one.column = columnCalled(m_source, word.left(colon));
         one.text = one.column < 0 ? word : word.section(u':', 1);
         m_words.push_back(one);
     }
-    invalidateFilter();
+    if (m_source.rowCount() > manyRows)
+        invalidate();
+    else
+        invalidateFilter();
+}
+
+const Cell &FilteredRows::cell(const QModelIndex &index) const
+{
+    return cellAt(m_source.cells(mapToSource(index)), index.column());
 }
 
 bool FilteredRows::filterAcceptsRow(int row, const QModelIndex &parent) const
 {
-    const QAbstractItemModel &model = *sourceModel();
-    const auto contains = [&](int column, const QString &text) {
-        return model.index(row, column, parent).data().toString().contains(text, Qt::CaseInsensitive);
-    };
-    return std::all_of(m_words.begin(), m_words.end(), [&](const Word &word) {
-        bool isFound = word.column >= 0 && contains(word.column, word.text);
-        for (int column = 0; word.column < 0 && !isFound && column < model.columnCount(parent); ++column)
-            isFound = contains(column, word.text);
-        return isFound != word.isUnwanted;
+    const std::vector<Cell> &cells = m_source.cells(m_source.index(row, 0, parent));
+    return std::ranges::all_of(m_words, [&cells](const Word &word) {
+        const auto hasIt = [&word](const Cell &each) { return each.text.contains(word.text, Qt::CaseInsensitive); };
+        return (word.column >= 0 ? hasIt(cellAt(cells, word.column)) : std::ranges::any_of(cells, hasIt)) != word.isUnwanted;
     });
 }
 
 bool FilteredRows::lessThan(const QModelIndex &left, const QModelIndex &right) const
 {
-    const QVariant a = left.data(KeyedModel::OrderRole), b = right.data(KeyedModel::OrderRole);
+    const Cell &one = cellAt(m_source.cells(left), left.column()), &other = cellAt(m_source.cells(right), right.column());
+    if (!one.order.isValid() && !other.order.isValid())
+        return m_collator.compare(one.text, other.text) < 0;
+    const QVariant a = one.order.isValid() ? one.order : one.text, b = other.order.isValid() ? other.order : other.text;
     if (a.typeId() == QMetaType::QString && b.typeId() == QMetaType::QString)
-        return QString::localeAwareCompare(a.toString(), b.toString()) < 0;
+        return m_collator.compare(a.toString(), b.toString()) < 0;
     return QVariant::compare(a, b) == QPartialOrdering::Less;
 }
 

@@ -1,5 +1,8 @@
 #pragma once
 
+#include "models/keyedmodel.h"
+
+#include <QCollator>
 #include <QSortFilterProxyModel>
 
 #include <vector>
@@ -12,12 +15,15 @@ class FilteredRows final : public QSortFilterProxyModel
     Q_OBJECT
 
 public:
-    explicit FilteredRows(QAbstractItemModel &source, QObject *parent = nullptr);
+    explicit FilteredRows(KeyedModel &source, QObject *parent = nullptr);
 
     /// Names of columns are their ids, or as a person reads them; an unknown one is part of the text. Several words all have to match.
     void setFilter(const QString &text);
     /// Rows at the top that match, also while none is shown in a view.
     [[nodiscard]] int matching() const { return rowCount(); }
+    [[nodiscard]] const KeyedModel &source() const { return m_source; }
+    /// The cell that is shown at @p index; an empty one if the row has none there.
+    [[nodiscard]] const Cell &cell(const QModelIndex &index) const;
 
 protected:
     [[nodiscard]] bool filterAcceptsRow(int row, const QModelIndex &parent) const override;
@@ -31,6 +37,8 @@ private:
         bool isUnwanted = false;
     };
 
+    const KeyedModel &m_source;
+    QCollator m_collator;
     std::vector<Word> m_words;
 };
 

@@ -75,6 +75,11 @@ int Jobs::running() const
     return static_cast<int>(std::count_if(m_jobs.begin(), m_jobs.end(), [](const Job &job) { return job.state == State::Info; }));
 }
 
+bool Jobs::canCancel(Number job) const
+{
+    return std::ranges::any_of(m_jobs, [job](const Job &each) { return each.number == job && each.cancel; });
+}
+
 void Jobs::publish()
 {
     std::vector<Row> rows;

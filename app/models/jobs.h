@@ -26,6 +26,7 @@ public:
 
     [[nodiscard]] KeyedModel &rows() { return m_rows; }
     [[nodiscard]] int running() const;
+    [[nodiscard]] bool canCancel(Number job) const;
 
 Q_SIGNALS:
     void changed();

@@ -117,6 +117,11 @@ QModelIndex KeyedModel::find(const QString &key, const QModelIndex &below) const
     return {};
 }
 
+const std::vector<Cell> &KeyedModel::cells(const QModelIndex &index) const
+{
+    return itemOf(index).cells;
+}
+
 QModelIndex KeyedModel::index(int row, int column, const QModelIndex &parent) const
 {
     if (!hasIndex(row, column, parent))

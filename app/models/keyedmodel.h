@@ -52,6 +52,8 @@ public:
     [[nodiscard]] const std::vector<Column> &columns() const { return m_columns; }
     /// The row with @p key at the top level or below; invalid if there is none.
     [[nodiscard]] QModelIndex find(const QString &key, const QModelIndex &below = {}) const;
+    /// All cells of the row of @p index; there may be fewer than columns.
+    [[nodiscard]] const std::vector<Cell> &cells(const QModelIndex &index) const;
 
     [[nodiscard]] QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     [[nodiscard]] QModelIndex parent(const QModelIndex &child) const override;

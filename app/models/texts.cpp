@@ -57,4 +57,9 @@ QString plainTip(const QString &text)
     return text.contains(u'<') || text.contains(u'&') ? u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(text.toHtmlEscaped()) : text;
 }
 
+QString plainCaption(QString text)
+{
+    return text.replace(u'&', u"&&"_s);
+}
+
 } // namespace mdash::console

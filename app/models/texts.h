@@ -17,5 +17,7 @@ namespace mdash::console {
 [[nodiscard]] QString signedText(qint64 value);
 /// Tool tips guess whether they hold markup; this one shows @p text as it is.
 [[nodiscard]] QString plainTip(const QString &text);
+/// Menus, tabs and buttons take `&` for a mnemonic; they show this as @p text is.
+[[nodiscard]] QString plainCaption(QString text);
 
 } // namespace mdash::console

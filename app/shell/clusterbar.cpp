@@ -3,6 +3,7 @@
 #include "client/nodeaddress.h"
 #include "models/clusterrows.h"
 #include "models/profilerows.h"
+#include "models/texts.h"
 #include "widgets/colours.h"
 #include "widgets/icons.h"
 #include "widgets/statelabel.h"
@@ -20,11 +21,6 @@ namespace {
 
 constexpr int stripeHeight = 4;
 
-QString withoutMnemonic(QString text)
-{
-    return text.replace(u'&', u"&&"_s);
-}
-
 } // namespace
 
 ClusterBar::ClusterBar(const Profile &profile, ClusterClient &client, ClusterNews &news, WriteGuard &guard, QWidget *parent)
@@ -36,7 +32,7 @@ ClusterBar::ClusterBar(const Profile &profile, ClusterClient &client, ClusterNew
     setMovable(false);
     setIconSize({18, 18});
     toggleViewAction()->setVisible(false);
-    QToolButton *cluster = addButton(u"layers"_s, withoutMnemonic(profile.name));
+    QToolButton *cluster = addButton(u"layers"_s, plainCaption(profile.name));
     QFont strong = font();
     strong.setWeight(QFont::DemiBold);
     cluster->setFont(strong);
@@ -59,11 +55,28 @@ ClusterBar::ClusterBar(const Profile &profile, ClusterClient &client, ClusterNew
         m_writing->setEnabled(guard.policy() == WriteGuard::Policy::Asks);
         connect(m_writing, &QToolButton::clicked, this, [this] { m_guard.isOpen() ? m_guard.close() : m_guard.ask(); });
     }
-    connect(addButton(u"search"_s, tr("Search or run…   Ctrl+K")), &QToolButton::clicked, this, &ClusterBar::searchWanted);
     connect(&client, &ClusterClient::stateChanged, this, &ClusterBar::follow);
     connect(&news, &ClusterNews::changed, this, &ClusterBar::follow);
     connect(&guard, &WriteGuard::changed, this, &ClusterBar::follow);
     follow();
+}
+
+void ClusterBar::addCommands(WindowMenus &menus, const Preferences &preferences)
+{
+    QToolButton *interval = addButton(u"refresh-cw"_s, {});
+    interval->setPopupMode(QToolButton::InstantPopup);
+    interval->setMenu(menus.choices(u"refresh"_s));
+    interval->setToolTip(tr("How often the page asks"));
+    addAction(&menus.action(u"pause"_s));
+    QToolButton *search = addButton(u"search"_s, {});
+    connect(search, &QToolButton::clicked, &menus.action(u"search"_s), &QAction::trigger);
+    const auto name = [interval, search, &preferences] {
+        interval->setText(tr("%1 s").arg(preferences.value(u"refresh"_s)));
+        search->setText(tr("Search or run…") + u"   "_s + preferences.keys(u"search"_s).toString(QKeySequence::NativeText));
+    };
+    connect(&preferences, &Preferences::changed, this, name);
+    connect(&preferences, &Preferences::keysChanged, this, name);
+    name();
 }
 
 QToolButton *ClusterBar::addButton(const QString &iconName, const QString &text)
@@ -98,7 +111,7 @@ void ClusterBar::listNodes()
 void ClusterBar::follow()
 {
     const ConnectionState &state = m_client.state();
-    m_node->setText(state.phase == ConnectionState::Phase::Online ? withoutMnemonic(state.nodeName) : tr("No node"));
+    m_node->setText(state.phase == ConnectionState::Phase::Online ? plainCaption(state.nodeName) : tr("No node"));
     m_node->setEnabled(state.phase != ConnectionState::Phase::Closed);
     if (m_writing)
         m_writing->setText(m_guard.policy() == WriteGuard::Policy::Never ? tr("Read-only")

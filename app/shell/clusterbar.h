@@ -3,6 +3,7 @@
 #include "client/clusternews.h"
 #include "client/profile.h"
 #include "client/writeguard.h"
+#include "shell/windowmenus.h"
 
 #include <QToolBar>
 
@@ -20,9 +21,11 @@ class ClusterBar final : public QToolBar
 public:
     ClusterBar(const Profile &profile, ClusterClient &client, ClusterNews &news, WriteGuard &guard, QWidget *parent = nullptr);
 
+    /// The buttons for refresh and search.
+    void addCommands(WindowMenus &menus, const Preferences &preferences);
+
 Q_SIGNALS:
     void clustersWanted();
-    void searchWanted();
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -1,9 +1,12 @@
 #include "shell/commandpalette.h"
 
-#include <QAction>
+#include "widgets/rowdelegate.h"
+
+#include <QHeaderView>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
+#include <QTreeWidget>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -12,11 +15,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 namespace {
-
-QString nameOf(const QAction &action)
-{
-    return action.text().remove(u'&').remove(u'…');
-}
 
 /// How well @p typed fits @p name: 0 not at all; letters in order count, a whole word most.
 int fit(const QString &name, const QString &typed)
@@ -39,65 +37,118 @@ int fit(const QString &name, const QString &typed)
 
 } // namespace
 
-CommandPalette::CommandPalette(const QList<QAction *> &actions, QWidget *parent)
-    : QDialog(parent, Qt::Popup), m_actions(actions), m_field(new QLineEdit(this)), m_found(new QListWidget(this))
+std::vector<PaletteEntry> fittingEntries(std::vector<PaletteEntry> entries, const QString &typed)
 {
-    m_field->setPlaceholderText(tr("Search or run…"));
-    m_field->setAccessibleName(tr("Search or run"));
+    const auto quality = [wanted = typed.trimmed()](const PaletteEntry &entry) { return fit(entry.title, wanted); };
+    std::erase_if(entries, [&quality](const PaletteEntry &entry) { return quality(entry) == 0; });
+    std::ranges::stable_sort(entries, std::greater(), quality);
+    return entries;
+}
+
+CommandPalette::CommandPalette(const QString &question, const QString &hint, Finder finder, QWidget &window)
+    : QDialog(&window, Qt::Popup), m_finder(std::move(finder)), m_field(new QLineEdit(this)), m_found(new QTreeWidget(this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    m_field->setPlaceholderText(question);
+    m_field->setAccessibleName(question);
     m_field->installEventFilter(this);
+    m_found->setAccessibleName(tr("What was found"));
     m_found->setFocusPolicy(Qt::NoFocus);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(8, 8, 8, 8);
-    layout->addWidget(m_field);
-    layout->addWidget(m_found);
-    connect(m_field, &QLineEdit::textChanged, this, &CommandPalette::list);
-    connect(m_field, &QLineEdit::returnPressed, this, &CommandPalette::run);
-    connect(m_found, &QListWidget::itemClicked, this, &CommandPalette::run);
-    resize(520, 360);
-    list({});
+    m_found->setColumnCount(2);
+    m_found->setHeaderHidden(true);
+    m_found->setRootIsDecorated(false);
+    m_found->setUniformRowHeights(true);
+    m_found->header()->setStretchLastSection(false);
+    m_found->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    m_found->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
+    auto *below = new QLabel(hint, this);
+    below->setWordWrap(true);
+    below->setForegroundRole(QPalette::PlaceholderText);
+    auto *frame = new QFrame(this);
+    frame->setFrameShape(QFrame::StyledPanel);
+    auto *column = new QVBoxLayout(frame);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_field, m_found, below})
+        column->addWidget(part);
+    (new QVBoxLayout(this))->addWidget(frame);
+    layout()->setContentsMargins({});
+    connect(m_field, &QLineEdit::textChanged, this, &CommandPalette::find);
+    connect(m_found, &QTreeWidget::itemClicked, this, [this] { run(false); });
+    resize(std::min(window.width(), 100 * fontMetrics().averageCharWidth()), 15 * heightOfRows(fontMetrics()));
+    move(window.mapToGlobal(QPoint((window.width() - width()) / 2, 60)));
 }
 
-void CommandPalette::list(const QString &typed)
+void CommandPalette::ask(const QString &text)
 {
-    const bool onlyActs = typed.startsWith(u'>');
-    const QString wanted = (onlyActs ? typed.mid(1) : typed).trimmed();
-    QList<std::pair<int, QAction *>> fitting;
-    for (QAction *action : m_actions) {
-        const bool isPage = action->property("page").isValid();
-        if (const int quality = fit(nameOf(*action), wanted); quality > 0 && action->isEnabled() && !(onlyActs && isPage))
-            fitting.append({quality, action});
-    }
-    std::stable_sort(fitting.begin(), fitting.end(), [](const auto &a, const auto &b) { return a.first > b.first; });
+    m_field->setText(text);
+    m_field->selectAll();
+    find();
+    show();
+    m_field->setFocus();
+}
+
+/// One question at a time; what is typed meanwhile is asked for when it is answered.
+void CommandPalette::find()
+{
+    if (std::exchange(m_isFinding, true))
+        return;
+    m_finder(m_field->text(), this, [this, typed = m_field->text()](std::vector<PaletteEntry> entries) {
+        m_isFinding = false;
+        if (typed != m_field->text())
+            return find();
+        list(std::move(entries));
+        if (const auto inTab = std::exchange(m_runsWhenFound, std::nullopt); inTab && isVisible())
+            run(*inTab);
+    });
+}
+
+void CommandPalette::list(std::vector<PaletteEntry> entries)
+{
+    m_entries = std::move(entries);
+    if (m_entries.empty())
+        m_entries.push_back({tr("Nothing matches.")});
     m_found->clear();
-    for (const auto &[quality, action] : fitting) {
-        const QString keys = action->shortcut().toString(QKeySequence::NativeText);
-        auto *item =
-            new QListWidgetItem(action->icon(), keys.isEmpty() ? nameOf(*action) : u"%1    %2"_s.arg(nameOf(*action), keys), m_found);
-        item->setData(Qt::UserRole, QVariant::fromValue(action));
+    for (const PaletteEntry &entry : m_entries) {
+        auto *item = new QTreeWidgetItem(m_found, {entry.title.simplified(), entry.detail.simplified().left(40)});
+        QPixmap none(16, 16);
+        none.fill(Qt::transparent);
+        item->setIcon(0, entry.icon.isNull() ? QIcon(none) : entry.icon);
+        item->setSizeHint(0, {0, heightOfRows(fontMetrics())});
+        item->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);
+        item->setForeground(1, palette().placeholderText());
     }
-    m_found->setCurrentRow(0);
+    m_found->setCurrentItem(m_found->topLevelItem(0));
 }
 
-void CommandPalette::run()
+void CommandPalette::run(bool inTab)
 {
-    const QListWidgetItem *item = m_found->currentItem();
+    if (m_isFinding) { // the list is still that of other letters
+        m_runsWhenFound = inTab;
+        return;
+    }
+    const int row = m_found->currentIndex().row();
+    if (row < 0 || !m_entries[static_cast<std::size_t>(row)].run)
+        return;
+    const PaletteEntry entry = m_entries[static_cast<std::size_t>(row)];
     close();
-    if (item)
-        item->data(Qt::UserRole).value<QAction *>()->trigger();
+    inTab &&entry.runInTab ? entry.runInTab() : entry.run();
 }
 
 /// Up and Down move in the list while the field keeps the keyboard.
 bool CommandPalette::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::KeyPress) {
-        const int key = static_cast<QKeyEvent *>(event)->key();
-        if (key == Qt::Key_Up || key == Qt::Key_Down) {
-            const int step = key == Qt::Key_Up ? -1 : 1;
-            m_found->setCurrentRow(std::clamp(m_found->currentRow() + step, 0, m_found->count() - 1));
-            return true;
-        }
+    if (event->type() != QEvent::KeyPress)
+        return QDialog::eventFilter(watched, event);
+    const auto &press = *static_cast<QKeyEvent *>(event);
+    m_runsWhenFound.reset();
+    if (press.key() == Qt::Key_Return || press.key() == Qt::Key_Enter) {
+        run(press.modifiers().testFlag(Qt::ControlModifier));
+        return true;
     }
-    return QDialog::eventFilter(watched, event);
+    if (press.key() != Qt::Key_Up && press.key() != Qt::Key_Down)
+        return false;
+    if (QTreeWidgetItem *item = m_found->topLevelItem(m_found->currentIndex().row() + (press.key() == Qt::Key_Up ? -1 : 1)))
+        m_found->setCurrentItem(item);
+    return true;
 }
 
 } // namespace mdash::console

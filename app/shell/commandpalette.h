@@ -1,32 +1,57 @@
 #pragma once
 
 #include <QDialog>
+#include <QIcon>
 
-class QAction;
+#include <functional>
+#include <optional>
+
 class QLineEdit;
-class QListWidget;
+class QTreeWidget;
 
 namespace mdash::console {
 
-/// Finds a page or an act by some letters of its name, and does it. `>` leaves only acts.
+struct PaletteEntry
+{
+    QString title;
+    QString detail = {}; // at the right
+    QIcon icon = {};
+    std::function<void()> run = {}; // none: the entry only says something
+    std::function<void()> runInTab = {}; // by Ctrl+Enter
+};
+
+/// Those of @p entries whose titles have the letters of @p typed in order, the best first.
+[[nodiscard]] std::vector<PaletteEntry> fittingEntries(std::vector<PaletteEntry> entries, const QString &typed);
+
+/// A field with what is found for it below; Enter does the marked entry. Deletes itself when it closes.
 class CommandPalette final : public QDialog
 {
     Q_OBJECT
 
 public:
-    /// The actions have to outlive it.
-    explicit CommandPalette(const QList<QAction *> &actions, QWidget *parent);
+    using Found = std::function<void(std::vector<PaletteEntry>)>;
+    /// Calls `found` once, now or later, and not after `context` is gone.
+    using Finder = std::function<void(const QString &typed, QObject *context, const Found &found)>;
+
+    CommandPalette(const QString &question, const QString &hint, Finder finder, QWidget &window);
+
+    /// Opens it with @p text, selected.
+    void ask(const QString &text = {});
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void list(const QString &typed);
-    void run();
+    void find();
+    void list(std::vector<PaletteEntry> entries);
+    void run(bool inTab);
 
-    QList<QAction *> m_actions;
+    Finder m_finder;
+    std::vector<PaletteEntry> m_entries;
     QLineEdit *m_field;
-    QListWidget *m_found;
+    QTreeWidget *m_found;
+    bool m_isFinding = false;
+    std::optional<bool> m_runsWhenFound; // Enter came before the answer; true: in a tab
 };
 
 } // namespace mdash::console

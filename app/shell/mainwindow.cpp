@@ -1,50 +1,66 @@
 #include "shell/mainwindow.h"
 
+#include "languages/language.h"
 #include "models/texts.h"
 #include "shell/clusterbar.h"
-#include "shell/commandpalette.h"
+#include "shell/connectionbanner.h"
 #include "shell/connectpanel.h"
+#include "shell/inspector.h"
+#include "shell/jobsdock.h"
+#include "shell/keysheet.h"
 #include "shell/navigation.h"
-#include "shell/spokenlanguage.h"
+#include "shell/statusline.h"
+#include "shell/tablecommands.h"
 #include "shell/writebar.h"
 #include "widgets/banner.h"
-#include "widgets/icons.h"
-#include "widgets/rowsview.h"
-#include "widgets/statelabel.h"
 
-#include <QActionGroup>
 #include <QApplication>
+#include <QClipboard>
 #include <QDateTime>
-#include <QDockWidget>
 #include <QEvent>
-#include <QLabel>
-#include <QMenuBar>
 #include <QSplitter>
-#include <QStackedWidget>
-#include <QStatusBar>
 
 using namespace Qt::Literals::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace mdash::console {
 
 using Phase = ConnectionState::Phase;
 
-MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard &guard, ClusterNews &news, Jobs &jobs, Looks &looks)
-    : m_client(client), m_guard(guard), m_news(news), m_jobs(jobs), m_looks(looks), m_navigation(new Navigation(this)),
-      m_stack(new QStackedWidget(this)), m_connect(new ConnectPanel(client, profile, this)), m_trouble(new Banner(this)),
-      m_notice(new Banner(this))
+MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard &guard, ClusterNews &news, Jobs &jobs,
+                       Preferences &preferences, PageSource pages)
+    : m_profileName(profile.name), m_client(client), m_preferences(preferences), m_shelf(std::move(pages)),
+      m_navigation(new Navigation(this)), m_tabs(new PageTabs(m_shelf, this)), m_connect(new ConnectPanel(client, profile, this)),
+      m_notice(new Banner(this)), m_status(new StatusLine(this)), m_menus(*this, preferences, m_shelf.source().ids),
+      m_clock(client, news, m_shelf, *m_tabs, preferences), m_table(*m_tabs), m_search(m_shelf, *m_tabs)
 {
     setWindowTitle(tr("%1 – Metrics Dashboard Console").arg(profile.name));
+    if (guard.policy() == WriteGuard::Policy::Never)
+        markReadOnly(*this, tr("This window is read-only, by its profile or by --readonly."));
+    QSplitter &centre = makeCentre(guard, news);
+    makeToolBar(profile, guard, news);
+    makeDocks(jobs);
+    setStatusBar(m_status);
+    resize(1280, 800);
+    m_layouts = std::make_unique<Layouts>(*this, centre, m_shelf, *m_tabs, preferences.folder());
+    m_layouts->connectTo(m_menus);
+    connectWindowCommands(guard);
+    connectPlaceCommands();
+    connectTableCommands(m_menus, m_table);
+    listen(news);
+    followConnection();
+}
+
+QSplitter &MainWindow::makeCentre(WriteGuard &guard, ClusterNews &news)
+{
     auto *right = new QWidget(this);
-    auto *layout = new QVBoxLayout(right);
-    layout->setContentsMargins({});
-    layout->setSpacing(0);
-    layout->addWidget(m_trouble);
-    layout->addWidget(m_notice);
-    layout->addWidget(new WriteBar(guard, profile.name, this));
-    layout->addWidget(m_connect);
-    layout->addWidget(m_stack, 1);
+    auto *column = new QVBoxLayout(right);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addWidget(new ConnectionBanner(m_client, news, this));
+    column->addWidget(m_notice);
+    column->addWidget(new WriteBar(guard, m_profileName, this));
+    column->addWidget(m_connect);
+    column->addWidget(m_tabs, 1);
     auto *splitter = new QSplitter(this);
     splitter->addWidget(m_navigation);
     splitter->addWidget(right);
@@ -52,257 +68,172 @@ MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard
     splitter->setChildrenCollapsible(false);
     splitter->setHandleWidth(1);
     setCentralWidget(splitter);
-    makeMenus();
-    makeToolBar(profile);
-    makeJobs();
-    makeStatusBar();
-    resize(1280, 800);
-    listen();
-    follow();
+    return *splitter;
 }
 
-void MainWindow::listen()
+void MainWindow::makeToolBar(const Profile &profile, WriteGuard &guard, ClusterNews &news)
 {
-    m_patience.setSingleShot(true);
-    m_patience.setInterval(1500ms);
-    connect(&m_patience, &QTimer::timeout, this,
-            [this] { m_trouble->say(State::Degraded, tr("Looking for a node."), m_client.state().problem, tr("Retry now")); });
-    connect(m_trouble, &Banner::acted, &m_client, &ClusterClient::tryNow);
-    connect(m_notice, &Banner::acted, m_notice, &Banner::clear);
-    connect(m_connect, &ConnectPanel::failed, this, &MainWindow::notify);
-    connect(m_navigation, &Navigation::chosen, this, &MainWindow::go);
-    connect(&m_client, &ClusterClient::stateChanged, this, &MainWindow::follow);
-    connect(&m_news, &ClusterNews::changed, this, &MainWindow::followNews);
-    connect(&m_client, &ClusterClient::wentOn, this, [this](const QString &from, const QString &to) {
-        if (!from.isEmpty() && from != to)
-            statusBar()->showMessage(
-                tr("Now on %1; %2 stopped answering at %3.").arg(to, from, timeText(QDateTime::currentMSecsSinceEpoch())), 10'000);
-        refresh();
-    });
-    connect(&m_clock, &QTimer::timeout, this, &MainWindow::refresh);
-    m_clock.start(5s);
-}
-
-void MainWindow::add(Page *page)
-{
-    m_stack->addWidget(page);
-    m_navigation->add(page->place());
-    const QString id = page->place().id;
-    QAction *action = act(*m_goMenu, page->place().title, QKeySequence(u"Ctrl+%1"_s.arg(m_stack->count())), [this, id] { go(id); });
-    action->setIcon(icon(page->place().icon));
-    action->setProperty("page", id);
-    connect(page, &Page::badgeChanged, this, [this, id](const Badge &badge) { m_navigation->setBadge(id, badge); });
-    connect(page, &Page::progressChanged, this, &MainWindow::follow);
-}
-
-Page *MainWindow::page(const QString &id) const
-{
-    for (int i = 0; i < m_stack->count(); ++i) {
-        auto *page = static_cast<Page *>(m_stack->widget(i));
-        if (page->place().id == id)
-            return page;
-    }
-    return static_cast<Page *>(m_stack->widget(0));
-}
-
-void MainWindow::go(const QString &id)
-{
-    Page *wanted = page(id);
-    if (!wanted || (m_stack->currentWidget() == wanted && m_place >= 0))
-        return;
-    if (m_history.value(m_place) != wanted->place().id) {
-        m_history = m_history.first(m_place + 1);
-        m_history.append(wanted->place().id);
-        ++m_place;
-    }
-    m_stack->setCurrentWidget(wanted);
-    m_navigation->setCurrent(wanted->place().id);
-    refresh();
-    follow();
-}
-
-void MainWindow::back(int steps)
-{
-    const qsizetype place = m_place + steps;
-    if (place < 0 || place >= m_history.size())
-        return;
-    m_place = place;
-    go(m_history[place]);
-}
-
-void MainWindow::refresh()
-{
-    if (m_client.state().phase != Phase::Online || isMinimized() || !isVisible())
-        return follow();
-    m_news.refresh();
-    if (auto *page = static_cast<Page *>(m_stack->currentWidget()))
-        page->refresh();
-}
-
-QAction *MainWindow::act(QMenu &menu, const QString &text, const QKeySequence &keys, std::function<void()> run)
-{
-    QAction *action = menu.addAction(text);
-    action->setShortcut(keys);
-    addAction(action);
-    connect(action, &QAction::triggered, this, std::move(run));
-    return action;
-}
-
-void MainWindow::makeMenus()
-{
-    QMenu *file = menuBar()->addMenu(tr("&File"));
-    act(*file, tr("&Clusters…"), QKeySequence::Open, [this] { Q_EMIT clustersWanted(); })->setIcon(icon(u"layers"_s));
-    if (m_guard.policy() == WriteGuard::Policy::Asks) {
-        act(*file, tr("&Open writing…"), QKeySequence(u"Ctrl+E"_s), [this] { m_guard.ask(); })->setIcon(icon(u"pencil"_s));
-        act(*file, tr("C&lose writing"), QKeySequence(u"Ctrl+Shift+E"_s), [this] { m_guard.close(); });
-    }
-    file->addSeparator();
-    act(*file, tr("Close &window"), QKeySequence::Close, [this] { close(); });
-    act(*file, tr("&Quit"), QKeySequence::Quit, &QApplication::quit);
-    QMenu *view = menuBar()->addMenu(tr("&View"));
-    act(*view, tr("&Refresh"), QKeySequence::Refresh, [this] { refresh(); })->setIcon(icon(u"refresh-cw"_s));
-    QAction *pause = act(*view, tr("&Pause"), {}, [] {});
-    pause->setCheckable(true);
-    connect(pause, &QAction::toggled, this, [this](bool isPaused) { isPaused ? m_clock.stop() : m_clock.start(5s); });
-    view->addSeparator();
-    makeLooksMenu(*view);
-    view->addSeparator();
-    makeLanguageMenu(*view->addMenu(tr("La&nguage")));
-    m_goMenu = menuBar()->addMenu(tr("&Go"));
-    act(*m_goMenu, tr("&Back"), QKeySequence(u"Alt+Left"_s), [this] { back(-1); });
-    act(*m_goMenu, tr("&Forward"), QKeySequence(u"Alt+Right"_s), [this] { back(1); });
-    act(*m_goMenu, tr("&Search or run…"), QKeySequence(u"Ctrl+K"_s), [this] { openPalette(); })->setIcon(icon(u"search"_s));
-    m_goMenu->addSeparator();
-}
-
-void MainWindow::makeLooksMenu(QMenu &menu)
-{
-    auto *group = new QActionGroup(this);
-    const std::pair<Looks::Choice, QString> choices[] = {{Looks::Choice::System, tr("Colours of the &desktop")},
-                                                         {Looks::Choice::Light, tr("&Light")},
-                                                         {Looks::Choice::Dark, tr("D&ark")},
-                                                         {Looks::Choice::Contrast, tr("Strong &contrast")}};
-    for (const auto &[choice, text] : choices) {
-        QAction *action = act(menu, text, {}, [this, choice = choice] { m_looks.choose(choice); });
-        action->setCheckable(true);
-        action->setChecked(m_looks.choice() == choice);
-        group->addAction(action);
-    }
-}
-
-void MainWindow::makeLanguageMenu(QMenu &menu)
-{
-    auto *group = new QActionGroup(this);
-    for (const QString &tag : QStringList{QString()} + Language::tags()) {
-        const QString text = tag.isEmpty() ? tr("Language of the &desktop") : Language({tag}).name();
-        QAction *action = act(menu, text, {}, [this, tag] { chooseLanguage(tag); });
-        action->setCheckable(true);
-        action->setChecked(SpokenLanguage::kept() == tag);
-        group->addAction(action);
-    }
-}
-
-void MainWindow::chooseLanguage(const QString &tag)
-{
-    SpokenLanguage::keep(tag);
-    const Language chosen(QStringList{tag} + QLocale::system().uiLanguages());
-    statusBar()->showMessage(chosen.translate("Language", "The language changes at the next start of the console."), 10'000);
-}
-
-void MainWindow::makeToolBar(const Profile &profile)
-{
-    auto *bar = new ClusterBar(profile, m_client, m_news, m_guard, this);
+    auto *bar = new ClusterBar(profile, m_client, news, guard, this);
+    bar->addCommands(m_menus, m_preferences);
     addToolBar(bar);
     connect(bar, &ClusterBar::clustersWanted, this, &MainWindow::clustersWanted);
-    connect(bar, &ClusterBar::searchWanted, this, &MainWindow::openPalette);
 }
 
-void MainWindow::makeJobs()
+void MainWindow::makeDocks(Jobs &jobs)
 {
-    auto *dock = new QDockWidget(tr("Jobs"), this);
-    dock->setObjectName(u"jobs"_s);
-    auto *view = new RowsView(m_jobs.rows(), dock);
-    view->setWideColumn(2);
-    view->sortByColumn(0, Qt::DescendingOrder);
-    view->setEmptyText(tr("What you order is listed here with its result."));
-    dock->setWidget(view);
-    addDockWidget(Qt::BottomDockWidgetArea, dock);
-    dock->hide();
-    connect(&m_jobs, &Jobs::changed, dock, &QWidget::show);
-    QAction *toggle = dock->toggleViewAction();
-    toggle->setShortcut(QKeySequence(u"Ctrl+J"_s));
-    addAction(toggle);
+    const auto add = [this](Qt::DockWidgetArea area, QDockWidget *dock) {
+        addDockWidget(area, dock);
+        dock->hide();
+        QAction &toggle = m_menus.action(dock->objectName());
+        toggle.setCheckable(true);
+        connect(&toggle, &QAction::triggered, dock, &QWidget::setVisible);
+        connect(dock->toggleViewAction(), &QAction::toggled, &toggle, &QAction::setChecked);
+    };
+    add(Qt::BottomDockWidgetArea, new JobsDock(jobs, this));
+    add(Qt::RightDockWidgetArea, new Inspector(m_table, this));
+    add(Qt::RightDockWidgetArea, new KeySheet(m_preferences, *m_tabs, this));
 }
 
-void MainWindow::makeStatusBar()
+void MainWindow::connectWindowCommands(WriteGuard &guard)
 {
-    m_node = new StateLabel(this);
-    m_version = new QLabel(this);
-    m_user = new QLabel(this);
-    m_age = new QLabel(this);
-    m_zone = new QLabel(QDateTime::currentDateTime().timeZoneAbbreviation(), this);
-    for (QLabel *label : std::initializer_list<QLabel *>{m_node, m_version, m_user, m_age}) {
-        label->setTextFormat(Qt::PlainText);
-        label->setContentsMargins(6, 0, 10, 0);
-        statusBar()->addWidget(label);
-    }
-    statusBar()->addPermanentWidget(m_zone);
+    m_menus.on(u"clusters"_s, [this] { Q_EMIT clustersWanted(); });
+    m_menus.on(u"open-writing"_s, [&guard] { guard.ask(); });
+    m_menus.on(u"close-writing"_s, [&guard] { guard.close(); });
+    for (const QString &id : {u"open-writing"_s, u"close-writing"_s})
+        m_menus.action(id).setVisible(guard.policy() == WriteGuard::Policy::Asks);
+    m_menus.on(u"close-window"_s, [this] { close(); });
+    m_menus.on(u"quit"_s, &QApplication::quit);
+    m_menus.on(u"refresh"_s, [this] { m_clock.now(); });
+    m_menus.action(u"pause"_s).setCheckable(true);
+    connect(&m_menus.action(u"pause"_s), &QAction::toggled, &m_clock, &RefreshClock::setPaused);
+    m_menus.on(u"larger"_s, [this] { m_preferences.step(u"font"_s, 1); });
+    m_menus.on(u"smaller"_s, [this] { m_preferences.step(u"font"_s, -1); });
+    m_menus.on(u"usual-size"_s, [this] { m_preferences.choose(u"font"_s, u"100"_s); });
 }
 
-void MainWindow::openPalette()
+void MainWindow::connectPlaceCommands()
 {
-    QList<QAction *> actions = this->actions();
-    if (const QWidget *page = m_stack->currentWidget())
-        actions = page->actions() + actions;
-    auto *palette = new CommandPalette(actions, this);
-    palette->setAttribute(Qt::WA_DeleteOnClose);
-    palette->move(mapToGlobal(QPoint((width() - palette->width()) / 2, 60)));
-    palette->open();
+    const auto returnTo = [this](const std::optional<PageAddress> &place) {
+        if (place)
+            m_tabs->go(*place);
+        followPlace();
+    };
+    m_menus.on(u"back"_s, [this, returnTo] { returnTo(m_history.back(m_tabs->address())); });
+    m_menus.on(u"forward"_s, [this, returnTo] { returnTo(m_history.forward(m_tabs->address())); });
+    m_menus.on(u"new-tab"_s, [this] { m_tabs->open(m_tabs->address()); });
+    m_menus.on(u"close-tab"_s, [this] { m_tabs->closeCurrent(); });
+    m_menus.on(u"reopen-tab"_s, [this] { m_tabs->reopen(); });
+    m_menus.on(u"next-tab"_s, [this] { m_tabs->step(1); });
+    m_menus.on(u"previous-tab"_s, [this] { m_tabs->step(-1); });
+    m_menus.on(u"search"_s, [this] { m_search.open(); });
+    m_menus.on(u"address"_s, [this] { m_search.open(address().text()); });
+    m_menus.on(u"copy-address"_s, [this] {
+        QApplication::clipboard()->setText(address().text());
+        m_status->showMessage(tr("Copied %1").arg(address().text()), 4'000);
+    });
+    connect(&m_menus, &WindowMenus::pageChosen, this, &MainWindow::go);
+    connect(&m_search, &WindowSearch::placeChosen, this, &MainWindow::lead);
+    connect(m_navigation, &Navigation::chosen, &m_shelf, [this](const QString &id) { go(id); });
 }
 
-/// What the window says of the connection; what is missing is asked for in its place, above the page that stays.
-void MainWindow::follow()
+// What children signal is heard through a member, since they outlive the members.
+void MainWindow::listen(ClusterNews &news)
 {
-    const ConnectionState &state = m_client.state();
-    const bool isOnline = state.phase == Phase::Online;
-    m_wasOnline = m_wasOnline || isOnline;
+    connect(m_notice, &Banner::acted, m_notice, &Banner::clear);
+    connect(m_connect, &ConnectPanel::failed, this, &MainWindow::notify);
+    connect(m_layouts.get(), &Layouts::failed, this, &MainWindow::notify);
+    connect(&m_preferences, &Preferences::notKept, this, &MainWindow::notify);
+    connect(&m_shelf, &PageShelf::made, this, &MainWindow::adopt);
+    connect(m_tabs, &PageTabs::tabsChanged, &m_shelf, [this] { followPlace(); });
+    connect(&m_clock, &RefreshClock::ticked, this, &MainWindow::showStatus);
+    connect(&m_client, &ClusterClient::stateChanged, this, &MainWindow::followConnection);
+    connect(&news, &ClusterNews::changed, this, [this, &news] {
+        if (const MemberReport *node = news.answeringNode())
+            m_status->showVersion(node->version);
+    });
+    connect(&m_client, &ClusterClient::wentOn, this, [this](const QString &from, const QString &to) {
+        if (!from.isEmpty() && from != to)
+            m_status->showMessage(tr("Now on %1; %2 stopped answering at %3.").arg(to, from, timeText(QDateTime::currentMSecsSinceEpoch())),
+                                  10'000);
+    });
+    connect(&m_preferences, &Preferences::changed, this, [this](const QString &id) {
+        if (id != "language"_L1)
+            return;
+        const Language chosen(QStringList{m_preferences.value(id)} + QLocale::system().uiLanguages());
+        m_status->showMessage(chosen.translate("Language", "The language changes at the next start of the console."), 10'000);
+    });
+}
+
+void MainWindow::adopt(Page *page, int rank)
+{
+    connect(page, &Page::progressChanged, &m_shelf, [this] { showStatus(); });
+    connect(page, &Page::pageWanted, &m_shelf, [this](const QString &id, const QString &object) { lead({{}, id, object}, false); });
+    if (rank < 0)
+        return;
+    m_navigation->add(page->place(), rank);
+    m_menus.addPage(page->place(), rank);
+    connect(page, &Page::badgeChanged, &m_shelf, [this, id = page->place().id](const Badge &badge) { m_navigation->setBadge(id, badge); });
+}
+
+PageAddress MainWindow::address() const
+{
+    PageAddress here = m_tabs->address();
+    here.profile = m_profileName;
+    return here;
+}
+
+void MainWindow::lead(const PageAddress &address, bool inTab)
+{
+    if (!address.profile.isEmpty() && address.profile != m_profileName)
+        Q_EMIT addressWanted(address);
+    else if (inTab)
+        m_tabs->open(address);
+    else
+        visit(address);
+}
+
+void MainWindow::visit(const PageAddress &address)
+{
+    const PageAddress before = m_tabs->address();
+    m_tabs->go(address);
+    if (!before.page.isEmpty() && before != m_tabs->address())
+        m_history.leave(before);
+    followPlace();
+}
+
+void MainWindow::followPlace()
+{
+    m_navigation->setCurrent(m_tabs->address().page);
+    m_menus.action(u"back"_s).setEnabled(m_history.canGoBack());
+    m_menus.action(u"forward"_s).setEnabled(m_history.canGoForward());
+    m_menus.action(u"close-tab"_s).setEnabled(m_tabs->canClose());
+    m_menus.action(u"reopen-tab"_s).setEnabled(m_tabs->canReopen());
+    for (const QString &id : {u"next-tab"_s, u"previous-tab"_s}) // else their keys go through the tabs within the page
+        m_menus.action(id).setEnabled(!m_tabs->further().isEmpty());
+}
+
+/// What is missing is asked for in its place, above the page that stays.
+void MainWindow::followConnection()
+{
+    ConnectionState state = m_client.state();
+    state.latencyMs.reset(); // another one each second is not worth painting
+    if (std::exchange(m_followed, state) == state)
+        return;
+    m_wasOnline = m_wasOnline || state.phase == Phase::Online;
     const bool asks =
         state.phase == Phase::Closed || state.phase == Phase::SignInNeeded || state.phase == Phase::CertificateNeeded || !m_wasOnline;
     if (!asks && m_connect->isAncestorOf(focusWidget()))
         m_navigation->setFocus();
     m_connect->setVisible(asks);
-    m_stack->setVisible(m_wasOnline);
-    if (state.phase == Phase::Searching && m_wasOnline) {
-        if (!m_patience.isActive() && m_trouble->isHidden())
-            m_patience.start();
-    } else {
-        m_patience.stop();
-        if (isOnline && !state.problem.isEmpty())
-            m_trouble->say(State::Warning, {}, state.problem);
-        else if (isOnline && !m_otherVersion.isEmpty())
-            m_trouble->say(State::Info, tr("Another version."), m_otherVersion);
-        else
-            m_trouble->clear();
-    }
-    const QString latency = state.latencyMs ? u" %1 ms"_s.arg(*state.latencyMs) : QString();
-    m_node->say(isOnline ? State::Ok : State::Degraded, isOnline ? state.nodeName + latency : tr("not connected"));
-    m_user->setText(state.user);
-    const auto *page = static_cast<const Page *>(m_stack->currentWidget());
-    const qint64 age = page && page->answeredAt() > 0 ? QDateTime::currentMSecsSinceEpoch() - page->answeredAt() : -1;
-    m_age->setText(age < 0 ? QString() : tr("data %1 old").arg(durationText(age / 1000 * 1000)));
+    m_tabs->setVisible(m_wasOnline);
+    showStatus();
 }
 
-void MainWindow::followNews()
+void MainWindow::showStatus()
 {
-    if (!m_news.cluster())
-        return;
-    for (const MemberReport &node : m_news.cluster()->nodes) {
-        if (!node.self)
-            continue;
-        m_version->setText(node.version);
-        m_otherVersion = otherVersionSentence(node.name, node.version);
-    }
-    follow();
+    const Page *shown = m_tabs->current();
+    m_status->showConnection(m_client.state());
+    m_status->showAge(shown ? shown->answeredAt() : 0, m_clock.interval());
 }
 
 void MainWindow::notify(const QString &sentence)
@@ -313,13 +244,15 @@ void MainWindow::notify(const QString &sentence)
 void MainWindow::showEvent(QShowEvent *event)
 {
     QMainWindow::showEvent(event);
-    refresh();
+    m_shelf.makeByAndBy();
+    m_clock.now();
     if (m_connect->isVisible())
         m_connect->setFocus();
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
+    m_layouts->keepWindow();
     QMainWindow::closeEvent(event);
     Q_EMIT closed();
 }
@@ -327,7 +260,9 @@ void MainWindow::closeEvent(QCloseEvent *event)
 void MainWindow::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::WindowStateChange && !isMinimized())
-        refresh();
+        m_clock.now();
+    if (event->type() == QEvent::ActivationChange && isActiveWindow())
+        Q_EMIT activated();
     QMainWindow::changeEvent(event);
 }
 

@@ -4,20 +4,20 @@
 #include "client/profile.h"
 #include "client/writeguard.h"
 #include "models/jobs.h"
-#include "shell/looks.h"
-#include "widgets/page.h"
+#include "shell/history.h"
+#include "shell/layouts.h"
+#include "shell/refreshclock.h"
+#include "shell/tableinuse.h"
+#include "shell/windowsearch.h"
 
 #include <QMainWindow>
-
-class QLabel;
-class QStackedWidget;
 
 namespace mdash::console {
 
 class Banner;
 class ConnectPanel;
 class Navigation;
-class StateLabel;
+class StatusLine;
 
 /// The window around the pages: where one goes, how it stands with the cluster, what runs. Knows no page by name.
 class MainWindow final : public QMainWindow
@@ -25,19 +25,29 @@ class MainWindow final : public QMainWindow
     Q_OBJECT
 
 public:
-    MainWindow(const Profile &profile, ClusterClient &client, WriteGuard &guard, ClusterNews &news, Jobs &jobs, Looks &looks);
+    MainWindow(const Profile &profile, ClusterClient &client, WriteGuard &guard, ClusterNews &news, Jobs &jobs, Preferences &preferences,
+               PageSource pages);
 
-    /// In the order of the navigation. The window owns it.
-    void add(Page *page);
     /// Shows the page with that id; the first one if there is none.
-    void go(const QString &id);
-    [[nodiscard]] Page *page(const QString &id) const;
+    void go(const QString &id) { visit({.page = id}); }
+    /// Whichever profile @p address names.
+    void visit(const PageAddress &address);
+    [[nodiscard]] PageAddress address() const;
+    /// The one of the navigation; the first if there is none with that id.
+    [[nodiscard]] Page *page(const QString &id) { return &m_shelf.page(id); }
+    [[nodiscard]] PageShelf &shelf() { return m_shelf; }
+    [[nodiscard]] WindowSearch &search() { return m_search; }
+    [[nodiscard]] RefreshClock &clock() { return m_clock; }
+    [[nodiscard]] Layouts &layouts() { return *m_layouts; }
     [[nodiscard]] ConnectPanel &connectPanel() { return *m_connect; }
     /// Says above the page what went wrong outside the cluster, until it is dismissed.
     void notify(const QString &sentence);
 
 Q_SIGNALS:
     void clustersWanted();
+    /// It names another profile.
+    void addressWanted(const mdash::console::PageAddress &address);
+    void activated();
     void closed();
 
 protected:
@@ -46,37 +56,34 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    void makeMenus();
-    void makeLooksMenu(QMenu &menu);
-    void makeLanguageMenu(QMenu &menu);
-    void chooseLanguage(const QString &tag);
-    void makeToolBar(const Profile &profile);
-    void makeJobs();
-    void makeStatusBar();
-    void listen();
-    void refresh();
-    void follow();
-    void followNews();
-    void openPalette();
-    void back(int steps);
-    QAction *act(QMenu &menu, const QString &text, const QKeySequence &keys, std::function<void()> run);
+    QSplitter &makeCentre(WriteGuard &guard, ClusterNews &news);
+    void makeToolBar(const Profile &profile, WriteGuard &guard, ClusterNews &news);
+    void makeDocks(Jobs &jobs);
+    void connectWindowCommands(WriteGuard &guard);
+    void connectPlaceCommands();
+    void listen(ClusterNews &news);
+    void adopt(Page *page, int rank);
+    void lead(const PageAddress &address, bool inTab);
+    void followConnection();
+    void followPlace();
+    void showStatus();
 
+    QString m_profileName;
     ClusterClient &m_client;
-    WriteGuard &m_guard;
-    ClusterNews &m_news;
-    Jobs &m_jobs;
-    Looks &m_looks;
+    Preferences &m_preferences;
+    PageShelf m_shelf;
     Navigation *m_navigation;
-    QStackedWidget *m_stack;
+    PageTabs *m_tabs;
     ConnectPanel *m_connect;
-    Banner *m_trouble, *m_notice;
-    QTimer m_clock, m_patience; // a short search is not worth a sentence
-    QMenu *m_goMenu = nullptr;
-    StateLabel *m_node = nullptr;
-    QLabel *m_version = nullptr, *m_user = nullptr, *m_age = nullptr, *m_zone = nullptr;
-    QStringList m_history; // ids of pages; m_place is where one stands in it
-    qsizetype m_place = -1;
-    QString m_otherVersion; // a sentence, if the node's release is not this program's
+    Banner *m_notice;
+    StatusLine *m_status;
+    WindowMenus m_menus;
+    RefreshClock m_clock;
+    TableInUse m_table;
+    WindowSearch m_search;
+    PlaceHistory m_history;
+    std::unique_ptr<Layouts> m_layouts; // made when the docks are there
+    std::optional<ConnectionState> m_followed;
     bool m_wasOnline = false;
 };
 

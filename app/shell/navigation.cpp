@@ -3,6 +3,7 @@
 #include "widgets/rowdelegate.h"
 
 #include <QHeaderView>
+#include <QScopedValueRollback>
 
 namespace mdash::console {
 
@@ -12,6 +13,7 @@ Navigation::Navigation(QWidget *parent) : QTreeWidget(parent)
     setHeaderHidden(true);
     setRootIsDecorated(false);
     setIndentation(0);
+    setUniformRowHeights(true);
     setFrameShape(NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setItemDelegate(new RowDelegate(this));
@@ -20,26 +22,48 @@ Navigation::Navigation(QWidget *parent) : QTreeWidget(parent)
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(0, QHeaderView::Stretch);
     header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
-    connect(this, &QTreeWidget::currentItemChanged, this, [this](QTreeWidgetItem *item) {
-        if (item)
+    const auto choose = [this](const QTreeWidgetItem *item) {
+        if (item && item->flags().testFlag(Qt::ItemIsEnabled) && !m_isFollowing)
             Q_EMIT chosen(item->data(0, KeyedModel::KeyRole).toString());
-    });
+    };
+    connect(this, &QTreeWidget::currentItemChanged, this, choose);
+    connect(this, &QTreeWidget::itemClicked, this, choose); // the current one may be shown in a further tab
 }
 
-void Navigation::add(const PagePlace &place)
+void Navigation::add(const PagePlace &place, int rank)
 {
-    if (!place.group.isEmpty() && place.group != m_group) {
-        auto *heading = new QTreeWidgetItem(this, {place.group});
-        heading->setFlags(Qt::NoItemFlags);
-        QFont small = font();
-        small.setPointSizeF(small.pointSizeF() * 0.9);
-        small.setWeight(QFont::DemiBold);
-        heading->setFont(0, small);
+    const QScopedValueRollback following(m_isFollowing, true);
+    int row = 0;
+    for (int each = topLevelItemCount() - 1; each >= 0; --each) {
+        const QVariant other = topLevelItem(each)->data(0, KeyedModel::OrderRole);
+        if (!other.isValid())
+            delete takeTopLevelItem(each);
+        else if (other.toInt() < rank)
+            ++row;
     }
-    m_group = place.group;
-    auto *item = new QTreeWidgetItem(this, {place.title});
+    auto *item = new QTreeWidgetItem({place.title});
     item->setData(0, KeyedModel::KeyRole, place.id);
     item->setData(0, KeyedModel::IconRole, place.icon);
+    item->setData(0, KeyedModel::OrderRole, rank);
+    item->setData(0, KeyedModel::ValueRole, place.group);
+    insertTopLevelItem(row, item);
+    placeHeadings();
+}
+
+void Navigation::placeHeadings()
+{
+    QFont strong;
+    strong.setWeight(QFont::DemiBold);
+    QString above;
+    for (int row = 0; row < topLevelItemCount(); ++row) {
+        const QString group = topLevelItem(row)->data(0, KeyedModel::ValueRole).toString();
+        if (std::exchange(above, group) == group || group.isEmpty())
+            continue;
+        auto *heading = new QTreeWidgetItem({group});
+        heading->setFlags(Qt::NoItemFlags);
+        heading->setFont(0, strong);
+        insertTopLevelItem(row++, heading);
+    }
 }
 
 QTreeWidgetItem *Navigation::find(const QString &id) const
@@ -62,6 +86,7 @@ void Navigation::setBadge(const QString &id, const Badge &badge)
 
 void Navigation::setCurrent(const QString &id)
 {
+    const QScopedValueRollback following(m_isFollowing, true);
     if (QTreeWidgetItem *item = find(id))
         setCurrentItem(item);
 }

@@ -14,19 +14,21 @@ class Navigation final : public QTreeWidget
 public:
     explicit Navigation(QWidget *parent = nullptr);
 
-    void add(const PagePlace &place);
+    /// In any order; @p rank is its place among the pages.
+    void add(const PagePlace &place, int rank);
     void setBadge(const QString &id, const Badge &badge);
     void setCurrent(const QString &id);
 
-    [[nodiscard]] QSize sizeHint() const override { return {190, 400}; }
+    [[nodiscard]] QSize sizeHint() const override { return {std::max(210, 30 * fontMetrics().averageCharWidth()), 400}; }
 
 Q_SIGNALS:
     void chosen(const QString &id);
 
 private:
     [[nodiscard]] QTreeWidgetItem *find(const QString &id) const;
+    void placeHeadings();
 
-    QString m_group;
+    bool m_isFollowing = false; // what changes now is no choice of a person
 };
 
 } // namespace mdash::console

@@ -27,8 +27,10 @@ void Picture::look()
         return end(fail(ErrorCode::Unavailable, state.problem.isEmpty() ? tr("Say who asks, see --help.") : state.problem));
     if (m_page.progress() == Page::Progress::Failed)
         return end(tl::unexpected(m_page.error()));
-    if (m_page.progress() == Page::Progress::Ready && !std::exchange(m_isOver, true))
+    if (m_page.progress() == Page::Progress::Ready && !std::exchange(m_isOver, true)) {
+        m_window.shelf().makeAll();
         QTimer::singleShot(50ms, this, &Picture::save); // what just came takes its place in the layout first
+    }
 }
 
 void Picture::save()

@@ -11,10 +11,6 @@ public:
     /// @p asked, else what was kept, else the desktop's.
     explicit SpokenLanguage(const QString &asked);
 
-    /// The tag for the next start; empty: as the desktop.
-    [[nodiscard]] static QString kept();
-    static void keep(const QString &tag);
-
 private:
     Language m_language;
     QTranslator m_qtTexts;

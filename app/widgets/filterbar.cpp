@@ -47,6 +47,17 @@ void FilterBar::add(QAction *action)
     m_layout->addWidget(button);
 }
 
+QString FilterBar::text() const
+{
+    return m_field->text();
+}
+
+void FilterBar::setText(const QString &text)
+{
+    if (text != m_field->text())
+        m_field->setText(text);
+}
+
 void FilterBar::count()
 {
     const int all = m_view.rows().sourceModel()->rowCount(), shown = m_view.rows().matching();

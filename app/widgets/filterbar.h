@@ -21,6 +21,9 @@ public:
 
     /// A button at the right; the action also gets into the menus of @p parentWidget() by its owner.
     void add(QAction *action);
+    [[nodiscard]] QString text() const;
+    void setText(const QString &text);
+    [[nodiscard]] const RowsView &view() const { return m_view; }
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -2,6 +2,7 @@
 
 #include "base/error.h"
 #include "models/keyedmodel.h"
+#include "widgets/readonly.h"
 
 #include <QVBoxLayout>
 #include <QWidget>
@@ -31,6 +32,7 @@ template<class Act>
 Act *changesCluster(Act *act)
 {
     act->setProperty("changesCluster", true);
+    greyWhereReadOnly(*act);
     return act;
 }
 

@@ -3,6 +3,7 @@
 #include "widgets/colours.h"
 #include "widgets/icons.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QPainter>
 
@@ -11,6 +12,7 @@ namespace {
 
 constexpr int markWidth = 18; // of a state's shape or a line's sample with the space after it
 constexpr int iconSize = 16;
+bool areRowsCompact = false;
 
 State stateOf(const QModelIndex &index)
 {
@@ -24,6 +26,23 @@ int seriesOf(const QModelIndex &index)
 }
 
 } // namespace
+
+void setRowsCompact(bool isCompact)
+{
+    if (std::exchange(areRowsCompact, isCompact) == isCompact)
+        return;
+    for (QWidget *widget : QApplication::allWidgets()) {
+        if (auto *view = qobject_cast<QAbstractItemView *>(widget)) {
+            view->doItemsLayout();
+            view->updateGeometry();
+        }
+    }
+}
+
+int heightOfRows(const QFontMetrics &font)
+{
+    return areRowsCompact ? std::max(18, font.height() + 4) : std::max(24, font.height() + 10);
+}
 
 void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
@@ -63,7 +82,7 @@ QSize RowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelInde
     const int mark = stateOf(index) != State::None || seriesOf(index) >= 0 ? markWidth : 0;
     const int picture = index.data(KeyedModel::IconRole).toString().isEmpty() ? 0 : iconSize + 8;
     const QString text = index.data().toString();
-    return {option.fontMetrics.horizontalAdvance(text) + mark + picture + 16, std::max(24, option.fontMetrics.height() + 10)};
+    return {option.fontMetrics.horizontalAdvance(text) + mark + picture + 16, heightOfRows(option.fontMetrics)};
 }
 
 } // namespace mdash::console

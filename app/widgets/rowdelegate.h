@@ -4,6 +4,10 @@
 
 namespace mdash::console {
 
+/// The density of all tables, from now on.
+void setRowsCompact(bool isCompact);
+[[nodiscard]] int heightOfRows(const QFontMetrics &font);
+
 /// Draws cells of a KeyedModel: the shape of a state before its word, a sample of a chart's line, and a bar beside the selected row.
 class RowDelegate final : public QStyledItemDelegate
 {

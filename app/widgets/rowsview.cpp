@@ -1,11 +1,13 @@
 #include "widgets/rowsview.h"
 
+#include "widgets/columnchoice.h"
 #include "widgets/rowdelegate.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QMenu>
 #include <QPainter>
 #include <QScrollBar>
 
@@ -27,10 +29,35 @@ RowsView::RowsView(KeyedModel &model, QWidget *parent) : QTreeView(parent), m_ro
     header()->setStretchLastSection(false);
     header()->setSectionsMovable(true);
     header()->setHighlightSections(false);
+    header()->setResizeContentsPrecision(100); // rows
+    m_columns = new ColumnChoice(*this, model.columns());
+    connect(m_columns, &ColumnChoice::changed, this, &RowsView::fitAnew);
+    followLayouts();
     connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, &RowsView::selectionMoved);
     connect(m_rows, &QAbstractItemModel::rowsInserted, this, &RowsView::fitColumns);
     connect(m_rows, &QAbstractItemModel::dataChanged, this, &RowsView::widenFor);
     connect(m_rows, &QAbstractItemModel::rowsRemoved, viewport(), qOverload<>(&QWidget::update));
+}
+
+/// A filter over many rows takes them away in one change of layout, of which the selection says nothing.
+void RowsView::followLayouts()
+{
+    const auto selected = std::make_shared<qsizetype>();
+    connect(m_rows, &QAbstractItemModel::layoutAboutToBeChanged, this, [this, selected] { *selected = selectedKeys().size(); });
+    connect(m_rows, &QAbstractItemModel::layoutChanged, this, [this, selected] {
+        if (*selected > 0 && selectedKeys().size() != *selected)
+            Q_EMIT selectionMoved();
+    });
+}
+
+bool RowsView::selectKey(const QString &key)
+{
+    const QModelIndex index = m_rows->mapFromSource(m_rows->source().find(key));
+    if (!index.isValid())
+        return false;
+    selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    scrollTo(index);
+    return true;
 }
 
 QStringList RowsView::selectedKeys() const
@@ -63,7 +90,7 @@ void RowsView::setEmptyText(const QString &text)
 /// As high as its rows, so that a page can stack several; at most ten of them.
 QSize RowsView::sizeHint() const
 {
-    const int row = std::max(24, fontMetrics().height() + 10);
+    const int row = heightOfRows(fontMetrics());
     const int count = std::clamp(m_rows->rowCount(), 2, 10);
     const int bar = header()->length() > viewport()->width() ? horizontalScrollBar()->sizeHint().height() : 0;
     return {400, header()->sizeHint().height() + count * row + bar + 2 * frameWidth() + 2};
@@ -77,12 +104,15 @@ void RowsView::fitColumns()
     m_fittedRows = m_rows->rowCount();
     int others = 0;
     for (int column = 0; column < m_rows->columnCount(); ++column) {
-        if (column == m_wideColumn)
+        if (const int chosen = m_columns->width(column); chosen > 0)
+            setColumnWidth(column, chosen);
+        else if (column == m_wideColumn || isColumnHidden(column))
             continue;
-        setColumnWidth(column, std::max(sizeHintForColumn(column) + 12, header()->sectionSizeHint(column)));
+        else
+            setColumnWidth(column, std::max(sizeHintForColumn(column) + 12, header()->sectionSizeHint(column)));
         others += columnWidth(column);
     }
-    if (m_wideColumn >= 0)
+    if (m_wideColumn >= 0 && m_columns->width(m_wideColumn) == 0)
         setColumnWidth(m_wideColumn, std::max(120, viewport()->width() - others));
     updateGeometry();
 }
@@ -93,39 +123,71 @@ void RowsView::widenFor(const QModelIndex &first, const QModelIndex &last)
     if (!visualRect(first).intersects(viewport()->rect()))
         return;
     for (int column = first.column(); column <= last.column(); ++column) {
-        if (column != m_wideColumn && sizeHintForIndex(first.siblingAtColumn(column)).width() > columnWidth(column)) {
-            m_fittedRows = -1;
-            return fitColumns();
-        }
+        const bool isFitted = column != m_wideColumn && !isColumnHidden(column) && m_columns->width(column) == 0;
+        if (isFitted && sizeHintForIndex(first.siblingAtColumn(column)).width() > columnWidth(column))
+            return fitAnew();
     }
+}
+
+void RowsView::fitAnew()
+{
+    m_fittedRows = -1;
+    fitColumns();
 }
 
 void RowsView::resizeEvent(QResizeEvent *event)
 {
     QTreeView::resizeEvent(event);
-    m_fittedRows = -1;
-    fitColumns();
+    fitAnew();
+}
+
+void RowsView::changeEvent(QEvent *event)
+{
+    QTreeView::changeEvent(event);
+    if (event->type() == QEvent::FontChange && isVisible())
+        QMetaObject::invokeMethod(this, &RowsView::fitAnew, Qt::QueuedConnection); // when the header has the font, too
 }
 
 void RowsView::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Copy))
-        copy();
-    else
-        QTreeView::keyPressEvent(event);
+        return copy(RowsFormat::Cells);
+    if (event->key() == Qt::Key_Space && event->modifiers() == Qt::NoModifier)
+        Q_EMIT inspectionWanted();
+    QTreeView::keyPressEvent(event);
 }
 
-/// Selected rows with tabs between cells, as spreadsheets take them.
-void RowsView::copy() const
+void RowsView::contextMenuEvent(QContextMenuEvent *event)
 {
-    QStringList lines;
-    for (const QModelIndex &index : selectionModel()->selectedRows()) {
-        QStringList cells;
-        for (int column = 0; column < m_rows->columnCount(); ++column)
-            cells.append(index.siblingAtColumn(column).data().toString());
-        lines.append(cells.join(u'\t'));
+    auto *menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    const std::pair<RowsFormat, QString> formats[] = {
+        {RowsFormat::Tsv, tr("Copy as &TSV")}, {RowsFormat::Json, tr("Copy as &JSON")}, {RowsFormat::Markdown, tr("Copy as &Markdown")}};
+    for (const auto &[format, text] : formats)
+        menu->addAction(text, this, [this, format = format] { copy(format); })->setEnabled(selectionModel()->hasSelection());
+    menu->addSeparator();
+    m_columns->offerIn(*menu->addMenu(tr("C&olumns")));
+    menu->popup(event->globalPos());
+}
+
+void RowsView::copy(RowsFormat format) const
+{
+    QModelIndexList selected = selectionModel()->selectedRows();
+    if (selected.isEmpty())
+        return;
+    if (std::ranges::all_of(selected, [&](const QModelIndex &each) { return each.parent() == selected.first().parent(); }))
+        std::ranges::sort(selected, {}, &QModelIndex::row); // not as they were clicked
+    std::vector<Column> columns;
+    std::vector<QStringList> lines(static_cast<std::size_t>(selected.size()));
+    for (int place = 0; place < header()->count(); ++place) {
+        const int column = header()->logicalIndex(place);
+        if (isColumnHidden(column))
+            continue;
+        columns.push_back(m_rows->source().columns()[static_cast<std::size_t>(column)]);
+        for (std::size_t line = 0; const QModelIndex &index : selected)
+            lines[line++].append(m_rows->cell(index.siblingAtColumn(column)).text);
     }
-    QGuiApplication::clipboard()->setText(lines.join(u'\n'));
+    QGuiApplication::clipboard()->setText(rowsText(format, columns, lines));
 }
 
 void RowsView::paintEvent(QPaintEvent *event)

@@ -112,6 +112,7 @@ struct Started
         cluster = stored ? desk->start().value_or(nullptr) : nullptr;
         if (!cluster)
             qFatal("the profile was not opened");
+        cluster->window().shelf().makeAll(); // so that part() finds what is on any page
     }
     ~Started() { desk->signOut(); }
 

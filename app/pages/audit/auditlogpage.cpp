@@ -9,6 +9,7 @@
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
 
+#include <QDateTime>
 #include <QHeaderView>
 #include <QLabel>
 #include <QMenu>
@@ -92,9 +93,18 @@ void AuditLogPage::applyFilter()
     m_problem->clear();
     if (std::exchange(m_query, *query) == *query)
         return;
+    const AuditFilter filter = m_form->filter();
+    Q_EMIT objectChanged(filter.object.isEmpty() ? QString() : filter.kind + u'/' + filter.object, filter.object);
     m_trail = {};
     showEvents();
-    refresh();
+    if (isVisible())
+        refresh();
+}
+
+void AuditLogPage::showObject(const QString &object)
+{
+    const qsizetype slash = object.indexOf(u'/');
+    m_form->setFilter({.kind = slash < 0 ? QString() : object.left(slash), .object = object.mid(slash + 1)});
 }
 
 void AuditLogPage::refresh()
@@ -104,7 +114,9 @@ void AuditLogPage::refresh()
             return;
         if (!page)
             return setFailed(page.error());
-        if (m_trail.takeNewest(*page))
+        const int offset = QDateTime::currentDateTime().offsetFromUtc();
+        const bool isOtherZone = std::exchange(m_utcOffset, offset) != offset;
+        if (m_trail.takeNewest(*page) || isOtherZone)
             showEvents();
         setReady();
     });

@@ -21,6 +21,8 @@ public:
     AuditLogPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
 
     void refresh() override;
+    /// The changes of `kind/object`, or of an object of any kind.
+    void showObject(const QString &object) override;
     /// All that the filter finds, not only what is shown. @p format: `csv` or `json`.
     void exportTo(const QString &path, const QString &format);
 
@@ -38,6 +40,7 @@ private:
     Jobs &m_jobs;
     AuditTrail m_trail;
     QString m_query;
+    int m_utcOffset = 0; // of the times that are shown
     KeyedModel m_events, m_changes;
     AuditFilterForm *m_form;
     Banner *m_problem;

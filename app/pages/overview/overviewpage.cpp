@@ -40,28 +40,44 @@ ChartLine lineOf(const QString &name, int number, const std::vector<QPointF> &po
 OverviewPage::OverviewPage(ClusterClient &client, ClusterNews &news, QWidget *parent)
     : Page({u"overview"_s, tr("Overview"), {}, u"gauge"_s}, parent), m_client(client), m_news(news), m_health(new Banner(this)),
       m_map(new ClusterMap(this)), m_nodes(nodeColumns()), m_findings(findingColumns()), m_events(eventColumns()),
-      m_findingsView(new RowsView(m_findings, this))
+      m_nodesView(new RowsView(m_nodes, this)), m_findingsView(new RowsView(m_findings, this))
 {
-    auto *nodes = new RowsView(m_nodes, this);
     auto *events = new RowsView(m_events, this);
-    nodes->setWideColumn(1);
-    nodes->setAccessibleName(tr("Nodes"));
+    m_nodesView->setWideColumn(1);
+    m_nodesView->setAccessibleName(tr("Nodes"));
     events->setWideColumn(2);
     events->setAccessibleName(tr("Events"));
     events->setEmptyText(tr("Nothing has happened yet."));
     events->sortByColumn(0, Qt::DescendingOrder);
     m_findingsView->setWideColumn(1);
     m_findingsView->setAccessibleName(tr("Findings"));
-    for (RowsView *view : {nodes, m_findingsView})
+    for (RowsView *view : {m_nodesView, m_findingsView})
         view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
     m_findingsView->hide();
     body().addWidget(m_health);
     body().addWidget(m_map);
     body().addWidget(makeCharts());
-    body().addWidget(nodes);
+    body().addWidget(m_nodesView);
     body().addWidget(m_findingsView);
     body().addWidget(events, 1);
     connect(&news, &ClusterNews::changed, this, &OverviewPage::follow);
+    followNodes();
+}
+
+void OverviewPage::followNodes()
+{
+    connect(m_nodesView, &RowsView::selectionMoved, this, [this] {
+        const QString name = m_nodesView->selectionModel()->selectedRows().value(0).data().toString();
+        Q_EMIT objectChanged(name, name);
+    });
+    connect(m_nodesView, &RowsView::activated, this,
+            [this](const QModelIndex &index) { Q_EMIT pageWanted(u"nodes"_s, index.siblingAtColumn(0).data().toString()); });
+}
+
+void OverviewPage::showObject(const QString &object)
+{
+    const QModelIndex found = m_nodes.match(m_nodes.index(0, 0), Qt::DisplayRole, object, 1, Qt::MatchExactly).value(0);
+    m_wanted = m_nodesView->selectKey(found.data(KeyedModel::KeyRole).toString()) ? QString() : object;
 }
 
 QWidget *OverviewPage::makeCharts()
@@ -147,6 +163,8 @@ void OverviewPage::showCluster(const ClusterReport &cluster)
     m_health->say(state, word, serverText(cluster.sentence.text));
     m_map->show(cluster);
     m_nodes.setRows(nodeRows(cluster));
+    if (!m_wanted.isEmpty())
+        showObject(std::exchange(m_wanted, {}));
     m_findings.setRows(findingRows(cluster));
     m_findingsView->setVisible(!cluster.findings.empty());
     QStringList order;

@@ -21,6 +21,8 @@ public:
     OverviewPage(ClusterClient &client, ClusterNews &news, QWidget *parent = nullptr);
 
     void refresh() override;
+    /// The name of a node.
+    void showObject(const QString &object) override;
 
 private:
     struct Figure
@@ -35,6 +37,7 @@ private:
     [[nodiscard]] QWidget *makeCharts();
     void addFigure(class QGridLayout &grid, const QString &title, const std::string &metric, double factor, bool isCounter);
     void follow();
+    void followNodes();
     void showCluster(const ClusterReport &cluster);
     void showFigures();
     void askForFigures();
@@ -44,7 +47,8 @@ private:
     Banner *m_health;
     ClusterMap *m_map;
     KeyedModel m_nodes, m_findings, m_events;
-    RowsView *m_findingsView;
+    RowsView *m_nodesView, *m_findingsView;
+    QString m_wanted; // to select when it is there
     std::vector<Figure> m_figures;
     QStringList m_order; // names of the nodes: the number of a line is the place in it
     MetricReport m_metrics;

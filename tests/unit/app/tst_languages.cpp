@@ -8,6 +8,7 @@
 #include <QApplication>
 #include <QHeaderView>
 #include <QRegularExpression>
+#include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -33,21 +34,23 @@ private:
     mutable Language m_german{{u"de"_s}};
 };
 
+QString settingsFolder()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation);
+}
+
 struct WholeConsole
 {
-    WholeConsole()
-    {
-        for (const PageKind &kind : pageKinds())
-            window.add(kind.make({client, news, jobs}));
-    }
+    WholeConsole() { window.shelf().makeAll(); }
 
     QTemporaryDir folder;
     ClusterClient client{folder.filePath(u"certificates.json"_s)};
     WriteGuard guard{client, WriteGuard::Policy::Asks};
     ClusterNews news{client};
     Jobs jobs;
-    Looks looks;
-    MainWindow window{Profile(), client, guard, news, jobs, looks};
+    Preferences preferences{settingsFolder()};
+    Keychain keychain;
+    MainWindow window{Profile(), client, guard, news, jobs, preferences, pageSource({client, news, jobs, preferences, keychain})};
 };
 
 QStringList textsBelow(const QObject &parent)
@@ -68,7 +71,7 @@ QStringList textsBelow(const QObject &parent)
 
 QAction *actionCalled(const QWidget &window, const QString &text)
 {
-    const QList<QAction *> actions = window.actions();
+    const QList<QAction *> actions = window.findChildren<QAction *>();
     return actions.value(std::ranges::find(actions, text, &QAction::text) - actions.begin());
 }
 
@@ -84,7 +87,7 @@ private Q_SLOTS:
         qputenv("XDG_CONFIG_HOME", m_settings.path().toUtf8());
         qputenv("LC_ALL", "C.UTF-8");
     }
-    void cleanup() { SpokenLanguage::keep({}); }
+    void cleanup() { QFile::remove(Preferences::fileIn(settingsFolder())); }
 
     void nearest_hasTheSameLanguageAndScript()
     {

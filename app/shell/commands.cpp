@@ -1,0 +1,73 @@
+#include "shell/commands.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+struct Commands
+{
+    Q_DECLARE_TR_FUNCTIONS(Commands)
+};
+
+} // namespace
+
+std::vector<WindowCommand> windowCommands()
+{
+    using Menu = WindowCommand::Menu;
+    return {{u"clusters"_s, Menu::File, Commands::tr("&Clusters…"), u"Ctrl+O"_s, u"layers"_s},
+            {u"open-writing"_s, Menu::File, Commands::tr("&Open writing…"), u"Ctrl+E"_s, u"pencil"_s},
+            {u"close-writing"_s, Menu::File, Commands::tr("C&lose writing"), u"Ctrl+Shift+E"_s, {}, true},
+            {u"new-tab"_s, Menu::File, Commands::tr("Open in a new &tab"), u"Ctrl+T"_s, u"plus"_s},
+            {u"close-tab"_s, Menu::File, Commands::tr("Close t&ab"), u"Ctrl+W"_s, u"x"_s},
+            {u"reopen-tab"_s, Menu::File, Commands::tr("&Reopen the closed tab"), u"Ctrl+Shift+T"_s, {}, true},
+            {u"close-window"_s, Menu::File, Commands::tr("Close &window"), u"Ctrl+Shift+W"_s},
+            {u"quit"_s, Menu::File, Commands::tr("&Quit"), u"Ctrl+Q"_s},
+            {u"copy-tsv"_s, Menu::Edit, Commands::tr("Copy as &TSV")},
+            {u"copy-json"_s, Menu::Edit, Commands::tr("Copy as &JSON")},
+            {u"copy-markdown"_s, Menu::Edit, Commands::tr("Copy as &Markdown"), {}, {}, true},
+            {u"copy-address"_s, Menu::Edit, Commands::tr("Copy the &address"), u"Ctrl+Shift+L"_s, u"share-2"_s},
+            {u"refresh"_s, Menu::View, Commands::tr("&Refresh"), u"F5"_s, u"refresh-cw"_s},
+            {u"pause"_s, Menu::View, Commands::tr("&Pause"), {}, u"pause"_s, true},
+            {u"inspector"_s, Menu::View, Commands::tr("&Inspector"), u"Ctrl+I"_s},
+            {u"jobs"_s, Menu::View, Commands::tr("&Jobs"), u"Ctrl+J"_s},
+            {u"columns"_s, Menu::View, Commands::tr("Columns and &order…"), {}, u"table-2"_s, true},
+            {u"larger"_s, Menu::View, Commands::tr("Lar&ger text"), u"Ctrl++"_s},
+            {u"smaller"_s, Menu::View, Commands::tr("S&maller text"), u"Ctrl+-"_s},
+            {u"usual-size"_s, Menu::View, Commands::tr("Text of &usual size"), u"Ctrl+0"_s, {}, true},
+            {u"take-layout"_s, Menu::Layouts, Commands::tr("&Take a layout…")},
+            {u"save-layout"_s, Menu::Layouts, Commands::tr("&Save the layout…"), {}, u"save"_s},
+            {u"remove-layout"_s, Menu::Layouts, Commands::tr("Re&move a layout…")},
+            {u"reset-layout"_s, Menu::Layouts, Commands::tr("&Reset the layout"), {}, u"rotate-ccw"_s},
+            {u"back"_s, Menu::Go, Commands::tr("&Back"), u"Alt+Left"_s},
+            {u"forward"_s, Menu::Go, Commands::tr("&Forward"), u"Alt+Right"_s},
+            {u"next-tab"_s, Menu::Go, Commands::tr("&Next tab"), u"Ctrl+Tab"_s},
+            {u"previous-tab"_s, Menu::Go, Commands::tr("&Previous tab"), u"Ctrl+Shift+Tab"_s},
+            {u"address"_s, Menu::Go, Commands::tr("Go to an &address…"), u"Ctrl+L"_s},
+            {u"search"_s, Menu::Go, Commands::tr("&Search or run…"), u"Ctrl+K"_s, u"search"_s, true},
+            {u"keys"_s, Menu::Help, Commands::tr("&Keys"), u"F1"_s}};
+}
+
+std::vector<FixedKeys> fixedKeys()
+{
+    QList<QKeySequence> digits;
+    for (int digit = 1; digit <= 9; ++digit)
+        digits.append(QKeySequence(u"Ctrl+%1"_s.arg(digit)));
+    return {{Commands::tr("One of the first nine pages"), digits},
+            {Commands::tr("Filter the list"), {QKeySequence(u"Ctrl+F"_s)}},
+            {Commands::tr("Clear the filter"), {QKeySequence(u"Esc"_s)}},
+            {Commands::tr("Select all rows"), {QKeySequence(u"Ctrl+A"_s)}},
+            {Commands::tr("Copy the selected rows"), {QKeySequence(u"Ctrl+C"_s)}},
+            {Commands::tr("Inspect the row"), {QKeySequence(u"Space"_s)}}};
+}
+
+QString bareTitle(QString title)
+{
+    static const QRegularExpression marks(uR"(\(&\w\)|&(?!&)|…)"_s); // Chinese has its mnemonics in brackets
+    return title.remove(marks);
+}
+
+} // namespace mdash::console

@@ -1,0 +1,56 @@
+#include "shell/keysheet.h"
+
+#include "shell/commands.h"
+#include "widgets/rowsview.h"
+
+#include <QAction>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+KeySheet::KeySheet(const Preferences &preferences, const PageTabs &tabs, QWidget *parent)
+    : QDockWidget(tr("Keys"), parent), m_preferences(preferences), m_tabs(tabs),
+      m_rows({{u"command"_s, tr("Command")}, {u"keys"_s, tr("Keys")}})
+{
+    setObjectName(u"keys"_s);
+    auto *view = new RowsView(m_rows, this);
+    view->setWideColumn(0);
+    view->setAccessibleName(tr("Sheet of keys"));
+    setWidget(view);
+    connect(&preferences, &Preferences::keysChanged, this, &KeySheet::list);
+    connect(&tabs, &PageTabs::currentChanged, this, &KeySheet::list);
+}
+
+void KeySheet::list()
+{
+    if (!isVisible())
+        return;
+    std::vector<FixedKeys> all;
+    if (const Page *page = m_tabs.current()) {
+        for (const QAction *action : page->findChildren<QAction *>())
+            all.push_back({bareTitle(action->text()), {action->shortcut()}});
+    }
+    std::ranges::move(fixedKeys(), std::back_inserter(all));
+    for (const WindowCommand &command : windowCommands())
+        all.push_back({bareTitle(command.title), {m_preferences.keys(command.id)}});
+    std::vector<Row> rows;
+    for (const FixedKeys &each : all) {
+        QString keys = each.keys.first().toString(QKeySequence::NativeText);
+        if (each.keys.size() > 1)
+            keys += u" … "_s + each.keys.last().toString().back();
+        if (const QString key = each.title + keys; !keys.isEmpty() && std::ranges::count(rows, key, &Row::key) == 0)
+            rows.push_back({key, {{each.title, static_cast<int>(rows.size()), State::None, each.title}, {keys, {}}}});
+    }
+    m_rows.setRows(rows);
+}
+
+void KeySheet::showEvent(QShowEvent *event)
+{
+    QDockWidget::showEvent(event);
+    list();
+}
+
+} // namespace mdash::console
+
+#include "moc_keysheet.cpp"

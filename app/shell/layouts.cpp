@@ -1,0 +1,148 @@
+#include "shell/layouts.h"
+
+#include "client/wholefile.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QMainWindow>
+#include <QSplitter>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+constexpr int layoutVersion = 1;
+constexpr qsizetype mostRestoredTabs = 20;
+
+QJsonObject layoutsIn(const QString &file)
+{
+    return QJsonDocument::fromJson(readSmall(file).value_or(QByteArray())).object();
+}
+
+QString packed(const QByteArray &bytes)
+{
+    return QString::fromLatin1(bytes.toBase64());
+}
+
+QByteArray unpacked(const QJsonValue &text)
+{
+    return QByteArray::fromBase64(text.toString().toLatin1());
+}
+
+} // namespace
+
+Layouts::Layouts(QMainWindow &window, QSplitter &splitter, PageShelf &shelf, PageTabs &tabs, const QString &folder)
+    : m_window(window), m_splitter(splitter), m_shelf(shelf), m_tabs(tabs), m_tables(shelf), m_file(folder + u"/layouts.json"_s),
+      m_usual(arrangement())
+{}
+
+void Layouts::connectTo(WindowMenus &menus)
+{
+    menus.on(u"save-layout"_s, [this] { askForAName(); });
+    menus.on(u"reset-layout"_s, [this] { arrange(m_usual); });
+    menus.on(u"take-layout"_s, [this] {
+        askWhich(tr("The layout to take"), [this](const QString &name) { arrange(read(u"named"_s).value(name).toObject()); });
+    });
+    menus.on(u"remove-layout"_s,
+             [this] { askWhich(tr("The layout to remove"), [this](const QString &name) { write(u"named"_s, name, {}); }); });
+}
+
+QJsonObject Layouts::arrangement() const
+{
+    return {{u"version"_s, layoutVersion},
+            {u"docks"_s, packed(m_window.saveState(layoutVersion))},
+            {u"navigation"_s, m_splitter.isVisible() ? m_splitter.sizes().value(0) : 0},
+            {u"tables"_s, m_tables.state()}};
+}
+
+void Layouts::arrange(const QJsonObject &layout)
+{
+    m_window.restoreState(unpacked(layout[u"docks"]), layoutVersion);
+    const int kept = layout[u"navigation"].toInt(), navigation = kept > 0 ? kept : m_splitter.widget(0)->sizeHint().width();
+    m_splitter.setSizes({navigation, std::max(1, m_splitter.width() - navigation - m_splitter.handleWidth())});
+    m_tables.restore(layout[u"tables"].toObject());
+}
+
+QJsonObject Layouts::read(const QString &part) const
+{
+    QJsonObject layouts = layoutsIn(m_file).value(part).toObject();
+    for (const QString &name : layouts.keys()) {
+        if (layouts.value(name)[u"version"].toInt() != layoutVersion)
+            layouts.remove(name);
+    }
+    return layouts;
+}
+
+/// Reads the file first, since other windows write it too.
+void Layouts::write(const QString &part, const QString &name, const QJsonObject &layout)
+{
+    QJsonObject all = layoutsIn(m_file), layouts = all.value(part).toObject();
+    if (layouts.value(name).toObject() == layout)
+        return;
+    if (layout.isEmpty())
+        layouts.remove(name);
+    else
+        layouts.insert(name, layout);
+    all.insert(part, layouts);
+    if (const auto written = writeWhole(m_file, QJsonDocument(all).toJson().toStdString()); !written)
+        Q_EMIT failed(written.error().detail);
+}
+
+void Layouts::restoreWindow(const QString &profileId)
+{
+    m_profileId = profileId;
+    const QJsonObject layout = read(u"windows"_s).value(profileId).toObject();
+    if (layout.isEmpty())
+        return;
+    m_window.restoreGeometry(unpacked(layout[u"geometry"]));
+    arrange(layout);
+    const QJsonArray tabs = layout[u"tabs"].toArray();
+    for (qsizetype tab = 0; tab < std::min(tabs.size(), mostRestoredTabs); ++tab) {
+        if (const auto address = parsePageAddress(tabs[tab].toString(), m_shelf.source().ids))
+            m_tabs.add(*address);
+    }
+}
+
+void Layouts::keepWindow()
+{
+    if (m_profileId.isEmpty())
+        return;
+    QJsonArray tabs;
+    for (PageAddress address : m_tabs.further()) {
+        address.profile = m_profileId;
+        tabs.append(address.text());
+    }
+    QJsonObject layout = arrangement();
+    layout.insert(u"geometry", packed(m_window.saveGeometry()));
+    layout.insert(u"tabs", tabs);
+    write(u"windows"_s, m_profileId, layout);
+}
+
+void Layouts::askForAName()
+{
+    const auto offer = [this, known = read(u"named"_s).keys()](const QString &typed, QObject *, const CommandPalette::Found &found) {
+        const QString name = typed.simplified().left(80);
+        if (name.isEmpty())
+            return found({{tr("Type a name.")}});
+        found({{.title = known.contains(name) ? tr("Replace the layout \"%1\"").arg(name) : tr("Save the layout as \"%1\"").arg(name),
+                .run = [this, name] { write(u"named"_s, name, arrangement()); }}});
+    };
+    const QString hint = tr("A layout has the docks, and the columns, order and filter of each table.");
+    (new CommandPalette(tr("The name of the layout"), hint, offer, m_window))->ask();
+}
+
+void Layouts::askWhich(const QString &question, const std::function<void(const QString &)> &run)
+{
+    std::vector<PaletteEntry> entries;
+    for (const QString &name : read(u"named"_s).keys())
+        entries.push_back({.title = name, .run = [run, name] { run(name); }});
+    const auto offer = [entries](const QString &typed, QObject *, const CommandPalette::Found &found) {
+        found(entries.empty() ? std::vector<PaletteEntry>{{tr("No layout is saved yet.")}} : fittingEntries(entries, typed));
+    };
+    (new CommandPalette(question, {}, offer, m_window))->ask();
+}
+
+} // namespace mdash::console
+
+#include "moc_layouts.cpp"

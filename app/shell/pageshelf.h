@@ -1,0 +1,58 @@
+#pragma once
+
+#include "client/clusterclient.h"
+#include "widgets/page.h"
+
+namespace mdash::console {
+
+/// What is found in the cluster by a prefix of Ctrl+K, and the page that shows it.
+struct ThingKind
+{
+    struct Thing
+    {
+        QString object, title, detail;
+    };
+    using Found = std::function<void(const Result<std::vector<Thing>> &)>;
+    QChar prefix;
+    QString page, icon;
+    std::function<void(const QString &typed, QObject *context, const Found &)> find;
+};
+
+/// All that a window is told of its pages.
+struct PageSource
+{
+    QStringList ids; // in the order of the navigation
+    std::function<Page *(const QString &id)> make;
+    std::vector<ThingKind> things;
+};
+
+/// The pages of one window. Each is made when it is first asked for, or in its turn after makeByAndBy().
+class PageShelf final : public QObject
+{
+    Q_OBJECT
+
+public:
+    explicit PageShelf(PageSource source);
+
+    [[nodiscard]] const PageSource &source() const { return m_source; }
+    /// The one that the navigation shows; the first page if @p id is none.
+    [[nodiscard]] Page &page(const QString &id);
+    /// A further one, for a tab.
+    [[nodiscard]] Page &another(const QString &id);
+    /// Of the navigation, as far as they are there.
+    [[nodiscard]] QList<Page *> pages() const;
+    /// One in each turn of the event loop.
+    void makeByAndBy();
+    void makeAll();
+
+Q_SIGNALS:
+    /// Somebody has to give it a parent. @p rank is its place in the navigation; -1 for a tab's.
+    void made(mdash::console::Page *page, int rank);
+
+private:
+    PageSource m_source;
+    QList<Page *> m_pages; // by rank; null: not made yet
+    QTimer m_next;
+};
+
+} // namespace mdash::console

@@ -1,0 +1,82 @@
+#include "shell/refreshclock.h"
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash::console {
+
+RefreshClock::RefreshClock(ClusterClient &client, ClusterNews &news, PageShelf &shelf, PageTabs &tabs, const Preferences &preferences)
+    : m_client(client), m_news(news), m_shelf(shelf), m_tabs(tabs), m_preferences(preferences)
+{
+    m_badgeClock.setSingleShot(true);
+    connect(&m_badgeClock, &QTimer::timeout, this, &RefreshClock::askForABadge);
+    connect(&m_pageClock, &QTimer::timeout, this, [this] { m_isPaused ? Q_EMIT ticked() : now(); });
+    connect(&client, &ClusterClient::wentOn, this, &RefreshClock::now);
+    connect(&tabs, &PageTabs::currentChanged, this, &RefreshClock::now);
+    connect(&preferences, &Preferences::changed, this, [this](const QString &id) {
+        if (id == "refresh"_L1)
+            wind();
+        else if (id == "zone"_L1)
+            now();
+    });
+    wind();
+}
+
+std::chrono::seconds RefreshClock::interval() const
+{
+    return m_isInBackground ? 30s : std::chrono::seconds(m_preferences.value(u"refresh"_s).toInt());
+}
+
+void RefreshClock::wind()
+{
+    m_pageClock.start(interval());
+}
+
+bool RefreshClock::mayAsk() const
+{
+    const QWidget &window = *m_tabs.window();
+    return m_client.state().phase == ConnectionState::Phase::Online && window.isVisible() && !window.isMinimized();
+}
+
+void RefreshClock::now()
+{
+    if (mayAsk()) {
+        m_news.refresh();
+        if (Page *page = m_tabs.current())
+            page->refresh();
+        if (!m_badgeClock.isActive())
+            m_badgeClock.start(500ms); // the page comes first
+    }
+    Q_EMIT ticked();
+}
+
+void RefreshClock::askForABadge()
+{
+    if (!mayAsk() || m_isPaused)
+        return; // now() begins again
+    const QStringList &ids = m_shelf.source().ids;
+    if (Page &page = m_shelf.page(ids[m_badges++ % ids.size()]); &page != m_tabs.current())
+        page.refreshBadge();
+    const bool isFirstRound = m_badges < ids.size();
+    m_badgeClock.start(isFirstRound ? 200ms : m_isInBackground ? 15'000ms : 3'000ms);
+}
+
+void RefreshClock::setPaused(bool isPaused)
+{
+    m_isPaused = isPaused;
+    if (!isPaused)
+        now();
+}
+
+void RefreshClock::setInBackground(bool isInBackground)
+{
+    if (std::exchange(m_isInBackground, isInBackground) == isInBackground)
+        return;
+    wind();
+    if (!isInBackground && !m_isPaused)
+        now();
+}
+
+} // namespace mdash::console
+
+#include "moc_refreshclock.cpp"

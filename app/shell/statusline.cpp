@@ -1,0 +1,50 @@
+#include "shell/statusline.h"
+
+#include "models/texts.h"
+#include "widgets/statelabel.h"
+
+#include <QDateTime>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+StatusLine::StatusLine(QWidget *parent)
+    : QStatusBar(parent), m_node(new StateLabel(this)), m_age(new StateLabel(this)), m_version(new QLabel(this)), m_user(new QLabel(this)),
+      m_zone(new QLabel(this))
+{
+    for (QLabel *label : std::initializer_list<QLabel *>{m_node, m_version, m_user, m_age}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setContentsMargins(6, 0, 10, 0);
+        addWidget(label);
+    }
+    addPermanentWidget(m_zone);
+}
+
+void StatusLine::showConnection(const ConnectionState &state)
+{
+    const bool isOnline = state.phase == ConnectionState::Phase::Online;
+    const QString latency = state.latencyMs ? u" %1 ms"_s.arg(*state.latencyMs) : QString();
+    m_node->say(isOnline ? State::Ok : State::Degraded, isOnline ? state.nodeName + latency : tr("not connected"));
+    m_user->setText(state.user);
+}
+
+void StatusLine::showVersion(const QString &version)
+{
+    m_version->setText(version);
+}
+
+void StatusLine::showAge(qint64 answeredAt, std::chrono::seconds interval)
+{
+    const QDateTime now = QDateTime::currentDateTime();
+    const qint64 age = now.toMSecsSinceEpoch() - answeredAt;
+    if (answeredAt > 0 && age > (2 * interval.count() + 1) * 1000)
+        m_age->say(State::Warning, tr("data %1 old").arg(durationText(age / 1000 * 1000)));
+    else
+        m_age->say(State::None, answeredAt > 0 ? tr("data of %1").arg(timeText(answeredAt)) : QString());
+    m_zone->setText(now.timeZoneAbbreviation());
+}
+
+} // namespace mdash::console
+
+#include "moc_statusline.cpp"

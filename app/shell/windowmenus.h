@@ -1,0 +1,40 @@
+#pragma once
+
+#include "shell/preferences.h"
+#include "widgets/page.h"
+
+class QMainWindow;
+class QMenu;
+
+namespace mdash::console {
+
+/// The menus of one window: an action for each WindowCommand, with the keys that were chosen; the preferences; the pages.
+class WindowMenus final : public QObject
+{
+    Q_OBJECT
+
+public:
+    WindowMenus(QMainWindow &window, Preferences &preferences, const QStringList &pages);
+
+    /// Of the WindowCommand with that id.
+    [[nodiscard]] QAction &action(const QString &id) const;
+    void on(const QString &id, std::function<void()> run);
+    /// The choices of the Preference with that id.
+    [[nodiscard]] QMenu *choices(const QString &id) const { return m_choices.value(id); }
+    void addPage(const PagePlace &place, int rank);
+
+Q_SIGNALS:
+    void pageChosen(const QString &id);
+
+private:
+    void addChoices(QMenu &view, const Preference &preference);
+    void followKeys();
+
+    QMainWindow &m_window;
+    Preferences &m_preferences;
+    QHash<QString, QAction *> m_commands;
+    QHash<QString, QMenu *> m_choices;
+    QList<QAction *> m_pages;
+};
+
+} // namespace mdash::console

@@ -1,0 +1,48 @@
+#!/usr/bin/python3
+"""The console's figures (docs/console.md): starts a node with some content, and bench_console against it. Without a screen, unless
+QT_QPA_PLATFORM says otherwise."""
+import argparse
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from node import PASSWORD, ROOT, Node  # noqa: E402
+
+
+def fill(node, count):
+    api = node.api()
+    account = api("POST", "/api/serviceaccounts", json={"name": "filling", "role": "Admin"}).json()
+    token = api("POST", f"/api/serviceaccounts/{account['id']}/tokens", json={"name": "filling"}).json()["key"]
+
+    def sign(request):  # spares hashing a password each time
+        request.headers["Authorization"] = f"Bearer {token}"
+        return request
+
+    for number in range(count):
+        api("POST", "/api/teams", json={"name": f"Team {number}"}, auth=sign).raise_for_status()
+        api("POST", "/api/dashboards/db", json={"dashboard": {"title": f"Dashboard {number}"}}, auth=sign).raise_for_status()
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--idle", default="60", help="seconds")
+    parser.add_argument("--walk", default="600", help="seconds; at least one round over all pages")
+    parser.add_argument("--count", default=300, type=int, help="of teams, and of dashboards")
+    parser.add_argument("--program", default=ROOT / "build/release/tests/performance/bench_console")
+    options = parser.parse_args()
+    node = Node().start()
+    try:
+        fill(node, options.count)
+        with tempfile.TemporaryDirectory() as home:
+            environment = {"QT_QPA_PLATFORM": "offscreen", **os.environ, "XDG_CONFIG_HOME": home, "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus"}
+            return subprocess.run([options.program, node.url, PASSWORD, options.idle, options.walk], env=environment, check=False).returncode
+    finally:
+        node.remove()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
