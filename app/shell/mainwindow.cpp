@@ -91,7 +91,12 @@ void MainWindow::makeDocks(Jobs &jobs)
     };
     add(Qt::BottomDockWidgetArea, new JobsDock(jobs, this));
     add(Qt::RightDockWidgetArea, new Inspector(m_table, this));
-    add(Qt::RightDockWidgetArea, new KeySheet(m_preferences, *m_tabs, this));
+    auto *sheet = new KeySheet(m_preferences, *m_tabs, this);
+    add(Qt::RightDockWidgetArea, sheet);
+    m_menus.on(u"keys"_s, [this, sheet] { // below the inspector it would get two rows
+        if (sheet->isVisible())
+            resizeDocks({sheet}, {height() * 2 / 3}, Qt::Vertical);
+    });
 }
 
 void MainWindow::connectWindowCommands(WriteGuard &guard)

@@ -16,22 +16,22 @@ WindowMenus::WindowMenus(QMainWindow &window, Preferences &preferences, const QS
 {
     using Menu = WindowCommand::Menu;
     QMenuBar &bar = *window.menuBar();
-    std::map<Menu, QMenu *> menus{{Menu::File, bar.addMenu(tr("&File"))}, {Menu::Edit, bar.addMenu(tr("&Edit"))},
-                                  {Menu::View, bar.addMenu(tr("&View"))}, {Menu::Layouts, new QMenu(tr("&Layouts"), &window)},
-                                  {Menu::Go, bar.addMenu(tr("&Go"))},     {Menu::Help, bar.addMenu(tr("&Help"))}};
+    const std::map<Menu, QMenu *> menus{{Menu::File, bar.addMenu(tr("&File"))}, {Menu::Edit, bar.addMenu(tr("&Edit"))},
+                                        {Menu::View, bar.addMenu(tr("&View"))}, {Menu::Layouts, new QMenu(tr("&Layouts"), &window)},
+                                        {Menu::Go, bar.addMenu(tr("&Go"))},     {Menu::Help, bar.addMenu(tr("&Help"))}};
     for (const WindowCommand &command : windowCommands()) {
-        QAction *made = menus[command.menu]->addAction(command.icon.isEmpty() ? QIcon() : icon(command.icon), command.title);
+        QAction *made = menus.at(command.menu)->addAction(command.icon.isEmpty() ? QIcon() : icon(command.icon), command.title);
         made->setObjectName(command.id);
         window.addAction(made);
         m_commands.insert(command.id, made);
         if (command.endsGroup)
-            menus[command.menu]->addSeparator();
+            menus.at(command.menu)->addSeparator();
     }
-    menus[Menu::View]->addMenu(menus[Menu::Layouts]);
+    menus.at(Menu::View)->addMenu(menus.at(Menu::Layouts));
     for (const Preference &preference : preferences.all())
-        addChoices(*menus[Menu::View], preference);
+        addChoices(*menus.at(Menu::View), preference);
     for (const QString &id : pages) {
-        QAction *page = m_pages.emplace_back(menus[Menu::Go]->addAction({}, this, [this, id] { Q_EMIT pageChosen(id); }));
+        QAction *page = m_pages.emplace_back(menus.at(Menu::Go)->addAction({}, this, [this, id] { Q_EMIT pageChosen(id); }));
         page->setProperty("page", id);
         if (m_pages.size() <= 9)
             page->setShortcut(QKeySequence(u"Ctrl+%1"_s.arg(m_pages.size())));

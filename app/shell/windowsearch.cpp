@@ -24,8 +24,8 @@ void listActions(const QList<QAction *> &actions, const QString &above, std::vec
             continue;
         }
         entries.push_back({title, action->shortcut().toString(QKeySequence::NativeText), action->icon(), [guarded = QPointer(action)] {
-                               if (guarded && guarded->isEnabled())
-                                   guarded->trigger();
+                               if (QAction *still = guarded; still && still->isEnabled())
+                                   still->trigger();
                            }});
     }
 }

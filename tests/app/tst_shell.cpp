@@ -37,7 +37,12 @@ void answer(const QString &text, Qt::KeyboardModifiers modifiers = {})
     auto &field = part<QLineEdit>(*palette, [](const QLineEdit &) { return true; });
     field.setText(text);
     QTest::keyClick(&field, Qt::Key_Return, modifiers);
-    if (!QTest::qWaitFor([&palette] { return !palette || !palette->isVisible(); }, patienceMs))
+    if (!QTest::qWaitFor(
+            [&palette] {
+                const QWidget *still = palette;
+                return !still || !still->isVisible();
+            },
+            patienceMs))
         qFatal("nothing was found for %s", qPrintable(text));
 }
 

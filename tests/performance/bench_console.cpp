@@ -171,7 +171,7 @@ int main(int argc, char *argv[])
     OpenCluster *first = desk.start().value_or(nullptr);
     if (!first)
         qFatal("the profile was not opened");
-    const auto isThere = [first] { return first->window().page({})->progress() == Page::Progress::Ready; };
+    const auto isThere = [&page = first->window().shelf().page({})] { return page.progress() == Page::Progress::Ready; };
     pass(30s, isThere);
     if (!isThere())
         qFatal("the first page did not come");
