@@ -72,7 +72,7 @@ void ClusterBar::addCommands(WindowMenus &menus, const Preferences &preferences)
     connect(search, &QToolButton::clicked, &menus.action(u"search"_s), &QAction::trigger);
     const auto name = [interval, search, &preferences] {
         interval->setText(tr("%1 s").arg(preferences.value(u"refresh"_s)));
-        search->setText(tr("Search or run…") + u"   "_s + preferences.keys(u"search"_s).toString(QKeySequence::NativeText));
+        search->setText(tr("Search or run…   %1").arg(preferences.keys(u"search"_s).toString(QKeySequence::NativeText)));
     };
     connect(&preferences, &Preferences::changed, this, name);
     connect(&preferences, &Preferences::keysChanged, this, name);

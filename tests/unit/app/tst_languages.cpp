@@ -9,6 +9,7 @@
 #include <QHeaderView>
 #include <QRegularExpression>
 #include <QStandardPaths>
+#include <QTabBar>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -57,7 +58,7 @@ QStringList textsBelow(const QObject &parent)
 {
     QStringList texts;
     for (const QObject *object : parent.findChildren<QObject *>()) {
-        if (object->objectName().startsWith("qt_"_L1))
+        if (object->objectName().startsWith("qt_"_L1) || qobject_cast<QTabBar *>(object->parent())) // Qt has their texts
             continue;
         for (const char *name : {"text", "title", "windowTitle", "toolTip", "placeholderText", "accessibleName", "currentText"})
             texts.append(object->property(name).toString());
