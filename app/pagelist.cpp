@@ -17,6 +17,8 @@
 #include "pages/live/livepage.h"
 #include "pages/nodes/nodespage.h"
 #include "pages/overview/overviewpage.h"
+#include "pages/settings/settingspage.h"
+#include "things.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -42,6 +44,7 @@ const std::vector<PageKind> &pageKinds()
         {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
         {u"database"_s, [](const PageNeeds &of) -> Page * { return new DatabasePage(of.client); }},
+        {u"settings"_s, [](const PageNeeds &of) -> Page * { return new SettingsPage(of.client, of.news, of.preferences, of.keychain); }},
     };
     return kinds;
 }
@@ -52,6 +55,12 @@ QStringList pageIds()
     for (const PageKind &kind : pageKinds())
         ids.append(kind.id);
     return ids;
+}
+
+PageSource pageSource(const PageNeeds &needs)
+{
+    const auto make = [needs](const QString &id) { return pageKinds().at(static_cast<std::size_t>(pageIds().indexOf(id))).make(needs); };
+    return {pageIds(), make, thingKinds(needs.client, needs.news)};
 }
 
 } // namespace mdash::console

@@ -10075,6 +10075,388 @@
         <source>Lines</source>
         <translation>Zeilen</translation>
     </message>
+    <message id="edit.alsoEditing">
+        <source>Also in the editor: %1.</source>
+        <translation>Auch im Editor: %1.</translation>
+    </message>
+    <message id="edit.laterMerges">
+        <source>Whoever saves later merges the changes.</source>
+        <translation>Wer später speichert, führt die Änderungen zusammen.</translation>
+    </message>
+</context>
+<context>
+    <name>AccessTexts</name>
+    <message>
+        <source>Tokens</source>
+        <translation>Tokens</translation>
+    </message>
+    <message>
+        <source>Teams</source>
+        <translation>Teams</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Mitglieder</translation>
+    </message>
+    <message>
+        <source>Permissions on folders</source>
+        <translation>Berechtigungen für Ordner</translation>
+    </message>
+    <message>
+        <source>Permissions on dashboards</source>
+        <translation>Berechtigungen für Dashboards</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Benutzername</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>E-mail</source>
+        <translation>E-Mail</translation>
+    </message>
+    <message>
+        <source>Server administrator</source>
+        <translation>Serveradministrator</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Erstellt</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Geändert</translation>
+    </message>
+    <message>
+        <source>Organisation</source>
+        <translation>Organisation</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>Invited by</source>
+        <translation>Eingeladen von</translation>
+    </message>
+    <message>
+        <source>Role in the team</source>
+        <translation>Rolle im Team</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Mitglied</translation>
+    </message>
+    <message>
+        <source>This console</source>
+        <translation>Diese Konsole</translation>
+    </message>
+    <message>
+        <source>Console</source>
+        <translation>Konsole</translation>
+    </message>
+    <message>
+        <source>Other program</source>
+        <translation>Anderes Programm</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Signed in</source>
+        <translation>Angemeldet</translation>
+    </message>
+    <message>
+        <source>Last seen</source>
+        <translation>Zuletzt aktiv</translation>
+    </message>
+    <message>
+        <source>Expired on %1</source>
+        <translation>Abgelaufen am %1</translation>
+    </message>
+    <message>
+        <source>Expires in %1</source>
+        <translation>Läuft in %1 ab</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>First expiry</source>
+        <translation>Erster Ablauf</translation>
+    </message>
+    <message>
+        <source>Expiry</source>
+        <translation>Ablauf</translation>
+    </message>
+    <message>
+        <source>Last used</source>
+        <translation>Zuletzt verwendet</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <comment>permission</comment>
+        <translation>Ansehen</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <comment>permission</comment>
+        <translation>Bearbeiten</translation>
+    </message>
+    <message>
+        <source>Admin</source>
+        <comment>permission</comment>
+        <translation>Verwalten</translation>
+    </message>
+    <message>
+        <source>Permission</source>
+        <translation>Berechtigung</translation>
+    </message>
+    <message>
+        <source>Given to</source>
+        <translation>Vergeben an</translation>
+    </message>
+    <message>
+        <source>Given on</source>
+        <translation>Vergeben auf</translation>
+    </message>
+    <message>
+        <source>The team %1</source>
+        <translation>Das Team %1</translation>
+    </message>
+    <message>
+        <source>This account</source>
+        <translation>Dieses Konto</translation>
+    </message>
+    <message>
+        <source>The role %1, by default</source>
+        <translation>Die Rolle %1, als Vorgabe</translation>
+    </message>
+    <message>
+        <source>The role %1</source>
+        <translation>Die Rolle %1</translation>
+    </message>
+    <message>
+        <source>This one itself</source>
+        <translation>Das Objekt selbst</translation>
+    </message>
+    <message>
+        <source>The folder %1</source>
+        <translation>Der Ordner %1</translation>
+    </message>
+    <message>
+        <source>%1 in all</source>
+        <translation>insgesamt %1</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1: %2.</translation>
+    </message>
+    <message>
+        <source>Nothing depends on it.</source>
+        <translation>Nichts hängt davon ab.</translation>
+    </message>
+    <message>
+        <source>Add service account</source>
+        <translation>Dienstkonto hinzufügen</translation>
+    </message>
+    <message>
+        <source>Rename to %1</source>
+        <translation>In %1 umbenennen</translation>
+    </message>
+    <message>
+        <source>Role: %1 → %2</source>
+        <translation>Rolle: %1 → %2</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>Deaktivieren</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>Aktivieren</translation>
+    </message>
+    <message>
+        <source>Delete service account</source>
+        <translation>Dienstkonto löschen</translation>
+    </message>
+    <message>
+        <source>Cannot be undone.</source>
+        <translation>Lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Add the token %1</source>
+        <translation>Token %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Delete the token %1</source>
+        <translation>Token %1 löschen</translation>
+    </message>
+    <message>
+        <source>Programs that use it are refused from then on.</source>
+        <translation>Programme, die es verwenden, werden danach abgewiesen.</translation>
+    </message>
+    <message>
+        <source>Line %1: a quotation mark is never closed.</source>
+        <translation>Zeile %1: Ein Anführungszeichen wird nicht geschlossen.</translation>
+    </message>
+    <message>
+        <source>Nobody in this organisation has the login %1.</source>
+        <translation>Niemand in dieser Organisation hat den Benutzernamen %1.</translation>
+    </message>
+    <message>
+        <source>Add to the team %1</source>
+        <translation>Zum Team %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove from the team %1</source>
+        <translation>Aus dem Team %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Add team</source>
+        <translation>Team hinzufügen</translation>
+    </message>
+    <message>
+        <source>Delete team</source>
+        <translation>Team löschen</translation>
+    </message>
+    <message>
+        <source>Make admin of the team %1</source>
+        <translation>Zum Admin des Teams %1 machen</translation>
+    </message>
+    <message>
+        <source>Make plain member of the team %1</source>
+        <translation>Zum einfachen Mitglied des Teams %1 machen</translation>
+    </message>
+    <message>
+        <source>Remove from %1</source>
+        <translation>Aus %1 entfernen</translation>
+    </message>
+    <message>
+        <source>The account stays.</source>
+        <translation>Das Konto bleibt.</translation>
+    </message>
+    <message>
+        <source>Add to %1 as %2</source>
+        <translation>Zu %1 als %2 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Role in %1: %2 → %3</source>
+        <translation>Rolle in %1: %2 → %3</translation>
+    </message>
+    <message>
+        <source>Add user</source>
+        <translation>Benutzer hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add user as %1</source>
+        <translation>Benutzer als %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Change the profile: %1</source>
+        <translation>Profil ändern: %1</translation>
+    </message>
+    <message>
+        <source>Set password</source>
+        <translation>Passwort festlegen</translation>
+    </message>
+    <message>
+        <source>Sign out everywhere</source>
+        <translation>Überall abmelden</translation>
+    </message>
+    <message>
+        <source>All sessions of this user end.</source>
+        <translation>Alle Sitzungen dieses Benutzers enden.</translation>
+    </message>
+    <message>
+        <source>Delete user</source>
+        <translation>Benutzer löschen</translation>
+    </message>
+    <message>
+        <source>Revoke the session of %1 at %2</source>
+        <translation>Sitzung von %1 unter %2 beenden</translation>
+    </message>
+    <message>
+        <source>Invite as %1</source>
+        <translation>Als %1 einladen</translation>
+    </message>
+    <message>
+        <source>Revoke invitation</source>
+        <translation>Einladung widerrufen</translation>
+    </message>
+    <message>
+        <source>Its link stops working.</source>
+        <translation>Ihr Link gilt dann nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Line %1: there is no team “%2”. Add it first.</source>
+        <translation>Zeile %1: Es gibt kein Team „%2“. Legen Sie es zuerst an.</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>Zeile %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 is “%2”, expected %3.</source>
+        <translation>%1 ist „%2“, erwartet wird %3.</translation>
+    </message>
+    <message>
+        <source>the number of cells is %1, expected %2.</source>
+        <translation>Die Zahl der Zellen ist %1, erwartet werden %2.</translation>
+    </message>
+    <message>
+        <source>Expected a login or an e-mail address.</source>
+        <translation>Erwartet wird ein Benutzername oder eine E-Mail-Adresse.</translation>
+    </message>
+    <message>
+        <source>two columns mean %1, expected one.</source>
+        <translation>Zwei Spalten bedeuten %1, erwartet wird eine.</translation>
+    </message>
+    <message>
+        <source>%1 is in line %2 already.</source>
+        <translation>%1 steht schon in Zeile %2.</translation>
+    </message>
+    <message>
+        <source>Expected at most %1 users.</source>
+        <translation>Erwartet werden höchstens %1 Benutzer.</translation>
+    </message>
+    <message>
+        <source>Expected CSV with a line that names the columns, among them login or email.</source>
+        <translation>Erwartet wird CSV mit einer Zeile, die die Spalten nennt, darunter login oder email.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -10121,6 +10503,141 @@
     <message>
         <source>%1. %2</source>
         <translation>%1. %2</translation>
+    </message>
+</context>
+<context>
+    <name>AlertRules</name>
+    <message>
+        <source>%1 firing, %2 pending, %3 in all</source>
+        <translation>%1 ausgelöst, %2 ausstehend, %3 insgesamt</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>Dashboard</translation>
+    </message>
+    <message>
+        <source>A provisioning file defines this rule. Change it there; the next reading of the file would undo any other change.</source>
+        <translation>Eine Provisionierungsdatei legt diese Regel fest. Ändern Sie sie dort; das nächste Lesen der Datei würde jede andere Änderung zurücknehmen.</translation>
+    </message>
+    <message>
+        <source>This rule follows the alert of a panel. Change it in the dashboard; here it can only be paused.</source>
+        <translation>Diese Regel folgt dem Alarm eines Panels. Ändern Sie sie im Dashboard; hier lässt sie sich nur pausieren.</translation>
+    </message>
+    <message>
+        <source>A tool defines this rule through the provisioning API. Change it there.</source>
+        <translation>Ein Werkzeug legt diese Regel über die Provisionierungs-API fest. Ändern Sie sie dort.</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>Regel</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>Intervall</translation>
+    </message>
+    <message>
+        <source>Pending for</source>
+        <translation>Wartezeit</translation>
+    </message>
+    <message>
+        <source>Evaluated</source>
+        <translation>Ausgewertet</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instanzen</translation>
+    </message>
+    <message>
+        <source>Silenced</source>
+        <translation>Stummgeschaltet</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>Herkunft</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>Labels</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Seit</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Kept quiet</source>
+        <translation>Unterdrückt</translation>
+    </message>
+    <message>
+        <source>Inhibited</source>
+        <translation>Gehemmt</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Nachher</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Receiver</source>
+        <translation>Empfänger</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>Warum?</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>Schritt</translation>
+    </message>
+    <message>
+        <source>Data source</source>
+        <translation>Datenquelle</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>Abfrage</translation>
+    </message>
+    <message>
+        <source>%1 (condition)</source>
+        <translation>%1 (Bedingung)</translation>
+    </message>
+    <message>
+        <source>Expression</source>
+        <translation>Ausdruck</translation>
     </message>
 </context>
 <context>
@@ -10270,16 +10787,100 @@
         <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>Try</source>
-        <translation>Versuch</translation>
+        <source>Withheld</source>
+        <translation>Zurückgehalten</translation>
     </message>
     <message>
-        <source>Sent at</source>
-        <translation>Gesendet um</translation>
+        <source>Error</source>
+        <translation>Fehler</translation>
     </message>
     <message>
-        <source>Outcome</source>
-        <translation>Ausgang</translation>
+        <source>No data</source>
+        <translation>Keine Daten</translation>
+    </message>
+    <message>
+        <source>Recovering</source>
+        <translation>Erholt sich</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>Aktiv</translation>
+    </message>
+    <message>
+        <source>Scheduled</source>
+        <translation>Geplant</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Ausstehend</translation>
+    </message>
+    <message>
+        <source>Normal</source>
+        <translation>Normal</translation>
+    </message>
+    <message>
+        <source>Recording</source>
+        <translation>Aufzeichnung</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>Pausiert</translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <translation>Abgelaufen</translation>
+    </message>
+    <message>
+        <source>Sending</source>
+        <translation>Sendet</translation>
+    </message>
+    <message>
+        <source>Perhaps twice</source>
+        <translation>Evtl. doppelt</translation>
+    </message>
+    <message>
+        <source>Clock</source>
+        <translation>Uhr</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Nach</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>Schritt</translation>
+    </message>
+    <message>
+        <source>Decided to tell %1</source>
+        <translation>Beschlossen, %1 zu benachrichtigen</translation>
+    </message>
+    <message>
+        <source>Try %1: begins to send</source>
+        <translation>Versuch %1: beginnt zu senden</translation>
+    </message>
+    <message>
+        <source>Try %1: %2</source>
+        <translation>Versuch %1: %2</translation>
+    </message>
+    <message>
+        <source>Earlier tabs</source>
+        <translation>Vorige Reiter</translation>
+    </message>
+    <message>
+        <source>Later tabs</source>
+        <translation>Weitere Reiter</translation>
     </message>
 </context>
 <context>
@@ -10513,7 +11114,19 @@
         <translation>%1 Siehe --help.</translation>
     </message>
     <message>
-        <source>Usage: metrics-dashboard-console [options]
+        <source>--profile: expected a name, and no --connect</source>
+        <translation>--profile: erwartet wird ein Name, und kein --connect</translation>
+    </message>
+    <message>
+        <source>--picture: expected a file, and --connect or --profile</source>
+        <translation>--picture: erwartet wird eine Datei, dazu --connect oder --profile</translation>
+    </message>
+    <message>
+        <source>A password, token or code: expected --connect or --profile, too</source>
+        <translation>Passwort, Token oder Code: erwartet wird auch --connect oder --profile</translation>
+    </message>
+    <message>
+        <source>Usage: metrics-dashboard-console [options] [mdash://PROFILE/PAGE?object=…&amp;filter=…]
 
 Shows and administers a cluster of Metrics Dashboard. Any of its nodes will do.
 
@@ -10529,13 +11142,14 @@ Options:
   --page PAGE            %1
   --picture FILE         save the page as PNG as soon as its data is there, and end
   --size WIDTHxHEIGHT    of the window, such as 1600x1000
-  --look NAME            light, dark or contrast; default: as the desktop
+  --look NAME            light, dark or contrast; default: as chosen in the menu, else as the desktop
   --language TAG         %2; default: as chosen in the menu, else as the desktop
   --help, --version
 
+An address opens a cluster of the list, but never one of production.
 Without a screen: QT_QPA_PLATFORM=offscreen
 </source>
-        <translation>Aufruf: metrics-dashboard-console [Optionen]
+        <translation>Aufruf: metrics-dashboard-console [Optionen] [mdash://PROFIL/SEITE?object=…&amp;filter=…]
 
 Zeigt und verwaltet einen Cluster von Metrics Dashboard. Jeder seiner Knoten genügt.
 
@@ -10551,24 +11165,199 @@ Optionen:
   --page SEITE           %1
   --picture DATEI        die Seite als PNG speichern, sobald ihre Daten da sind, und beenden
   --size BREITExHÖHE     des Fensters, etwa 1600x1000
-  --look NAME            light, dark oder contrast; Standard: wie der Desktop
+  --look NAME            light, dark oder contrast; Standard: wie im Menü gewählt, sonst wie der Desktop
   --language KÜRZEL      %2; Standard: wie im Menü gewählt, sonst wie der Desktop
   --help, --version
 
+Eine Adresse öffnet einen Cluster der Liste, aber nie einen der Produktion.
 Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
 </translation>
     </message>
     <message>
-        <source>--profile: expected a name, and no --connect</source>
-        <translation>--profile: erwartet wird ein Name, und kein --connect</translation>
+        <source>An address: expected no --profile, --connect or --page</source>
+        <translation>Eine Adresse: erwartet wird kein --profile, --connect oder --page</translation>
+    </message>
+</context>
+<context>
+    <name>Commands</name>
+    <message>
+        <source>&amp;Clusters…</source>
+        <translation>&amp;Cluster…</translation>
     </message>
     <message>
-        <source>--picture: expected a file, and --connect or --profile</source>
-        <translation>--picture: erwartet wird eine Datei, dazu --connect oder --profile</translation>
+        <source>&amp;Open writing…</source>
+        <translation>Schreiben &amp;freigeben…</translation>
     </message>
     <message>
-        <source>A password, token or code: expected --connect or --profile, too</source>
-        <translation>Passwort, Token oder Code: erwartet wird auch --connect oder --profile</translation>
+        <source>C&amp;lose writing</source>
+        <translation>Schreiben &amp;sperren</translation>
+    </message>
+    <message>
+        <source>Open in a new &amp;tab</source>
+        <translation>In neuem &amp;Tab öffnen</translation>
+    </message>
+    <message>
+        <source>Close t&amp;ab</source>
+        <translation>T&amp;ab schließen</translation>
+    </message>
+    <message>
+        <source>&amp;Reopen the closed tab</source>
+        <translation>&amp;Geschlossenen Tab wieder öffnen</translation>
+    </message>
+    <message>
+        <source>Close &amp;window</source>
+        <translation>Fenster sch&amp;ließen</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>&amp;Beenden</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;TSV</source>
+        <translation>Als &amp;TSV kopieren</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;JSON</source>
+        <translation>Als &amp;JSON kopieren</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>Als &amp;Markdown kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the &amp;address</source>
+        <translation>&amp;Adresse kopieren</translation>
+    </message>
+    <message>
+        <source>&amp;Refresh</source>
+        <translation>&amp;Aktualisieren</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>&amp;Pausieren</translation>
+    </message>
+    <message>
+        <source>&amp;Inspector</source>
+        <translation>&amp;Inspektor</translation>
+    </message>
+    <message>
+        <source>&amp;Jobs</source>
+        <translation>&amp;Jobs</translation>
+    </message>
+    <message>
+        <source>Columns and &amp;order…</source>
+        <translation>Spalten und S&amp;ortierung…</translation>
+    </message>
+    <message>
+        <source>Lar&amp;ger text</source>
+        <translation>&amp;Größere Schrift</translation>
+    </message>
+    <message>
+        <source>S&amp;maller text</source>
+        <translation>&amp;Kleinere Schrift</translation>
+    </message>
+    <message>
+        <source>Text of &amp;usual size</source>
+        <translation>&amp;Normale Schriftgröße</translation>
+    </message>
+    <message>
+        <source>&amp;Take a layout…</source>
+        <translation>Anordnung &amp;laden…</translation>
+    </message>
+    <message>
+        <source>&amp;Save the layout…</source>
+        <translation>Anordnung &amp;speichern…</translation>
+    </message>
+    <message>
+        <source>Re&amp;move a layout…</source>
+        <translation>Anordnung &amp;entfernen…</translation>
+    </message>
+    <message>
+        <source>&amp;Reset the layout</source>
+        <translation>Anordnung &amp;zurücksetzen</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>&amp;Zurück</translation>
+    </message>
+    <message>
+        <source>&amp;Forward</source>
+        <translation>&amp;Vorwärts</translation>
+    </message>
+    <message>
+        <source>&amp;Next tab</source>
+        <translation>&amp;Nächster Tab</translation>
+    </message>
+    <message>
+        <source>&amp;Previous tab</source>
+        <translation>Vorheriger &amp;Tab</translation>
+    </message>
+    <message>
+        <source>Go to an &amp;address…</source>
+        <translation>Zu einer &amp;Adresse gehen…</translation>
+    </message>
+    <message>
+        <source>&amp;Search or run…</source>
+        <translation>&amp;Suchen oder ausführen…</translation>
+    </message>
+    <message>
+        <source>&amp;Keys</source>
+        <translation>&amp;Tasten</translation>
+    </message>
+    <message>
+        <source>One of the first nine pages</source>
+        <translation>Eine der ersten neun Seiten</translation>
+    </message>
+    <message>
+        <source>Filter the list</source>
+        <translation>Liste filtern</translation>
+    </message>
+    <message>
+        <source>Clear the filter</source>
+        <translation>Filter leeren</translation>
+    </message>
+    <message>
+        <source>Select all rows</source>
+        <translation>Alle Zeilen auswählen</translation>
+    </message>
+    <message>
+        <source>Copy the selected rows</source>
+        <translation>Ausgewählte Zeilen kopieren</translation>
+    </message>
+    <message>
+        <source>Inspect the row</source>
+        <translation>Zeile im Inspektor zeigen</translation>
+    </message>
+</context>
+<context>
+    <name>DashboardChanges</name>
+    <message>
+        <source>Row %1</source>
+        <translation>Zeile %1</translation>
+    </message>
+    <message>
+        <source>Panel %1</source>
+        <translation>Panel %1</translation>
+    </message>
+    <message>
+        <source>Variable %1</source>
+        <translation>Variable %1</translation>
+    </message>
+    <message>
+        <source>Layout</source>
+        <translation>Layout</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>query %1</source>
+        <translation>Abfrage %1</translation>
+    </message>
+    <message>
+        <source>place or size</source>
+        <translation>Ort oder Größe</translation>
     </message>
 </context>
 <context>
@@ -10578,12 +11367,64 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Die Antwort enthält kein Dashboard.</translation>
     </message>
     <message>
-        <source>It is no JSON: %1</source>
-        <translation>Das ist kein JSON: %1</translation>
-    </message>
-    <message>
         <source>Expected a dashboard with a title.</source>
         <translation>Erwartet wird ein Dashboard mit einem Titel.</translation>
+    </message>
+    <message>
+        <source>It is no file.</source>
+        <translation>Das ist keine Datei.</translation>
+    </message>
+    <message>
+        <source>It has %1, expected at most 16 MiB.</source>
+        <translation>Sie hat %1, erwartet werden höchstens 16 MiB.</translation>
+    </message>
+    <message>
+        <source>It is no dashboard: %1</source>
+        <translation>Das ist kein Dashboard: %1</translation>
+    </message>
+    <message>
+        <source>The title has %1 characters, expected at most 255.</source>
+        <translation>Der Titel hat %1 Zeichen, erwartet werden höchstens 255.</translation>
+    </message>
+    <message>
+        <source>uid is %1, expected at most 40 letters, digits, - and _.</source>
+        <translation>uid ist %1, erwartet werden höchstens 40 Buchstaben, Ziffern, - und _.</translation>
+    </message>
+    <message>
+        <source>That is too much at once: expected at most 5,000 files of 256 MiB in all.</source>
+        <translation>Das ist zu viel auf einmal: Erwartet werden höchstens 5.000 Dateien mit zusammen 256 MiB.</translation>
+    </message>
+    <message>
+        <source>Expected a comma, a name in quotation marks, or }.</source>
+        <translation>Erwartet wird ein Komma, ein Name in Anführungszeichen oder }.</translation>
+    </message>
+    <message>
+        <source>Expected a comma or ].</source>
+        <translation>Erwartet wird ein Komma oder ].</translation>
+    </message>
+    <message>
+        <source>Expected a colon after the name.</source>
+        <translation>Nach dem Namen wird ein Doppelpunkt erwartet.</translation>
+    </message>
+    <message>
+        <source>Expected no comma before a closing bracket.</source>
+        <translation>Vor einer schließenden Klammer darf kein Komma stehen.</translation>
+    </message>
+    <message>
+        <source>Expected a closing quotation mark.</source>
+        <translation>Erwartet wird ein schließendes Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Expected nothing after the last bracket.</source>
+        <translation>Nach der letzten Klammer darf nichts stehen.</translation>
+    </message>
+    <message>
+        <source>Expected a value of JSON.</source>
+        <translation>Erwartet wird ein JSON-Wert.</translation>
+    </message>
+    <message>
+        <source>uid is %1, expected %2. Importing a file makes another dashboard.</source>
+        <translation>uid ist %1, erwartet wird %2. Ein weiteres Dashboard entsteht durch den Import einer Datei.</translation>
     </message>
 </context>
 <context>
@@ -10595,6 +11436,129 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Tags</source>
         <translation>Tags</translation>
+    </message>
+    <message>
+        <source>%1 (draft)</source>
+        <translation>%1 (Entwurf)</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>Top level</source>
+        <translation>Oberste Ebene</translation>
+    </message>
+</context>
+<context>
+    <name>DataSources</name>
+    <message>
+        <source>Tested at %1</source>
+        <translation>Getestet: %1</translation>
+    </message>
+    <message>
+        <source>Works from all nodes</source>
+        <translation>Funktioniert von allen Knoten</translation>
+    </message>
+    <message>
+        <source>Works from no node</source>
+        <translation>Funktioniert von keinem Knoten</translation>
+    </message>
+    <message>
+        <source>Not from %1</source>
+        <translation>Nicht von %1</translation>
+    </message>
+    <message>
+        <source>Nothing</source>
+        <translation>Nichts</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>%1 (provisioned)</source>
+        <translation>%1 (provisioniert)</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Works</source>
+        <translation>Funktioniert</translation>
+    </message>
+    <message>
+        <source>Fails</source>
+        <translation>Schlägt fehl</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>Keine Antwort</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>Dashboard</translation>
+    </message>
+    <message>
+        <source>Library panel</source>
+        <translation>Bibliothekspanel</translation>
+    </message>
+    <message>
+        <source>Alert rule</source>
+        <translation>Alarmregel</translation>
+    </message>
+    <message>
+        <source>Dashboards: %1</source>
+        <translation>Dashboards: %1</translation>
+    </message>
+    <message>
+        <source>Library panels: %1</source>
+        <translation>Bibliothekspanels: %1</translation>
+    </message>
+    <message>
+        <source>Alert rules: %1</source>
+        <translation>Alarmregeln: %1</translation>
+    </message>
+    <message>
+        <source>perhaps more</source>
+        <translation>vielleicht mehr</translation>
     </message>
 </context>
 <context>
@@ -10622,6 +11586,48 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 does not speak TLS as this program does.</source>
         <translation>%1 spricht TLS nicht so wie dieses Programm.</translation>
+    </message>
+</context>
+<context>
+    <name>ImportPlanner</name>
+    <message>
+        <source>%1 has the same uid.</source>
+        <translation>%1 hat dieselbe uid.</translation>
+    </message>
+    <message>
+        <source>A folder has the same title or uid.</source>
+        <translation>Ein Ordner hat denselben Titel oder dieselbe uid.</translation>
+    </message>
+    <message>
+        <source>%1 has the same title.</source>
+        <translation>%1 hat denselben Titel.</translation>
+    </message>
+    <message>
+        <source>It gets a uid of its own.</source>
+        <translation>Es bekommt eine eigene uid.</translation>
+    </message>
+    <message>
+        <source>%1 keeps its folder and its history.</source>
+        <translation>%1 behält seinen Ordner und seinen Verlauf.</translation>
+    </message>
+    <message>
+        <source>%1 is there already.</source>
+        <translation>%1 gibt es schon.</translation>
+    </message>
+    <message>
+        <source>No data source for %1.</source>
+        <translation>Keine Datenquelle für %1.</translation>
+    </message>
+</context>
+<context>
+    <name>Incident</name>
+    <message>
+        <source>Gather an incident</source>
+        <translation>Vorfall zusammenstellen</translation>
+    </message>
+    <message>
+        <source>Export the incident to %1</source>
+        <translation>Vorfall nach %1 exportieren</translation>
     </message>
 </context>
 <context>
@@ -10669,6 +11675,260 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Not usable.</source>
         <translation>Nicht verwendbar.</translation>
+    </message>
+    <message>
+        <source>Renamed.</source>
+        <translation>Umbenannt.</translation>
+    </message>
+    <message>
+        <source>Ends soon.</source>
+        <translation>Endet bald.</translation>
+    </message>
+    <message>
+        <source>History of active users</source>
+        <translation>Verlauf der aktiven Benutzer</translation>
+    </message>
+</context>
+<context>
+    <name>LicenceRows</name>
+    <message>
+        <source>valid</source>
+        <translation>gültig</translation>
+    </message>
+    <message>
+        <source>no licence</source>
+        <translation>keine Lizenz</translation>
+    </message>
+    <message>
+        <source>has not told</source>
+        <translation>keine Angabe</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>abgelaufen</translation>
+    </message>
+    <message>
+        <source>not valid yet</source>
+        <translation>noch nicht gültig</translation>
+    </message>
+    <message>
+        <source>for another host</source>
+        <translation>für einen anderen Host</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>nicht lesbar</translation>
+    </message>
+    <message>
+        <source>the same</source>
+        <translation>gleich</translation>
+    </message>
+    <message>
+        <source>on its way</source>
+        <translation>unterwegs</translation>
+    </message>
+    <message>
+        <source>differs</source>
+        <translation>weicht ab</translation>
+    </message>
+    <message>
+        <source>installed</source>
+        <translation>installiert</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>entfernt</translation>
+    </message>
+    <message>
+        <source>host renamed</source>
+        <translation>Host umbenannt</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Believes</source>
+        <translation>Sieht</translation>
+    </message>
+    <message>
+        <source>Compared</source>
+        <translation>Vergleich</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>Licence number</source>
+        <translation>Lizenznummer</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>Was</translation>
+    </message>
+    <message>
+        <source>Customer</source>
+        <translation>Kunde</translation>
+    </message>
+    <message>
+        <source>For</source>
+        <translation>Für</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>Gültig bis</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>At present</source>
+        <translation>Derzeit</translation>
+    </message>
+    <message>
+        <source>With this licence</source>
+        <translation>Mit dieser Lizenz</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Valid from</source>
+        <translation>Gültig ab</translation>
+    </message>
+    <message>
+        <source>Under this name until</source>
+        <translation>Unter diesem Namen bis</translation>
+    </message>
+    <message>
+        <source>Allows</source>
+        <translation>Erlaubt</translation>
+    </message>
+</context>
+<context>
+    <name>LiveRows</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>Keine Antwort</translation>
+    </message>
+    <message>
+        <source>Normal</source>
+        <translation>Normal</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Ausstehend</translation>
+    </message>
+    <message>
+        <source>Firing</source>
+        <translation>Ausgelöst</translation>
+    </message>
+    <message>
+        <source>Recovering</source>
+        <translation>Erholt sich</translation>
+    </message>
+    <message>
+        <source>No data</source>
+        <translation>Keine Daten</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Before: %1.</source>
+        <translation>Vorher: %1.</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>Alarm</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>Version %1 saved</source>
+        <translation>Version %1 gespeichert</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Editor opened</source>
+        <translation>Editor geöffnet</translation>
+    </message>
+    <message>
+        <source>Editor closed</source>
+        <translation>Editor geschlossen</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>Dashboard</translation>
+    </message>
+    <message>
+        <source>Node and channel</source>
+        <translation>Knoten und Kanal</translation>
+    </message>
+    <message>
+        <source>Connections</source>
+        <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>Open editors</source>
+        <translation>Offene Editoren</translation>
+    </message>
+    <message>
+        <source>Channels</source>
+        <translation>Kanäle</translation>
+    </message>
+    <message>
+        <source>Subscribers</source>
+        <translation>Abonnenten</translation>
+    </message>
+    <message>
+        <source>Messages/min</source>
+        <translation>Nachrichten/min</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Ereignis</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
     </message>
 </context>
 <context>
@@ -10742,6 +12002,17 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>PageAddresses</name>
+    <message>
+        <source>The address is &quot;%1&quot;, expected one like mdash://lab/users?object=ana.</source>
+        <translation>Die Adresse ist „%1“, erwartet wird eine wie mdash://lab/users?object=ana.</translation>
+    </message>
+    <message>
+        <source>The page of the address is &quot;%1&quot;, expected one of %2.</source>
+        <translation>Die Seite der Adresse ist „%1“, erwartet wird eine von %2.</translation>
+    </message>
+</context>
+<context>
     <name>People</name>
     <message>
         <source>never</source>
@@ -10802,6 +12073,101 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Active</source>
         <translation>Aktiv</translation>
+    </message>
+</context>
+<context>
+    <name>Policies</name>
+    <message>
+        <source>muted: %1</source>
+        <translation>stumm: %1</translation>
+    </message>
+    <message>
+        <source>only: %1</source>
+        <translation>nur: %1</translation>
+    </message>
+    <message>
+        <source>Default policy</source>
+        <translation>Standardrichtlinie</translation>
+    </message>
+    <message>
+        <source>Every alert</source>
+        <translation>Jeder Alarm</translation>
+    </message>
+    <message>
+        <source>Takes it</source>
+        <translation>Nimmt ihn</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>days %1</source>
+        <translation>Tage %1</translation>
+    </message>
+    <message>
+        <source>months %1</source>
+        <translation>Monate %1</translation>
+    </message>
+    <message>
+        <source>always</source>
+        <translation>immer</translation>
+    </message>
+    <message>
+        <source>Matchers</source>
+        <translation>Bedingungen</translation>
+    </message>
+    <message>
+        <source>This alert</source>
+        <translation>Dieser Alarm</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation>Gruppieren nach</translation>
+    </message>
+    <message>
+        <source>Wait</source>
+        <translation>Warten</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>Intervall</translation>
+    </message>
+    <message>
+        <source>Repeat</source>
+        <translation>Wiederholung</translation>
+    </message>
+    <message>
+        <source>Timings</source>
+        <translation>Zeitpläne</translation>
+    </message>
+    <message>
+        <source>Continues</source>
+        <translation>Fährt fort</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>Wann</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>Herkunft</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>nie</translation>
     </message>
 </context>
 <context>
@@ -10926,6 +12292,25 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>The key is %1, expected its client certificate, too.</source>
         <translation>Der Schlüssel ist %1, erwartet wird auch sein Client-Zertifikat.</translation>
+    </message>
+</context>
+<context>
+    <name>RangeChoice</name>
+    <message>
+        <source>Time range</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>Last %1 minutes</source>
+        <translation>Letzte %1 Minuten</translation>
+    </message>
+    <message>
+        <source>Last %1 hours</source>
+        <translation>Letzte %1 Stunden</translation>
+    </message>
+    <message>
+        <source>Last %1 days</source>
+        <translation>Letzte %1 Tage</translation>
     </message>
 </context>
 <context>
@@ -11441,6 +12826,181 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Passwords do not match</source>
         <translation>Die Passwörter stimmen nicht überein</translation>
     </message>
+    <message>
+        <source>The settings still name the database that was left; without it the node would not find the new one at its next start.</source>
+        <translation>Die Einstellungen nennen noch die verlassene Datenbank; ohne sie fände der Knoten die neue beim nächsten Start nicht.</translation>
+    </message>
+    <message>
+        <source>Set [database] url to the new database, and restart the node.</source>
+        <translation>Setzen Sie [database] url auf die neue Datenbank und starten Sie den Knoten neu.</translation>
+    </message>
+    <message>
+        <source>The licence is valid until %1.</source>
+        <translation>Die Lizenz gilt bis %1.</translation>
+    </message>
+    <message>
+        <source>The licence begins on %1.</source>
+        <translation>Die Lizenz beginnt am %1.</translation>
+    </message>
+    <message>
+        <source>The licence ended on %1.</source>
+        <translation>Die Lizenz endete am %1.</translation>
+    </message>
+    <message>
+        <source>The licence is for %1, and this installation is %2 ([server] root_url).</source>
+        <translation>Die Lizenz gilt für %1, und diese Installation ist %2 ([server] root_url).</translation>
+    </message>
+    <message>
+        <source>This installation was renamed from %1 to %2. Its licence holds until %3.</source>
+        <translation>Diese Installation wurde von %1 in %2 umbenannt. Ihre Lizenz gilt bis %3.</translation>
+    </message>
+    <message>
+        <source>No licence is installed. The open edition works without one.</source>
+        <translation>Es ist keine Lizenz installiert. Die offene Edition läuft ohne.</translation>
+    </message>
+    <message>
+        <source>That is no licence: expected the text that the vendor sent, three parts with dots between them.</source>
+        <translation>Das ist keine Lizenz: Erwartet wird der Text des Herstellers, drei Teile mit Punkten dazwischen.</translation>
+    </message>
+    <message>
+        <source>The licence is not signed by a key that this program trusts.</source>
+        <translation>Die Lizenz ist mit keinem Schlüssel signiert, dem dieses Programm vertraut.</translation>
+    </message>
+    <message>
+        <source>The licence was changed after it was signed, or is not complete.</source>
+        <translation>Die Lizenz wurde nach dem Signieren verändert oder ist unvollständig.</translation>
+    </message>
+    <message>
+        <source>The licence that holds was issued later than this one. To go back to this one, remove the other first.</source>
+        <translation>Die geltende Lizenz wurde später ausgestellt als diese. Um zu dieser zurückzukehren, entfernen Sie zuerst die andere.</translation>
+    </message>
+    <message>
+        <source>The database&apos;s clock was set back by more than a day. Until it is right again, the licence is judged by the latest time that it has shown.</source>
+        <translation>Die Uhr der Datenbank wurde um mehr als einen Tag zurückgestellt. Bis sie wieder stimmt, zählt für die Lizenz die späteste Zeit, die sie gezeigt hat.</translation>
+    </message>
+    <message>
+        <source>Send the vendor a request file, and install the answer. Dashboards and alerts go on either way.</source>
+        <translation>Schicken Sie dem Hersteller eine Anfragedatei und installieren Sie die Antwort. Dashboards und Alarme laufen in jedem Fall weiter.</translation>
+    </message>
+    <message>
+        <source>Install another licence, or remove this one. Dashboards and alerts go on either way.</source>
+        <translation>Installieren Sie eine andere Lizenz oder entfernen Sie diese. Dashboards und Alarme laufen in jedem Fall weiter.</translation>
+    </message>
+    <message>
+        <source>The nodes do not agree about the licence.</source>
+        <translation>Die Knoten sind sich über die Lizenz nicht einig.</translation>
+    </message>
+    <message>
+        <source>The console&apos;s page Licence shows what each believes. Give all the same root_url and the same build.</source>
+        <translation>Die Seite Lizenz der Konsole zeigt, was jeder sieht. Geben Sie allen dieselbe root_url und denselben Build.</translation>
+    </message>
+    <message>
+        <source>Somebody tested the contact point.</source>
+        <translation>Jemand hat den Kontaktpunkt getestet.</translation>
+    </message>
+    <message>
+        <source>It was sent in place of %1, which had not accepted its message.</source>
+        <translation>Sie wurde anstelle von %1 gesendet, das seine Nachricht nicht angenommen hatte.</translation>
+    </message>
+    <message>
+        <source>An alert began to fire that the receiver did not know of.</source>
+        <translation>Ein Alarm wurde ausgelöst, von dem der Empfänger nichts wusste.</translation>
+    </message>
+    <message>
+        <source>%1 alerts fired, and the receiver did not know of all of them.</source>
+        <translation>%1 Alarme waren ausgelöst, und der Empfänger kannte nicht alle.</translation>
+    </message>
+    <message>
+        <source>1 alert that the receiver knew as firing had resolved.</source>
+        <translation>Ein Alarm, den der Empfänger als ausgelöst kannte, war behoben.</translation>
+    </message>
+    <message>
+        <source>%1 alerts that the receiver knew as firing had resolved.</source>
+        <translation>%1 Alarme, die der Empfänger als ausgelöst kannte, waren behoben.</translation>
+    </message>
+    <message>
+        <source>The repeat interval was over, with 1 alert still firing.</source>
+        <translation>Das Wiederholungsintervall war um, und ein Alarm war noch ausgelöst.</translation>
+    </message>
+    <message>
+        <source>The repeat interval was over, with %1 alerts still firing.</source>
+        <translation>Das Wiederholungsintervall war um, und %1 Alarme waren noch ausgelöst.</translation>
+    </message>
+    <message>
+        <source>Node %1 decided it. %2</source>
+        <translation>Knoten %1 hat sie beschlossen. %2</translation>
+    </message>
+    <message>
+        <source>Node %1 delivered it with attempt %2.</source>
+        <translation>Knoten %1 hat sie mit Versuch %2 zugestellt.</translation>
+    </message>
+    <message>
+        <source>It has arrived.</source>
+        <translation>Sie ist angekommen.</translation>
+    </message>
+    <message>
+        <source>A newer message that says all of it took its place before it was delivered.</source>
+        <translation>Eine neuere Nachricht, die all das sagt, trat vor der Zustellung an ihre Stelle.</translation>
+    </message>
+    <message>
+        <source>Nobody knows whether it arrived, and this receiver must not get a message twice.</source>
+        <translation>Niemand weiß, ob sie ankam, und dieser Empfänger darf keine Nachricht doppelt erhalten.</translation>
+    </message>
+    <message>
+        <source>It was not delivered: %1.</source>
+        <translation>Sie wurde nicht zugestellt: %1.</translation>
+    </message>
+    <message>
+        <source>It is on its way.</source>
+        <translation>Sie ist unterwegs.</translation>
+    </message>
+    <message>
+        <source>It is tried again: %1.</source>
+        <translation>Es wird erneut versucht: %1.</translation>
+    </message>
+    <message>
+        <source>The other nodes did not send it: the database gives a message to one node at a time.</source>
+        <translation>Die anderen Knoten haben sie nicht gesendet: Die Datenbank gibt eine Nachricht immer nur einem Knoten.</translation>
+    </message>
+    <message>
+        <source>Node %1 took it over from node %2, which had not finished in time.</source>
+        <translation>Knoten %1 hat sie von Knoten %2 übernommen, der nicht rechtzeitig fertig war.</translation>
+    </message>
+    <message>
+        <source>It may have arrived more than once, with the same key, since nobody knows how attempt %1 of node %2 ended: %3.</source>
+        <translation>Sie kann mehrmals mit demselben Schlüssel angekommen sein, da niemand weiß, wie Versuch %1 von Knoten %2 endete: %3.</translation>
+    </message>
+    <message>
+        <source>%1 did not answer: it is busy, cut off, or of an older release.</source>
+        <translation>%1 hat nicht geantwortet: Er ist ausgelastet, abgeschnitten oder von einer älteren Version.</translation>
+    </message>
+</context>
+<context>
+    <name>SettingRows</name>
+    <message>
+        <source>Differs. %1</source>
+        <translation>Weicht ab. %1</translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation>Abschnitt</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>Einstellung</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>Herkunft</translation>
+    </message>
+    <message>
+        <source>Other nodes</source>
+        <translation>Andere Knoten</translation>
+    </message>
 </context>
 <context>
     <name>SignIn</name>
@@ -11467,6 +13027,81 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 answered in a way that this program does not know.</source>
         <translation>%1 hat auf eine Art geantwortet, die dieses Programm nicht kennt.</translation>
+    </message>
+</context>
+<context>
+    <name>SourceKinds</name>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Timeout in Sekunden</translation>
+    </message>
+    <message>
+        <source>Basic authentication</source>
+        <translation>Basic-Authentifizierung</translation>
+    </message>
+    <message>
+        <source>Its user</source>
+        <translation>Benutzer dafür</translation>
+    </message>
+    <message>
+        <source>Its password</source>
+        <translation>Passwort dafür</translation>
+    </message>
+    <message>
+        <source>Name of a header</source>
+        <translation>Name eines Headers</translation>
+    </message>
+    <message>
+        <source>Value of the header</source>
+        <translation>Wert des Headers</translation>
+    </message>
+    <message>
+        <source>Trust any certificate</source>
+        <translation>Jedem Zertifikat vertrauen</translation>
+    </message>
+    <message>
+        <source>Least step</source>
+        <translation>Kleinster Schritt</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Query language</source>
+        <translation>Abfragesprache</translation>
+    </message>
+    <message>
+        <source>Organisation</source>
+        <translation>Organisation</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Indices</source>
+        <translation>Indizes</translation>
+    </message>
+    <message>
+        <source>Field of the time</source>
+        <translation>Feld für die Zeit</translation>
+    </message>
+    <message>
+        <source>TLS mode</source>
+        <translation>TLS-Modus</translation>
     </message>
 </context>
 <context>
@@ -11501,6 +13136,310 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 is too long, expected at most 1 MiB.</source>
         <translation>%1 ist zu lang, erwartet wird höchstens 1 MiB.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AccessForm</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>Wird gespeichert…</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AccessPage</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertRuleDetail</name>
+    <message>
+        <source>Instances</source>
+        <translation>Instanzen</translation>
+    </message>
+    <message>
+        <source>Each series that the rule finds is listed here.</source>
+        <translation>Hier steht jede Reihe, die die Regel findet.</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>No instance has changed its state.</source>
+        <translation>Keine Instanz hat ihren Zustand geändert.</translation>
+    </message>
+    <message>
+        <source>Who was told</source>
+        <translation>Wer benachrichtigt wurde</translation>
+    </message>
+    <message>
+        <source>Nothing fires, so there is nothing to tell.</source>
+        <translation>Nichts ist ausgelöst, also gibt es nichts zu melden.</translation>
+    </message>
+    <message>
+        <source>YAML</source>
+        <translation>YAML</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>Abfrage</translation>
+    </message>
+    <message>
+        <source>Choose one rule to see its instances.</source>
+        <translation>Wählen Sie eine Regel, um ihre Instanzen zu sehen.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertRuleEditor</name>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Definition</source>
+        <translation>Definition</translation>
+    </message>
+    <message>
+        <source>Editing version %1 of %2</source>
+        <translation>Version %1 von %2 wird bearbeitet</translation>
+    </message>
+    <message>
+        <source>What you changed is not saved.</source>
+        <translation>Ihre Änderungen sind nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Discard the changes</source>
+        <translation>Änderungen verwerfen</translation>
+    </message>
+    <message>
+        <source>Line %1 is no JSON: %2</source>
+        <translation>Zeile %1 ist kein JSON: %2</translation>
+    </message>
+    <message>
+        <source>Save the rule %1</source>
+        <translation>Regel %1 speichern</translation>
+    </message>
+    <message>
+        <source>%1 saved version %2 at %3. It changed %4.</source>
+        <translation>%1 hat Version %2 gespeichert (%3). Sie änderte %4.</translation>
+    </message>
+    <message>
+        <source>Save over it</source>
+        <translation>Überschreiben</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertRuleSearch</name>
+    <message>
+        <source>Search titles, groups, folders and labels, such as disk team=db</source>
+        <translation>Titel, Gruppen, Ordner und Labels durchsuchen, etwa disk team=db</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Suchen</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Any state</source>
+        <translation>Jeder Zustand</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>%1–%2 of %3</source>
+        <translation>%1–%2 von %3</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertRulesPage</name>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>Alarmierung</translation>
+    </message>
+    <message>
+        <source>Alert rules</source>
+        <translation>Alarmregeln</translation>
+    </message>
+    <message>
+        <source>No rule is found. New rules are made in the browser, under Alerting.</source>
+        <translation>Keine Regel gefunden. Neue Regeln entstehen im Browser unter Alarmierung.</translation>
+    </message>
+    <message>
+        <source>Silence…</source>
+        <translation>Stummschalten…</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pausieren</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>Bearbeiten</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Löschen…</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>Dashboard öffnen</translation>
+    </message>
+    <message>
+        <source>Pause %1</source>
+        <translation>%1 pausieren</translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation>%1 fortsetzen</translation>
+    </message>
+    <message>
+        <source>You may not edit the rules of the folder %1.</source>
+        <translation>Sie dürfen die Regeln des Ordners %1 nicht bearbeiten.</translation>
+    </message>
+    <message>
+        <source>Delete %1? Deleted rules are not evaluated, and stay in the bin for 30 days.</source>
+        <translation>%1 löschen? Gelöschte Regeln werden nicht ausgewertet und bleiben 30 Tage im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>Firing alerts that will end: %1.</source>
+        <translation>Ausgelöste Alarme, die damit enden: %1.</translation>
+    </message>
+    <message>
+        <source>Move to the bin</source>
+        <translation>In den Papierkorb legen</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>%1 löschen</translation>
+    </message>
+    <message>
+        <source>Moved to the bin: %1.</source>
+        <translation>In den Papierkorb gelegt: %1.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <translation>%1 wiederherstellen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertingNotice</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AllNodesTab</name>
+    <message>
+        <source>All nodes</source>
+        <translation>Alle Knoten</translation>
+    </message>
+    <message>
+        <source>Asked at its own address</source>
+        <translation>An eigener Adresse gefragt</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Calls itself</source>
+        <translation>Nennt sich</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Waits for</source>
+        <translation>Wartet auf</translation>
+    </message>
+    <message>
+        <source>Events behind by</source>
+        <translation>Rückstand der Ereignisse</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Its view of the cluster</source>
+        <translation>Seine Sicht auf den Cluster</translation>
+    </message>
+    <message>
+        <source>Sees as ready</source>
+        <translation>Sieht als bereit</translation>
+    </message>
+    <message>
+        <source>%1 after %2 ms</source>
+        <translation>%1 nach %2 ms</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Bereit</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>Nicht bereit</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>Erreicht</translation>
+    </message>
+    <message>
+        <source>Not reached</source>
+        <translation>Nicht erreicht</translation>
+    </message>
+    <message>
+        <source>Refused with status %1</source>
+        <translation>Mit Status %1 abgelehnt</translation>
     </message>
 </context>
 <context>
@@ -11598,6 +13537,91 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::ChangePlan</name>
+    <message>
+        <source>Concerns</source>
+        <translation>Betrifft</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Apply %1 changes</source>
+        <translation>%1 Änderungen ausführen</translation>
+    </message>
+    <message>
+        <source>What depends on it is not known: %1</source>
+        <translation>Was davon abhängt, ist nicht bekannt: %1</translation>
+    </message>
+    <message>
+        <source>Planned</source>
+        <translation>Geplant</translation>
+    </message>
+    <message>
+        <source>Waits</source>
+        <translation>Wartet</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>Läuft</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Chart</name>
+    <message>
+        <source>Lines</source>
+        <translation>Linien</translation>
+    </message>
+    <message>
+        <source>Save the chart</source>
+        <translation>Diagramm speichern</translation>
+    </message>
+    <message>
+        <source>Reset zoom</source>
+        <translation>Zoom zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Show as a table</source>
+        <translation>Als Tabelle zeigen</translation>
+    </message>
+    <message>
+        <source>Save as %1…</source>
+        <translation>Als %1 speichern…</translation>
+    </message>
+    <message>
+        <source>Chart from %1 to %2.</source>
+        <translation>Diagramm von %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>%1: lowest %2, highest %3, last %4.</source>
+        <translation>%1: Minimum %2, Maximum %3, zuletzt %4.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ChartCursor</name>
+    <message>
+        <source>Values of the chart</source>
+        <translation>Werte des Diagramms</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::ClusterBar</name>
     <message>
         <source>Cluster</source>
@@ -11610,10 +13634,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Which node answers</source>
         <translation>Welcher Knoten antwortet</translation>
-    </message>
-    <message>
-        <source>Search or run…   Ctrl+K</source>
-        <translation>Suchen oder ausführen…   Strg+K</translation>
     </message>
     <message>
         <source>Any node that is ready</source>
@@ -11642,6 +13662,18 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 of %2 up</source>
         <translation>%1 von %2 in Betrieb</translation>
+    </message>
+    <message>
+        <source>How often the page asks</source>
+        <translation>Wie oft die Seite nachfragt</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>Search or run…   %1</source>
+        <translation>Suchen oder ausführen…   %1</translation>
     </message>
 </context>
 <context>
@@ -11815,12 +13847,67 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
 <context>
     <name>mdash::console::CommandPalette</name>
     <message>
-        <source>Search or run…</source>
-        <translation>Suchen oder ausführen…</translation>
+        <source>What was found</source>
+        <translation>Treffer</translation>
     </message>
     <message>
-        <source>Search or run</source>
-        <translation>Suchen oder ausführen</translation>
+        <source>Nothing matches.</source>
+        <translation>Nichts passt.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ConfigurationTab</name>
+    <message>
+        <source>Default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>Command line</source>
+        <translation>Befehlszeile</translation>
+    </message>
+    <message>
+        <source>Variable %1</source>
+        <translation>Variable %1</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, Zeile %2</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>Einstellung</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>Herkunft</translation>
+    </message>
+    <message>
+        <source>Differs at</source>
+        <translation>Weicht ab bei</translation>
+    </message>
+    <message>
+        <source>Only differences</source>
+        <translation>Nur Abweichungen</translation>
+    </message>
+    <message>
+        <source>Only what is set</source>
+        <translation>Nur Gesetztes</translation>
+    </message>
+    <message>
+        <source>Filter the settings</source>
+        <translation>Einstellungen filtern</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>No setting matches.</source>
+        <translation>Keine Einstellung passt.</translation>
     </message>
 </context>
 <context>
@@ -11892,6 +13979,21 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>&amp;Keep it in the keychain</source>
         <translation>Im S&amp;chlüsselbund aufbewahren</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ConnectionBanner</name>
+    <message>
+        <source>Looking for a node.</source>
+        <translation>Ein Knoten wird gesucht.</translation>
+    </message>
+    <message>
+        <source>Retry now</source>
+        <translation>Jetzt erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Another version.</source>
+        <translation>Andere Version.</translation>
     </message>
 </context>
 <context>
@@ -11998,6 +14100,179 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::ContactPointsPage</name>
+    <message>
+        <source>Contact points</source>
+        <translation>Kontaktpunkte</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>Alarmierung</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>Integration</source>
+        <translation>Integration</translation>
+    </message>
+    <message>
+        <source>In a policy</source>
+        <translation>In einer Richtlinie</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>Herkunft</translation>
+    </message>
+    <message>
+        <source>Last message</source>
+        <translation>Letzte Nachricht</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>No contact point is found. New ones are made in the browser, under Alerting.</source>
+        <translation>Kein Kontaktpunkt gefunden. Neue entstehen im Browser unter Alarmierung.</translation>
+    </message>
+    <message>
+        <source>Filter, such as type:webhook -result:delivered</source>
+        <translation>Filtern, etwa type:webhook -result:zugestellt</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Test</translation>
+    </message>
+    <message>
+        <source>Test from each node</source>
+        <translation>Von jedem Knoten testen</translation>
+    </message>
+    <message>
+        <source>Results of the test</source>
+        <translation>Ergebnisse des Tests</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>Tells nobody</source>
+        <translation>Benachrichtigt niemanden</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Zugestellt</translation>
+    </message>
+    <message>
+        <source>Nothing sent yet</source>
+        <translation>Noch nichts gesendet</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DashboardDetail</name>
+    <message>
+        <source>User %1</source>
+        <translation>Benutzer %1</translation>
+    </message>
+    <message>
+        <source>Team %1</source>
+        <translation>Team %1</translation>
+    </message>
+    <message>
+        <source>Role %1</source>
+        <translation>Rolle %1</translation>
+    </message>
+    <message>
+        <source>May administer</source>
+        <translation>Darf verwalten</translation>
+    </message>
+    <message>
+        <source>May edit</source>
+        <translation>Darf bearbeiten</translation>
+    </message>
+    <message>
+        <source>May view</source>
+        <translation>Darf ansehen</translation>
+    </message>
+    <message>
+        <source>A folder above it</source>
+        <translation>Ein Ordner darüber</translation>
+    </message>
+    <message>
+        <source>This dashboard</source>
+        <translation>Dieses Dashboard</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>Wer</translation>
+    </message>
+    <message>
+        <source>Permission</source>
+        <translation>Berechtigung</translation>
+    </message>
+    <message>
+        <source>Granted on</source>
+        <translation>Erteilt für</translation>
+    </message>
+    <message>
+        <source>Permissions</source>
+        <translation>Berechtigungen</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>Dashboard</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Vorschau</translation>
+    </message>
+    <message>
+        <source>JSON</source>
+        <translation>JSON</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versionen</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>schema %1</source>
+        <translation>Schema %1</translation>
+    </message>
+    <message>
+        <source>provisioned from %1</source>
+        <translation>provisioniert aus %1</translation>
+    </message>
+    <message>
+        <source>you may only view it</source>
+        <translation>Sie dürfen es nur ansehen</translation>
+    </message>
+    <message>
+        <source>Only administrators may see it.</source>
+        <translation>Nur Administratoren dürfen es sehen.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DashboardDraft</name>
+    <message>
+        <source>Save %1</source>
+        <translation>%1 speichern</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::DashboardPreview</name>
     <message>
         <source>Preview</source>
@@ -12008,20 +14283,16 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Wählen Sie ein Dashboard, um es zu sehen.</translation>
     </message>
     <message>
-        <source>Loading %1</source>
-        <translation>%1 wird geladen</translation>
-    </message>
-    <message>
         <source>%1 has no panels yet.</source>
         <translation>%1 hat noch keine Panels.</translation>
+    </message>
+    <message>
+        <source>Loading</source>
+        <translation>Wird geladen</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::DashboardsPage</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 und %2 weitere</translation>
-    </message>
     <message>
         <source>Dashboards</source>
         <translation>Dashboards</translation>
@@ -12039,14 +14310,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Keine Dashboards. Importieren Sie eines oder ziehen Sie seine Datei hierher.</translation>
     </message>
     <message>
-        <source>Import…</source>
-        <translation>Importieren…</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>Exportieren…</translation>
-    </message>
-    <message>
         <source>Delete…</source>
         <translation>Löschen…</translation>
     </message>
@@ -12059,28 +14322,143 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Dashboards (*.json)</translation>
     </message>
     <message>
-        <source>It is longer than 16 MB.</source>
-        <translation>Die Datei ist größer als 16 MB.</translation>
-    </message>
-    <message>
-        <source>Import %1</source>
-        <translation>%1 importieren</translation>
-    </message>
-    <message>
-        <source>There already: %1. The versions that are there stay in their history.</source>
-        <translation>Schon vorhanden: %1. Die vorhandenen Versionen bleiben in ihrem Verlauf.</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <translation>Ersetzen</translation>
-    </message>
-    <message>
         <source>Export into a folder</source>
         <translation>In einen Ordner exportieren</translation>
     </message>
     <message>
         <source>Export %1 to %2</source>
         <translation>%1 nach %2 exportieren</translation>
+    </message>
+    <message>
+        <source>Export as one file…</source>
+        <translation>Als eine Datei exportieren…</translation>
+    </message>
+    <message>
+        <source>Export the selection as a folder tree…</source>
+        <translation>Auswahl als Ordnerbaum exportieren…</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>Import files…</source>
+        <translation>Dateien importieren…</translation>
+    </message>
+    <message>
+        <source>Import a folder tree…</source>
+        <translation>Ordnerbaum importieren…</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Exportieren</translation>
+    </message>
+    <message>
+        <source>Export all as a folder tree…</source>
+        <translation>Alle als Ordnerbaum exportieren…</translation>
+    </message>
+    <message>
+        <source>Open in the browser</source>
+        <translation>Im Browser öffnen</translation>
+    </message>
+    <message>
+        <source>Move…</source>
+        <translation>Verschieben…</translation>
+    </message>
+    <message>
+        <source>No browser opens %1.</source>
+        <translation>Kein Browser öffnet %1.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DataSourcesPage</name>
+    <message>
+        <source>Data sources</source>
+        <translation>Datenquellen</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Filter, such as type:prometheus</source>
+        <translation>Filter, etwa type:prometheus</translation>
+    </message>
+    <message>
+        <source>No data sources. Add the first one.</source>
+        <translation>Keine Datenquellen. Fügen Sie die erste hinzu.</translation>
+    </message>
+    <message>
+        <source>Add data source…</source>
+        <translation>Datenquelle hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Test from all nodes</source>
+        <translation>Von allen Knoten testen</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Löschen…</translation>
+    </message>
+    <message>
+        <source>Health by node</source>
+        <translation>Zustand je Knoten</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>Data source</source>
+        <translation>Datenquelle</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>Abfrage</translation>
+    </message>
+    <message>
+        <source>Select a data source.</source>
+        <translation>Wählen Sie eine Datenquelle.</translation>
+    </message>
+    <message>
+        <source>Each node tries it. That takes up to 12 s.</source>
+        <translation>Jeder Knoten probiert sie aus. Das dauert bis zu 12 s.</translation>
+    </message>
+    <message>
+        <source>Loading</source>
+        <translation>Wird geladen</translation>
+    </message>
+    <message>
+        <source>No dashboard, library panel or alert rule was found that uses it.</source>
+        <translation>Kein Dashboard, kein Bibliothekspanel und keine Alarmregel gefunden, die sie verwenden.</translation>
+    </message>
+    <message>
+        <source>Looking what depends on %1</source>
+        <translation>Suche, was von %1 abhängt</translation>
+    </message>
+    <message>
+        <source>It is not deleted while nobody knows what uses it: %1</source>
+        <translation>Sie wird nicht gelöscht, solange unbekannt ist, was sie verwendet: %1</translation>
+    </message>
+    <message>
+        <source>Nothing uses it.</source>
+        <translation>Nichts verwendet sie.</translation>
+    </message>
+    <message>
+        <source>What uses it gets no data any more (%1).</source>
+        <translation>Was sie verwendet, bekommt keine Daten mehr (%1).</translation>
+    </message>
+    <message>
+        <source>It is the default data source.</source>
+        <translation>Sie ist die Standard-Datenquelle.</translation>
+    </message>
+    <message>
+        <source>Its secrets go with it, so this cannot be undone.</source>
+        <translation>Ihre Geheimnisse werden mit gelöscht, daher lässt sich das nicht rückgängig machen.</translation>
     </message>
     <message>
         <source>Delete %1?</source>
@@ -12091,12 +14469,170 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Löschen</translation>
     </message>
     <message>
-        <source>Deletion undone</source>
-        <translation>Löschen rückgängig gemacht</translation>
+        <source>Delete %1</source>
+        <translation>%1 löschen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DatabasePage</name>
+    <message>
+        <source>Preparing both databases.</source>
+        <translation>Beide Datenbanken werden vorbereitet.</translation>
     </message>
     <message>
-        <source>Delete dashboards</source>
-        <translation>Dashboards löschen</translation>
+        <source>Copying %1 of about %2 rows.</source>
+        <translation>%1 von etwa %2 Zeilen kopiert.</translation>
+    </message>
+    <message>
+        <source>Comparing %1 of about %2 rows.</source>
+        <translation>%1 von etwa %2 Zeilen verglichen.</translation>
+    </message>
+    <message>
+        <source>Copying what has changed meanwhile.</source>
+        <translation>Was sich inzwischen geändert hat, wird kopiert.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>System</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>Tabelle</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>Zeilen</translation>
+    </message>
+    <message>
+        <source>Checksum on both sides</source>
+        <translation>Prüfsumme auf beiden Seiten</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Move now</source>
+        <translation>Jetzt umziehen</translation>
+    </message>
+    <message>
+        <source>Cancel the move</source>
+        <translation>Umzug abbrechen</translation>
+    </message>
+    <message>
+        <source>A move copies everything to an empty PostgreSQL, MySQL or MariaDB while people work. In the end writing pauses for a moment, and all nodes go on at the new database; everybody stays signed in.</source>
+        <translation>Ein Umzug kopiert im laufenden Betrieb alles in eine leere PostgreSQL-, MySQL- oder MariaDB-Datenbank. Am Ende pausiert das Schreiben kurz, und alle Knoten arbeiten mit der neuen Datenbank weiter; alle bleiben angemeldet.</translation>
+    </message>
+    <message>
+        <source>Progress of the move</source>
+        <translation>Fortschritt des Umzugs</translation>
+    </message>
+    <message>
+        <source>Tables that were moved</source>
+        <translation>Umgezogene Tabellen</translation>
+    </message>
+    <message>
+        <source>After a move, each table stands here with its checksum.</source>
+        <translation>Nach einem Umzug steht hier jede Tabelle mit ihrer Prüfsumme.</translation>
+    </message>
+    <message>
+        <source>New data&amp;base</source>
+        <translation>Neue Daten&amp;bank</translation>
+    </message>
+    <message>
+        <source>postgres://user:password@host/name</source>
+        <translation>postgres://benutzer:passwort@host/name</translation>
+    </message>
+    <message>
+        <source>The cluster uses %1.</source>
+        <translation>Der Cluster verwendet %1.</translation>
+    </message>
+    <message>
+        <source>[database] move_by_api is off, so only the command move on a node&apos;s machine can do it.</source>
+        <translation>[database] move_by_api ist aus; es geht nur mit dem Befehl move auf dem Rechner eines Knotens.</translation>
+    </message>
+    <message>
+        <source>Moving to %1.</source>
+        <translation>Umzug nach %1.</translation>
+    </message>
+    <message>
+        <source>Not moved to %1; nothing is lost.</source>
+        <translation>Nicht nach %1 umgezogen; nichts ist verloren.</translation>
+    </message>
+    <message>
+        <source>Moved.</source>
+        <translation>Umgezogen.</translation>
+    </message>
+    <message>
+        <source>%1 began it at %2, and the old database was locked for %3 ms. Set [database] url on each node before you remove %4.</source>
+        <translation>Begonnen von %1 (%2); die alte Datenbank war %3 ms gesperrt. Setzen Sie [database] url auf jedem Knoten, bevor Sie %4 entfernen.</translation>
+    </message>
+    <message>
+        <source>Asking the new database…</source>
+        <translation>Die neue Datenbank wird gefragt …</translation>
+    </message>
+    <message>
+        <source>%1 rows can be moved to %2. The old database takes no writes afterwards.</source>
+        <translation>%1 Zeilen können nach %2 umziehen. Die alte Datenbank nimmt danach keine Änderungen mehr an.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DeletionBar</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Looking what depends on %1</source>
+        <translation>Suche, was von %1 abhängt</translation>
+    </message>
+    <message>
+        <source>More may depend on it: %1</source>
+        <translation>Weiteres kann davon abhängen: %1</translation>
+    </message>
+    <message>
+        <source>Alert rules that link to it: %1.</source>
+        <translation>Alarmregeln, die darauf verweisen: %1.</translation>
+    </message>
+    <message>
+        <source>Public links that end: %1.</source>
+        <translation>Öffentliche Links, die enden: %1.</translation>
+    </message>
+    <message>
+        <source>Home pages that it is: %1.</source>
+        <translation>Als Startseite gewählt: %1-mal.</translation>
+    </message>
+    <message>
+        <source>Playlists that show it: %1.</source>
+        <translation>Playlists, die es zeigen: %1.</translation>
+    </message>
+    <message>
+        <source>Its versions and permissions go with it.</source>
+        <translation>Versionen und Berechtigungen werden mit gelöscht.</translation>
+    </message>
+    <message>
+        <source>Other things that depend on it: %1.</source>
+        <translation>Anderes, das davon abhängt: %1.</translation>
+    </message>
+    <message>
+        <source>Nothing else depends on it.</source>
+        <translation>Sonst hängt nichts davon ab.</translation>
+    </message>
+    <message>
+        <source>Delete %1?</source>
+        <translation>%1 löschen?</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>%1 löschen</translation>
     </message>
     <message>
         <source>Deleted: %1. Undo brings the newest version back, without its history.</source>
@@ -12107,8 +14643,149 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Rückgängig</translation>
     </message>
     <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
         <source>Bring deleted dashboards back</source>
         <translation>Gelöschte Dashboards zurückholen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Desk</name>
+    <message>
+        <source>%1 is production, which an address does not open. Open it from the list of clusters to go there.</source>
+        <translation>%1 ist Produktion und wird von einer Adresse nicht geöffnet. Öffnen Sie den Cluster aus der Liste, um dorthin zu gelangen.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DifferenceView</name>
+    <message>
+        <source>Added</source>
+        <translation>Hinzugefügt</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>Entfernt</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Geändert</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>Teil</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>What differs</source>
+        <translation>Was sich unterscheidet</translation>
+    </message>
+    <message>
+        <source>Difference by panel</source>
+        <translation>Unterschied nach Panel</translation>
+    </message>
+    <message>
+        <source>Difference by line</source>
+        <translation>Unterschied nach Zeile</translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation>Wird verglichen</translation>
+    </message>
+    <message>
+        <source>They are the same.</source>
+        <translation>Sie sind gleich.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::EditorPane</name>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>JSON of the dashboard</source>
+        <translation>JSON des Dashboards</translation>
+    </message>
+    <message>
+        <source>The editor takes at most 2 MiB. Export a longer dashboard, and import its file.</source>
+        <translation>Der Editor nimmt höchstens 2 MiB. Exportieren Sie ein längeres Dashboard und importieren Sie seine Datei.</translation>
+    </message>
+    <message>
+        <source>Message of the version</source>
+        <translation>Nachricht zur Version</translation>
+    </message>
+    <message>
+        <source>What you changed, and why</source>
+        <translation>Was Sie geändert haben, und warum</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Unterschied</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Find in the JSON</source>
+        <translation>Im JSON suchen</translation>
+    </message>
+    <message>
+        <source>Find: Enter for the next, Shift+Enter for the previous</source>
+        <translation>Suchen: Eingabe für weiter, Umschalt+Eingabe für zurück</translation>
+    </message>
+    <message>
+        <source>Not found</source>
+        <translation>Nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Saving</source>
+        <translation>Wird gespeichert</translation>
+    </message>
+    <message>
+        <source>Saved as version %1.</source>
+        <translation>Als Version %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Your text stays here.</source>
+        <translation>Ihr Text bleibt hier.</translation>
+    </message>
+    <message>
+        <source>The dashboard was deleted meanwhile.</source>
+        <translation>Das Dashboard wurde inzwischen gelöscht.</translation>
+    </message>
+    <message>
+        <source>Create it again</source>
+        <translation>Neu anlegen</translation>
+    </message>
+    <message>
+        <source>%1 saved version %2 at %3. Difference shows what overwriting it would change.</source>
+        <translation>%1 hat Version %2 gespeichert (%3). „Unterschied“ zeigt, was das Überschreiben ändern würde.</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>Line %1:</source>
+        <translation>Zeile %1:</translation>
+    </message>
+    <message>
+        <source>Go there</source>
+        <translation>Dorthin</translation>
     </message>
 </context>
 <context>
@@ -12141,14 +14818,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Benachrichtigungen</translation>
     </message>
     <message>
-        <source>Nobody was told anything yet.</source>
-        <translation>Bisher wurde niemand benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>Filter notifications, such as receiver:ops result:sent cpu</source>
-        <translation>Benachrichtigungen filtern, etwa receiver:ops result:gesendet cpu</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>Knoten</translation>
     </message>
@@ -12159,22 +14828,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>There are no alert rules yet.</source>
         <translation>Es gibt noch keine Alarmregeln.</translation>
-    </message>
-    <message>
-        <source>Why?</source>
-        <translation>Warum?</translation>
-    </message>
-    <message>
-        <source>Choose a notification to see who sent it, and why the other nodes did not.</source>
-        <translation>Wählen Sie eine Benachrichtigung, um zu sehen, wer sie gesendet hat und warum die anderen Knoten nicht.</translation>
-    </message>
-    <message>
-        <source>Tries</source>
-        <translation>Versuche</translation>
-    </message>
-    <message>
-        <source>Nobody has tried yet.</source>
-        <translation>Bisher hat es niemand versucht.</translation>
     </message>
     <message>
         <source>Every node evaluates every rule; one of them writes what it found, and one sends each message.</source>
@@ -12195,6 +14848,180 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 waiting, %2 unknown, %3 dead.</source>
         <translation>%1 wartend, %2 unbekannt, %3 aufgegeben.</translation>
+    </message>
+    <message>
+        <source>Only server administrators see the nodes.</source>
+        <translation>Nur Serveradministratoren sehen die Knoten.</translation>
+    </message>
+    <message>
+        <source>Simulate</source>
+        <translation>Simulieren</translation>
+    </message>
+    <message>
+        <source>Test from each node</source>
+        <translation>Von jedem Knoten testen</translation>
+    </message>
+    <message>
+        <source>Simulate a node that is down</source>
+        <translation>Ausfall eines Knotens simulieren</translation>
+    </message>
+    <message>
+        <source>Test a contact point from each node</source>
+        <translation>Kontaktpunkt von jedem Knoten testen</translation>
+    </message>
+    <message>
+        <source>Export incident…</source>
+        <translation>Vorfall exportieren…</translation>
+    </message>
+    <message>
+        <source>Export incident</source>
+        <translation>Vorfall exportieren</translation>
+    </message>
+    <message>
+        <source>Send a test from each node</source>
+        <translation>Test von jedem Knoten senden</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>The oldest has waited for %1.</source>
+        <translation>Die älteste wartet seit %1.</translation>
+    </message>
+    <message>
+        <source>Gone: %1.</source>
+        <translation>Nicht mehr da: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ImportPane</name>
+    <message>
+        <source>Is new</source>
+        <translation>Ist neu</translation>
+    </message>
+    <message>
+        <source>Replaces</source>
+        <translation>Ersetzt</translation>
+    </message>
+    <message>
+        <source>Becomes a copy</source>
+        <translation>Wird eine Kopie</translation>
+    </message>
+    <message>
+        <source>Is left out</source>
+        <translation>Wird ausgelassen</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Abgelehnt</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>Dashboard</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Hinweis</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>Keep what is there</source>
+        <translation>Vorhandenes behalten</translation>
+    </message>
+    <message>
+        <source>Replace it</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Import as a copy</source>
+        <translation>Als Kopie importieren</translation>
+    </message>
+    <message>
+        <source>If it is there already</source>
+        <translation>Wenn es schon da ist</translation>
+    </message>
+    <message>
+        <source>Into the folder</source>
+        <translation>In den Ordner</translation>
+    </message>
+    <message>
+        <source>Report of the import</source>
+        <translation>Bericht des Imports</translation>
+    </message>
+    <message>
+        <source>Reading the files</source>
+        <translation>Dateien werden gelesen</translation>
+    </message>
+    <message>
+        <source>No file there ends with .json.</source>
+        <translation>Keine Datei dort endet auf .json.</translation>
+    </message>
+    <message>
+        <source>No data source</source>
+        <translation>Keine Datenquelle</translation>
+    </message>
+    <message>
+        <source>Nothing is written yet.</source>
+        <translation>Noch ist nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>New: %1. Replaced: %2. Left out: %3. Refused: %4. New folders: %5.</source>
+        <translation>Neu: %1. Ersetzt: %2. Ausgelassen: %3. Abgelehnt: %4. Neue Ordner: %5.</translation>
+    </message>
+    <message>
+        <source>Imported</source>
+        <translation>Importiert</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Importing. It can be cancelled in the list of jobs.</source>
+        <translation>Der Import läuft. Er lässt sich in der Liste der Aufträge abbrechen.</translation>
+    </message>
+    <message>
+        <source>Import dashboards</source>
+        <translation>Dashboards importieren</translation>
+    </message>
+    <message>
+        <source>Imported: %1 of %2.</source>
+        <translation>Importiert: %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Dry run of the rest</source>
+        <translation>Probelauf für den Rest</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Inspector</name>
+    <message>
+        <source>Inspector</source>
+        <translation>Inspektor</translation>
+    </message>
+    <message>
+        <source>Copy all of it</source>
+        <translation>Alles kopieren</translation>
+    </message>
+    <message>
+        <source>Choose a row to see all that is known of it.</source>
+        <translation>Wählen Sie eine Zeile, um alles über sie zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -12229,6 +15056,40 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::JobsDock</name>
+    <message>
+        <source>Jobs</source>
+        <translation>Jobs</translation>
+    </message>
+    <message>
+        <source>What was ordered</source>
+        <translation>Gestartete Jobs</translation>
+    </message>
+    <message>
+        <source>What you order is listed here with its result.</source>
+        <translation>Was Sie anordnen, steht hier mit seinem Ergebnis.</translation>
+    </message>
+    <message>
+        <source>Cancel the job</source>
+        <translation>Job abbrechen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::KeySheet</name>
+    <message>
+        <source>Keys</source>
+        <translation>Tasten</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Befehl</translation>
+    </message>
+    <message>
+        <source>Sheet of keys</source>
+        <translation>Tastenübersicht</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Keychain</name>
     <message>
         <source>No keychain found, or it is locked. The password is kept until you close the program. The packages gnome-keyring and kwalletmanager each bring a keychain.</source>
@@ -12237,6 +15098,108 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>The keychain did not confirm that the password is removed. If it has one, remove it there.</source>
         <translation>Der Schlüsselbund hat nicht bestätigt, dass das Passwort entfernt ist. Falls er eines hat, entfernen Sie es dort.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Layouts</name>
+    <message>
+        <source>The layout to take</source>
+        <translation>Zu ladende Anordnung</translation>
+    </message>
+    <message>
+        <source>The layout to remove</source>
+        <translation>Zu entfernende Anordnung</translation>
+    </message>
+    <message>
+        <source>Type a name.</source>
+        <translation>Geben Sie einen Namen ein.</translation>
+    </message>
+    <message>
+        <source>Replace the layout &quot;%1&quot;</source>
+        <translation>Anordnung „%1“ ersetzen</translation>
+    </message>
+    <message>
+        <source>Save the layout as &quot;%1&quot;</source>
+        <translation>Anordnung als „%1“ speichern</translation>
+    </message>
+    <message>
+        <source>A layout has the docks, and the columns, order and filter of each table.</source>
+        <translation>Eine Anordnung umfasst die Seitenleisten sowie Spalten, Sortierung und Filter jeder Tabelle.</translation>
+    </message>
+    <message>
+        <source>The name of the layout</source>
+        <translation>Name der Anordnung</translation>
+    </message>
+    <message>
+        <source>No layout is saved yet.</source>
+        <translation>Noch ist keine Anordnung gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LicenceInstallForm</name>
+    <message>
+        <source>Paste the token here, or drop its file on the page.</source>
+        <translation>Fügen Sie das Token hier ein oder ziehen Sie seine Datei auf die Seite.</translation>
+    </message>
+    <message>
+        <source>Licence token</source>
+        <translation>Lizenz-Token</translation>
+    </message>
+    <message>
+        <source>What the licence changes</source>
+        <translation>Was die Lizenz ändert</translation>
+    </message>
+    <message>
+        <source>From a &amp;file…</source>
+        <translation>Aus &amp;einer Datei…</translation>
+    </message>
+    <message>
+        <source>&amp;Install</source>
+        <translation>&amp;Installieren</translation>
+    </message>
+    <message>
+        <source>Licence file</source>
+        <translation>Lizenzdatei</translation>
+    </message>
+    <message>
+        <source>%1 is too long for a licence.</source>
+        <translation>%1 ist zu lang für eine Lizenz.</translation>
+    </message>
+    <message>
+        <source>This text is too long for a licence.</source>
+        <translation>Dieser Text ist zu lang für eine Lizenz.</translation>
+    </message>
+    <message>
+        <source>This node&apos;s release cannot tell beforehand what a licence changes.</source>
+        <translation>Die Version dieses Knotens kann nicht vorab sagen, was eine Lizenz ändert.</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>It would be refused.</source>
+        <translation>Sie würde abgelehnt.</translation>
+    </message>
+    <message>
+        <source>This licence is installed already.</source>
+        <translation>Diese Lizenz ist bereits installiert.</translation>
+    </message>
+    <message>
+        <source>It ends earlier than the present one, which it would replace on all nodes.</source>
+        <translation>Sie endet früher als die aktuelle, die sie auf allen Knoten ersetzen würde.</translation>
+    </message>
+    <message>
+        <source>Installing it changes this on all nodes:</source>
+        <translation>Die Installation ändert dies auf allen Knoten:</translation>
+    </message>
+    <message>
+        <source>Install a licence</source>
+        <translation>Lizenz installieren</translation>
+    </message>
+    <message>
+        <source>Look again</source>
+        <translation>Erneut prüfen</translation>
     </message>
 </context>
 <context>
@@ -12274,52 +15237,12 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Nummer</translation>
     </message>
     <message>
-        <source>Paste the token here, or drop its file on the page.</source>
-        <translation>Fügen Sie das Token hier ein oder ziehen Sie seine Datei auf die Seite.</translation>
-    </message>
-    <message>
-        <source>Licence token</source>
-        <translation>Lizenz-Token</translation>
-    </message>
-    <message>
-        <source>From a &amp;file…</source>
-        <translation>Aus &amp;einer Datei…</translation>
-    </message>
-    <message>
-        <source>&amp;Install</source>
-        <translation>&amp;Installieren</translation>
-    </message>
-    <message>
         <source>&amp;Remove…</source>
         <translation>Ent&amp;fernen…</translation>
     </message>
     <message>
-        <source>A licence that is installed here holds on all nodes. The present one stays until another is accepted.</source>
-        <translation>Eine hier installierte Lizenz gilt auf allen Knoten. Die aktuelle bleibt, bis eine andere angenommen ist.</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>%1 by %2</source>
-        <translation>%1 nach %2</translation>
-    </message>
-    <message>
-        <source>Licence file</source>
-        <translation>Lizenzdatei</translation>
-    </message>
-    <message>
-        <source>%1 is too long for a licence.</source>
-        <translation>%1 ist zu lang für eine Lizenz.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2</source>
-        <translation>%1 kann nicht gelesen werden: %2</translation>
-    </message>
-    <message>
-        <source>Install a licence</source>
-        <translation>Lizenz installieren</translation>
     </message>
     <message>
         <source>Remove the licence of %1 from all nodes?</source>
@@ -12333,6 +15256,234 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Remove the licence</source>
         <translation>Lizenz entfernen</translation>
     </message>
+    <message>
+        <source>Save a licence request file…</source>
+        <translation>Lizenz-Anfragedatei speichern…</translation>
+    </message>
+    <message>
+        <source>What each node believes</source>
+        <translation>Was jeder Knoten sieht</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Present licence</source>
+        <translation>Aktuelle Lizenz</translation>
+    </message>
+    <message>
+        <source>Another licence</source>
+        <translation>Andere Lizenz</translation>
+    </message>
+    <message>
+        <source>Active users</source>
+        <translation>Aktive Benutzer</translation>
+    </message>
+    <message>
+        <source>Allows</source>
+        <translation>Erlaubt</translation>
+    </message>
+    <message>
+        <source>When it ends</source>
+        <translation>Nach dem Ende</translation>
+    </message>
+    <message>
+        <source>Save a re&amp;quest file…</source>
+        <translation>Anfragedatei &amp;speichern…</translation>
+    </message>
+    <message>
+        <source>For the vendor, who answers with a licence file. Neither needs the internet here.</source>
+        <translation>Für den Hersteller, der mit einer Lizenzdatei antwortet. Für beides ist hier kein Internet nötig.</translation>
+    </message>
+    <message>
+        <source>This node&apos;s release does not tell that.</source>
+        <translation>Die Version dieses Knotens gibt das nicht an.</translation>
+    </message>
+    <message>
+        <source>Licences that are installed or removed will stand here.</source>
+        <translation>Hier stehen Lizenzen, die installiert oder entfernt werden.</translation>
+    </message>
+    <message>
+        <source>With a valid licence, the active users of each day stand here.</source>
+        <translation>Mit einer gültigen Lizenz stehen hier die aktiven Benutzer jedes Tages.</translation>
+    </message>
+    <message>
+        <source>Request another…</source>
+        <translation>Neue anfragen…</translation>
+    </message>
+    <message>
+        <source>%1; under this name until %2</source>
+        <translation>%1; unter diesem Namen bis %2</translation>
+    </message>
+    <message>
+        <source>Only that is hidden. Dashboards and alerts go on.</source>
+        <translation>Nur das wird verborgen. Dashboards und Alarme laufen weiter.</translation>
+    </message>
+    <message>
+        <source>%1, by %2</source>
+        <translation>%1, von %2</translation>
+    </message>
+    <message>
+        <source>Request file</source>
+        <translation>Anfragedatei</translation>
+    </message>
+    <message>
+        <source>Save a request file</source>
+        <translation>Anfragedatei speichern</translation>
+    </message>
+    <message>
+        <source>Send %1 to the vendor, and drop the answer on this page.</source>
+        <translation>Schicken Sie %1 an den Hersteller und ziehen Sie die Antwort auf diese Seite.</translation>
+    </message>
+    <message>
+        <source>What it allows is hidden then; dashboards and alerts go on. Esc keeps it.</source>
+        <translation>Was sie erlaubt, ist dann verborgen; Dashboards und Alarme laufen weiter. Esc behält sie.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LicenceUsageView</name>
+    <message>
+        <source>Active users</source>
+        <translation>Aktive Benutzer</translation>
+    </message>
+    <message>
+        <source>Seen within 30 days: %1 today, at most %2 in the last 90 days. No licence limits their number.</source>
+        <translation>Binnen 30 Tagen gesehen: heute %1, höchstens %2 in den letzten 90 Tagen. Keine Lizenz begrenzt ihre Zahl.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LivePage</name>
+    <message>
+        <source>Live</source>
+        <translation>Live</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>System</translation>
+    </message>
+    <message>
+        <source>Filter what happened</source>
+        <translation>Ereignisse filtern</translation>
+    </message>
+    <message>
+        <source>Connections and channels</source>
+        <translation>Verbindungen und Kanäle</translation>
+    </message>
+    <message>
+        <source>What happens</source>
+        <translation>Was geschieht</translation>
+    </message>
+    <message>
+        <source>Changes of alerts, saves of dashboards and opened editors appear here.</source>
+        <translation>Hier erscheinen Wechsel von Alarmen, gespeicherte Dashboards und geöffnete Editoren.</translation>
+    </message>
+    <message>
+        <source>Not listening.</source>
+        <translation>Hört nicht mit.</translation>
+    </message>
+    <message>
+        <source>Not listening</source>
+        <translation>Hört nicht mit</translation>
+    </message>
+    <message>
+        <source>What happens meanwhile is not shown.</source>
+        <translation>Was währenddessen geschieht, wird nicht gezeigt.</translation>
+    </message>
+    <message>
+        <source>Listening</source>
+        <translation>Hört mit</translation>
+    </message>
+    <message>
+        <source>This node does not know what the page asks for. It may run an older version than this program.</source>
+        <translation>Dieser Knoten kennt nicht, was die Seite anfragt. Vielleicht läuft dort eine ältere Version als dieses Programm.</translation>
+    </message>
+    <message>
+        <source>Saves and editors are shown to administrators of the organisation only.</source>
+        <translation>Gespeicherte Dashboards und Editoren sehen nur Administratoren der Organisation.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LiveTail</name>
+    <message>
+        <source>The node says nothing.</source>
+        <translation>Der Knoten schweigt.</translation>
+    </message>
+    <message>
+        <source>The node drains, or has no room for another live connection.</source>
+        <translation>Der Knoten wird entlastet oder hat keinen Platz für eine weitere Live-Verbindung.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LogTab</name>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Warnung</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>Information</translation>
+    </message>
+    <message>
+        <source>Debugging</source>
+        <translation>Fehlersuche</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>Stufe</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>Teil</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Filter the lines</source>
+        <translation>Zeilen filtern</translation>
+    </message>
+    <message>
+        <source>Least level</source>
+        <translation>Niedrigste Stufe</translation>
+    </message>
+    <message>
+        <source>All levels</source>
+        <translation>Alle Stufen</translation>
+    </message>
+    <message>
+        <source>Without debugging</source>
+        <translation>Ohne Fehlersuche</translation>
+    </message>
+    <message>
+        <source>Warnings and errors</source>
+        <translation>Warnungen und Fehler</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Protokoll</translation>
+    </message>
+    <message>
+        <source>The node&apos;s log appears here.</source>
+        <translation>Hier erscheint das Protokoll des Knotens.</translation>
+    </message>
+    <message>
+        <source>%1 is gone. The rest of its log is on its machine.</source>
+        <translation>%1 ist weg. Der Rest seines Protokolls liegt auf seinem Rechner.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Lookout</name>
@@ -12344,120 +15495,148 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
 <context>
     <name>mdash::console::MainWindow</name>
     <message>
-        <source>Looking for a node.</source>
-        <translation>Ein Knoten wird gesucht.</translation>
-    </message>
-    <message>
-        <source>Retry now</source>
-        <translation>Jetzt erneut versuchen</translation>
-    </message>
-    <message>
         <source>Now on %1; %2 stopped answering at %3.</source>
         <translation>Jetzt auf %1; %2 antwortet seit %3 nicht mehr.</translation>
-    </message>
-    <message>
-        <source>&amp;File</source>
-        <translation>&amp;Datei</translation>
-    </message>
-    <message>
-        <source>&amp;Quit</source>
-        <translation>&amp;Beenden</translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation>&amp;Ansicht</translation>
-    </message>
-    <message>
-        <source>&amp;Refresh</source>
-        <translation>&amp;Aktualisieren</translation>
-    </message>
-    <message>
-        <source>&amp;Pause</source>
-        <translation>&amp;Pausieren</translation>
-    </message>
-    <message>
-        <source>&amp;Go</source>
-        <translation>&amp;Gehe zu</translation>
-    </message>
-    <message>
-        <source>&amp;Back</source>
-        <translation>&amp;Zurück</translation>
-    </message>
-    <message>
-        <source>&amp;Forward</source>
-        <translation>&amp;Vorwärts</translation>
-    </message>
-    <message>
-        <source>&amp;Search or run…</source>
-        <translation>&amp;Suchen oder ausführen…</translation>
-    </message>
-    <message>
-        <source>Colours of the &amp;desktop</source>
-        <translation>Farben des D&amp;esktops</translation>
-    </message>
-    <message>
-        <source>&amp;Light</source>
-        <translation>&amp;Hell</translation>
-    </message>
-    <message>
-        <source>D&amp;ark</source>
-        <translation>&amp;Dunkel</translation>
-    </message>
-    <message>
-        <source>Strong &amp;contrast</source>
-        <translation>Hoher &amp;Kontrast</translation>
-    </message>
-    <message>
-        <source>Jobs</source>
-        <translation>Jobs</translation>
-    </message>
-    <message>
-        <source>What you order is listed here with its result.</source>
-        <translation>Was Sie anordnen, steht hier mit seinem Ergebnis.</translation>
-    </message>
-    <message>
-        <source>Another version.</source>
-        <translation>Andere Version.</translation>
     </message>
     <message>
         <source>%1 – Metrics Dashboard Console</source>
         <translation>%1 – Metrics Dashboard Console</translation>
     </message>
     <message>
-        <source>not connected</source>
-        <translation>nicht verbunden</translation>
-    </message>
-    <message>
-        <source>data %1 old</source>
-        <translation>Daten %1 alt</translation>
-    </message>
-    <message>
-        <source>La&amp;nguage</source>
-        <translation>&amp;Sprache</translation>
-    </message>
-    <message>
-        <source>Language of the &amp;desktop</source>
-        <translation>Sprache des &amp;Desktops</translation>
-    </message>
-    <message>
-        <source>&amp;Clusters…</source>
-        <translation>&amp;Cluster…</translation>
-    </message>
-    <message>
-        <source>&amp;Open writing…</source>
-        <translation>Schreiben &amp;freigeben…</translation>
-    </message>
-    <message>
-        <source>C&amp;lose writing</source>
-        <translation>Schreiben &amp;sperren</translation>
-    </message>
-    <message>
-        <source>Close &amp;window</source>
-        <translation>Fenster sch&amp;ließen</translation>
-    </message>
-    <message>
         <source>Dismiss</source>
         <translation>Ausblenden</translation>
+    </message>
+    <message>
+        <source>This window is read-only, by its profile or by --readonly.</source>
+        <translation>Dieses Fenster ist schreibgeschützt, durch sein Profil oder durch --readonly.</translation>
+    </message>
+    <message>
+        <source>Copied %1</source>
+        <translation>%1 kopiert</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MatcherFields</name>
+    <message>
+        <source>Add label</source>
+        <translation>Label hinzufügen</translation>
+    </message>
+    <message>
+        <source>Label</source>
+        <translation>Label</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Operator</translation>
+    </message>
+    <message>
+        <source>Remove label</source>
+        <translation>Label entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MessageLedgerView</name>
+    <message>
+        <source>Notifications</source>
+        <translation>Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>No message is found. Each one that is decided is listed here.</source>
+        <translation>Keine Nachricht gefunden. Hier steht jede, die beschlossen wird.</translation>
+    </message>
+    <message>
+        <source>Newer</source>
+        <translation>Neuere</translation>
+    </message>
+    <message>
+        <source>Older</source>
+        <translation>Ältere</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Any result</source>
+        <translation>Jedes Ergebnis</translation>
+    </message>
+    <message>
+        <source>Filter notifications, such as receiver:ops result:sent cpu</source>
+        <translation>Benachrichtigungen filtern, etwa receiver:ops result:gesendet cpu</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MessageStory</name>
+    <message>
+        <source>Open rule</source>
+        <translation>Regel öffnen</translation>
+    </message>
+    <message>
+        <source>It has arrived</source>
+        <translation>Sie ist angekommen</translation>
+    </message>
+    <message>
+        <source>Send again…</source>
+        <translation>Erneut senden…</translation>
+    </message>
+    <message>
+        <source>If the first one did arrive, the receiver gets it twice.</source>
+        <translation>Falls die erste doch ankam, erhält der Empfänger sie doppelt.</translation>
+    </message>
+    <message>
+        <source>Send again</source>
+        <translation>Erneut senden</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitverlauf</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>Warum?</translation>
+    </message>
+    <message>
+        <source>Choose a notification to see who sent it, and why the other nodes did not.</source>
+        <translation>Wählen Sie eine Benachrichtigung, um zu sehen, wer sie gesendet hat und warum die anderen Knoten nicht.</translation>
+    </message>
+    <message>
+        <source>Settle the message %1</source>
+        <translation>Nachricht %1 klären</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MoveBar</name>
+    <message>
+        <source>Move to the folder</source>
+        <translation>In den Ordner verschieben</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Verschieben</translation>
+    </message>
+    <message>
+        <source>Move %1? The permissions of the new folder replace those of the old one.</source>
+        <translation>%1 verschieben? Die Berechtigungen des neuen Ordners ersetzen die des alten.</translation>
+    </message>
+    <message>
+        <source>Move %1 to %2</source>
+        <translation>%1 nach %2 verschieben</translation>
+    </message>
+    <message>
+        <source>Moved to another folder</source>
+        <translation>In einen anderen Ordner verschoben</translation>
+    </message>
+    <message>
+        <source>Read %1</source>
+        <translation>%1 lesen</translation>
     </message>
 </context>
 <context>
@@ -12468,38 +15647,30 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
-    <name>mdash::console::NewUserForm</name>
+    <name>mdash::console::NodeCharts</name>
     <message>
-        <source>Add user</source>
-        <translation>Benutzer hinzufügen</translation>
+        <source>Requests/s</source>
+        <translation>Anfragen/s</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
+        <source>Latency p95, ms</source>
+        <translation>Latenz p95, ms</translation>
     </message>
     <message>
-        <source>&amp;Login</source>
-        <translation>&amp;Benutzername</translation>
+        <source>CPU, %</source>
+        <translation>CPU, %</translation>
     </message>
     <message>
-        <source>&amp;Name</source>
-        <translation>&amp;Name</translation>
+        <source>Memory, MB</source>
+        <translation>Speicher, MB</translation>
     </message>
     <message>
-        <source>&amp;E-mail</source>
-        <translation>&amp;E-Mail</translation>
+        <source>Database statements/s</source>
+        <translation>Datenbankanweisungen/s</translation>
     </message>
     <message>
-        <source>&amp;Password</source>
-        <translation>&amp;Passwort</translation>
-    </message>
-    <message>
-        <source>&amp;Role</source>
-        <translation>&amp;Rolle</translation>
-    </message>
-    <message>
-        <source>Expected a login or an e-mail address.</source>
-        <translation>Erwartet wird ein Benutzername oder eine E-Mail-Adresse.</translation>
+        <source>Connections</source>
+        <translation>Verbindungen</translation>
     </message>
 </context>
 <context>
@@ -12511,6 +15682,215 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>What answers at %1 is not a node of Metrics Dashboard.</source>
         <translation>Was unter %1 antwortet, ist kein Knoten von Metrics Dashboard.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NodeTab</name>
+    <message>
+        <source>No answer.</source>
+        <translation>Keine Antwort.</translation>
+    </message>
+    <message>
+        <source>This node does not know what the page asks for. It may run an older version than this program.</source>
+        <translation>Dieser Knoten kennt nicht, was die Seite anfragt. Vielleicht läuft dort eine ältere Version als dieses Programm.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NodesPage</name>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Filter the nodes</source>
+        <translation>Knoten filtern</translation>
+    </message>
+    <message>
+        <source>Drain %1</source>
+        <translation>%1 entlasten</translation>
+    </message>
+    <message>
+        <source>Drain…</source>
+        <translation>Entlasten…</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Have %1 serve again</source>
+        <translation>%1 wieder in Dienst nehmen</translation>
+    </message>
+    <message>
+        <source>Diagnostics…</source>
+        <translation>Diagnose…</translation>
+    </message>
+    <message>
+        <source>Save the diagnostics</source>
+        <translation>Diagnose speichern</translation>
+    </message>
+    <message>
+        <source>About the selected node</source>
+        <translation>Zum gewählten Knoten</translation>
+    </message>
+    <message>
+        <source>Earlier tabs</source>
+        <translation>Vorige Reiter</translation>
+    </message>
+    <message>
+        <source>Later tabs</source>
+        <translation>Weitere Reiter</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Metriken</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Protokoll</translation>
+    </message>
+    <message>
+        <source>Reach</source>
+        <translation>Erreichbarkeit</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>Alle Knoten</translation>
+    </message>
+    <message>
+        <source>Ask all nodes</source>
+        <translation>Alle Knoten fragen</translation>
+    </message>
+    <message>
+        <source>Balancers stop sending to it; its live connections and its alert rules move to other nodes. Nodes that stay ready: %1.</source>
+        <translation>Loadbalancer schicken ihm nichts mehr; seine Live-Verbindungen und Alarmregeln wechseln zu anderen Knoten. Knoten, die bereit bleiben: %1.</translation>
+    </message>
+    <message>
+        <source>No other node is ready: balancers will have none to send to, and no node will record alerts.</source>
+        <translation>Kein anderer Knoten ist bereit: Loadbalancer haben dann kein Ziel, und kein Knoten hält Alarme fest.</translation>
+    </message>
+    <message>
+        <source>Drain %1?</source>
+        <translation>%1 entlasten?</translation>
+    </message>
+    <message>
+        <source>Esc keeps it serving.</source>
+        <translation>Mit Esc bleibt er im Dienst.</translation>
+    </message>
+    <message>
+        <source>Drain it</source>
+        <translation>Entlasten</translation>
+    </message>
+    <message>
+        <source>Save the diagnostics of %1 to %2</source>
+        <translation>Diagnose von %1 in %2 speichern</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::OutageView</name>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation>Dann</translation>
+    </message>
+    <message>
+        <source>Shards written</source>
+        <translation>Shards</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Group of rules</source>
+        <translation>Regelgruppe</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Jetzt</translation>
+    </message>
+    <message>
+        <source>Suppose these nodes are down:</source>
+        <translation>Angenommen, diese Knoten fallen aus:</translation>
+    </message>
+    <message>
+        <source>Nodes in the simulation</source>
+        <translation>Knoten in der Simulation</translation>
+    </message>
+    <message>
+        <source>Groups that move</source>
+        <translation>Gruppen, die wechseln</translation>
+    </message>
+    <message>
+        <source>No group of rules moves.</source>
+        <translation>Keine Regelgruppe wechselt den Knoten.</translation>
+    </message>
+    <message>
+        <source>This node cannot simulate. It may run an older version than this program.</source>
+        <translation>Dieser Knoten kann nicht simulieren. Vielleicht hat er eine ältere Version als dieses Programm.</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Ausgefallen</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>Nicht bereit</translation>
+    </message>
+    <message>
+        <source>Evaluates and sends</source>
+        <translation>Wertet aus und sendet</translation>
+    </message>
+    <message>
+        <source>Sends</source>
+        <translation>Sendet</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>niemand</translation>
+    </message>
+    <message>
+        <source>Tick a node to see who would take its part. Nothing is changed.</source>
+        <translation>Haken Sie einen Knoten an, um zu sehen, wer seinen Teil übernähme. Nichts wird geändert.</translation>
+    </message>
+    <message>
+        <source>Nobody evaluates, and nobody sends.</source>
+        <translation>Niemand wertet aus, und niemand sendet.</translation>
+    </message>
+    <message>
+        <source>Messages that were decided wait in the database.</source>
+        <translation>Beschlossene Nachrichten warten in der Datenbank.</translation>
+    </message>
+    <message>
+        <source>Each message is sent by the first of these that takes it: %1.</source>
+        <translation>Jede Nachricht sendet, wer von diesen sie zuerst nimmt: %1.</translation>
+    </message>
+    <message>
+        <source>Nobody evaluates.</source>
+        <translation>Niemand wertet aus.</translation>
+    </message>
+    <message>
+        <source>Rules that get another node: %1, within %2.</source>
+        <translation>Regeln, die einen anderen Knoten bekommen: %1, binnen %2.</translation>
+    </message>
+    <message>
+        <source>No evaluation is lost: the others have evaluated them all along.</source>
+        <translation>Keine Auswertung geht verloren: Die anderen haben sie stets mit ausgewertet.</translation>
+    </message>
+    <message>
+        <source>Their evaluations of that time are lost.</source>
+        <translation>Ihre Auswertungen dieser Zeit gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Alerting goes on.</source>
+        <translation>Die Alarmierung läuft weiter.</translation>
     </message>
 </context>
 <context>
@@ -12534,22 +15914,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Findings</source>
         <translation>Befunde</translation>
-    </message>
-    <message>
-        <source>Requests/s</source>
-        <translation>Anfragen/s</translation>
-    </message>
-    <message>
-        <source>Latency p95, ms</source>
-        <translation>Latenz p95, ms</translation>
-    </message>
-    <message>
-        <source>CPU, %</source>
-        <translation>CPU, %</translation>
-    </message>
-    <message>
-        <source>Memory, MB</source>
-        <translation>Speicher, MB</translation>
     </message>
     <message>
         <source>Up.</source>
@@ -12592,6 +15956,13 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::PageTabs</name>
+    <message>
+        <source>Tabs</source>
+        <translation>Tabs</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::PanelCard</name>
     <message>
         <source>Name</source>
@@ -12615,6 +15986,45 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::PermissionTab</name>
+    <message>
+        <source>Permission</source>
+        <translation>Berechtigung</translation>
+    </message>
+    <message>
+        <source>Find a folder or dashboard</source>
+        <translation>Ordner oder Dashboard suchen</translation>
+    </message>
+    <message>
+        <source>Folder or dashboard</source>
+        <translation>Ordner oder Dashboard</translation>
+    </message>
+    <message>
+        <source>Select one row of the list above.</source>
+        <translation>Wählen Sie eine Zeile der Liste oben.</translation>
+    </message>
+    <message>
+        <source>No folder or dashboard matches.</source>
+        <translation>Kein Ordner und kein Dashboard passt.</translation>
+    </message>
+    <message>
+        <source>No permission on %1: the account is disabled.</source>
+        <translation>Keine Berechtigung für %1: Das Konto ist deaktiviert.</translation>
+    </message>
+    <message>
+        <source>No permission on %1.</source>
+        <translation>Keine Berechtigung für %1.</translation>
+    </message>
+    <message>
+        <source>Permission on %1: %2. The strongest entry counts.</source>
+        <translation>Berechtigung für %1: %2. Der stärkste Eintrag zählt.</translation>
+    </message>
+    <message>
+        <source>No entry here or on a folder above applies.</source>
+        <translation>Kein Eintrag hier oder in einem Ordner darüber trifft zu.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Picture</name>
     <message>
         <source>The page had no data after 20 s.</source>
@@ -12631,6 +16041,193 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 cannot be written.</source>
         <translation>%1 kann nicht geschrieben werden.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::PlanPanel</name>
+    <message>
+        <source>Apply the plan</source>
+        <translation>Plan ausführen</translation>
+    </message>
+    <message>
+        <source>Retry what failed</source>
+        <translation>Fehlgeschlagenes wiederholen</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Stop the plan</source>
+        <translation>Plan anhalten</translation>
+    </message>
+    <message>
+        <source>Leave out</source>
+        <translation>Weglassen</translation>
+    </message>
+    <message>
+        <source>Discard the plan</source>
+        <translation>Plan verwerfen</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Plan</translation>
+    </message>
+    <message>
+        <source>Plan: %1 to do, %2 done, %3 failed</source>
+        <translation>Plan: %1 offen, %2 erledigt, %3 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Close the plan</source>
+        <translation>Plan schließen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::PoliciesPage</name>
+    <message>
+        <source>Policies</source>
+        <translation>Richtlinien</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>Alarmierung</translation>
+    </message>
+    <message>
+        <source>Routes</source>
+        <translation>Routen</translation>
+    </message>
+    <message>
+        <source>Type the labels of an alert to see who would be told.</source>
+        <translation>Geben Sie die Labels eines Alarms ein, um zu sehen, wer benachrichtigt würde.</translation>
+    </message>
+    <message>
+        <source>Who takes this alert?</source>
+        <translation>Wer übernimmt diesen Alarm?</translation>
+    </message>
+    <message>
+        <source>Timings</source>
+        <translation>Zeitpläne</translation>
+    </message>
+    <message>
+        <source>There is no timing. Timings name the hours in which a policy is muted.</source>
+        <translation>Es gibt keinen Zeitplan. Zeitpläne nennen die Stunden, in denen eine Richtlinie stumm ist.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Preferences</name>
+    <message>
+        <source>Language of the &amp;desktop</source>
+        <translation>Sprache des &amp;Desktops</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>&amp;Colours</source>
+        <translation>&amp;Farben</translation>
+    </message>
+    <message>
+        <source>Colours of the &amp;desktop</source>
+        <translation>Farben des D&amp;esktops</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>&amp;Hell</translation>
+    </message>
+    <message>
+        <source>D&amp;ark</source>
+        <translation>&amp;Dunkel</translation>
+    </message>
+    <message>
+        <source>Strong &amp;contrast</source>
+        <translation>Hoher &amp;Kontrast</translation>
+    </message>
+    <message>
+        <source>&amp;Density</source>
+        <translation>&amp;Dichte</translation>
+    </message>
+    <message>
+        <source>C&amp;omfortable</source>
+        <translation>&amp;Bequem</translation>
+    </message>
+    <message>
+        <source>&amp;Compact</source>
+        <translation>&amp;Kompakt</translation>
+    </message>
+    <message>
+        <source>&amp;Size of text</source>
+        <translation>Sc&amp;hriftgröße</translation>
+    </message>
+    <message>
+        <source>La&amp;nguage</source>
+        <translation>&amp;Sprache</translation>
+    </message>
+    <message>
+        <source>Time &amp;zone</source>
+        <translation>&amp;Zeitzone</translation>
+    </message>
+    <message>
+        <source>&amp;Local time</source>
+        <translation>&amp;Ortszeit</translation>
+    </message>
+    <message>
+        <source>&amp;UTC</source>
+        <translation>&amp;UTC</translation>
+    </message>
+    <message>
+        <source>Refresh in&amp;terval</source>
+        <translation>Aktualisierungsinter&amp;vall</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written.</source>
+        <translation>%1 kann nicht geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>%1 is taken by &quot;%2&quot;.</source>
+        <translation>%1 ist durch „%2“ belegt.</translation>
+    </message>
+    <message>
+        <source>%1 is needed for typing. Expected other keys with Ctrl or Alt, or F1 to F12.</source>
+        <translation>%1 wird zum Schreiben gebraucht. Erwartet werden andere Tasten mit Strg oder Alt, oder F1 bis F12.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::PreferencesForm</name>
+    <message>
+        <source>Check the keychain</source>
+        <translation>Schlüsselbund prüfen</translation>
+    </message>
+    <message>
+        <source>Keychain</source>
+        <translation>Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>Not asked yet.</source>
+        <translation>Noch nicht gefragt.</translation>
+    </message>
+    <message>
+        <source>It answers.</source>
+        <translation>Er antwortet.</translation>
+    </message>
+    <message>
+        <source>None found, or locked. Passwords are kept until the program ends.</source>
+        <translation>Keiner gefunden, oder gesperrt. Passwörter bleiben bis zum Programmende erhalten.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::PreviewBar</name>
+    <message>
+        <source>All</source>
+        <translation>Alle</translation>
+    </message>
+    <message>
+        <source>Time range as saved</source>
+        <translation>Zeitraum wie gespeichert</translation>
+    </message>
+    <message>
+        <source>Ask for the data again</source>
+        <translation>Daten erneut abfragen</translation>
     </message>
 </context>
 <context>
@@ -12772,6 +16369,781 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::QueryBox</name>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>Abfrage</translation>
+    </message>
+    <message>
+        <source>Show it as</source>
+        <translation>Zeigen als</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>Diagramm</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>Tabelle</translation>
+    </message>
+    <message>
+        <source>Log lines</source>
+        <translation>Logzeilen</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Ausführen</translation>
+    </message>
+    <message>
+        <source>Type a query and press Enter.</source>
+        <translation>Geben Sie eine Abfrage ein und drücken Sie die Eingabetaste.</translation>
+    </message>
+    <message>
+        <source>Loading</source>
+        <translation>Wird geladen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ReachTab</name>
+    <message>
+        <source>No answer</source>
+        <translation>Keine Antwort</translation>
+    </message>
+    <message>
+        <source>The node is busy, cut off, or of an older release.</source>
+        <translation>Der Knoten ist ausgelastet, abgeschnitten oder von einer älteren Version.</translation>
+    </message>
+    <message>
+        <source>Not used</source>
+        <translation>Nicht verwendet</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>Erreicht</translation>
+    </message>
+    <message>
+        <source>Not reached</source>
+        <translation>Nicht erreicht</translation>
+    </message>
+    <message>
+        <source>Reach</source>
+        <translation>Erreichbarkeit</translation>
+    </message>
+    <message>
+        <source>Is reached by</source>
+        <translation>Wird erreicht von</translation>
+    </message>
+    <message>
+        <source>Check the data sources again</source>
+        <translation>Datenquellen erneut prüfen</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>Heard</source>
+        <translation>Gehört</translation>
+    </message>
+    <message>
+        <source>Not heard</source>
+        <translation>Nicht gehört</translation>
+    </message>
+    <message>
+        <source>Data sources are not checked: %1</source>
+        <translation>Datenquellen werden nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>Data sources of this organisation as of %1.</source>
+        <translation>Datenquellen dieser Organisation, Stand %1.</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ReceiverTestView</name>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Integration</source>
+        <translation>Integration</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Results of the test</source>
+        <translation>Ergebnisse des Tests</translation>
+    </message>
+    <message>
+        <source>A test sends a real message. From each node it shows whether one of them cannot reach the receiver.</source>
+        <translation>Ein Test sendet eine echte Nachricht. Von jedem Knoten aus zeigt er, ob einer den Empfänger nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>This contact point has no integration, so it tells nobody.</source>
+        <translation>Dieser Kontaktpunkt hat keine Integration und benachrichtigt niemanden.</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>Wird gesendet…</translation>
+    </message>
+    <message>
+        <source>Test %1</source>
+        <translation>%1 testen</translation>
+    </message>
+    <message>
+        <source>Test messages that arrived: %1 of %2.</source>
+        <translation>Angekommene Testnachrichten: %1 von %2.</translation>
+    </message>
+    <message>
+        <source>No message arrived from %1.</source>
+        <translation>Von %1 kam keine Nachricht an.</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Zugestellt</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RelatedRows</name>
+    <message>
+        <source>Details: %1</source>
+        <translation>Details: %1</translation>
+    </message>
+    <message>
+        <source>Select one row of the list above.</source>
+        <translation>Wählen Sie eine Zeile der Liste oben.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RowActs</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RowsView</name>
+    <message>
+        <source>Copy as &amp;TSV</source>
+        <translation>Als &amp;TSV kopieren</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;JSON</source>
+        <translation>Als &amp;JSON kopieren</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>Als &amp;Markdown kopieren</translation>
+    </message>
+    <message>
+        <source>C&amp;olumns</source>
+        <translation>&amp;Spalten</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ServiceAccountsPage</name>
+    <message>
+        <source>Service accounts</source>
+        <translation>Dienstkonten</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugriff</translation>
+    </message>
+    <message>
+        <source>Filter, such as role:admin expiry:expire</source>
+        <translation>Filter, etwa role:admin expiry:läuft</translation>
+    </message>
+    <message>
+        <source>No service account matches. Programs sign in with the tokens of one.</source>
+        <translation>Kein Dienstkonto passt. Programme melden sich mit den Tokens eines Dienstkontos an.</translation>
+    </message>
+    <message>
+        <source>Copy token</source>
+        <translation>Token kopieren</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Set role</source>
+        <translation>Rolle festlegen</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>Deaktivieren</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>Aktivieren</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Add service account</source>
+        <translation>Dienstkonto hinzufügen</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Expected a name.</source>
+        <translation>Erwartet wird ein Name.</translation>
+    </message>
+    <message>
+        <source>Add service account…</source>
+        <translation>Dienstkonto hinzufügen…</translation>
+    </message>
+    <message>
+        <source>New service account</source>
+        <translation>Neues Dienstkonto</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>The service account %1</source>
+        <translation>Das Dienstkonto %1</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Umbenennen…</translation>
+    </message>
+    <message>
+        <source>Tokens</source>
+        <translation>Tokens</translation>
+    </message>
+    <message>
+        <source>No program can use this account until it has a token.</source>
+        <translation>Ohne Token kann kein Programm dieses Konto verwenden.</translation>
+    </message>
+    <message>
+        <source>Add token</source>
+        <translation>Token hinzufügen</translation>
+    </message>
+    <message>
+        <source>Expiry</source>
+        <translation>Ablauf</translation>
+    </message>
+    <message>
+        <source>After a day</source>
+        <translation>Nach einem Tag</translation>
+    </message>
+    <message>
+        <source>After %1 days</source>
+        <translation>Nach %1 Tagen</translation>
+    </message>
+    <message>
+        <source>Never</source>
+        <translation>Nie</translation>
+    </message>
+    <message>
+        <source>New token of %1</source>
+        <translation>Neues Token für %1</translation>
+    </message>
+    <message>
+        <source>Add token…</source>
+        <translation>Token hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Delete token</source>
+        <translation>Token löschen</translation>
+    </message>
+    <message>
+        <source>Copy the token %1 now: it is not shown again.</source>
+        <translation>Kopieren Sie das Token %1 jetzt: Es wird nicht noch einmal gezeigt.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SessionsPage</name>
+    <message>
+        <source>Sessions</source>
+        <translation>Sitzungen</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugriff</translation>
+    </message>
+    <message>
+        <source>Filter, such as user:ana client:firefox</source>
+        <translation>Filter, etwa user:ana client:firefox</translation>
+    </message>
+    <message>
+        <source>No session matches.</source>
+        <translation>Keine Sitzung passt.</translation>
+    </message>
+    <message>
+        <source>Revoke session</source>
+        <translation>Sitzung beenden</translation>
+    </message>
+    <message>
+        <source>Sign out everywhere</source>
+        <translation>Überall abmelden</translation>
+    </message>
+    <message>
+        <source>Show the user</source>
+        <translation>Benutzer zeigen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SettingsPage</name>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>System</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>This console</source>
+        <translation>Diese Konsole</translation>
+    </message>
+    <message>
+        <source>Shortcuts</source>
+        <translation>Tastenkürzel</translation>
+    </message>
+    <message>
+        <source>Settings of the cluster</source>
+        <translation>Einstellungen des Clusters</translation>
+    </message>
+    <message>
+        <source>No setting matches.</source>
+        <translation>Keine Einstellung passt.</translation>
+    </message>
+    <message>
+        <source>Filter, such as section:server -origin:default</source>
+        <translation>Filter, etwa section:server -origin:default</translation>
+    </message>
+    <message>
+        <source>Values and origins are those of %1. Other values at other nodes: %2. A node reads its settings from file, environment and command line when it starts.</source>
+        <translation>Werte und Herkunft sind die von %1. Abweichende Werte auf anderen Knoten: %2. Ein Knoten liest seine Einstellungen beim Start aus Datei, Umgebung und Befehlszeile.</translation>
+    </message>
+    <message>
+        <source>These are the values of %1. Origins and other nodes are not known now.</source>
+        <translation>Dies sind die Werte von %1. Herkunft und andere Knoten sind zurzeit nicht bekannt.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ShortcutEditor</name>
+    <message>
+        <source>Command</source>
+        <translation>Befehl</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>Tasten</translation>
+    </message>
+    <message>
+        <source>Usual keys</source>
+        <translation>Übliche Tasten</translation>
+    </message>
+    <message>
+        <source>Shortcuts</source>
+        <translation>Tastenkürzel</translation>
+    </message>
+    <message>
+        <source>Change the keys…</source>
+        <translation>Tasten ändern…</translation>
+    </message>
+    <message>
+        <source>No keys</source>
+        <translation>Keine Tasten</translation>
+    </message>
+    <message>
+        <source>Reset all keys</source>
+        <translation>Alle Tasten zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Press the keys for &quot;%1&quot;, or Esc to leave them.</source>
+        <translation>Drücken Sie die Tasten für „%1“, oder Esc, um sie zu lassen.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SilenceForm</name>
+    <message>
+        <source>Silence</source>
+        <translation>Stummschalten</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Comment</source>
+        <translation>Kommentar</translation>
+    </message>
+    <message>
+        <source>Why, for whoever finds it</source>
+        <translation>Warum, für alle, die sie finden</translation>
+    </message>
+    <message>
+        <source>New silence</source>
+        <translation>Neue Stummschaltung</translation>
+    </message>
+    <message>
+        <source>Counting…</source>
+        <translation>Wird gezählt…</translation>
+    </message>
+    <message>
+        <source>Name at least one label.</source>
+        <translation>Nennen Sie mindestens ein Label.</translation>
+    </message>
+    <message>
+        <source>That is everything that fires.</source>
+        <translation>Das ist alles, was ausgelöst ist.</translation>
+    </message>
+    <message>
+        <source>Matches one alert now.</source>
+        <translation>Trifft derzeit auf einen Alarm zu.</translation>
+    </message>
+    <message>
+        <source>Matches %1 alerts now.</source>
+        <translation>Trifft derzeit auf %1 Alarme zu.</translation>
+    </message>
+    <message>
+        <source>The duration is &quot;%1&quot;, expected one such as 90m, 2h or 3d, of at most ten years.</source>
+        <translation>Die Dauer ist „%1“, erwartet wird eine wie 90m, 2h oder 3d, höchstens zehn Jahre.</translation>
+    </message>
+    <message>
+        <source>A silence needs a comment.</source>
+        <translation>Eine Stummschaltung braucht einen Kommentar.</translation>
+    </message>
+    <message>
+        <source>Silence for %1: %2</source>
+        <translation>Für %1 stummschalten: %2</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SilencesPage</name>
+    <message>
+        <source>Silences</source>
+        <translation>Stummschaltungen</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>Alarmierung</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Matchers</source>
+        <translation>Bedingungen</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>Bis</translation>
+    </message>
+    <message>
+        <source>Created by</source>
+        <translation>Erstellt von</translation>
+    </message>
+    <message>
+        <source>Comment</source>
+        <translation>Kommentar</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>Labels</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Seit</translation>
+    </message>
+    <message>
+        <source>No silence is found. A silence keeps alerts from being told for a while.</source>
+        <translation>Keine Stummschaltung gefunden. Eine Stummschaltung hält Alarme eine Zeit lang zurück.</translation>
+    </message>
+    <message>
+        <source>Filter, such as state:active by:ana web-3</source>
+        <translation>Filtern, etwa state:aktiv by:ana web-3</translation>
+    </message>
+    <message>
+        <source>Silenced alerts</source>
+        <translation>Stummgeschaltete Alarme</translation>
+    </message>
+    <message>
+        <source>The alerts that the selected silences hold are listed here.</source>
+        <translation>Hier stehen die Alarme, die die gewählten Stummschaltungen zurückhalten.</translation>
+    </message>
+    <message>
+        <source>New silence…</source>
+        <translation>Neue Stummschaltung…</translation>
+    </message>
+    <message>
+        <source>Duplicate…</source>
+        <translation>Duplizieren…</translation>
+    </message>
+    <message>
+        <source>Extend</source>
+        <translation>Verlängern</translation>
+    </message>
+    <message>
+        <source>Extend by an hour</source>
+        <translation>Um eine Stunde verlängern</translation>
+    </message>
+    <message>
+        <source>Extend by 8 hours</source>
+        <translation>Um 8 Stunden verlängern</translation>
+    </message>
+    <message>
+        <source>Extend by a day</source>
+        <translation>Um einen Tag verlängern</translation>
+    </message>
+    <message>
+        <source>Extend by a week</source>
+        <translation>Um eine Woche verlängern</translation>
+    </message>
+    <message>
+        <source>Expire…</source>
+        <translation>Beenden…</translation>
+    </message>
+    <message>
+        <source>it resolves</source>
+        <translation>er endet</translation>
+    </message>
+    <message>
+        <source>Extend silences</source>
+        <translation>Stummschaltungen verlängern</translation>
+    </message>
+    <message>
+        <source>Firing alerts that will be told again, unless something else keeps them quiet: %1.</source>
+        <translation>Ausgelöste Alarme, die wieder gemeldet werden, falls nichts anderes sie zurückhält: %1.</translation>
+    </message>
+    <message>
+        <source>Expire now</source>
+        <translation>Jetzt beenden</translation>
+    </message>
+    <message>
+        <source>Expire silences</source>
+        <translation>Stummschaltungen beenden</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SourceFields</name>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Default data source</source>
+        <translation>Standard-Datenquelle</translation>
+    </message>
+    <message>
+        <source>Stored. Type to replace it.</source>
+        <translation>Gespeichert. Tippen Sie, um es zu ersetzen.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SourceForm</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Save and test from all nodes</source>
+        <translation>Speichern und von allen Knoten testen</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>Save or cancel this one first.</source>
+        <translation>Speichern Sie zuerst diese oder brechen Sie ab.</translation>
+    </message>
+    <message>
+        <source>Expected a name.</source>
+        <translation>Erwartet wird ein Name.</translation>
+    </message>
+    <message>
+        <source>Saving</source>
+        <translation>Wird gespeichert</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <translation>%1 speichern</translation>
+    </message>
+    <message>
+        <source>It was changed meanwhile. Saving again sets only the fields that you changed.</source>
+        <translation>Sie wurde inzwischen geändert. Erneutes Speichern setzt nur die Felder, die Sie geändert haben.</translation>
+    </message>
+    <message>
+        <source>Save again</source>
+        <translation>Erneut speichern</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::StatusLine</name>
+    <message>
+        <source>not connected</source>
+        <translation>nicht verbunden</translation>
+    </message>
+    <message>
+        <source>data %1 old</source>
+        <translation>Daten %1 alt</translation>
+    </message>
+    <message>
+        <source>data of %1</source>
+        <translation>Daten von %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::TailView</name>
+    <message>
+        <source>Pause</source>
+        <translation>Pausieren</translation>
+    </message>
+    <message>
+        <source>Follow</source>
+        <translation>Folgen</translation>
+    </message>
+    <message>
+        <source>Pause (%1 more)</source>
+        <translation>Pausieren (%1 weitere)</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::TeamsPage</name>
+    <message>
+        <source>Teams</source>
+        <translation>Teams</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugriff</translation>
+    </message>
+    <message>
+        <source>Filter by name or e-mail</source>
+        <translation>Nach Name oder E-Mail filtern</translation>
+    </message>
+    <message>
+        <source>No team matches. A team gives all its members the same permissions.</source>
+        <translation>Kein Team passt. Ein Team gibt allen Mitgliedern dieselben Berechtigungen.</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>E-mail</source>
+        <translation>E-Mail</translation>
+    </message>
+    <message>
+        <source>Expected a name.</source>
+        <translation>Erwartet wird ein Name.</translation>
+    </message>
+    <message>
+        <source>The team %1</source>
+        <translation>Das Team %1</translation>
+    </message>
+    <message>
+        <source>Add team…</source>
+        <translation>Team hinzufügen…</translation>
+    </message>
+    <message>
+        <source>New team</source>
+        <translation>Neues Team</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Umbenennen…</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Mitglieder</translation>
+    </message>
+    <message>
+        <source>This team has no members yet.</source>
+        <translation>Dieses Team hat noch keine Mitglieder.</translation>
+    </message>
+    <message>
+        <source>Add members</source>
+        <translation>Mitglieder hinzufügen</translation>
+    </message>
+    <message>
+        <source>Logins, with commas between them</source>
+        <translation>Benutzernamen, durch Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>New members of %1</source>
+        <translation>Neue Mitglieder von %1</translation>
+    </message>
+    <message>
+        <source>Add members…</source>
+        <translation>Mitglieder hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Make admin</source>
+        <translation>Zum Admin machen</translation>
+    </message>
+    <message>
+        <source>Make plain member</source>
+        <translation>Zum einfachen Mitglied machen</translation>
+    </message>
+    <message>
+        <source>Remove from the team</source>
+        <translation>Aus dem Team entfernen</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Tray</name>
     <message>
         <source>&amp;Clusters…</source>
@@ -12829,32 +17201,345 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Überall abmelden</translation>
     </message>
     <message>
-        <source>Add user %1 as %2</source>
-        <translation>Benutzer %1 als %2 hinzufügen</translation>
+        <source>Add user</source>
+        <translation>Benutzer hinzufügen</translation>
     </message>
     <message>
-        <source>Give %1 the role %2</source>
-        <translation>%1 die Rolle %2 geben</translation>
+        <source>Login</source>
+        <translation>Benutzername</translation>
     </message>
     <message>
-        <source>Enable %1</source>
-        <translation>%1 aktivieren</translation>
+        <source>Name</source>
+        <translation>Name</translation>
     </message>
     <message>
-        <source>Disable %1</source>
-        <translation>%1 deaktivieren</translation>
+        <source>E-mail</source>
+        <translation>E-Mail</translation>
     </message>
     <message>
-        <source>%1 cannot sign in any more.</source>
-        <translation>%1 kann sich nicht mehr anmelden.</translation>
+        <source>Password</source>
+        <translation>Passwort</translation>
     </message>
     <message>
-        <source>Undo</source>
-        <translation>Rückgängig</translation>
+        <source>Expected a login or an e-mail address.</source>
+        <translation>Erwartet wird ein Benutzername oder eine E-Mail-Adresse.</translation>
     </message>
     <message>
-        <source>Sign out %1 everywhere</source>
-        <translation>%1 überall abmelden</translation>
+        <source>New user</source>
+        <translation>Neuer Benutzer</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Remove from the organisation</source>
+        <translation>Aus der Organisation entfernen</translation>
+    </message>
+    <message>
+        <source>Add to the team</source>
+        <translation>Zum Team hinzufügen</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>Team</translation>
+    </message>
+    <message>
+        <source>There is no team yet. Add one on the page Teams.</source>
+        <translation>Es gibt noch kein Team. Legen Sie auf der Seite Teams eines an.</translation>
+    </message>
+    <message>
+        <source>Add the selected users to a team</source>
+        <translation>Die gewählten Benutzer zu einem Team hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add to team…</source>
+        <translation>Ins Team…</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation type="unfinished">Importieren…</translation>
+    </message>
+    <message>
+        <source>Import users</source>
+        <translation>Benutzer importieren</translation>
+    </message>
+    <message>
+        <source>Tables (*.csv *.tsv *.txt)</source>
+        <translation>Tabellen (*.csv *.tsv *.txt)</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation type="unfinished">Exportieren…</translation>
+    </message>
+    <message>
+        <source>Export users</source>
+        <translation>Benutzer exportieren</translation>
+    </message>
+    <message>
+        <source>Nothing was imported.</source>
+        <translation>Nichts wurde importiert.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Users in the file: %1. Changes that wait in the plan: %2.</source>
+        <translation>Benutzer in der Datei: %1. Änderungen, die im Plan warten: %2.</translation>
+    </message>
+    <message>
+        <source>Columns that are ignored: %1.</source>
+        <translation>Nicht beachtete Spalten: %1.</translation>
+    </message>
+    <message>
+        <source>The list of users is not there yet.</source>
+        <translation>Die Liste der Benutzer ist noch nicht da.</translation>
+    </message>
+    <message>
+        <source>Users written to %1: %2.</source>
+        <translation>Benutzer, die in %1 geschrieben wurden: %2.</translation>
+    </message>
+    <message>
+        <source>Nothing was exported.</source>
+        <translation>Nichts wurde exportiert.</translation>
+    </message>
+    <message>
+        <source>Profile</source>
+        <translation>Profil</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Server administrator</source>
+        <translation>Serveradministrator</translation>
+    </message>
+    <message>
+        <source>Profile of %1</source>
+        <translation>Profil von %1</translation>
+    </message>
+    <message>
+        <source>Edit user…</source>
+        <translation>Benutzer bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Set password</source>
+        <translation>Passwort festlegen</translation>
+    </message>
+    <message>
+        <source>New password</source>
+        <translation>Neues Passwort</translation>
+    </message>
+    <message>
+        <source>Once more</source>
+        <translation>Noch einmal</translation>
+    </message>
+    <message>
+        <source>New password for %1. Their other sessions end.</source>
+        <translation>Neues Passwort für %1. Die anderen Sitzungen des Kontos enden.</translation>
+    </message>
+    <message>
+        <source>The two passwords differ.</source>
+        <translation>Die beiden Passwörter sind verschieden.</translation>
+    </message>
+    <message>
+        <source>Set password…</source>
+        <translation>Passwort festlegen…</translation>
+    </message>
+    <message>
+        <source>Organisations</source>
+        <translation>Organisationen</translation>
+    </message>
+    <message>
+        <source>In no organisation.</source>
+        <translation>In keiner Organisation.</translation>
+    </message>
+    <message>
+        <source>Add to the organisation</source>
+        <translation>Zur Organisation hinzufügen</translation>
+    </message>
+    <message>
+        <source>Organisation</source>
+        <translation>Organisation</translation>
+    </message>
+    <message>
+        <source>Another organisation for %1</source>
+        <translation>Eine weitere Organisation für %1</translation>
+    </message>
+    <message>
+        <source>Add to an organisation…</source>
+        <translation>Zu einer Organisation hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Set role there</source>
+        <translation>Rolle dort festlegen</translation>
+    </message>
+    <message>
+        <source>Remove from there</source>
+        <translation>Dort entfernen</translation>
+    </message>
+    <message>
+        <source>Teams</source>
+        <translation>Teams</translation>
+    </message>
+    <message>
+        <source>In no team of this organisation.</source>
+        <translation>In keinem Team dieser Organisation.</translation>
+    </message>
+    <message>
+        <source>Remove from the team</source>
+        <translation>Aus dem Team entfernen</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>Sitzungen</translation>
+    </message>
+    <message>
+        <source>Signed in nowhere.</source>
+        <translation>Nirgends angemeldet.</translation>
+    </message>
+    <message>
+        <source>Revoke session</source>
+        <translation>Sitzung beenden</translation>
+    </message>
+    <message>
+        <source>All invitations</source>
+        <translation>Alle Einladungen</translation>
+    </message>
+    <message>
+        <source>No invitation waits.</source>
+        <translation>Keine Einladung ist offen.</translation>
+    </message>
+    <message>
+        <source>Copy link</source>
+        <translation>Link kopieren</translation>
+    </message>
+    <message>
+        <source>Revoke invitation</source>
+        <translation>Einladung widerrufen</translation>
+    </message>
+    <message>
+        <source>Invite</source>
+        <translation>Einladen</translation>
+    </message>
+    <message>
+        <source>E-mail or login</source>
+        <translation>E-Mail oder Benutzername</translation>
+    </message>
+    <message>
+        <source>Send the link by e-mail</source>
+        <translation>Link per E-Mail senden</translation>
+    </message>
+    <message>
+        <source>Invite…</source>
+        <translation>Einladen…</translation>
+    </message>
+    <message>
+        <source>New invitation</source>
+        <translation>Neue Einladung</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::VersionsPane</name>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versionen</translation>
+    </message>
+    <message>
+        <source>Version %1 becomes the newest, for all who look at the dashboard. The others stay.</source>
+        <translation>Version %1 wird die neueste, für alle, die das Dashboard ansehen. Die anderen bleiben.</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Select a version to see what it changed, or two to compare them.</source>
+        <translation>Wählen Sie eine Version, um ihre Änderungen zu sehen, oder zwei, um sie zu vergleichen.</translation>
+    </message>
+    <message>
+        <source>No version before this one is kept.</source>
+        <translation>Vor dieser ist keine Version aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>From version %1 to version %2</source>
+        <translation>Von Version %1 zu Version %2</translation>
+    </message>
+    <message>
+        <source>Restore version %1 of %2</source>
+        <translation>Version %1 von %2 wiederherstellen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::WindowMenus</name>
+    <message>
+        <source>&amp;Sort by</source>
+        <translation>&amp;Sortieren nach</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>&amp;Datei</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>&amp;Bearbeiten</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>&amp;Ansicht</translation>
+    </message>
+    <message>
+        <source>&amp;Layouts</source>
+        <translation>Anordnung&amp;en</translation>
+    </message>
+    <message>
+        <source>&amp;Go</source>
+        <translation>&amp;Gehe zu</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>&amp;Hilfe</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::WindowSearch</name>
+    <message>
+        <source>Search or run…</source>
+        <translation>Suchen oder ausführen…</translation>
+    </message>
+    <message>
+        <source>&gt; action    @ user    # dashboard    ! node    Ctrl+Enter: in a new tab</source>
+        <translation>&gt; Aktion    @ Benutzer    # Dashboard    ! Knoten    Strg+Eingabe: in neuem Tab</translation>
+    </message>
+    <message>
+        <source>Go to this address</source>
+        <translation>Zu dieser Adresse gehen</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
     </message>
 </context>
 <context>

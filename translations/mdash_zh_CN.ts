@@ -10015,6 +10015,388 @@
         <source>Lines</source>
         <translation>行数</translation>
     </message>
+    <message id="edit.alsoEditing">
+        <source>Also in the editor: %1.</source>
+        <translation>同时在编辑：%1。</translation>
+    </message>
+    <message id="edit.laterMerges">
+        <source>Whoever saves later merges the changes.</source>
+        <translation>后保存的人负责合并更改。</translation>
+    </message>
+</context>
+<context>
+    <name>AccessTexts</name>
+    <message>
+        <source>Tokens</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Teams</source>
+        <translation>团队</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Permissions on folders</source>
+        <translation>文件夹权限</translation>
+    </message>
+    <message>
+        <source>Permissions on dashboards</source>
+        <translation>仪表板权限</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>E-mail</source>
+        <translation>邮箱</translation>
+    </message>
+    <message>
+        <source>Server administrator</source>
+        <translation>服务器管理员</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>创建时间</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>已更改</translation>
+    </message>
+    <message>
+        <source>Organisation</source>
+        <translation>组织</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Invited by</source>
+        <translation>邀请人</translation>
+    </message>
+    <message>
+        <source>Role in the team</source>
+        <translation>团队中的角色</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>This console</source>
+        <translation>此控制台</translation>
+    </message>
+    <message>
+        <source>Console</source>
+        <translation>控制台</translation>
+    </message>
+    <message>
+        <source>Other program</source>
+        <translation>其他程序</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Signed in</source>
+        <translation>登录时间</translation>
+    </message>
+    <message>
+        <source>Last seen</source>
+        <translation>最近活动</translation>
+    </message>
+    <message>
+        <source>Expired on %1</source>
+        <translation>已于 %1 过期</translation>
+    </message>
+    <message>
+        <source>Expires in %1</source>
+        <translation>%1 后过期</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>First expiry</source>
+        <translation>最早过期</translation>
+    </message>
+    <message>
+        <source>Expiry</source>
+        <translation>过期时间</translation>
+    </message>
+    <message>
+        <source>Last used</source>
+        <translation>上次使用</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <comment>permission</comment>
+        <translation>查看</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <comment>permission</comment>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>Admin</source>
+        <comment>permission</comment>
+        <translation>管理</translation>
+    </message>
+    <message>
+        <source>Permission</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>Given to</source>
+        <translation>授予对象</translation>
+    </message>
+    <message>
+        <source>Given on</source>
+        <translation>授予位置</translation>
+    </message>
+    <message>
+        <source>The team %1</source>
+        <translation>团队 %1</translation>
+    </message>
+    <message>
+        <source>This account</source>
+        <translation>此账号</translation>
+    </message>
+    <message>
+        <source>The role %1, by default</source>
+        <translation>角色 %1（默认）</translation>
+    </message>
+    <message>
+        <source>The role %1</source>
+        <translation>角色 %1</translation>
+    </message>
+    <message>
+        <source>This one itself</source>
+        <translation>该对象本身</translation>
+    </message>
+    <message>
+        <source>The folder %1</source>
+        <translation>文件夹 %1</translation>
+    </message>
+    <message>
+        <source>%1 in all</source>
+        <translation>共 %1 个</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>Nothing depends on it.</source>
+        <translation>没有任何内容依赖它。</translation>
+    </message>
+    <message>
+        <source>Add service account</source>
+        <translation>添加服务账号</translation>
+    </message>
+    <message>
+        <source>Rename to %1</source>
+        <translation>重命名为 %1</translation>
+    </message>
+    <message>
+        <source>Role: %1 → %2</source>
+        <translation>角色：%1 → %2</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>禁用</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>启用</translation>
+    </message>
+    <message>
+        <source>Delete service account</source>
+        <translation>删除服务账号</translation>
+    </message>
+    <message>
+        <source>Cannot be undone.</source>
+        <translation>无法撤销。</translation>
+    </message>
+    <message>
+        <source>Add the token %1</source>
+        <translation>添加令牌 %1</translation>
+    </message>
+    <message>
+        <source>Delete the token %1</source>
+        <translation>删除令牌 %1</translation>
+    </message>
+    <message>
+        <source>Programs that use it are refused from then on.</source>
+        <translation>此后使用它的程序将被拒绝。</translation>
+    </message>
+    <message>
+        <source>Line %1: a quotation mark is never closed.</source>
+        <translation>第 %1 行：引号未闭合。</translation>
+    </message>
+    <message>
+        <source>Nobody in this organisation has the login %1.</source>
+        <translation>此组织中没有用户名为 %1 的用户。</translation>
+    </message>
+    <message>
+        <source>Add to the team %1</source>
+        <translation>加入团队 %1</translation>
+    </message>
+    <message>
+        <source>Remove from the team %1</source>
+        <translation>从团队 %1 移除</translation>
+    </message>
+    <message>
+        <source>Add team</source>
+        <translation>添加团队</translation>
+    </message>
+    <message>
+        <source>Delete team</source>
+        <translation>删除团队</translation>
+    </message>
+    <message>
+        <source>Make admin of the team %1</source>
+        <translation>设为团队 %1 的管理员</translation>
+    </message>
+    <message>
+        <source>Make plain member of the team %1</source>
+        <translation>设为团队 %1 的普通成员</translation>
+    </message>
+    <message>
+        <source>Remove from %1</source>
+        <translation>从 %1 移除</translation>
+    </message>
+    <message>
+        <source>The account stays.</source>
+        <translation>账号会保留。</translation>
+    </message>
+    <message>
+        <source>Add to %1 as %2</source>
+        <translation>以 %2 身份加入 %1</translation>
+    </message>
+    <message>
+        <source>Role in %1: %2 → %3</source>
+        <translation>在 %1 中的角色：%2 → %3</translation>
+    </message>
+    <message>
+        <source>Add user</source>
+        <translation>添加用户</translation>
+    </message>
+    <message>
+        <source>Add user as %1</source>
+        <translation>添加用户，角色为 %1</translation>
+    </message>
+    <message>
+        <source>Change the profile: %1</source>
+        <translation>更改个人资料：%1</translation>
+    </message>
+    <message>
+        <source>Set password</source>
+        <translation>设置密码</translation>
+    </message>
+    <message>
+        <source>Sign out everywhere</source>
+        <translation>在所有设备上退出登录</translation>
+    </message>
+    <message>
+        <source>All sessions of this user end.</source>
+        <translation>此用户的所有会话都将结束。</translation>
+    </message>
+    <message>
+        <source>Delete user</source>
+        <translation>删除用户</translation>
+    </message>
+    <message>
+        <source>Revoke the session of %1 at %2</source>
+        <translation>撤销来自 %2 的 %1 会话</translation>
+    </message>
+    <message>
+        <source>Invite as %1</source>
+        <translation>邀请为 %1</translation>
+    </message>
+    <message>
+        <source>Revoke invitation</source>
+        <translation>撤销邀请</translation>
+    </message>
+    <message>
+        <source>Its link stops working.</source>
+        <translation>其链接将失效。</translation>
+    </message>
+    <message>
+        <source>Line %1: there is no team “%2”. Add it first.</source>
+        <translation>第 %1 行：没有团队“%2”。请先添加。</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>%1 is “%2”, expected %3.</source>
+        <translation>%1 为“%2”，应为 %3。</translation>
+    </message>
+    <message>
+        <source>the number of cells is %1, expected %2.</source>
+        <translation>单元格数为 %1，应为 %2。</translation>
+    </message>
+    <message>
+        <source>Expected a login or an e-mail address.</source>
+        <translation>请输入用户名或邮箱地址。</translation>
+    </message>
+    <message>
+        <source>two columns mean %1, expected one.</source>
+        <translation>有两列表示 %1，应只有一列。</translation>
+    </message>
+    <message>
+        <source>%1 is in line %2 already.</source>
+        <translation>%1 已出现在第 %2 行。</translation>
+    </message>
+    <message>
+        <source>Expected at most %1 users.</source>
+        <translation>最多应有 %1 个用户。</translation>
+    </message>
+    <message>
+        <source>Expected CSV with a line that names the columns, among them login or email.</source>
+        <translation>应为带列名行的 CSV，列名中须有 login 或 email。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -10061,6 +10443,141 @@
     <message>
         <source>%1. %2</source>
         <translation>%1。%2</translation>
+    </message>
+</context>
+<context>
+    <name>AlertRules</name>
+    <message>
+        <source>%1 firing, %2 pending, %3 in all</source>
+        <translation>告警中 %1，待触发 %2，共 %3</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>仪表板</translation>
+    </message>
+    <message>
+        <source>A provisioning file defines this rule. Change it there; the next reading of the file would undo any other change.</source>
+        <translation>此规则由预配文件定义。请在文件中修改；下次读取该文件会撤销其他任何修改。</translation>
+    </message>
+    <message>
+        <source>This rule follows the alert of a panel. Change it in the dashboard; here it can only be paused.</source>
+        <translation>此规则跟随面板的告警。请在仪表板中修改；此处只能暂停。</translation>
+    </message>
+    <message>
+        <source>A tool defines this rule through the provisioning API. Change it there.</source>
+        <translation>此规则由工具通过预配 API 定义。请在那里修改。</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>间隔</translation>
+    </message>
+    <message>
+        <source>Pending for</source>
+        <translation>待触发时长</translation>
+    </message>
+    <message>
+        <source>Evaluated</source>
+        <translation>上次评估</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Silenced</source>
+        <translation>已静默</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>标签</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>开始于</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Kept quiet</source>
+        <translation>不通知</translation>
+    </message>
+    <message>
+        <source>Inhibited</source>
+        <translation>已抑制</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>之前</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>之后</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Receiver</source>
+        <translation>接收方</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Data source</source>
+        <translation>数据源</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>时间范围</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>查询</translation>
+    </message>
+    <message>
+        <source>%1 (condition)</source>
+        <translation>%1（条件）</translation>
+    </message>
+    <message>
+        <source>Expression</source>
+        <translation>表达式</translation>
     </message>
 </context>
 <context>
@@ -10210,16 +10727,100 @@
         <translation>结果</translation>
     </message>
     <message>
-        <source>Try</source>
-        <translation>尝试</translation>
+        <source>Withheld</source>
+        <translation>未发出</translation>
     </message>
     <message>
-        <source>Sent at</source>
-        <translation>发送时间</translation>
+        <source>Error</source>
+        <translation>错误</translation>
     </message>
     <message>
-        <source>Outcome</source>
-        <translation>结果</translation>
+        <source>No data</source>
+        <translation>无数据</translation>
+    </message>
+    <message>
+        <source>Recovering</source>
+        <translation>恢复中</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>已启用</translation>
+    </message>
+    <message>
+        <source>Scheduled</source>
+        <translation>已计划</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>待触发</translation>
+    </message>
+    <message>
+        <source>Normal</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>Recording</source>
+        <translation>记录中</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>Sending</source>
+        <translation>发送中</translation>
+    </message>
+    <message>
+        <source>Perhaps twice</source>
+        <translation>可能重复</translation>
+    </message>
+    <message>
+        <source>Clock</source>
+        <translation>时钟</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>间隔</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Decided to tell %1</source>
+        <translation>决定通知 %1</translation>
+    </message>
+    <message>
+        <source>Try %1: begins to send</source>
+        <translation>第 %1 次尝试：开始发送</translation>
+    </message>
+    <message>
+        <source>Try %1: %2</source>
+        <translation>第 %1 次尝试：%2</translation>
+    </message>
+    <message>
+        <source>Earlier tabs</source>
+        <translation>前面的选项卡</translation>
+    </message>
+    <message>
+        <source>Later tabs</source>
+        <translation>后面的选项卡</translation>
     </message>
 </context>
 <context>
@@ -10453,7 +11054,19 @@
         <translation>%1 参见 --help。</translation>
     </message>
     <message>
-        <source>Usage: metrics-dashboard-console [options]
+        <source>--profile: expected a name, and no --connect</source>
+        <translation>--profile：应为一个名称，且不带 --connect</translation>
+    </message>
+    <message>
+        <source>--picture: expected a file, and --connect or --profile</source>
+        <translation>--picture：应为一个文件，并带 --connect 或 --profile</translation>
+    </message>
+    <message>
+        <source>A password, token or code: expected --connect or --profile, too</source>
+        <translation>密码、令牌或代码：还应带 --connect 或 --profile</translation>
+    </message>
+    <message>
+        <source>Usage: metrics-dashboard-console [options] [mdash://PROFILE/PAGE?object=…&amp;filter=…]
 
 Shows and administers a cluster of Metrics Dashboard. Any of its nodes will do.
 
@@ -10469,13 +11082,14 @@ Options:
   --page PAGE            %1
   --picture FILE         save the page as PNG as soon as its data is there, and end
   --size WIDTHxHEIGHT    of the window, such as 1600x1000
-  --look NAME            light, dark or contrast; default: as the desktop
+  --look NAME            light, dark or contrast; default: as chosen in the menu, else as the desktop
   --language TAG         %2; default: as chosen in the menu, else as the desktop
   --help, --version
 
+An address opens a cluster of the list, but never one of production.
 Without a screen: QT_QPA_PLATFORM=offscreen
 </source>
-        <translation>用法：metrics-dashboard-console [选项]
+        <translation>用法：metrics-dashboard-console [选项] [mdash://配置/页面?object=…&amp;filter=…]
 
 查看和管理 Metrics Dashboard 集群。连接其中任一节点即可。
 
@@ -10491,24 +11105,199 @@ Without a screen: QT_QPA_PLATFORM=offscreen
   --page PAGE            %1
   --picture FILE         数据就绪后立即将页面保存为 PNG，然后退出
   --size WIDTHxHEIGHT    窗口大小，例如 1600x1000
-  --look NAME            light、dark 或 contrast；默认跟随桌面
+  --look NAME            light、dark 或 contrast；默认使用菜单中的选择，否则跟随桌面
   --language TAG         %2；默认使用菜单中的选择，否则跟随桌面
   --help, --version
 
+地址可打开列表中的集群，但不会打开生产环境的集群。
 没有显示器时：QT_QPA_PLATFORM=offscreen
 </translation>
     </message>
     <message>
-        <source>--profile: expected a name, and no --connect</source>
-        <translation>--profile：应为一个名称，且不带 --connect</translation>
+        <source>An address: expected no --profile, --connect or --page</source>
+        <translation>使用地址时：不应同时指定 --profile、--connect 或 --page</translation>
+    </message>
+</context>
+<context>
+    <name>Commands</name>
+    <message>
+        <source>&amp;Clusters…</source>
+        <translation>集群(&amp;C)…</translation>
     </message>
     <message>
-        <source>--picture: expected a file, and --connect or --profile</source>
-        <translation>--picture：应为一个文件，并带 --connect 或 --profile</translation>
+        <source>&amp;Open writing…</source>
+        <translation>开启写入(&amp;O)…</translation>
     </message>
     <message>
-        <source>A password, token or code: expected --connect or --profile, too</source>
-        <translation>密码、令牌或代码：还应带 --connect 或 --profile</translation>
+        <source>C&amp;lose writing</source>
+        <translation>关闭写入(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Open in a new &amp;tab</source>
+        <translation>在新选项卡中打开(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Close t&amp;ab</source>
+        <translation>关闭选项卡(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Reopen the closed tab</source>
+        <translation>重新打开关闭的选项卡(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Close &amp;window</source>
+        <translation>关闭窗口(&amp;W)</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>退出(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;TSV</source>
+        <translation>复制为 TSV(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;JSON</source>
+        <translation>复制为 JSON(&amp;J)</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>复制为 Markdown(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Copy the &amp;address</source>
+        <translation>复制地址(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Refresh</source>
+        <translation>刷新(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>暂停(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Inspector</source>
+        <translation>检查器(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Jobs</source>
+        <translation>任务(&amp;J)</translation>
+    </message>
+    <message>
+        <source>Columns and &amp;order…</source>
+        <translation>列和排序(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Lar&amp;ger text</source>
+        <translation>放大文字(&amp;G)</translation>
+    </message>
+    <message>
+        <source>S&amp;maller text</source>
+        <translation>缩小文字(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Text of &amp;usual size</source>
+        <translation>默认文字大小(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Take a layout…</source>
+        <translation>应用布局(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>&amp;Save the layout…</source>
+        <translation>保存布局(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Re&amp;move a layout…</source>
+        <translation>移除布局(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>&amp;Reset the layout</source>
+        <translation>重置布局(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>后退(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Forward</source>
+        <translation>前进(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Next tab</source>
+        <translation>下一个选项卡(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Previous tab</source>
+        <translation>上一个选项卡(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Go to an &amp;address…</source>
+        <translation>转到地址(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>&amp;Search or run…</source>
+        <translation>搜索或运行(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Keys</source>
+        <translation>按键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>One of the first nine pages</source>
+        <translation>前九个页面之一</translation>
+    </message>
+    <message>
+        <source>Filter the list</source>
+        <translation>筛选列表</translation>
+    </message>
+    <message>
+        <source>Clear the filter</source>
+        <translation>清除筛选</translation>
+    </message>
+    <message>
+        <source>Select all rows</source>
+        <translation>选择所有行</translation>
+    </message>
+    <message>
+        <source>Copy the selected rows</source>
+        <translation>复制所选行</translation>
+    </message>
+    <message>
+        <source>Inspect the row</source>
+        <translation>检查该行</translation>
+    </message>
+</context>
+<context>
+    <name>DashboardChanges</name>
+    <message>
+        <source>Row %1</source>
+        <translation>行 %1</translation>
+    </message>
+    <message>
+        <source>Panel %1</source>
+        <translation>面板 %1</translation>
+    </message>
+    <message>
+        <source>Variable %1</source>
+        <translation>变量 %1</translation>
+    </message>
+    <message>
+        <source>Layout</source>
+        <translation>布局</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>设置</translation>
+    </message>
+    <message>
+        <source>query %1</source>
+        <translation>查询 %1</translation>
+    </message>
+    <message>
+        <source>place or size</source>
+        <translation>位置或大小</translation>
     </message>
 </context>
 <context>
@@ -10518,12 +11307,64 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>响应中没有仪表板。</translation>
     </message>
     <message>
-        <source>It is no JSON: %1</source>
-        <translation>这不是 JSON：%1</translation>
-    </message>
-    <message>
         <source>Expected a dashboard with a title.</source>
         <translation>应为带标题的仪表板。</translation>
+    </message>
+    <message>
+        <source>It is no file.</source>
+        <translation>这不是文件。</translation>
+    </message>
+    <message>
+        <source>It has %1, expected at most 16 MiB.</source>
+        <translation>其大小为 %1，最多应为 16 MiB。</translation>
+    </message>
+    <message>
+        <source>It is no dashboard: %1</source>
+        <translation>这不是仪表板：%1</translation>
+    </message>
+    <message>
+        <source>The title has %1 characters, expected at most 255.</source>
+        <translation>标题有 %1 个字符，最多应为 255 个。</translation>
+    </message>
+    <message>
+        <source>uid is %1, expected at most 40 letters, digits, - and _.</source>
+        <translation>uid 为 %1，应为最多 40 个字母、数字、- 和 _。</translation>
+    </message>
+    <message>
+        <source>That is too much at once: expected at most 5,000 files of 256 MiB in all.</source>
+        <translation>一次导入过多：最多应为 5,000 个文件，共 256 MiB。</translation>
+    </message>
+    <message>
+        <source>Expected a comma, a name in quotation marks, or }.</source>
+        <translation>应为逗号、带引号的名称或 }。</translation>
+    </message>
+    <message>
+        <source>Expected a comma or ].</source>
+        <translation>应为逗号或 ]。</translation>
+    </message>
+    <message>
+        <source>Expected a colon after the name.</source>
+        <translation>名称后应为冒号。</translation>
+    </message>
+    <message>
+        <source>Expected no comma before a closing bracket.</source>
+        <translation>右括号前不应有逗号。</translation>
+    </message>
+    <message>
+        <source>Expected a closing quotation mark.</source>
+        <translation>缺少结束引号。</translation>
+    </message>
+    <message>
+        <source>Expected nothing after the last bracket.</source>
+        <translation>最后一个括号后不应有内容。</translation>
+    </message>
+    <message>
+        <source>Expected a value of JSON.</source>
+        <translation>应为 JSON 值。</translation>
+    </message>
+    <message>
+        <source>uid is %1, expected %2. Importing a file makes another dashboard.</source>
+        <translation>uid 为 %1，应为 %2。如需另一个仪表板，请导入文件。</translation>
     </message>
 </context>
 <context>
@@ -10535,6 +11376,129 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Tags</source>
         <translation>标记</translation>
+    </message>
+    <message>
+        <source>%1 (draft)</source>
+        <translation>%1（草稿）</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>Top level</source>
+        <translation>顶层</translation>
+    </message>
+</context>
+<context>
+    <name>DataSources</name>
+    <message>
+        <source>Tested at %1</source>
+        <translation>测试于 %1</translation>
+    </message>
+    <message>
+        <source>Works from all nodes</source>
+        <translation>在所有节点上可用</translation>
+    </message>
+    <message>
+        <source>Works from no node</source>
+        <translation>在所有节点上均不可用</translation>
+    </message>
+    <message>
+        <source>Not from %1</source>
+        <translation>在 %1 上不可用</translation>
+    </message>
+    <message>
+        <source>Nothing</source>
+        <translation>不共享</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>默认</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用方</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>健康状况</translation>
+    </message>
+    <message>
+        <source>%1 (provisioned)</source>
+        <translation>%1（预配）</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Works</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>Fails</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>仪表板</translation>
+    </message>
+    <message>
+        <source>Library panel</source>
+        <translation>库面板</translation>
+    </message>
+    <message>
+        <source>Alert rule</source>
+        <translation>告警规则</translation>
+    </message>
+    <message>
+        <source>Dashboards: %1</source>
+        <translation>仪表板：%1</translation>
+    </message>
+    <message>
+        <source>Library panels: %1</source>
+        <translation>库面板：%1</translation>
+    </message>
+    <message>
+        <source>Alert rules: %1</source>
+        <translation>告警规则：%1</translation>
+    </message>
+    <message>
+        <source>perhaps more</source>
+        <translation>可能还有更多</translation>
     </message>
 </context>
 <context>
@@ -10562,6 +11526,48 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 does not speak TLS as this program does.</source>
         <translation>%1 的 TLS 与本程序不兼容。</translation>
+    </message>
+</context>
+<context>
+    <name>ImportPlanner</name>
+    <message>
+        <source>%1 has the same uid.</source>
+        <translation>%1 的 uid 相同。</translation>
+    </message>
+    <message>
+        <source>A folder has the same title or uid.</source>
+        <translation>有文件夹的标题或 uid 与之相同。</translation>
+    </message>
+    <message>
+        <source>%1 has the same title.</source>
+        <translation>%1 的标题相同。</translation>
+    </message>
+    <message>
+        <source>It gets a uid of its own.</source>
+        <translation>它将获得自己的 uid。</translation>
+    </message>
+    <message>
+        <source>%1 keeps its folder and its history.</source>
+        <translation>%1 保留其文件夹和历史记录。</translation>
+    </message>
+    <message>
+        <source>%1 is there already.</source>
+        <translation>%1 已存在。</translation>
+    </message>
+    <message>
+        <source>No data source for %1.</source>
+        <translation>%1 没有数据源。</translation>
+    </message>
+</context>
+<context>
+    <name>Incident</name>
+    <message>
+        <source>Gather an incident</source>
+        <translation>收集事件资料</translation>
+    </message>
+    <message>
+        <source>Export the incident to %1</source>
+        <translation>将事件导出到 %1</translation>
     </message>
 </context>
 <context>
@@ -10609,6 +11615,260 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Not usable.</source>
         <translation>不可用。</translation>
+    </message>
+    <message>
+        <source>Renamed.</source>
+        <translation>已改名。</translation>
+    </message>
+    <message>
+        <source>Ends soon.</source>
+        <translation>即将到期。</translation>
+    </message>
+    <message>
+        <source>History of active users</source>
+        <translation>活跃用户历史</translation>
+    </message>
+</context>
+<context>
+    <name>LicenceRows</name>
+    <message>
+        <source>valid</source>
+        <translation>有效</translation>
+    </message>
+    <message>
+        <source>no licence</source>
+        <translation>无许可证</translation>
+    </message>
+    <message>
+        <source>has not told</source>
+        <translation>尚未告知</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>not valid yet</source>
+        <translation>尚未生效</translation>
+    </message>
+    <message>
+        <source>for another host</source>
+        <translation>属于其他主机</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>the same</source>
+        <translation>一致</translation>
+    </message>
+    <message>
+        <source>on its way</source>
+        <translation>正在同步</translation>
+    </message>
+    <message>
+        <source>differs</source>
+        <translation>不一致</translation>
+    </message>
+    <message>
+        <source>installed</source>
+        <translation>已安装</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>已移除</translation>
+    </message>
+    <message>
+        <source>host renamed</source>
+        <translation>主机已改名</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Believes</source>
+        <translation>所见状态</translation>
+    </message>
+    <message>
+        <source>Compared</source>
+        <translation>比较</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>Licence number</source>
+        <translation>许可证编号</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>Customer</source>
+        <translation>客户</translation>
+    </message>
+    <message>
+        <source>For</source>
+        <translation>授予对象</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>有效期至</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>保存人</translation>
+    </message>
+    <message>
+        <source>At present</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>With this licence</source>
+        <translation>使用此许可证后</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Valid from</source>
+        <translation>生效时间</translation>
+    </message>
+    <message>
+        <source>Under this name until</source>
+        <translation>在此名称下有效至</translation>
+    </message>
+    <message>
+        <source>Allows</source>
+        <translation>允许</translation>
+    </message>
+</context>
+<context>
+    <name>LiveRows</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2 的%1</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>Normal</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>待触发</translation>
+    </message>
+    <message>
+        <source>Firing</source>
+        <translation>告警中</translation>
+    </message>
+    <message>
+        <source>Recovering</source>
+        <translation>恢复中</translation>
+    </message>
+    <message>
+        <source>No data</source>
+        <translation>无数据</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Before: %1.</source>
+        <translation>之前：%1。</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>还有 %1 项</translation>
+    </message>
+    <message>
+        <source>Version %1 saved</source>
+        <translation>已保存版本 %1</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Editor opened</source>
+        <translation>编辑器已打开</translation>
+    </message>
+    <message>
+        <source>Editor closed</source>
+        <translation>编辑器已关闭</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>仪表板</translation>
+    </message>
+    <message>
+        <source>Node and channel</source>
+        <translation>节点和频道</translation>
+    </message>
+    <message>
+        <source>Connections</source>
+        <translation>连线</translation>
+    </message>
+    <message>
+        <source>Open editors</source>
+        <translation>打开的编辑器</translation>
+    </message>
+    <message>
+        <source>Channels</source>
+        <translation>频道</translation>
+    </message>
+    <message>
+        <source>Subscribers</source>
+        <translation>订阅者</translation>
+    </message>
+    <message>
+        <source>Messages/min</source>
+        <translation>消息/分钟</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>连接</translation>
     </message>
 </context>
 <context>
@@ -10682,6 +11942,17 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>PageAddresses</name>
+    <message>
+        <source>The address is &quot;%1&quot;, expected one like mdash://lab/users?object=ana.</source>
+        <translation>地址为“%1”，应形如 mdash://lab/users?object=ana。</translation>
+    </message>
+    <message>
+        <source>The page of the address is &quot;%1&quot;, expected one of %2.</source>
+        <translation>地址中的页面为“%1”，应为以下之一：%2。</translation>
+    </message>
+</context>
+<context>
     <name>People</name>
     <message>
         <source>never</source>
@@ -10742,6 +12013,101 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Active</source>
         <translation>已启用</translation>
+    </message>
+</context>
+<context>
+    <name>Policies</name>
+    <message>
+        <source>muted: %1</source>
+        <translation>屏蔽：%1</translation>
+    </message>
+    <message>
+        <source>only: %1</source>
+        <translation>仅限：%1</translation>
+    </message>
+    <message>
+        <source>Default policy</source>
+        <translation>默认策略</translation>
+    </message>
+    <message>
+        <source>Every alert</source>
+        <translation>所有告警</translation>
+    </message>
+    <message>
+        <source>Takes it</source>
+        <translation>匹配</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>days %1</source>
+        <translation>日期 %1</translation>
+    </message>
+    <message>
+        <source>months %1</source>
+        <translation>月份 %1</translation>
+    </message>
+    <message>
+        <source>always</source>
+        <translation>始终</translation>
+    </message>
+    <message>
+        <source>Matchers</source>
+        <translation>匹配条件</translation>
+    </message>
+    <message>
+        <source>This alert</source>
+        <translation>此告警</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation>分组依据</translation>
+    </message>
+    <message>
+        <source>Wait</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>间隔</translation>
+    </message>
+    <message>
+        <source>Repeat</source>
+        <translation>重复提醒</translation>
+    </message>
+    <message>
+        <source>Timings</source>
+        <translation>时间表</translation>
+    </message>
+    <message>
+        <source>Continues</source>
+        <translation>继续匹配</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>从未</translation>
     </message>
 </context>
 <context>
@@ -10866,6 +12232,25 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>The key is %1, expected its client certificate, too.</source>
         <translation>密钥为 %1，还应提供其客户端证书。</translation>
+    </message>
+</context>
+<context>
+    <name>RangeChoice</name>
+    <message>
+        <source>Time range</source>
+        <translation>时间范围</translation>
+    </message>
+    <message>
+        <source>Last %1 minutes</source>
+        <translation>最近 %1 分钟</translation>
+    </message>
+    <message>
+        <source>Last %1 hours</source>
+        <translation>最近 %1 小时</translation>
+    </message>
+    <message>
+        <source>Last %1 days</source>
+        <translation>最近 %1 天</translation>
     </message>
 </context>
 <context>
@@ -11381,6 +12766,181 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Passwords do not match</source>
         <translation>两次输入的密码不一致</translation>
     </message>
+    <message>
+        <source>The settings still name the database that was left; without it the node would not find the new one at its next start.</source>
+        <translation>设置中仍是已迁出的数据库；如果没有它，节点下次启动时将找不到新数据库。</translation>
+    </message>
+    <message>
+        <source>Set [database] url to the new database, and restart the node.</source>
+        <translation>请将 [database] url 设为新数据库，然后重启节点。</translation>
+    </message>
+    <message>
+        <source>The licence is valid until %1.</source>
+        <translation>许可证有效期至 %1。</translation>
+    </message>
+    <message>
+        <source>The licence begins on %1.</source>
+        <translation>许可证于 %1 生效。</translation>
+    </message>
+    <message>
+        <source>The licence ended on %1.</source>
+        <translation>许可证已于 %1 到期。</translation>
+    </message>
+    <message>
+        <source>The licence is for %1, and this installation is %2 ([server] root_url).</source>
+        <translation>该许可证属于 %1，而此安装是 %2（[server] root_url）。</translation>
+    </message>
+    <message>
+        <source>This installation was renamed from %1 to %2. Its licence holds until %3.</source>
+        <translation>此安装已从 %1 改名为 %2。其许可证有效至 %3。</translation>
+    </message>
+    <message>
+        <source>No licence is installed. The open edition works without one.</source>
+        <translation>未安装许可证。开放版无需许可证即可使用。</translation>
+    </message>
+    <message>
+        <source>That is no licence: expected the text that the vendor sent, three parts with dots between them.</source>
+        <translation>这不是许可证：应为供应商发来的文本，由点号分隔的三部分组成。</translation>
+    </message>
+    <message>
+        <source>The licence is not signed by a key that this program trusts.</source>
+        <translation>该许可证不是由本程序信任的密钥签名的。</translation>
+    </message>
+    <message>
+        <source>The licence was changed after it was signed, or is not complete.</source>
+        <translation>该许可证在签名后被修改过，或不完整。</translation>
+    </message>
+    <message>
+        <source>The licence that holds was issued later than this one. To go back to this one, remove the other first.</source>
+        <translation>现行许可证的签发时间晚于此许可证。要换回此许可证，请先移除现行的。</translation>
+    </message>
+    <message>
+        <source>The database&apos;s clock was set back by more than a day. Until it is right again, the licence is judged by the latest time that it has shown.</source>
+        <translation>数据库时钟被回拨超过一天。在恢复正确之前，许可证按它显示过的最晚时间判定。</translation>
+    </message>
+    <message>
+        <source>Send the vendor a request file, and install the answer. Dashboards and alerts go on either way.</source>
+        <translation>请将申请文件发给供应商，并安装其答复。无论如何，仪表板和告警都会继续运行。</translation>
+    </message>
+    <message>
+        <source>Install another licence, or remove this one. Dashboards and alerts go on either way.</source>
+        <translation>请安装其他许可证或移除此许可证。无论如何，仪表板和告警都会继续运行。</translation>
+    </message>
+    <message>
+        <source>The nodes do not agree about the licence.</source>
+        <translation>各节点对许可证的判断不一致。</translation>
+    </message>
+    <message>
+        <source>The console&apos;s page Licence shows what each believes. Give all the same root_url and the same build.</source>
+        <translation>控制台的“许可证”页面显示各节点所见。请让所有节点使用相同的 root_url 和相同的构建。</translation>
+    </message>
+    <message>
+        <source>Somebody tested the contact point.</source>
+        <translation>有人测试了该联络点。</translation>
+    </message>
+    <message>
+        <source>It was sent in place of %1, which had not accepted its message.</source>
+        <translation>它代替 %1 发送，因为后者未接受消息。</translation>
+    </message>
+    <message>
+        <source>An alert began to fire that the receiver did not know of.</source>
+        <translation>一个接收方尚不知道的告警开始触发。</translation>
+    </message>
+    <message>
+        <source>%1 alerts fired, and the receiver did not know of all of them.</source>
+        <translation>%1 个告警触发，接收方并非全部知道。</translation>
+    </message>
+    <message>
+        <source>1 alert that the receiver knew as firing had resolved.</source>
+        <translation>接收方已知的 1 个告警已恢复。</translation>
+    </message>
+    <message>
+        <source>%1 alerts that the receiver knew as firing had resolved.</source>
+        <translation>接收方已知的 %1 个告警已恢复。</translation>
+    </message>
+    <message>
+        <source>The repeat interval was over, with 1 alert still firing.</source>
+        <translation>重复间隔已到，仍有 1 个告警在触发。</translation>
+    </message>
+    <message>
+        <source>The repeat interval was over, with %1 alerts still firing.</source>
+        <translation>重复间隔已到，仍有 %1 个告警在触发。</translation>
+    </message>
+    <message>
+        <source>Node %1 decided it. %2</source>
+        <translation>节点 %1 决定发送。%2</translation>
+    </message>
+    <message>
+        <source>Node %1 delivered it with attempt %2.</source>
+        <translation>节点 %1 在第 %2 次尝试时送达。</translation>
+    </message>
+    <message>
+        <source>It has arrived.</source>
+        <translation>消息已送达。</translation>
+    </message>
+    <message>
+        <source>A newer message that says all of it took its place before it was delivered.</source>
+        <translation>送达之前，一条包含其全部内容的新消息取代了它。</translation>
+    </message>
+    <message>
+        <source>Nobody knows whether it arrived, and this receiver must not get a message twice.</source>
+        <translation>无法确定是否送达，而此接收方不能收到重复消息。</translation>
+    </message>
+    <message>
+        <source>It was not delivered: %1.</source>
+        <translation>未送达：%1。</translation>
+    </message>
+    <message>
+        <source>It is on its way.</source>
+        <translation>消息正在发送。</translation>
+    </message>
+    <message>
+        <source>It is tried again: %1.</source>
+        <translation>将重试：%1。</translation>
+    </message>
+    <message>
+        <source>The other nodes did not send it: the database gives a message to one node at a time.</source>
+        <translation>其他节点没有发送：数据库同一时间只把一条消息交给一个节点。</translation>
+    </message>
+    <message>
+        <source>Node %1 took it over from node %2, which had not finished in time.</source>
+        <translation>节点 %2 未及时完成，由节点 %1 接管。</translation>
+    </message>
+    <message>
+        <source>It may have arrived more than once, with the same key, since nobody knows how attempt %1 of node %2 ended: %3.</source>
+        <translation>消息可能以相同的键多次送达，因为无法确定节点 %2 的第 %1 次尝试结果：%3。</translation>
+    </message>
+    <message>
+        <source>%1 did not answer: it is busy, cut off, or of an older release.</source>
+        <translation>%1 没有响应：它繁忙、失联或版本较旧。</translation>
+    </message>
+</context>
+<context>
+    <name>SettingRows</name>
+    <message>
+        <source>Differs. %1</source>
+        <translation>不同。%1</translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation>节</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>设置项</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Other nodes</source>
+        <translation>其他节点</translation>
+    </message>
 </context>
 <context>
     <name>SignIn</name>
@@ -11407,6 +12967,81 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 answered in a way that this program does not know.</source>
         <translation>本程序无法识别 %1 的响应。</translation>
+    </message>
+</context>
+<context>
+    <name>SourceKinds</name>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>超时（秒）</translation>
+    </message>
+    <message>
+        <source>Basic authentication</source>
+        <translation>基本认证</translation>
+    </message>
+    <message>
+        <source>Its user</source>
+        <translation>认证用户</translation>
+    </message>
+    <message>
+        <source>Its password</source>
+        <translation>认证密码</translation>
+    </message>
+    <message>
+        <source>Name of a header</source>
+        <translation>请求头名称</translation>
+    </message>
+    <message>
+        <source>Value of the header</source>
+        <translation>请求头的值</translation>
+    </message>
+    <message>
+        <source>Trust any certificate</source>
+        <translation>信任任何证书</translation>
+    </message>
+    <message>
+        <source>Least step</source>
+        <translation>最小步长</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Query language</source>
+        <translation>查询语言</translation>
+    </message>
+    <message>
+        <source>Organisation</source>
+        <translation>组织</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Indices</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Field of the time</source>
+        <translation>时间字段</translation>
+    </message>
+    <message>
+        <source>TLS mode</source>
+        <translation>TLS 模式</translation>
     </message>
 </context>
 <context>
@@ -11441,6 +13076,310 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 is too long, expected at most 1 MiB.</source>
         <translation>%1 过长，应不超过 1 MiB。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AccessForm</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>正在保存…</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AccessPage</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertRuleDetail</name>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Each series that the rule finds is listed here.</source>
+        <translation>此处列出规则找到的每个序列。</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史记录</translation>
+    </message>
+    <message>
+        <source>No instance has changed its state.</source>
+        <translation>没有实例改变过状态。</translation>
+    </message>
+    <message>
+        <source>Who was told</source>
+        <translation>通知了谁</translation>
+    </message>
+    <message>
+        <source>Nothing fires, so there is nothing to tell.</source>
+        <translation>没有告警触发，因此无需通知。</translation>
+    </message>
+    <message>
+        <source>YAML</source>
+        <translation>YAML</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>查询</translation>
+    </message>
+    <message>
+        <source>Choose one rule to see its instances.</source>
+        <translation>选择一条规则以查看其实例。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertRuleEditor</name>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
+    </message>
+    <message>
+        <source>Definition</source>
+        <translation>定义</translation>
+    </message>
+    <message>
+        <source>Editing version %1 of %2</source>
+        <translation>正在编辑 %2 的版本 %1</translation>
+    </message>
+    <message>
+        <source>What you changed is not saved.</source>
+        <translation>您的修改尚未保存。</translation>
+    </message>
+    <message>
+        <source>Discard the changes</source>
+        <translation>放弃修改</translation>
+    </message>
+    <message>
+        <source>Line %1 is no JSON: %2</source>
+        <translation>第 %1 行不是 JSON：%2</translation>
+    </message>
+    <message>
+        <source>Save the rule %1</source>
+        <translation>保存规则 %1</translation>
+    </message>
+    <message>
+        <source>%1 saved version %2 at %3. It changed %4.</source>
+        <translation>%1 于 %3 保存了版本 %2，修改了 %4。</translation>
+    </message>
+    <message>
+        <source>Save over it</source>
+        <translation>覆盖保存</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertRuleSearch</name>
+    <message>
+        <source>Search titles, groups, folders and labels, such as disk team=db</source>
+        <translation>搜索标题、分组、文件夹和标签，例如 disk team=db</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Any state</source>
+        <translation>任意状态</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>上一页</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一页</translation>
+    </message>
+    <message>
+        <source>%1–%2 of %3</source>
+        <translation>第 %1–%2 项，共 %3 项</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertRulesPage</name>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Alert rules</source>
+        <translation>告警规则</translation>
+    </message>
+    <message>
+        <source>No rule is found. New rules are made in the browser, under Alerting.</source>
+        <translation>未找到规则。请在浏览器的“告警”中新建规则。</translation>
+    </message>
+    <message>
+        <source>Silence…</source>
+        <translation>静默…</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>打开仪表板</translation>
+    </message>
+    <message>
+        <source>Pause %1</source>
+        <translation>暂停 %1</translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation>让 %1 恢复服务</translation>
+    </message>
+    <message>
+        <source>You may not edit the rules of the folder %1.</source>
+        <translation>您无权编辑文件夹 %1 中的规则。</translation>
+    </message>
+    <message>
+        <source>Delete %1? Deleted rules are not evaluated, and stay in the bin for 30 days.</source>
+        <translation>删除 %1？已删除的规则不再评估，并在回收站中保留 30 天。</translation>
+    </message>
+    <message>
+        <source>Firing alerts that will end: %1.</source>
+        <translation>将结束的告警：%1 个。</translation>
+    </message>
+    <message>
+        <source>Move to the bin</source>
+        <translation>移到回收站</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>删除 %1</translation>
+    </message>
+    <message>
+        <source>Moved to the bin: %1.</source>
+        <translation>已移到回收站：%1。</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <translation>还原 %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertingNotice</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AllNodesTab</name>
+    <message>
+        <source>All nodes</source>
+        <translation>所有节点</translation>
+    </message>
+    <message>
+        <source>Asked at its own address</source>
+        <translation>按各自的地址询问</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>响应</translation>
+    </message>
+    <message>
+        <source>Calls itself</source>
+        <translation>自报名称</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>Waits for</source>
+        <translation>正在等待</translation>
+    </message>
+    <message>
+        <source>Events behind by</source>
+        <translation>事件滞后</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Its view of the cluster</source>
+        <translation>它所见的集群</translation>
+    </message>
+    <message>
+        <source>Sees as ready</source>
+        <translation>它认为就绪的节点</translation>
+    </message>
+    <message>
+        <source>%1 after %2 ms</source>
+        <translation>%1，用时 %2 ms</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>未就绪</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>可达</translation>
+    </message>
+    <message>
+        <source>Not reached</source>
+        <translation>不可达</translation>
+    </message>
+    <message>
+        <source>Refused with status %1</source>
+        <translation>被拒绝，状态码 %1</translation>
     </message>
 </context>
 <context>
@@ -11538,6 +13477,91 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::ChangePlan</name>
+    <message>
+        <source>Concerns</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Apply %1 changes</source>
+        <translation>执行 %1 项更改</translation>
+    </message>
+    <message>
+        <source>What depends on it is not known: %1</source>
+        <translation>无法得知哪些内容依赖它：%1</translation>
+    </message>
+    <message>
+        <source>Planned</source>
+        <translation>已计划</translation>
+    </message>
+    <message>
+        <source>Waits</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>完成</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Chart</name>
+    <message>
+        <source>Lines</source>
+        <translation>线条</translation>
+    </message>
+    <message>
+        <source>Save the chart</source>
+        <translation>保存图表</translation>
+    </message>
+    <message>
+        <source>Reset zoom</source>
+        <translation>重置缩放</translation>
+    </message>
+    <message>
+        <source>Show as a table</source>
+        <translation>显示为表格</translation>
+    </message>
+    <message>
+        <source>Save as %1…</source>
+        <translation>另存为 %1…</translation>
+    </message>
+    <message>
+        <source>Chart from %1 to %2.</source>
+        <translation>从 %1 到 %2 的图表。</translation>
+    </message>
+    <message>
+        <source>%1: lowest %2, highest %3, last %4.</source>
+        <translation>%1：最低 %2，最高 %3，最新 %4。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ChartCursor</name>
+    <message>
+        <source>Values of the chart</source>
+        <translation>图表的值</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>及另外 %1 个</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::ClusterBar</name>
     <message>
         <source>Cluster</source>
@@ -11550,10 +13574,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Which node answers</source>
         <translation>由哪个节点响应</translation>
-    </message>
-    <message>
-        <source>Search or run…   Ctrl+K</source>
-        <translation>搜索或运行…   Ctrl+K</translation>
     </message>
     <message>
         <source>Any node that is ready</source>
@@ -11582,6 +13602,18 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 of %2 up</source>
         <translation>%1/%2 在线</translation>
+    </message>
+    <message>
+        <source>How often the page asks</source>
+        <translation>页面刷新频率</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>Search or run…   %1</source>
+        <translation>搜索或运行…   %1</translation>
     </message>
 </context>
 <context>
@@ -11755,12 +13787,67 @@ Without a screen: QT_QPA_PLATFORM=offscreen
 <context>
     <name>mdash::console::CommandPalette</name>
     <message>
-        <source>Search or run…</source>
-        <translation>搜索或运行…</translation>
+        <source>What was found</source>
+        <translation>搜索结果</translation>
     </message>
     <message>
-        <source>Search or run</source>
-        <translation>搜索或运行</translation>
+        <source>Nothing matches.</source>
+        <translation>没有匹配项。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ConfigurationTab</name>
+    <message>
+        <source>Default</source>
+        <translation>默认</translation>
+    </message>
+    <message>
+        <source>Command line</source>
+        <translation>命令行</translation>
+    </message>
+    <message>
+        <source>Variable %1</source>
+        <translation>变量 %1</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1，第 %2 行</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>设置项</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Differs at</source>
+        <translation>取值不同的节点</translation>
+    </message>
+    <message>
+        <source>Only differences</source>
+        <translation>仅显示差异</translation>
+    </message>
+    <message>
+        <source>Only what is set</source>
+        <translation>仅显示已设置项</translation>
+    </message>
+    <message>
+        <source>Filter the settings</source>
+        <translation>筛选设置</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>配置</translation>
+    </message>
+    <message>
+        <source>No setting matches.</source>
+        <translation>没有匹配的设置。</translation>
     </message>
 </context>
 <context>
@@ -11832,6 +13919,21 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>&amp;Keep it in the keychain</source>
         <translation>保存到密钥环(&amp;K)</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ConnectionBanner</name>
+    <message>
+        <source>Looking for a node.</source>
+        <translation>正在查找节点。</translation>
+    </message>
+    <message>
+        <source>Retry now</source>
+        <translation>立即重试</translation>
+    </message>
+    <message>
+        <source>Another version.</source>
+        <translation>版本不同。</translation>
     </message>
 </context>
 <context>
@@ -11938,6 +14040,179 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::ContactPointsPage</name>
+    <message>
+        <source>Contact points</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>Integration</source>
+        <translation>集成</translation>
+    </message>
+    <message>
+        <source>In a policy</source>
+        <translation>用于策略</translation>
+    </message>
+    <message>
+        <source>Origin</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Last message</source>
+        <translation>最近的消息</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>时长</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>No contact point is found. New ones are made in the browser, under Alerting.</source>
+        <translation>未找到联络点。请在浏览器的“告警”中新建。</translation>
+    </message>
+    <message>
+        <source>Filter, such as type:webhook -result:delivered</source>
+        <translation>筛选，例如 type:webhook -result:已送达</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>Test from each node</source>
+        <translation>从每个节点测试</translation>
+    </message>
+    <message>
+        <source>Results of the test</source>
+        <translation>测试结果</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>Tells nobody</source>
+        <translation>不通知任何人</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>已送达</translation>
+    </message>
+    <message>
+        <source>Nothing sent yet</source>
+        <translation>尚未发送</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DashboardDetail</name>
+    <message>
+        <source>User %1</source>
+        <translation>用户 %1</translation>
+    </message>
+    <message>
+        <source>Team %1</source>
+        <translation>团队 %1</translation>
+    </message>
+    <message>
+        <source>Role %1</source>
+        <translation>角色 %1</translation>
+    </message>
+    <message>
+        <source>May administer</source>
+        <translation>可管理</translation>
+    </message>
+    <message>
+        <source>May edit</source>
+        <translation>可编辑</translation>
+    </message>
+    <message>
+        <source>May view</source>
+        <translation>可查看</translation>
+    </message>
+    <message>
+        <source>A folder above it</source>
+        <translation>上级文件夹</translation>
+    </message>
+    <message>
+        <source>This dashboard</source>
+        <translation>此仪表板</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>操作者</translation>
+    </message>
+    <message>
+        <source>Permission</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>Granted on</source>
+        <translation>授予对象</translation>
+    </message>
+    <message>
+        <source>Permissions</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>仪表板</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+    <message>
+        <source>JSON</source>
+        <translation>JSON</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>版本 %1</translation>
+    </message>
+    <message>
+        <source>schema %1</source>
+        <translation>架构 %1</translation>
+    </message>
+    <message>
+        <source>provisioned from %1</source>
+        <translation>预配自 %1</translation>
+    </message>
+    <message>
+        <source>you may only view it</source>
+        <translation>您只能查看</translation>
+    </message>
+    <message>
+        <source>Only administrators may see it.</source>
+        <translation>只有管理员可以查看。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DashboardDraft</name>
+    <message>
+        <source>Save %1</source>
+        <translation>保存 %1</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::DashboardPreview</name>
     <message>
         <source>Preview</source>
@@ -11948,20 +14223,16 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>选择一个仪表板以预览。</translation>
     </message>
     <message>
-        <source>Loading %1</source>
-        <translation>正在加载 %1</translation>
-    </message>
-    <message>
         <source>%1 has no panels yet.</source>
         <translation>%1 还没有面板。</translation>
+    </message>
+    <message>
+        <source>Loading</source>
+        <translation>正在加载</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::DashboardsPage</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 及另外 %2 项</translation>
-    </message>
     <message>
         <source>Dashboards</source>
         <translation>仪表板</translation>
@@ -11979,14 +14250,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>没有仪表板。请导入，或将文件拖放到此处。</translation>
     </message>
     <message>
-        <source>Import…</source>
-        <translation>导入…</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
         <source>Delete…</source>
         <translation>删除…</translation>
     </message>
@@ -11999,28 +14262,143 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>仪表板 (*.json)</translation>
     </message>
     <message>
-        <source>It is longer than 16 MB.</source>
-        <translation>文件超过 16 MB。</translation>
-    </message>
-    <message>
-        <source>Import %1</source>
-        <translation>导入 %1</translation>
-    </message>
-    <message>
-        <source>There already: %1. The versions that are there stay in their history.</source>
-        <translation>已存在：%1。现有版本会保留在其历史记录中。</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <translation>替换</translation>
-    </message>
-    <message>
         <source>Export into a folder</source>
         <translation>导出到文件夹</translation>
     </message>
     <message>
         <source>Export %1 to %2</source>
         <translation>将 %1 导出到 %2</translation>
+    </message>
+    <message>
+        <source>Export as one file…</source>
+        <translation>导出为单个文件…</translation>
+    </message>
+    <message>
+        <source>Export the selection as a folder tree…</source>
+        <translation>将所选内容导出为文件夹树…</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>导入</translation>
+    </message>
+    <message>
+        <source>Import files…</source>
+        <translation>导入文件…</translation>
+    </message>
+    <message>
+        <source>Import a folder tree…</source>
+        <translation>导入文件夹树…</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Export all as a folder tree…</source>
+        <translation>全部导出为文件夹树…</translation>
+    </message>
+    <message>
+        <source>Open in the browser</source>
+        <translation>在浏览器中打开</translation>
+    </message>
+    <message>
+        <source>Move…</source>
+        <translation>移动…</translation>
+    </message>
+    <message>
+        <source>No browser opens %1.</source>
+        <translation>没有浏览器可以打开 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DataSourcesPage</name>
+    <message>
+        <source>Data sources</source>
+        <translation>数据源</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>Filter, such as type:prometheus</source>
+        <translation>筛选，例如 type:prometheus</translation>
+    </message>
+    <message>
+        <source>No data sources. Add the first one.</source>
+        <translation>没有数据源。请添加第一个。</translation>
+    </message>
+    <message>
+        <source>Add data source…</source>
+        <translation>添加数据源…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>编辑…</translation>
+    </message>
+    <message>
+        <source>Test from all nodes</source>
+        <translation>从所有节点测试</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
+    </message>
+    <message>
+        <source>Health by node</source>
+        <translation>各节点的健康状况</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用方</translation>
+    </message>
+    <message>
+        <source>Data source</source>
+        <translation>数据源</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>查询</translation>
+    </message>
+    <message>
+        <source>Select a data source.</source>
+        <translation>请选择数据源。</translation>
+    </message>
+    <message>
+        <source>Each node tries it. That takes up to 12 s.</source>
+        <translation>每个节点都在测试，最多需要 12 秒。</translation>
+    </message>
+    <message>
+        <source>Loading</source>
+        <translation>正在加载</translation>
+    </message>
+    <message>
+        <source>No dashboard, library panel or alert rule was found that uses it.</source>
+        <translation>未找到使用它的仪表板、库面板或告警规则。</translation>
+    </message>
+    <message>
+        <source>Looking what depends on %1</source>
+        <translation>正在查找依赖 %1 的内容</translation>
+    </message>
+    <message>
+        <source>It is not deleted while nobody knows what uses it: %1</source>
+        <translation>在不清楚哪些内容使用它之前不会删除：%1</translation>
+    </message>
+    <message>
+        <source>Nothing uses it.</source>
+        <translation>没有内容使用它。</translation>
+    </message>
+    <message>
+        <source>What uses it gets no data any more (%1).</source>
+        <translation>使用它的内容将无法再获得数据（%1）。</translation>
+    </message>
+    <message>
+        <source>It is the default data source.</source>
+        <translation>它是默认数据源。</translation>
+    </message>
+    <message>
+        <source>Its secrets go with it, so this cannot be undone.</source>
+        <translation>其机密将一并删除，因此无法撤销。</translation>
     </message>
     <message>
         <source>Delete %1?</source>
@@ -12031,24 +14409,323 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>删除</translation>
     </message>
     <message>
-        <source>Deletion undone</source>
-        <translation>已撤销删除</translation>
+        <source>Delete %1</source>
+        <translation>删除 %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DatabasePage</name>
+    <message>
+        <source>Preparing both databases.</source>
+        <translation>正在准备两个数据库。</translation>
     </message>
     <message>
-        <source>Delete dashboards</source>
-        <translation>删除仪表板</translation>
+        <source>Copying %1 of about %2 rows.</source>
+        <translation>已复制 %1 行，共约 %2 行。</translation>
+    </message>
+    <message>
+        <source>Comparing %1 of about %2 rows.</source>
+        <translation>已比较 %1 行，共约 %2 行。</translation>
+    </message>
+    <message>
+        <source>Copying what has changed meanwhile.</source>
+        <translation>正在复制期间发生的更改。</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>表</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>行数</translation>
+    </message>
+    <message>
+        <source>Checksum on both sides</source>
+        <translation>两侧的校验和</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Move now</source>
+        <translation>立即迁移</translation>
+    </message>
+    <message>
+        <source>Cancel the move</source>
+        <translation>取消迁移</translation>
+    </message>
+    <message>
+        <source>A move copies everything to an empty PostgreSQL, MySQL or MariaDB while people work. In the end writing pauses for a moment, and all nodes go on at the new database; everybody stays signed in.</source>
+        <translation>迁移会在用户工作的同时将所有数据复制到空的 PostgreSQL、MySQL 或 MariaDB。最后写入会短暂暂停，所有节点随后改用新数据库；所有人保持登录。</translation>
+    </message>
+    <message>
+        <source>Progress of the move</source>
+        <translation>迁移进度</translation>
+    </message>
+    <message>
+        <source>Tables that were moved</source>
+        <translation>已迁移的表</translation>
+    </message>
+    <message>
+        <source>After a move, each table stands here with its checksum.</source>
+        <translation>迁移后，此处列出每个表及其校验和。</translation>
+    </message>
+    <message>
+        <source>New data&amp;base</source>
+        <translation>新数据库(&amp;B)</translation>
+    </message>
+    <message>
+        <source>postgres://user:password@host/name</source>
+        <translation>postgres://用户:密码@主机/名称</translation>
+    </message>
+    <message>
+        <source>The cluster uses %1.</source>
+        <translation>集群正在使用 %1。</translation>
+    </message>
+    <message>
+        <source>[database] move_by_api is off, so only the command move on a node&apos;s machine can do it.</source>
+        <translation>[database] move_by_api 已关闭，只能在节点所在机器上使用 move 命令。</translation>
+    </message>
+    <message>
+        <source>Moving to %1.</source>
+        <translation>正在迁移到 %1。</translation>
+    </message>
+    <message>
+        <source>Not moved to %1; nothing is lost.</source>
+        <translation>未迁移到 %1；没有数据丢失。</translation>
+    </message>
+    <message>
+        <source>Moved.</source>
+        <translation>已迁移。</translation>
+    </message>
+    <message>
+        <source>%1 began it at %2, and the old database was locked for %3 ms. Set [database] url on each node before you remove %4.</source>
+        <translation>由 %1 于 %2 发起，旧数据库被锁定了 %3 ms。移除 %4 之前，请在每个节点上设置 [database] url。</translation>
+    </message>
+    <message>
+        <source>Asking the new database…</source>
+        <translation>正在询问新数据库…</translation>
+    </message>
+    <message>
+        <source>%1 rows can be moved to %2. The old database takes no writes afterwards.</source>
+        <translation>可将 %1 行迁移到 %2。此后旧数据库不再接受写入。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DeletionBar</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Looking what depends on %1</source>
+        <translation>正在查找依赖 %1 的内容</translation>
+    </message>
+    <message>
+        <source>More may depend on it: %1</source>
+        <translation>可能还有其他内容依赖它：%1</translation>
+    </message>
+    <message>
+        <source>Alert rules that link to it: %1.</source>
+        <translation>链接到它的告警规则：%1。</translation>
+    </message>
+    <message>
+        <source>Public links that end: %1.</source>
+        <translation>将失效的公开链接：%1。</translation>
+    </message>
+    <message>
+        <source>Home pages that it is: %1.</source>
+        <translation>被设为主页：%1 处。</translation>
+    </message>
+    <message>
+        <source>Playlists that show it: %1.</source>
+        <translation>显示它的播放列表：%1。</translation>
+    </message>
+    <message>
+        <source>Its versions and permissions go with it.</source>
+        <translation>其版本和权限将一并删除。</translation>
+    </message>
+    <message>
+        <source>Other things that depend on it: %1.</source>
+        <translation>依赖它的其他内容：%1。</translation>
+    </message>
+    <message>
+        <source>Nothing else depends on it.</source>
+        <translation>没有其他内容依赖它。</translation>
+    </message>
+    <message>
+        <source>Delete %1?</source>
+        <translation>删除 %1？</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>删除 %1</translation>
     </message>
     <message>
         <source>Deleted: %1. Undo brings the newest version back, without its history.</source>
-        <translation>已删除：%1。撤销可还原最新版本，但不含历史记录。</translation>
+        <translation>已删除：%1。撤销可恢复最新版本，但不含历史记录。</translation>
     </message>
     <message>
         <source>Undo</source>
         <translation>撤销</translation>
     </message>
     <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
         <source>Bring deleted dashboards back</source>
-        <translation>还原已删除的仪表板</translation>
+        <translation>恢复已删除的仪表板</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Desk</name>
+    <message>
+        <source>%1 is production, which an address does not open. Open it from the list of clusters to go there.</source>
+        <translation>%1 是生产环境，地址不会将其打开。请从集群列表中打开，即可转到该位置。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::DifferenceView</name>
+    <message>
+        <source>Added</source>
+        <translation>已添加</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>已移除</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>已更改</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>模块</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>What differs</source>
+        <translation>不同之处</translation>
+    </message>
+    <message>
+        <source>Difference by panel</source>
+        <translation>按面板比较</translation>
+    </message>
+    <message>
+        <source>Difference by line</source>
+        <translation>按行比较</translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation>正在比较</translation>
+    </message>
+    <message>
+        <source>They are the same.</source>
+        <translation>两者相同。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::EditorPane</name>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>重做</translation>
+    </message>
+    <message>
+        <source>JSON of the dashboard</source>
+        <translation>仪表板的 JSON</translation>
+    </message>
+    <message>
+        <source>The editor takes at most 2 MiB. Export a longer dashboard, and import its file.</source>
+        <translation>编辑器最多支持 2 MiB。更大的仪表板请先导出，再导入其文件。</translation>
+    </message>
+    <message>
+        <source>Message of the version</source>
+        <translation>版本说明</translation>
+    </message>
+    <message>
+        <source>What you changed, and why</source>
+        <translation>更改了什么以及原因</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Find in the JSON</source>
+        <translation>在 JSON 中查找</translation>
+    </message>
+    <message>
+        <source>Find: Enter for the next, Shift+Enter for the previous</source>
+        <translation>查找：Enter 下一个，Shift+Enter 上一个</translation>
+    </message>
+    <message>
+        <source>Not found</source>
+        <translation>未找到</translation>
+    </message>
+    <message>
+        <source>Saving</source>
+        <translation>正在保存</translation>
+    </message>
+    <message>
+        <source>Saved as version %1.</source>
+        <translation>已保存为版本 %1。</translation>
+    </message>
+    <message>
+        <source>Your text stays here.</source>
+        <translation>您的文本仍保留在此。</translation>
+    </message>
+    <message>
+        <source>The dashboard was deleted meanwhile.</source>
+        <translation>该仪表板已在此期间被删除。</translation>
+    </message>
+    <message>
+        <source>Create it again</source>
+        <translation>重新创建</translation>
+    </message>
+    <message>
+        <source>%1 saved version %2 at %3. Difference shows what overwriting it would change.</source>
+        <translation>%1 于 %3 保存了版本 %2。“差异”会显示覆盖将带来的更改。</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>覆盖</translation>
+    </message>
+    <message>
+        <source>Line %1:</source>
+        <translation>第 %1 行：</translation>
+    </message>
+    <message>
+        <source>Go there</source>
+        <translation>转到该处</translation>
     </message>
 </context>
 <context>
@@ -12081,14 +14758,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>通知</translation>
     </message>
     <message>
-        <source>Nobody was told anything yet.</source>
-        <translation>尚未发出任何通知。</translation>
-    </message>
-    <message>
-        <source>Filter notifications, such as receiver:ops result:sent cpu</source>
-        <translation>筛选通知，例如 receiver:ops result:已发送 cpu</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>节点</translation>
     </message>
@@ -12099,22 +14768,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>There are no alert rules yet.</source>
         <translation>还没有告警规则。</translation>
-    </message>
-    <message>
-        <source>Why?</source>
-        <translation>原因</translation>
-    </message>
-    <message>
-        <source>Choose a notification to see who sent it, and why the other nodes did not.</source>
-        <translation>选择一条通知，查看由哪个节点发送，以及其他节点为何没有发送。</translation>
-    </message>
-    <message>
-        <source>Tries</source>
-        <translation>尝试记录</translation>
-    </message>
-    <message>
-        <source>Nobody has tried yet.</source>
-        <translation>尚无节点尝试发送。</translation>
     </message>
     <message>
         <source>Every node evaluates every rule; one of them writes what it found, and one sends each message.</source>
@@ -12135,6 +14788,180 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 waiting, %2 unknown, %3 dead.</source>
         <translation>%1 条等待中，%2 条未知，%3 条已放弃。</translation>
+    </message>
+    <message>
+        <source>Only server administrators see the nodes.</source>
+        <translation>只有服务器管理员可以看到节点。</translation>
+    </message>
+    <message>
+        <source>Simulate</source>
+        <translation>模拟</translation>
+    </message>
+    <message>
+        <source>Test from each node</source>
+        <translation>从每个节点测试</translation>
+    </message>
+    <message>
+        <source>Simulate a node that is down</source>
+        <translation>模拟节点离线</translation>
+    </message>
+    <message>
+        <source>Test a contact point from each node</source>
+        <translation>从每个节点测试联络点</translation>
+    </message>
+    <message>
+        <source>Export incident…</source>
+        <translation>导出事件…</translation>
+    </message>
+    <message>
+        <source>Export incident</source>
+        <translation>导出事件</translation>
+    </message>
+    <message>
+        <source>Send a test from each node</source>
+        <translation>从每个节点发送测试</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>The oldest has waited for %1.</source>
+        <translation>最早的一条已等待 %1。</translation>
+    </message>
+    <message>
+        <source>Gone: %1.</source>
+        <translation>已离开：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ImportPane</name>
+    <message>
+        <source>Is new</source>
+        <translation>新建</translation>
+    </message>
+    <message>
+        <source>Replaces</source>
+        <translation>替换</translation>
+    </message>
+    <message>
+        <source>Becomes a copy</source>
+        <translation>成为副本</translation>
+    </message>
+    <message>
+        <source>Is left out</source>
+        <translation>跳过</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>仪表板</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>说明</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>导入</translation>
+    </message>
+    <message>
+        <source>Keep what is there</source>
+        <translation>保留现有的</translation>
+    </message>
+    <message>
+        <source>Replace it</source>
+        <translation>替换它</translation>
+    </message>
+    <message>
+        <source>Import as a copy</source>
+        <translation>作为副本导入</translation>
+    </message>
+    <message>
+        <source>If it is there already</source>
+        <translation>如果已存在</translation>
+    </message>
+    <message>
+        <source>Into the folder</source>
+        <translation>导入到文件夹</translation>
+    </message>
+    <message>
+        <source>Report of the import</source>
+        <translation>导入报告</translation>
+    </message>
+    <message>
+        <source>Reading the files</source>
+        <translation>正在读取文件</translation>
+    </message>
+    <message>
+        <source>No file there ends with .json.</source>
+        <translation>那里没有以 .json 结尾的文件。</translation>
+    </message>
+    <message>
+        <source>No data source</source>
+        <translation>无数据源</translation>
+    </message>
+    <message>
+        <source>Nothing is written yet.</source>
+        <translation>尚未写入任何内容。</translation>
+    </message>
+    <message>
+        <source>New: %1. Replaced: %2. Left out: %3. Refused: %4. New folders: %5.</source>
+        <translation>新建：%1。替换：%2。跳过：%3。拒绝：%4。新文件夹：%5。</translation>
+    </message>
+    <message>
+        <source>Imported</source>
+        <translation>已导入</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Importing. It can be cancelled in the list of jobs.</source>
+        <translation>正在导入。可在任务列表中取消。</translation>
+    </message>
+    <message>
+        <source>Import dashboards</source>
+        <translation>导入仪表板</translation>
+    </message>
+    <message>
+        <source>Imported: %1 of %2.</source>
+        <translation>已导入：%1 / %2。</translation>
+    </message>
+    <message>
+        <source>Dry run of the rest</source>
+        <translation>预演其余文件</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Inspector</name>
+    <message>
+        <source>Inspector</source>
+        <translation>检查器</translation>
+    </message>
+    <message>
+        <source>Copy all of it</source>
+        <translation>全部复制</translation>
+    </message>
+    <message>
+        <source>Choose a row to see all that is known of it.</source>
+        <translation>选择一行以查看其全部信息。</translation>
     </message>
 </context>
 <context>
@@ -12169,6 +14996,40 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::JobsDock</name>
+    <message>
+        <source>Jobs</source>
+        <translation>任务</translation>
+    </message>
+    <message>
+        <source>What was ordered</source>
+        <translation>已下达的任务</translation>
+    </message>
+    <message>
+        <source>What you order is listed here with its result.</source>
+        <translation>您发起的操作及其结果会列在这里。</translation>
+    </message>
+    <message>
+        <source>Cancel the job</source>
+        <translation>取消任务</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::KeySheet</name>
+    <message>
+        <source>Keys</source>
+        <translation>按键</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Sheet of keys</source>
+        <translation>按键一览</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Keychain</name>
     <message>
         <source>No keychain found, or it is locked. The password is kept until you close the program. The packages gnome-keyring and kwalletmanager each bring a keychain.</source>
@@ -12177,6 +15038,108 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>The keychain did not confirm that the password is removed. If it has one, remove it there.</source>
         <translation>密钥环未确认密码已移除。如果其中仍有密码，请在那里移除。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Layouts</name>
+    <message>
+        <source>The layout to take</source>
+        <translation>要应用的布局</translation>
+    </message>
+    <message>
+        <source>The layout to remove</source>
+        <translation>要移除的布局</translation>
+    </message>
+    <message>
+        <source>Type a name.</source>
+        <translation>请输入名称。</translation>
+    </message>
+    <message>
+        <source>Replace the layout &quot;%1&quot;</source>
+        <translation>替换布局“%1”</translation>
+    </message>
+    <message>
+        <source>Save the layout as &quot;%1&quot;</source>
+        <translation>将布局保存为“%1”</translation>
+    </message>
+    <message>
+        <source>A layout has the docks, and the columns, order and filter of each table.</source>
+        <translation>布局包含停靠窗口，以及每个表格的列、排序和筛选。</translation>
+    </message>
+    <message>
+        <source>The name of the layout</source>
+        <translation>布局名称</translation>
+    </message>
+    <message>
+        <source>No layout is saved yet.</source>
+        <translation>尚未保存任何布局。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LicenceInstallForm</name>
+    <message>
+        <source>Paste the token here, or drop its file on the page.</source>
+        <translation>在此粘贴令牌，或将其文件拖放到页面上。</translation>
+    </message>
+    <message>
+        <source>Licence token</source>
+        <translation>许可证令牌</translation>
+    </message>
+    <message>
+        <source>What the licence changes</source>
+        <translation>许可证带来的变化</translation>
+    </message>
+    <message>
+        <source>From a &amp;file…</source>
+        <translation>从文件读取(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>&amp;Install</source>
+        <translation>安装(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Licence file</source>
+        <translation>许可证文件</translation>
+    </message>
+    <message>
+        <source>%1 is too long for a licence.</source>
+        <translation>%1 过大，不是许可证。</translation>
+    </message>
+    <message>
+        <source>This text is too long for a licence.</source>
+        <translation>此文本太长，不是许可证。</translation>
+    </message>
+    <message>
+        <source>This node&apos;s release cannot tell beforehand what a licence changes.</source>
+        <translation>此节点的版本无法预先告知许可证带来的变化。</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>It would be refused.</source>
+        <translation>它将被拒绝。</translation>
+    </message>
+    <message>
+        <source>This licence is installed already.</source>
+        <translation>此许可证已安装。</translation>
+    </message>
+    <message>
+        <source>It ends earlier than the present one, which it would replace on all nodes.</source>
+        <translation>它比现行许可证更早到期，并将在所有节点上取代现行许可证。</translation>
+    </message>
+    <message>
+        <source>Installing it changes this on all nodes:</source>
+        <translation>安装后，所有节点上将有以下变化：</translation>
+    </message>
+    <message>
+        <source>Install a licence</source>
+        <translation>安装许可证</translation>
+    </message>
+    <message>
+        <source>Look again</source>
+        <translation>重新检查</translation>
     </message>
 </context>
 <context>
@@ -12214,52 +15177,12 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>编号</translation>
     </message>
     <message>
-        <source>Paste the token here, or drop its file on the page.</source>
-        <translation>在此粘贴令牌，或将其文件拖放到页面上。</translation>
-    </message>
-    <message>
-        <source>Licence token</source>
-        <translation>许可证令牌</translation>
-    </message>
-    <message>
-        <source>From a &amp;file…</source>
-        <translation>从文件读取(&amp;F)…</translation>
-    </message>
-    <message>
-        <source>&amp;Install</source>
-        <translation>安装(&amp;I)</translation>
-    </message>
-    <message>
         <source>&amp;Remove…</source>
         <translation>移除(&amp;R)…</translation>
     </message>
     <message>
-        <source>A licence that is installed here holds on all nodes. The present one stays until another is accepted.</source>
-        <translation>在此安装的许可证对所有节点生效。新许可证被接受之前，现有许可证保持不变。</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>%1 by %2</source>
-        <translation>%1，由 %2 安装</translation>
-    </message>
-    <message>
-        <source>Licence file</source>
-        <translation>许可证文件</translation>
-    </message>
-    <message>
-        <source>%1 is too long for a licence.</source>
-        <translation>%1 过大，不是许可证。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2</source>
-        <translation>无法读取 %1：%2</translation>
-    </message>
-    <message>
-        <source>Install a licence</source>
-        <translation>安装许可证</translation>
     </message>
     <message>
         <source>Remove the licence of %1 from all nodes?</source>
@@ -12273,6 +15196,234 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Remove the licence</source>
         <translation>移除许可证</translation>
     </message>
+    <message>
+        <source>Save a licence request file…</source>
+        <translation>保存许可证申请文件…</translation>
+    </message>
+    <message>
+        <source>What each node believes</source>
+        <translation>各节点所见</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史记录</translation>
+    </message>
+    <message>
+        <source>Present licence</source>
+        <translation>现行许可证</translation>
+    </message>
+    <message>
+        <source>Another licence</source>
+        <translation>其他许可证</translation>
+    </message>
+    <message>
+        <source>Active users</source>
+        <translation>活跃用户</translation>
+    </message>
+    <message>
+        <source>Allows</source>
+        <translation>允许</translation>
+    </message>
+    <message>
+        <source>When it ends</source>
+        <translation>到期之后</translation>
+    </message>
+    <message>
+        <source>Save a re&amp;quest file…</source>
+        <translation>保存申请文件(&amp;Q)…</translation>
+    </message>
+    <message>
+        <source>For the vendor, who answers with a licence file. Neither needs the internet here.</source>
+        <translation>交给供应商，由其以许可证文件答复。两者都不需要本机联网。</translation>
+    </message>
+    <message>
+        <source>This node&apos;s release does not tell that.</source>
+        <translation>此节点的版本不提供该信息。</translation>
+    </message>
+    <message>
+        <source>Licences that are installed or removed will stand here.</source>
+        <translation>已安装或移除的许可证将显示在这里。</translation>
+    </message>
+    <message>
+        <source>With a valid licence, the active users of each day stand here.</source>
+        <translation>有有效许可证时，这里显示每天的活跃用户。</translation>
+    </message>
+    <message>
+        <source>Request another…</source>
+        <translation>申请新的…</translation>
+    </message>
+    <message>
+        <source>%1; under this name until %2</source>
+        <translation>%1；在此名称下有效至 %2</translation>
+    </message>
+    <message>
+        <source>Only that is hidden. Dashboards and alerts go on.</source>
+        <translation>仅隐藏上述功能。仪表板和告警继续运行。</translation>
+    </message>
+    <message>
+        <source>%1, by %2</source>
+        <translation>%1，由 %2</translation>
+    </message>
+    <message>
+        <source>Request file</source>
+        <translation>申请文件</translation>
+    </message>
+    <message>
+        <source>Save a request file</source>
+        <translation>保存申请文件</translation>
+    </message>
+    <message>
+        <source>Send %1 to the vendor, and drop the answer on this page.</source>
+        <translation>请将 %1 发给供应商，并把答复拖放到此页面。</translation>
+    </message>
+    <message>
+        <source>What it allows is hidden then; dashboards and alerts go on. Esc keeps it.</source>
+        <translation>其允许的功能将被隐藏；仪表板和告警继续运行。按 Esc 保留。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LicenceUsageView</name>
+    <message>
+        <source>Active users</source>
+        <translation>活跃用户</translation>
+    </message>
+    <message>
+        <source>Seen within 30 days: %1 today, at most %2 in the last 90 days. No licence limits their number.</source>
+        <translation>30 天内出现过的用户：今天 %1，最近 90 天最多 %2。许可证不限制其数量。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LivePage</name>
+    <message>
+        <source>Live</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>Filter what happened</source>
+        <translation>筛选事件</translation>
+    </message>
+    <message>
+        <source>Connections and channels</source>
+        <translation>连接和频道</translation>
+    </message>
+    <message>
+        <source>What happens</source>
+        <translation>正在发生的事件</translation>
+    </message>
+    <message>
+        <source>Changes of alerts, saves of dashboards and opened editors appear here.</source>
+        <translation>告警的变化、仪表板的保存和打开的编辑器会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Not listening.</source>
+        <translation>未在监听。</translation>
+    </message>
+    <message>
+        <source>Not listening</source>
+        <translation>未在监听</translation>
+    </message>
+    <message>
+        <source>What happens meanwhile is not shown.</source>
+        <translation>此期间发生的事件不会显示。</translation>
+    </message>
+    <message>
+        <source>Listening</source>
+        <translation>正在监听</translation>
+    </message>
+    <message>
+        <source>This node does not know what the page asks for. It may run an older version than this program.</source>
+        <translation>此节点不支持该页面请求的内容。其版本可能比本程序旧。</translation>
+    </message>
+    <message>
+        <source>Saves and editors are shown to administrators of the organisation only.</source>
+        <translation>保存和编辑器仅向组织的管理员显示。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LiveTail</name>
+    <message>
+        <source>The node says nothing.</source>
+        <translation>节点没有响应。</translation>
+    </message>
+    <message>
+        <source>The node drains, or has no room for another live connection.</source>
+        <translation>节点正在排空，或已无法容纳更多实时连接。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LogTab</name>
+    <message>
+        <source>Error</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>信息</translation>
+    </message>
+    <message>
+        <source>Debugging</source>
+        <translation>调试</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>级别</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>模块</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Filter the lines</source>
+        <translation>筛选日志行</translation>
+    </message>
+    <message>
+        <source>Least level</source>
+        <translation>最低级别</translation>
+    </message>
+    <message>
+        <source>All levels</source>
+        <translation>所有级别</translation>
+    </message>
+    <message>
+        <source>Without debugging</source>
+        <translation>不含调试</translation>
+    </message>
+    <message>
+        <source>Warnings and errors</source>
+        <translation>警告和错误</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>The node&apos;s log appears here.</source>
+        <translation>节点的日志会显示在这里。</translation>
+    </message>
+    <message>
+        <source>%1 is gone. The rest of its log is on its machine.</source>
+        <translation>%1 已离线。其余日志在它所在的机器上。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Lookout</name>
@@ -12284,120 +15435,148 @@ Without a screen: QT_QPA_PLATFORM=offscreen
 <context>
     <name>mdash::console::MainWindow</name>
     <message>
-        <source>Looking for a node.</source>
-        <translation>正在查找节点。</translation>
-    </message>
-    <message>
-        <source>Retry now</source>
-        <translation>立即重试</translation>
-    </message>
-    <message>
         <source>Now on %1; %2 stopped answering at %3.</source>
         <translation>已切换到 %1；%2 于 %3 停止响应。</translation>
-    </message>
-    <message>
-        <source>&amp;File</source>
-        <translation>文件(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Quit</source>
-        <translation>退出(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation>视图(&amp;V)</translation>
-    </message>
-    <message>
-        <source>&amp;Refresh</source>
-        <translation>刷新(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Pause</source>
-        <translation>暂停(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Go</source>
-        <translation>转到(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Back</source>
-        <translation>后退(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Forward</source>
-        <translation>前进(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Search or run…</source>
-        <translation>搜索或运行(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>Colours of the &amp;desktop</source>
-        <translation>跟随桌面配色(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Light</source>
-        <translation>浅色(&amp;L)</translation>
-    </message>
-    <message>
-        <source>D&amp;ark</source>
-        <translation>深色(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Strong &amp;contrast</source>
-        <translation>高对比度(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Jobs</source>
-        <translation>任务</translation>
-    </message>
-    <message>
-        <source>What you order is listed here with its result.</source>
-        <translation>您发起的操作及其结果会列在这里。</translation>
-    </message>
-    <message>
-        <source>Another version.</source>
-        <translation>版本不同。</translation>
     </message>
     <message>
         <source>%1 – Metrics Dashboard Console</source>
         <translation>%1 – Metrics Dashboard 控制台</translation>
     </message>
     <message>
-        <source>not connected</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
-        <source>data %1 old</source>
-        <translation>%1前的数据</translation>
-    </message>
-    <message>
-        <source>La&amp;nguage</source>
-        <translation>语言(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Language of the &amp;desktop</source>
-        <translation>跟随桌面语言(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Clusters…</source>
-        <translation>集群(&amp;C)…</translation>
-    </message>
-    <message>
-        <source>&amp;Open writing…</source>
-        <translation>开启写入(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>C&amp;lose writing</source>
-        <translation>关闭写入(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Close &amp;window</source>
-        <translation>关闭窗口(&amp;W)</translation>
-    </message>
-    <message>
         <source>Dismiss</source>
         <translation>忽略</translation>
+    </message>
+    <message>
+        <source>This window is read-only, by its profile or by --readonly.</source>
+        <translation>此窗口为只读（由其配置或 --readonly 决定）。</translation>
+    </message>
+    <message>
+        <source>Copied %1</source>
+        <translation>已复制 %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MatcherFields</name>
+    <message>
+        <source>Add label</source>
+        <translation>添加标签</translation>
+    </message>
+    <message>
+        <source>Label</source>
+        <translation>标签</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>运算符</translation>
+    </message>
+    <message>
+        <source>Remove label</source>
+        <translation>移除标签</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MessageLedgerView</name>
+    <message>
+        <source>Notifications</source>
+        <translation>通知</translation>
+    </message>
+    <message>
+        <source>No message is found. Each one that is decided is listed here.</source>
+        <translation>未找到消息。此处列出每条已决定发送的消息。</translation>
+    </message>
+    <message>
+        <source>Newer</source>
+        <translation>较新</translation>
+    </message>
+    <message>
+        <source>Older</source>
+        <translation>较早</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Any result</source>
+        <translation>任意结果</translation>
+    </message>
+    <message>
+        <source>Filter notifications, such as receiver:ops result:sent cpu</source>
+        <translation>筛选通知，例如 receiver:ops result:已发送 cpu</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MessageStory</name>
+    <message>
+        <source>Open rule</source>
+        <translation>打开规则</translation>
+    </message>
+    <message>
+        <source>It has arrived</source>
+        <translation>已送达</translation>
+    </message>
+    <message>
+        <source>Send again…</source>
+        <translation>重新发送…</translation>
+    </message>
+    <message>
+        <source>If the first one did arrive, the receiver gets it twice.</source>
+        <translation>如果第一条已送达，接收方会收到两次。</translation>
+    </message>
+    <message>
+        <source>Send again</source>
+        <translation>重新发送</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Choose a notification to see who sent it, and why the other nodes did not.</source>
+        <translation>选择一条通知，查看由哪个节点发送，以及其他节点为何没有发送。</translation>
+    </message>
+    <message>
+        <source>Settle the message %1</source>
+        <translation>处理消息 %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MoveBar</name>
+    <message>
+        <source>Move to the folder</source>
+        <translation>移动到文件夹</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>移动</translation>
+    </message>
+    <message>
+        <source>Move %1? The permissions of the new folder replace those of the old one.</source>
+        <translation>移动 %1？新文件夹的权限将取代原文件夹的权限。</translation>
+    </message>
+    <message>
+        <source>Move %1 to %2</source>
+        <translation>将 %1 移动到 %2</translation>
+    </message>
+    <message>
+        <source>Moved to another folder</source>
+        <translation>已移动到其他文件夹</translation>
+    </message>
+    <message>
+        <source>Read %1</source>
+        <translation>读取 %1</translation>
     </message>
 </context>
 <context>
@@ -12408,38 +15587,30 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
-    <name>mdash::console::NewUserForm</name>
+    <name>mdash::console::NodeCharts</name>
     <message>
-        <source>Add user</source>
-        <translation>添加用户</translation>
+        <source>Requests/s</source>
+        <translation>请求数/秒</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
+        <source>Latency p95, ms</source>
+        <translation>p95 延迟（ms）</translation>
     </message>
     <message>
-        <source>&amp;Login</source>
-        <translation>用户名(&amp;L)</translation>
+        <source>CPU, %</source>
+        <translation>CPU（%）</translation>
     </message>
     <message>
-        <source>&amp;Name</source>
-        <translation>名称(&amp;N)</translation>
+        <source>Memory, MB</source>
+        <translation>内存（MB）</translation>
     </message>
     <message>
-        <source>&amp;E-mail</source>
-        <translation>邮箱(&amp;E)</translation>
+        <source>Database statements/s</source>
+        <translation>数据库语句/秒</translation>
     </message>
     <message>
-        <source>&amp;Password</source>
-        <translation>密码(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Role</source>
-        <translation>角色(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Expected a login or an e-mail address.</source>
-        <translation>请输入用户名或邮箱地址。</translation>
+        <source>Connections</source>
+        <translation>连线</translation>
     </message>
 </context>
 <context>
@@ -12451,6 +15622,215 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>What answers at %1 is not a node of Metrics Dashboard.</source>
         <translation>在 %1 响应的不是 Metrics Dashboard 节点。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NodeTab</name>
+    <message>
+        <source>No answer.</source>
+        <translation>无响应。</translation>
+    </message>
+    <message>
+        <source>This node does not know what the page asks for. It may run an older version than this program.</source>
+        <translation>此节点不支持该页面请求的内容。其版本可能比本程序旧。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NodesPage</name>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Filter the nodes</source>
+        <translation>筛选节点</translation>
+    </message>
+    <message>
+        <source>Drain %1</source>
+        <translation>排空 %1</translation>
+    </message>
+    <message>
+        <source>Drain…</source>
+        <translation>排空…</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Have %1 serve again</source>
+        <translation>让 %1 恢复服务</translation>
+    </message>
+    <message>
+        <source>Diagnostics…</source>
+        <translation>诊断信息…</translation>
+    </message>
+    <message>
+        <source>Save the diagnostics</source>
+        <translation>保存诊断信息</translation>
+    </message>
+    <message>
+        <source>About the selected node</source>
+        <translation>关于所选节点</translation>
+    </message>
+    <message>
+        <source>Earlier tabs</source>
+        <translation>前面的选项卡</translation>
+    </message>
+    <message>
+        <source>Later tabs</source>
+        <translation>后面的选项卡</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>指标</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>配置</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Reach</source>
+        <translation>可达性</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>所有节点</translation>
+    </message>
+    <message>
+        <source>Ask all nodes</source>
+        <translation>询问所有节点</translation>
+    </message>
+    <message>
+        <source>Balancers stop sending to it; its live connections and its alert rules move to other nodes. Nodes that stay ready: %1.</source>
+        <translation>负载均衡器将不再向它转发请求；它的实时连接和告警规则会转到其他节点。保持就绪的节点数：%1。</translation>
+    </message>
+    <message>
+        <source>No other node is ready: balancers will have none to send to, and no node will record alerts.</source>
+        <translation>没有其他就绪的节点：负载均衡器将无处转发，也不会有节点记录告警。</translation>
+    </message>
+    <message>
+        <source>Drain %1?</source>
+        <translation>排空 %1？</translation>
+    </message>
+    <message>
+        <source>Esc keeps it serving.</source>
+        <translation>按 Esc 让它继续服务。</translation>
+    </message>
+    <message>
+        <source>Drain it</source>
+        <translation>排空</translation>
+    </message>
+    <message>
+        <source>Save the diagnostics of %1 to %2</source>
+        <translation>将 %1 的诊断信息保存到 %2</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::OutageView</name>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation>之后</translation>
+    </message>
+    <message>
+        <source>Shards written</source>
+        <translation>写入的分片</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Group of rules</source>
+        <translation>规则分组</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>Suppose these nodes are down:</source>
+        <translation>假设以下节点离线：</translation>
+    </message>
+    <message>
+        <source>Nodes in the simulation</source>
+        <translation>模拟中的节点</translation>
+    </message>
+    <message>
+        <source>Groups that move</source>
+        <translation>迁移的分组</translation>
+    </message>
+    <message>
+        <source>No group of rules moves.</source>
+        <translation>没有规则分组迁移。</translation>
+    </message>
+    <message>
+        <source>This node cannot simulate. It may run an older version than this program.</source>
+        <translation>此节点无法模拟。其版本可能比本程序旧。</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>离线</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>未就绪</translation>
+    </message>
+    <message>
+        <source>Evaluates and sends</source>
+        <translation>评估并发送</translation>
+    </message>
+    <message>
+        <source>Sends</source>
+        <translation>发送</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Tick a node to see who would take its part. Nothing is changed.</source>
+        <translation>勾选一个节点，查看谁会接管其工作。不会做任何更改。</translation>
+    </message>
+    <message>
+        <source>Nobody evaluates, and nobody sends.</source>
+        <translation>没有节点评估，也没有节点发送。</translation>
+    </message>
+    <message>
+        <source>Messages that were decided wait in the database.</source>
+        <translation>已决定发送的消息在数据库中等待。</translation>
+    </message>
+    <message>
+        <source>Each message is sent by the first of these that takes it: %1.</source>
+        <translation>每条消息由以下节点中最先领取者发送：%1。</translation>
+    </message>
+    <message>
+        <source>Nobody evaluates.</source>
+        <translation>没有节点评估。</translation>
+    </message>
+    <message>
+        <source>Rules that get another node: %1, within %2.</source>
+        <translation>%1 条规则将在 %2 内转到其他节点。</translation>
+    </message>
+    <message>
+        <source>No evaluation is lost: the others have evaluated them all along.</source>
+        <translation>不会丢失评估：其他节点一直在评估这些规则。</translation>
+    </message>
+    <message>
+        <source>Their evaluations of that time are lost.</source>
+        <translation>这段时间内的评估会丢失。</translation>
+    </message>
+    <message>
+        <source>Alerting goes on.</source>
+        <translation>告警继续工作。</translation>
     </message>
 </context>
 <context>
@@ -12474,22 +15854,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Findings</source>
         <translation>诊断结果</translation>
-    </message>
-    <message>
-        <source>Requests/s</source>
-        <translation>请求数/秒</translation>
-    </message>
-    <message>
-        <source>Latency p95, ms</source>
-        <translation>p95 延迟（ms）</translation>
-    </message>
-    <message>
-        <source>CPU, %</source>
-        <translation>CPU（%）</translation>
-    </message>
-    <message>
-        <source>Memory, MB</source>
-        <translation>内存（MB）</translation>
     </message>
     <message>
         <source>Up.</source>
@@ -12532,6 +15896,13 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::PageTabs</name>
+    <message>
+        <source>Tabs</source>
+        <translation>选项卡</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::PanelCard</name>
     <message>
         <source>Name</source>
@@ -12555,6 +15926,45 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::PermissionTab</name>
+    <message>
+        <source>Permission</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>Find a folder or dashboard</source>
+        <translation>查找文件夹或仪表板</translation>
+    </message>
+    <message>
+        <source>Folder or dashboard</source>
+        <translation>文件夹或仪表板</translation>
+    </message>
+    <message>
+        <source>Select one row of the list above.</source>
+        <translation>请在上方列表中选择一行。</translation>
+    </message>
+    <message>
+        <source>No folder or dashboard matches.</source>
+        <translation>没有匹配的文件夹或仪表板。</translation>
+    </message>
+    <message>
+        <source>No permission on %1: the account is disabled.</source>
+        <translation>对 %1 没有权限：账号已禁用。</translation>
+    </message>
+    <message>
+        <source>No permission on %1.</source>
+        <translation>对 %1 没有权限。</translation>
+    </message>
+    <message>
+        <source>Permission on %1: %2. The strongest entry counts.</source>
+        <translation>对 %1 的权限：%2。以最高的条目为准。</translation>
+    </message>
+    <message>
+        <source>No entry here or on a folder above applies.</source>
+        <translation>此处及上级文件夹中没有适用的条目。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Picture</name>
     <message>
         <source>The page had no data after 20 s.</source>
@@ -12571,6 +15981,193 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 cannot be written.</source>
         <translation>无法写入 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::PlanPanel</name>
+    <message>
+        <source>Apply the plan</source>
+        <translation>执行计划</translation>
+    </message>
+    <message>
+        <source>Retry what failed</source>
+        <translation>重试失败项</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Stop the plan</source>
+        <translation>停止计划</translation>
+    </message>
+    <message>
+        <source>Leave out</source>
+        <translation>移出计划</translation>
+    </message>
+    <message>
+        <source>Discard the plan</source>
+        <translation>放弃计划</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>计划</translation>
+    </message>
+    <message>
+        <source>Plan: %1 to do, %2 done, %3 failed</source>
+        <translation>计划：%1 项待办，%2 项完成，%3 项失败</translation>
+    </message>
+    <message>
+        <source>Close the plan</source>
+        <translation>关闭计划</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::PoliciesPage</name>
+    <message>
+        <source>Policies</source>
+        <translation>策略</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Routes</source>
+        <translation>路由</translation>
+    </message>
+    <message>
+        <source>Type the labels of an alert to see who would be told.</source>
+        <translation>输入告警的标签，查看会通知谁。</translation>
+    </message>
+    <message>
+        <source>Who takes this alert?</source>
+        <translation>谁会收到这条告警？</translation>
+    </message>
+    <message>
+        <source>Timings</source>
+        <translation>时间表</translation>
+    </message>
+    <message>
+        <source>There is no timing. Timings name the hours in which a policy is muted.</source>
+        <translation>没有时间表。时间表指定策略被屏蔽的时段。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Preferences</name>
+    <message>
+        <source>Language of the &amp;desktop</source>
+        <translation>跟随桌面语言(&amp;D)</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>&amp;Colours</source>
+        <translation>颜色(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Colours of the &amp;desktop</source>
+        <translation>跟随桌面配色(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Light</source>
+        <translation>浅色(&amp;L)</translation>
+    </message>
+    <message>
+        <source>D&amp;ark</source>
+        <translation>深色(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Strong &amp;contrast</source>
+        <translation>高对比度(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Density</source>
+        <translation>密度(&amp;D)</translation>
+    </message>
+    <message>
+        <source>C&amp;omfortable</source>
+        <translation>宽松(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Compact</source>
+        <translation>紧凑(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Size of text</source>
+        <translation>文字大小(&amp;S)</translation>
+    </message>
+    <message>
+        <source>La&amp;nguage</source>
+        <translation>语言(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Time &amp;zone</source>
+        <translation>时区(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>&amp;Local time</source>
+        <translation>本地时间(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;UTC</source>
+        <translation>UTC(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Refresh in&amp;terval</source>
+        <translation>刷新间隔(&amp;T)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written.</source>
+        <translation>无法写入 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is taken by &quot;%2&quot;.</source>
+        <translation>%1 已被“%2”占用。</translation>
+    </message>
+    <message>
+        <source>%1 is needed for typing. Expected other keys with Ctrl or Alt, or F1 to F12.</source>
+        <translation>%1 用于输入文字。应为带 Ctrl 或 Alt 的其他按键，或 F1 至 F12。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::PreferencesForm</name>
+    <message>
+        <source>Check the keychain</source>
+        <translation>检查密钥环</translation>
+    </message>
+    <message>
+        <source>Keychain</source>
+        <translation>密钥环</translation>
+    </message>
+    <message>
+        <source>Not asked yet.</source>
+        <translation>尚未查询。</translation>
+    </message>
+    <message>
+        <source>It answers.</source>
+        <translation>密钥环有响应。</translation>
+    </message>
+    <message>
+        <source>None found, or locked. Passwords are kept until the program ends.</source>
+        <translation>未找到或已锁定。密码仅保留到程序退出。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::PreviewBar</name>
+    <message>
+        <source>All</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Time range as saved</source>
+        <translation>已保存的时间范围</translation>
+    </message>
+    <message>
+        <source>Ask for the data again</source>
+        <translation>重新获取数据</translation>
     </message>
 </context>
 <context>
@@ -12712,6 +16309,781 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::QueryBox</name>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>查询</translation>
+    </message>
+    <message>
+        <source>Show it as</source>
+        <translation>显示为</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>Log lines</source>
+        <translation>日志行</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Type a query and press Enter.</source>
+        <translation>输入查询并按 Enter。</translation>
+    </message>
+    <message>
+        <source>Loading</source>
+        <translation>正在加载</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ReachTab</name>
+    <message>
+        <source>No answer</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>The node is busy, cut off, or of an older release.</source>
+        <translation>节点繁忙、失联或版本较旧。</translation>
+    </message>
+    <message>
+        <source>Not used</source>
+        <translation>未使用</translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation>可达</translation>
+    </message>
+    <message>
+        <source>Not reached</source>
+        <translation>不可达</translation>
+    </message>
+    <message>
+        <source>Reach</source>
+        <translation>可达性</translation>
+    </message>
+    <message>
+        <source>Is reached by</source>
+        <translation>访问目标</translation>
+    </message>
+    <message>
+        <source>Check the data sources again</source>
+        <translation>重新检查数据源</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>Heard</source>
+        <translation>已收到</translation>
+    </message>
+    <message>
+        <source>Not heard</source>
+        <translation>未收到</translation>
+    </message>
+    <message>
+        <source>Data sources are not checked: %1</source>
+        <translation>未检查数据源：%1</translation>
+    </message>
+    <message>
+        <source>Data sources of this organisation as of %1.</source>
+        <translation>本组织的数据源，检查于 %1。</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ReceiverTestView</name>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Integration</source>
+        <translation>集成</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Results of the test</source>
+        <translation>测试结果</translation>
+    </message>
+    <message>
+        <source>A test sends a real message. From each node it shows whether one of them cannot reach the receiver.</source>
+        <translation>测试会发送真实消息。从每个节点测试可发现无法连接接收方的节点。</translation>
+    </message>
+    <message>
+        <source>This contact point has no integration, so it tells nobody.</source>
+        <translation>此联络点没有集成，因此不会通知任何人。</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>正在发送…</translation>
+    </message>
+    <message>
+        <source>Test %1</source>
+        <translation>测试 %1</translation>
+    </message>
+    <message>
+        <source>Test messages that arrived: %1 of %2.</source>
+        <translation>已送达的测试消息：%1 条，共 %2 条。</translation>
+    </message>
+    <message>
+        <source>No message arrived from %1.</source>
+        <translation>来自 %1 的消息未送达。</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>已送达</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RelatedRows</name>
+    <message>
+        <source>Details: %1</source>
+        <translation>详情：%1</translation>
+    </message>
+    <message>
+        <source>Select one row of the list above.</source>
+        <translation>请在上方列表中选择一行。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RowActs</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RowsView</name>
+    <message>
+        <source>Copy as &amp;TSV</source>
+        <translation>复制为 TSV(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;JSON</source>
+        <translation>复制为 JSON(&amp;J)</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>复制为 Markdown(&amp;M)</translation>
+    </message>
+    <message>
+        <source>C&amp;olumns</source>
+        <translation>列(&amp;O)</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ServiceAccountsPage</name>
+    <message>
+        <source>Service accounts</source>
+        <translation>服务账号</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>访问权限</translation>
+    </message>
+    <message>
+        <source>Filter, such as role:admin expiry:expire</source>
+        <translation>筛选，例如 role:管理员 expiry:过期</translation>
+    </message>
+    <message>
+        <source>No service account matches. Programs sign in with the tokens of one.</source>
+        <translation>没有匹配的服务账号。程序使用服务账号的令牌登录。</translation>
+    </message>
+    <message>
+        <source>Copy token</source>
+        <translation>复制令牌</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Set role</source>
+        <translation>设置角色</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>禁用</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>启用</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Add service account</source>
+        <translation>添加服务账号</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Expected a name.</source>
+        <translation>需要填写名称。</translation>
+    </message>
+    <message>
+        <source>Add service account…</source>
+        <translation>添加服务账号…</translation>
+    </message>
+    <message>
+        <source>New service account</source>
+        <translation>新建服务账号</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>The service account %1</source>
+        <translation>服务账号 %1</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>重命名…</translation>
+    </message>
+    <message>
+        <source>Tokens</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>No program can use this account until it has a token.</source>
+        <translation>此账号有了令牌后，程序才能使用它。</translation>
+    </message>
+    <message>
+        <source>Add token</source>
+        <translation>添加令牌</translation>
+    </message>
+    <message>
+        <source>Expiry</source>
+        <translation>过期时间</translation>
+    </message>
+    <message>
+        <source>After a day</source>
+        <translation>1 天后</translation>
+    </message>
+    <message>
+        <source>After %1 days</source>
+        <translation>%1 天后</translation>
+    </message>
+    <message>
+        <source>Never</source>
+        <translation>从未</translation>
+    </message>
+    <message>
+        <source>New token of %1</source>
+        <translation>%1 的新令牌</translation>
+    </message>
+    <message>
+        <source>Add token…</source>
+        <translation>添加令牌…</translation>
+    </message>
+    <message>
+        <source>Delete token</source>
+        <translation>删除令牌</translation>
+    </message>
+    <message>
+        <source>Copy the token %1 now: it is not shown again.</source>
+        <translation>请立即复制令牌 %1：它不会再次显示。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SessionsPage</name>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>访问权限</translation>
+    </message>
+    <message>
+        <source>Filter, such as user:ana client:firefox</source>
+        <translation>筛选，例如 user:ana client:firefox</translation>
+    </message>
+    <message>
+        <source>No session matches.</source>
+        <translation>没有匹配的会话。</translation>
+    </message>
+    <message>
+        <source>Revoke session</source>
+        <translation>撤销会话</translation>
+    </message>
+    <message>
+        <source>Sign out everywhere</source>
+        <translation>在所有设备上退出登录</translation>
+    </message>
+    <message>
+        <source>Show the user</source>
+        <translation>显示用户</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SettingsPage</name>
+    <message>
+        <source>Settings</source>
+        <translation>设置</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>This console</source>
+        <translation>此控制台</translation>
+    </message>
+    <message>
+        <source>Shortcuts</source>
+        <translation>快捷键</translation>
+    </message>
+    <message>
+        <source>Settings of the cluster</source>
+        <translation>集群的设置</translation>
+    </message>
+    <message>
+        <source>No setting matches.</source>
+        <translation>没有匹配的设置。</translation>
+    </message>
+    <message>
+        <source>Filter, such as section:server -origin:default</source>
+        <translation>筛选，例如 section:server -origin:default</translation>
+    </message>
+    <message>
+        <source>Values and origins are those of %1. Other values at other nodes: %2. A node reads its settings from file, environment and command line when it starts.</source>
+        <translation>值和来源取自 %1。其他节点上不同的值：%2。节点在启动时从文件、环境变量和命令行读取设置。</translation>
+    </message>
+    <message>
+        <source>These are the values of %1. Origins and other nodes are not known now.</source>
+        <translation>这些是 %1 的值。目前无法得知来源和其他节点的情况。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ShortcutEditor</name>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>按键</translation>
+    </message>
+    <message>
+        <source>Usual keys</source>
+        <translation>默认按键</translation>
+    </message>
+    <message>
+        <source>Shortcuts</source>
+        <translation>快捷键</translation>
+    </message>
+    <message>
+        <source>Change the keys…</source>
+        <translation>更改按键…</translation>
+    </message>
+    <message>
+        <source>No keys</source>
+        <translation>不设按键</translation>
+    </message>
+    <message>
+        <source>Reset all keys</source>
+        <translation>重置所有按键</translation>
+    </message>
+    <message>
+        <source>Press the keys for &quot;%1&quot;, or Esc to leave them.</source>
+        <translation>请按下用于“%1”的按键，或按 Esc 保持不变。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SilenceForm</name>
+    <message>
+        <source>Silence</source>
+        <translation>静默</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>时长</translation>
+    </message>
+    <message>
+        <source>Comment</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Why, for whoever finds it</source>
+        <translation>原因，供他人查看</translation>
+    </message>
+    <message>
+        <source>New silence</source>
+        <translation>新建静默</translation>
+    </message>
+    <message>
+        <source>Counting…</source>
+        <translation>正在计数…</translation>
+    </message>
+    <message>
+        <source>Name at least one label.</source>
+        <translation>请至少指定一个标签。</translation>
+    </message>
+    <message>
+        <source>That is everything that fires.</source>
+        <translation>这包括了所有触发中的告警。</translation>
+    </message>
+    <message>
+        <source>Matches one alert now.</source>
+        <translation>当前匹配 1 个告警。</translation>
+    </message>
+    <message>
+        <source>Matches %1 alerts now.</source>
+        <translation>当前匹配 %1 个告警。</translation>
+    </message>
+    <message>
+        <source>The duration is &quot;%1&quot;, expected one such as 90m, 2h or 3d, of at most ten years.</source>
+        <translation>时长为“%1”，应为 90m、2h 或 3d 这样的值，最长十年。</translation>
+    </message>
+    <message>
+        <source>A silence needs a comment.</source>
+        <translation>静默需要填写备注。</translation>
+    </message>
+    <message>
+        <source>Silence for %1: %2</source>
+        <translation>静默 %1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SilencesPage</name>
+    <message>
+        <source>Silences</source>
+        <translation>静默</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Matchers</source>
+        <translation>匹配条件</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>结束</translation>
+    </message>
+    <message>
+        <source>Created by</source>
+        <translation>创建者</translation>
+    </message>
+    <message>
+        <source>Comment</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>标签</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>开始于</translation>
+    </message>
+    <message>
+        <source>No silence is found. A silence keeps alerts from being told for a while.</source>
+        <translation>未找到静默。静默可在一段时间内停止告警通知。</translation>
+    </message>
+    <message>
+        <source>Filter, such as state:active by:ana web-3</source>
+        <translation>筛选，例如 by:ana web-3</translation>
+    </message>
+    <message>
+        <source>Silenced alerts</source>
+        <translation>已静默的告警</translation>
+    </message>
+    <message>
+        <source>The alerts that the selected silences hold are listed here.</source>
+        <translation>此处列出所选静默覆盖的告警。</translation>
+    </message>
+    <message>
+        <source>New silence…</source>
+        <translation>新建静默…</translation>
+    </message>
+    <message>
+        <source>Duplicate…</source>
+        <translation>复制…</translation>
+    </message>
+    <message>
+        <source>Extend</source>
+        <translation>延长</translation>
+    </message>
+    <message>
+        <source>Extend by an hour</source>
+        <translation>延长 1 小时</translation>
+    </message>
+    <message>
+        <source>Extend by 8 hours</source>
+        <translation>延长 8 小时</translation>
+    </message>
+    <message>
+        <source>Extend by a day</source>
+        <translation>延长 1 天</translation>
+    </message>
+    <message>
+        <source>Extend by a week</source>
+        <translation>延长 1 周</translation>
+    </message>
+    <message>
+        <source>Expire…</source>
+        <translation>结束…</translation>
+    </message>
+    <message>
+        <source>it resolves</source>
+        <translation>告警恢复时</translation>
+    </message>
+    <message>
+        <source>Extend silences</source>
+        <translation>延长静默</translation>
+    </message>
+    <message>
+        <source>Firing alerts that will be told again, unless something else keeps them quiet: %1.</source>
+        <translation>若无其他原因阻止，将重新通知的告警：%1 个。</translation>
+    </message>
+    <message>
+        <source>Expire now</source>
+        <translation>立即结束</translation>
+    </message>
+    <message>
+        <source>Expire silences</source>
+        <translation>结束静默</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SourceFields</name>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Default data source</source>
+        <translation>默认数据源</translation>
+    </message>
+    <message>
+        <source>Stored. Type to replace it.</source>
+        <translation>已存储。输入内容即可替换。</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>移除 %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::SourceForm</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Save and test from all nodes</source>
+        <translation>保存并从所有节点测试</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Save or cancel this one first.</source>
+        <translation>请先保存或取消当前的数据源。</translation>
+    </message>
+    <message>
+        <source>Expected a name.</source>
+        <translation>需要填写名称。</translation>
+    </message>
+    <message>
+        <source>Saving</source>
+        <translation>正在保存</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <translation>保存 %1</translation>
+    </message>
+    <message>
+        <source>It was changed meanwhile. Saving again sets only the fields that you changed.</source>
+        <translation>它已在此期间被更改。再次保存只会设置您更改过的字段。</translation>
+    </message>
+    <message>
+        <source>Save again</source>
+        <translation>再次保存</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::StatusLine</name>
+    <message>
+        <source>not connected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>data %1 old</source>
+        <translation>%1前的数据</translation>
+    </message>
+    <message>
+        <source>data of %1</source>
+        <translation>%1 的数据</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::TailView</name>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Follow</source>
+        <translation>跟随</translation>
+    </message>
+    <message>
+        <source>Pause (%1 more)</source>
+        <translation>暂停（另有 %1 条）</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::TeamsPage</name>
+    <message>
+        <source>Teams</source>
+        <translation>团队</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>访问权限</translation>
+    </message>
+    <message>
+        <source>Filter by name or e-mail</source>
+        <translation>按名称或电子邮件筛选</translation>
+    </message>
+    <message>
+        <source>No team matches. A team gives all its members the same permissions.</source>
+        <translation>没有匹配的团队。团队为所有成员提供相同的权限。</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>E-mail</source>
+        <translation>邮箱</translation>
+    </message>
+    <message>
+        <source>Expected a name.</source>
+        <translation>需要填写名称。</translation>
+    </message>
+    <message>
+        <source>The team %1</source>
+        <translation>团队 %1</translation>
+    </message>
+    <message>
+        <source>Add team…</source>
+        <translation>添加团队…</translation>
+    </message>
+    <message>
+        <source>New team</source>
+        <translation>新建团队</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>重命名…</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>This team has no members yet.</source>
+        <translation>此团队还没有成员。</translation>
+    </message>
+    <message>
+        <source>Add members</source>
+        <translation>添加成员</translation>
+    </message>
+    <message>
+        <source>Logins, with commas between them</source>
+        <translation>用户名，以逗号分隔</translation>
+    </message>
+    <message>
+        <source>New members of %1</source>
+        <translation>%1 的新成员</translation>
+    </message>
+    <message>
+        <source>Add members…</source>
+        <translation>添加成员…</translation>
+    </message>
+    <message>
+        <source>Make admin</source>
+        <translation>设为管理员</translation>
+    </message>
+    <message>
+        <source>Make plain member</source>
+        <translation>设为普通成员</translation>
+    </message>
+    <message>
+        <source>Remove from the team</source>
+        <translation>从团队移除</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::Tray</name>
     <message>
         <source>&amp;Clusters…</source>
@@ -12769,32 +17141,345 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>在所有设备上退出登录</translation>
     </message>
     <message>
-        <source>Add user %1 as %2</source>
-        <translation>添加用户 %1，角色为%2</translation>
+        <source>Add user</source>
+        <translation>添加用户</translation>
     </message>
     <message>
-        <source>Give %1 the role %2</source>
-        <translation>将 %1 的角色设为%2</translation>
+        <source>Login</source>
+        <translation>用户名</translation>
     </message>
     <message>
-        <source>Enable %1</source>
-        <translation>启用 %1</translation>
+        <source>Name</source>
+        <translation>名称</translation>
     </message>
     <message>
-        <source>Disable %1</source>
-        <translation>禁用 %1</translation>
+        <source>E-mail</source>
+        <translation>邮箱</translation>
     </message>
     <message>
-        <source>%1 cannot sign in any more.</source>
-        <translation>%1 已无法登录。</translation>
+        <source>Password</source>
+        <translation>密码</translation>
     </message>
     <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
+        <source>Expected a login or an e-mail address.</source>
+        <translation>请输入用户名或邮箱地址。</translation>
     </message>
     <message>
-        <source>Sign out %1 everywhere</source>
-        <translation>让 %1 在所有设备上退出登录</translation>
+        <source>New user</source>
+        <translation>新建用户</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Remove from the organisation</source>
+        <translation>从组织移除</translation>
+    </message>
+    <message>
+        <source>Add to the team</source>
+        <translation>加入团队</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>团队</translation>
+    </message>
+    <message>
+        <source>There is no team yet. Add one on the page Teams.</source>
+        <translation>还没有团队。请在“团队”页面添加。</translation>
+    </message>
+    <message>
+        <source>Add the selected users to a team</source>
+        <translation>将所选用户加入团队</translation>
+    </message>
+    <message>
+        <source>Add to team…</source>
+        <translation>加入团队…</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation type="unfinished">导入…</translation>
+    </message>
+    <message>
+        <source>Import users</source>
+        <translation>导入用户</translation>
+    </message>
+    <message>
+        <source>Tables (*.csv *.tsv *.txt)</source>
+        <translation>表格 (*.csv *.tsv *.txt)</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation type="unfinished">导出…</translation>
+    </message>
+    <message>
+        <source>Export users</source>
+        <translation>导出用户</translation>
+    </message>
+    <message>
+        <source>Nothing was imported.</source>
+        <translation>未导入任何内容。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Users in the file: %1. Changes that wait in the plan: %2.</source>
+        <translation>文件中的用户：%1。计划中待执行的更改：%2。</translation>
+    </message>
+    <message>
+        <source>Columns that are ignored: %1.</source>
+        <translation>已忽略的列：%1。</translation>
+    </message>
+    <message>
+        <source>The list of users is not there yet.</source>
+        <translation>用户列表尚未加载。</translation>
+    </message>
+    <message>
+        <source>Users written to %1: %2.</source>
+        <translation>已写入 %1 的用户：%2。</translation>
+    </message>
+    <message>
+        <source>Nothing was exported.</source>
+        <translation>未导出任何内容。</translation>
+    </message>
+    <message>
+        <source>Profile</source>
+        <translation>个人资料</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Server administrator</source>
+        <translation>服务器管理员</translation>
+    </message>
+    <message>
+        <source>Profile of %1</source>
+        <translation>%1 的个人资料</translation>
+    </message>
+    <message>
+        <source>Edit user…</source>
+        <translation>编辑用户…</translation>
+    </message>
+    <message>
+        <source>Set password</source>
+        <translation>设置密码</translation>
+    </message>
+    <message>
+        <source>New password</source>
+        <translation>新密码</translation>
+    </message>
+    <message>
+        <source>Once more</source>
+        <translation>再次输入</translation>
+    </message>
+    <message>
+        <source>New password for %1. Their other sessions end.</source>
+        <translation>%1 的新密码。该用户的其他会话将结束。</translation>
+    </message>
+    <message>
+        <source>The two passwords differ.</source>
+        <translation>两次输入的密码不一致。</translation>
+    </message>
+    <message>
+        <source>Set password…</source>
+        <translation>设置密码…</translation>
+    </message>
+    <message>
+        <source>Organisations</source>
+        <translation>组织</translation>
+    </message>
+    <message>
+        <source>In no organisation.</source>
+        <translation>不属于任何组织。</translation>
+    </message>
+    <message>
+        <source>Add to the organisation</source>
+        <translation>加入该组织</translation>
+    </message>
+    <message>
+        <source>Organisation</source>
+        <translation>组织</translation>
+    </message>
+    <message>
+        <source>Another organisation for %1</source>
+        <translation>为 %1 添加组织</translation>
+    </message>
+    <message>
+        <source>Add to an organisation…</source>
+        <translation>加入组织…</translation>
+    </message>
+    <message>
+        <source>Set role there</source>
+        <translation>设置在该组织的角色</translation>
+    </message>
+    <message>
+        <source>Remove from there</source>
+        <translation>从该组织移除</translation>
+    </message>
+    <message>
+        <source>Teams</source>
+        <translation>团队</translation>
+    </message>
+    <message>
+        <source>In no team of this organisation.</source>
+        <translation>不属于此组织的任何团队。</translation>
+    </message>
+    <message>
+        <source>Remove from the team</source>
+        <translation>从团队移除</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Signed in nowhere.</source>
+        <translation>未在任何设备上登录。</translation>
+    </message>
+    <message>
+        <source>Revoke session</source>
+        <translation>撤销会话</translation>
+    </message>
+    <message>
+        <source>All invitations</source>
+        <translation>所有邀请</translation>
+    </message>
+    <message>
+        <source>No invitation waits.</source>
+        <translation>没有待处理的邀请。</translation>
+    </message>
+    <message>
+        <source>Copy link</source>
+        <translation>复制链接</translation>
+    </message>
+    <message>
+        <source>Revoke invitation</source>
+        <translation>撤销邀请</translation>
+    </message>
+    <message>
+        <source>Invite</source>
+        <translation>邀请</translation>
+    </message>
+    <message>
+        <source>E-mail or login</source>
+        <translation>电子邮件或用户名</translation>
+    </message>
+    <message>
+        <source>Send the link by e-mail</source>
+        <translation>通过邮件发送链接</translation>
+    </message>
+    <message>
+        <source>Invite…</source>
+        <translation>邀请…</translation>
+    </message>
+    <message>
+        <source>New invitation</source>
+        <translation>新邀请</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::VersionsPane</name>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>还原…</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Version %1 becomes the newest, for all who look at the dashboard. The others stay.</source>
+        <translation>版本 %1 将成为所有查看者看到的最新版本。其他版本会保留。</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>还原</translation>
+    </message>
+    <message>
+        <source>Select a version to see what it changed, or two to compare them.</source>
+        <translation>选择一个版本查看其更改，或选择两个进行比较。</translation>
+    </message>
+    <message>
+        <source>No version before this one is kept.</source>
+        <translation>没有保留更早的版本。</translation>
+    </message>
+    <message>
+        <source>From version %1 to version %2</source>
+        <translation>从版本 %1 到版本 %2</translation>
+    </message>
+    <message>
+        <source>Restore version %1 of %2</source>
+        <translation>还原 %2 的版本 %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::WindowMenus</name>
+    <message>
+        <source>&amp;Sort by</source>
+        <translation>排序依据(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>视图(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Layouts</source>
+        <translation>布局(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Go</source>
+        <translation>转到(&amp;G)</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>帮助(&amp;H)</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::WindowSearch</name>
+    <message>
+        <source>Search or run…</source>
+        <translation>搜索或运行…</translation>
+    </message>
+    <message>
+        <source>&gt; action    @ user    # dashboard    ! node    Ctrl+Enter: in a new tab</source>
+        <translation>&gt; 操作    @ 用户    # 仪表板    ! 节点    Ctrl+Enter：在新选项卡中打开</translation>
+    </message>
+    <message>
+        <source>Go to this address</source>
+        <translation>转到此地址</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
     </message>
 </context>
 <context>

@@ -1,5 +1,8 @@
 #pragma once
 
+#include "models/keyedmodel.h"
+
+#include <QCollator>
 #include <QSortFilterProxyModel>
 
 #include <vector>
@@ -12,12 +15,15 @@ class FilteredRows final : public QSortFilterProxyModel
     Q_OBJECT
 
 public:
-    explicit FilteredRows(QAbstractItemModel &source, QObject *parent = nullptr);
+    explicit FilteredRows(KeyedModel &source, QObject *parent = nullptr);
 
     /// Names of columns are their ids, or as a person reads them; an unknown one is part of the text. Several words all have to match.
     void setFilter(const QString &text);
     /// Rows at the top that match, also while none is shown in a view.
     [[nodiscard]] int matching() const { return rowCount(); }
+    [[nodiscard]] const KeyedModel &source() const { return m_source; }
+    /// The cell that is shown at @p index; an empty one if the row has none there.
+    [[nodiscard]] const Cell &cell(const QModelIndex &index) const;
 
 protected:
     [[nodiscard]] bool filterAcceptsRow(int row, const QModelIndex &parent) const override;
@@ -31,7 +37,21 @@ private:
         bool isUnwanted = false;
     };
 
+    /// Places of the top rows in the order of one column, by their rows in the source; equal ones share a place.
+    struct Ranks
+    {
+        int column = -1;
+        int comparisons = 0; // made without them
+        std::vector<int> places = {};
+    };
+
+    [[nodiscard]] bool comesBefore(const Cell &one, const Cell &other) const;
+    [[nodiscard]] std::vector<int> placesIn(int column) const;
+
+    const KeyedModel &m_source;
+    QCollator m_collator;
     std::vector<Word> m_words;
+    mutable Ranks m_ranks; // of the source as it is
 };
 
 } // namespace mdash::console

@@ -18,9 +18,12 @@ public:
     OverviewPage(ClusterClient &client, ClusterNews &news, QWidget *parent = nullptr);
 
     void refresh() override;
+    /// The name of a node.
+    void showObject(const QString &object) override;
 
 private:
     void follow();
+    void followNodes();
     void showCluster(const ClusterReport &cluster);
 
     ClusterClient &m_client;
@@ -29,7 +32,8 @@ private:
     ClusterMap *m_map;
     NodeCharts *m_charts;
     KeyedModel m_nodes, m_findings, m_events;
-    RowsView *m_findingsView;
+    RowsView *m_nodesView, *m_findingsView;
+    QString m_wanted; // to select when it is there
 };
 
 } // namespace mdash::console

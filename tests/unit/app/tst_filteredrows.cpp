@@ -55,6 +55,34 @@ private Q_SLOTS:
         QCOMPARE(rows.index(0, 0).data().toString(), u"2 h"_s);
         QCOMPARE(rows.index(2, 0).data().toString(), u"9 min"_s);
     }
+
+    void sort_ofManyRowsFollowsTheirChanges()
+    {
+        const auto nameOf = [](int number) { return Cell{u"n%1"_s.arg(number, 4, 10, QChar(u'0')), {}}; };
+        std::vector<Row> all;
+        for (int i = 0; i < 3'000; ++i)
+            all.push_back({QString::number(i), {nameOf(i * 7 % 3'000)}});
+        all[0].children = {{u"b"_s, {nameOf(2)}}, {u"a"_s, {nameOf(1)}}};
+        KeyedModel model({{u"name"_s, u"Name"_s}});
+        model.setRows(all);
+        FilteredRows rows(model);
+        const auto isSorted = [&rows] {
+            QStringList names;
+            for (int i = 0; i < rows.rowCount(); ++i)
+                names.append(rows.index(i, 0).data().toString());
+            return std::ranges::is_sorted(names);
+        };
+
+        rows.sort(0);
+        QVERIFY(isSorted());
+        QCOMPARE(rows.index(0, 0, rows.index(0, 0)).data().toString(), u"n0001"_s);
+
+        all[1].cells = {nameOf(9'999)};
+        all.erase(all.begin() + 5);
+        all.push_back({u"new"_s, {nameOf(1'500)}});
+        model.setRows(all);
+        QVERIFY(isSorted());
+    }
 };
 
 QTEST_APPLESS_MAIN(tst_FilteredRows)
