@@ -17258,7 +17258,7 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Import…</source>
-        <translation type="unfinished">Importieren…</translation>
+        <translation>Importieren …</translation>
     </message>
     <message>
         <source>Import users</source>
@@ -17270,7 +17270,7 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Export…</source>
-        <translation type="unfinished">Exportieren…</translation>
+        <translation>Exportieren …</translation>
     </message>
     <message>
         <source>Export users</source>

@@ -17198,7 +17198,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Import…</source>
-        <translation type="unfinished">导入…</translation>
+        <translation>导入…</translation>
     </message>
     <message>
         <source>Import users</source>
@@ -17210,7 +17210,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Export…</source>
-        <translation type="unfinished">导出…</translation>
+        <translation>导出…</translation>
     </message>
     <message>
         <source>Export users</source>
