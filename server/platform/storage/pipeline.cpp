@@ -1,5 +1,7 @@
 #include "platform/storage/databaseprivate.h"
 
+#include <QScopeGuard>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -51,9 +53,8 @@ std::optional<Database::Private::Running> Database::Private::takeReadAhead(const
     const auto found = std::ranges::find_if(readsAhead, [&](const Queued &each) { return each.sql == sql && each.values == values; });
     if (found == readsAhead.end())
         return std::nullopt;
-    auto running = std::move(found->running);
-    readsAhead.erase(found);
-    return running;
+    const auto erasing = qScopeGuard([&] { readsAhead.erase(found); }); // GCC 12 takes a local optional for uninitialised
+    return std::move(found->running);
 }
 
 Result<Database::Private::Running> Database::Private::executeWithQueued(const QString &sql, const SqlValues &values)
