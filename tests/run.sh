@@ -141,7 +141,7 @@ if wants threads; then
 fi
 if wants console || wants lint; then
     step "build of the desktop console"
-    build_preset console-tests metrics-dashboard-console unit-app console-steps mdash_web
+    build_preset console-tests metrics-dashboard-console metrics-dashboard-licence unit-app console-steps mdash_web
 fi
 if wants install; then
     step "the node alone, installed and packed"
