@@ -14573,7 +14573,7 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Asking the new database…</source>
-        <translation>Die neue Datenbank wird gefragt …</translation>
+        <translation>Die neue Datenbank wird gefragt…</translation>
     </message>
     <message>
         <source>%1 rows can be moved to %2. The old database takes no writes afterwards.</source>
@@ -17258,7 +17258,7 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Import…</source>
-        <translation>Importieren …</translation>
+        <translation>Importieren…</translation>
     </message>
     <message>
         <source>Import users</source>
@@ -17270,7 +17270,7 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>Export…</source>
-        <translation>Exportieren …</translation>
+        <translation>Exportieren…</translation>
     </message>
     <message>
         <source>Export users</source>

@@ -1,5 +1,7 @@
 #include "shell/picture.h"
 
+#include <QCoreApplication>
+
 using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
@@ -36,6 +38,8 @@ void Picture::look()
 void Picture::save()
 {
     m_isOver = false;
+    for (int depth = 0; depth < 10; ++depth) // each layout that changes asks the one around it
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     if (m_window.grab().save(m_file, "PNG"))
         return end({});
     end(fail(ErrorCode::Internal, tr("%1 cannot be written.").arg(m_file)));

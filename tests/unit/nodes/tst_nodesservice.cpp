@@ -1,5 +1,6 @@
 #include "features/nodes/nodesjson.h"
 
+#include "api/describedjson.h"
 #include "base/json.h"
 #include "platform/cluster/clusterwatch.h"
 #include "platform/cluster/jobs.h"
@@ -78,7 +79,7 @@ private Q_SLOTS:
 
         const auto overview = service.overview();
         QVERIFY2(overview, overview ? "" : qPrintable(overview.error().detail));
-        const auto json = JsonDocument::parse(toJson(*overview, u"id-a"_s));
+        const auto json = JsonDocument::parse(jsonOf(clusterReportOf(*overview, u"id-a"_s)));
         const JsonValue root = json->root();
 
         QCOMPARE(root["clusterId"].text().size(), 32);
@@ -264,7 +265,7 @@ private Q_SLOTS:
         QCOMPARE(config->settings.size(), 2U);
         QVERIFY(config->settings[0].others.empty());
         QCOMPARE(config->settings[1].others, (std::vector<std::pair<QString, QString>>{{u"b"_s, u"*****"_s}}));
-        const std::string json = toJson(*config);
+        const std::string json = jsonOf(settingsReportOf(*config));
         QVERIFY(json.find("print") == std::string::npos);
         QCOMPARE(JsonDocument::parse(json)->root()["settings"].elements()[1]["differs"].boolean(), true);
         QCOMPARE(service.config(u"nobody"_s).error().code, ErrorCode::NotFound);
@@ -310,7 +311,7 @@ private Q_SLOTS:
         const auto rest = service.events(last->front().id, 10);
         QCOMPARE(rest->size(), 1U);
         QCOMPARE(rest->front().node, u"c"_s);
-        const auto json = JsonDocument::parse(toJson(*rest));
+        const auto json = JsonDocument::parse(jsonOf(eventListOf(*rest)));
         const JsonValue event = json->root()["events"].elements()[0];
         QCOMPARE(event["text"].text(), u"c started (0.1)."_s);
         QCOMPARE(event["args"].json(), std::string(R"(["c","0.1"])")); // for the same sentence in another language
