@@ -1,6 +1,7 @@
 #include "models/filteredrows.h"
 
 #include <algorithm>
+#include <numeric>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -94,33 +95,41 @@ bool FilteredRows::lessThan(const QModelIndex &left, const QModelIndex &right) c
     if (m_ranks.column != left.column())
         m_ranks = {left.column()};
     if (m_ranks.places.empty() && ++m_ranks.comparisons == 4 * manyRows)
-        m_ranks.places = placesIn(left.column());
-    if (!m_ranks.places.empty() && !m_source.parent(left).isValid())
+        m_ranks = ranksIn(left.column());
+    if (!m_ranks.places.empty() && (m_ranks.isFlat || !m_source.parent(left).isValid()))
         return m_ranks.places[static_cast<std::size_t>(left.row())] < m_ranks.places[static_cast<std::size_t>(right.row())];
     return comesBefore(cellAt(m_source.cells(left), left.column()), cellAt(m_source.cells(right), right.column()));
 }
 
-std::vector<int> FilteredRows::placesIn(int column) const
+FilteredRows::Ranks FilteredRows::ranksIn(int column) const
 {
     struct Key
     {
-        std::optional<QCollatorSortKey> text; // unless it sorts by something else
+        std::optional<QCollatorSortKey> text; // if it sorts by that
+        std::optional<qint64> number; // likewise
         const Cell *cell;
-        std::size_t row;
     };
+    Ranks ranks{column};
     std::vector<Key> keys;
     for (int row = 0, count = m_source.rowCount(); row < count; ++row) {
-        const Cell &cell = cellAt(m_source.cells(m_source.index(row, 0)), column);
-        keys.push_back({cell.order.isValid() ? std::nullopt : std::optional(m_collator.sortKey(cell.text)), &cell, keys.size()});
+        const QModelIndex index = m_source.index(row, 0);
+        const Cell &cell = cellAt(m_source.cells(index), column);
+        const bool isWhole = cell.order.typeId() == QMetaType::Int || cell.order.typeId() == QMetaType::LongLong;
+        keys.push_back({cell.order.isValid() ? std::nullopt : std::optional(m_collator.sortKey(cell.text)),
+                        isWhole ? std::optional(cell.order.toLongLong()) : std::nullopt, &cell});
+        ranks.isFlat = ranks.isFlat && m_source.rowCount(index) == 0;
     }
-    const auto isBefore = [this](const Key &a, const Key &b) {
-        return a.text && b.text ? *a.text < *b.text : comesBefore(*a.cell, *b.cell);
+    const auto isBefore = [&](std::size_t one, std::size_t other) {
+        const Key &a = keys[one], &b = keys[other];
+        return a.number && b.number ? *a.number < *b.number : a.text && b.text ? *a.text < *b.text : comesBefore(*a.cell, *b.cell);
     };
-    std::ranges::stable_sort(keys, isBefore);
-    std::vector<int> places(keys.size());
-    for (std::size_t i = 1; i < keys.size(); ++i)
-        places[keys[i].row] = places[keys[i - 1].row] + (isBefore(keys[i - 1], keys[i]) ? 1 : 0);
-    return places;
+    std::vector<std::size_t> rows(keys.size());
+    std::iota(rows.begin(), rows.end(), 0);
+    std::ranges::stable_sort(rows, isBefore);
+    ranks.places.resize(rows.size());
+    for (std::size_t i = 1; i < rows.size(); ++i)
+        ranks.places[rows[i]] = ranks.places[rows[i - 1]] + (isBefore(rows[i - 1], rows[i]) ? 1 : 0);
+    return ranks;
 }
 
 bool FilteredRows::comesBefore(const Cell &one, const Cell &other) const

@@ -43,10 +43,11 @@ private:
         int column = -1;
         int comparisons = 0; // made without them
         std::vector<int> places = {};
+        bool isFlat = true; // so no row need be asked for its parent
     };
 
     [[nodiscard]] bool comesBefore(const Cell &one, const Cell &other) const;
-    [[nodiscard]] std::vector<int> placesIn(int column) const;
+    [[nodiscard]] Ranks ranksIn(int column) const;
 
     const KeyedModel &m_source;
     QCollator m_collator;

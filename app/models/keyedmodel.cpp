@@ -124,9 +124,10 @@ const std::vector<Cell> &KeyedModel::cells(const QModelIndex &index) const
 
 QModelIndex KeyedModel::index(int row, int column, const QModelIndex &parent) const
 {
-    if (!hasIndex(row, column, parent))
+    const auto &children = itemOf(parent).children; // not by hasIndex(): sorting asks twice for each comparison
+    if (row < 0 || row >= std::ssize(children) || column < 0 || column >= std::ssize(m_columns) || parent.column() > 0)
         return {};
-    return createIndex(row, column, itemOf(parent).children[static_cast<std::size_t>(row)].get());
+    return createIndex(row, column, children[static_cast<std::size_t>(row)].get());
 }
 
 QModelIndex KeyedModel::parent(const QModelIndex &child) const

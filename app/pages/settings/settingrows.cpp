@@ -14,7 +14,7 @@ struct SettingRows
     Q_DECLARE_TR_FUNCTIONS(SettingRows)
 };
 
-Cell differenceCell(const ComparedSettings::Setting &setting, const QString &name, const std::vector<FindingReport> &findings)
+Cell differenceCell(const NodeSettingReport &setting, const QString &name, const std::vector<FindingReport> &findings)
 {
     if (setting.others.empty())
         return {{}, 2};
@@ -30,12 +30,12 @@ Cell differenceCell(const ComparedSettings::Setting &setting, const QString &nam
 
 } // namespace
 
-ComparedSettings uncompared(const SettingsBySection &sections)
+NodeSettingsReport uncompared(const SettingsBySection &sections)
 {
-    ComparedSettings all;
+    NodeSettingsReport all;
     for (const auto &[section, values] : sections) {
         for (const auto &[key, value] : values)
-            all.settings.push_back({section, key, value, u"–"_s, {}});
+            all.settings.push_back({section, key, value, u"–"_s});
     }
     return all;
 }
@@ -49,11 +49,11 @@ std::vector<Column> clusterSettingColumns()
             {u"others"_s, SettingRows::tr("Other nodes")}};
 }
 
-std::vector<Row> clusterSettingRows(const ComparedSettings &compared, const std::vector<FindingReport> &findings)
+std::vector<Row> clusterSettingRows(const NodeSettingsReport &compared, const std::vector<FindingReport> &findings)
 {
     const auto shortened = [](const QString &text) { return Cell{text.size() > 32 ? text.left(31) + u'…' : text, {}, State::None, text}; };
     std::vector<Row> rows;
-    for (const ComparedSettings::Setting &setting : compared.settings) {
+    for (const NodeSettingReport &setting : compared.settings) {
         const QString name = setting.section == "DEFAULT"_L1 ? setting.key : setting.section + u'.' + setting.key;
         rows.push_back({name,
                         {{setting.section, {}},

@@ -61,7 +61,7 @@ void SettingsPage::followNews()
     if (!node || m_news.error())
         return askTheNode();
     const QString path = u"/api/cluster/nodes/%1/config"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(node->id)));
-    m_client.ask<ComparedSettings>({.path = path}, this, [this, name = node->name](const Result<ComparedSettings> &compared) {
+    m_client.ask<NodeSettingsReport>({.path = path}, this, [this, name = node->name](const Result<NodeSettingsReport> &compared) {
         if (!compared)
             return askTheNode();
         const auto differing = std::ranges::count_if(compared->settings, [](const auto &each) { return !each.others.empty(); });
@@ -81,7 +81,7 @@ void SettingsPage::askTheNode()
     });
 }
 
-void SettingsPage::list(const ComparedSettings &compared, const QString &sentence)
+void SettingsPage::list(const NodeSettingsReport &compared, const QString &sentence)
 {
     m_whose->setText(sentence);
     m_settings.setRows(clusterSettingRows(compared, m_news.cluster() ? m_news.cluster()->findings : std::vector<FindingReport>()));

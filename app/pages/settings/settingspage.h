@@ -28,7 +28,7 @@ private:
     [[nodiscard]] QWidget *makeTable();
     void followNews();
     void askTheNode();
-    void list(const ComparedSettings &compared, const QString &sentence);
+    void list(const NodeSettingsReport &compared, const QString &sentence);
 
     ClusterClient &m_client;
     ClusterNews &m_news;
