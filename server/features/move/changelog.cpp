@@ -55,10 +55,24 @@ Result<void> ChangeLog::makeTrigger(const QString &name, const QString &when, co
                           head + u"EXECUTE FUNCTION %1()"_s.arg(name));
 }
 
-Result<void> ChangeLog::begin()
+/// In one commit on SQLite, whose readers fail when the schema changes again while they read it anew. Servers lock table by table.
+Result<void> ChangeLog::changeSchema(const std::function<Result<void>()> &work)
 {
-    return m_database.execute(u"DELETE FROM move_change"_s).and_then([this](qint64) {
-        return makeTrigger(nameFor(u"fence"_s), u"BEFORE INSERT ON move_change"_s, fenceBody(m_database.dialect().kind()));
+    return m_database.dialect().kind() == DatabaseKind::Sqlite ? m_database.transact([&](Transaction &) { return work(); }) : work();
+}
+
+Result<void> ChangeLog::begin(const std::vector<TableShape> &tables, const std::function<Result<void>()> &goOn)
+{
+    const DatabaseKind kind = m_database.dialect().kind();
+    return changeSchema([&] {
+        auto done = m_database.execute(u"DELETE FROM move_change"_s).and_then([&](qint64) {
+            return makeTrigger(nameFor(u"fence"_s), u"BEFORE INSERT ON move_change"_s, fenceBody(kind));
+        });
+        for (const TableShape &table : tables)
+            done = done.and_then([&] { return watch(table); }).and_then([&] {
+                return kind == DatabaseKind::Sqlite ? Result<void>() : goOn();
+            });
+        return done;
     });
 }
 
@@ -90,11 +104,13 @@ Result<void> ChangeLog::end()
     if (!names)
         return tl::unexpected(names.error());
     const QString drop = kind == DatabaseKind::Postgres ? u"DROP FUNCTION IF EXISTS %1() CASCADE"_s : u"DROP TRIGGER IF EXISTS %1"_s;
-    for (const QString &name : *names) {
-        if (const auto done = name.startsWith(nameFor({})) ? m_database.run(drop.arg(name)) : Result<void>(); !done)
-            return done;
-    }
-    return {};
+    return changeSchema([&]() -> Result<void> {
+        for (const QString &name : *names) {
+            if (const auto done = name.startsWith(nameFor({})) ? m_database.run(drop.arg(name)) : Result<void>(); !done)
+                return done;
+        }
+        return {};
+    });
 }
 
 Result<ChangedRows> ChangeLog::read(const std::vector<TableShape> &tables)

@@ -19,10 +19,9 @@ class ChangeLog
 public:
     ChangeLog(Database &database, QString moveId) : m_database(database), m_moveId(std::move(moveId)) {}
 
-    /// Empties the log, which the triggers of no earlier move may write any more.
-    Result<void> begin();
-    /// Returns when transactions that wrote @p table without the triggers have ended.
-    Result<void> watch(const TableShape &table);
+    /// Empties the log, and returns when transactions that wrote without the triggers have ended. Calls @p goOn between the tables of a
+    /// server, and ends with its failure.
+    Result<void> begin(const std::vector<TableShape> &tables, const std::function<Result<void>()> &goOn);
     /// Takes away the triggers of this move, of which some or all may be missing.
     Result<void> end();
 
@@ -33,6 +32,8 @@ public:
 
 private:
     [[nodiscard]] QString nameFor(const QString &table) const;
+    Result<void> changeSchema(const std::function<Result<void>()> &work);
+    Result<void> watch(const TableShape &table);
     Result<void> makeTrigger(const QString &name, const QString &when, const QString &body);
 
     Database &m_database;

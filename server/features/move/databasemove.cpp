@@ -138,12 +138,11 @@ Result<void> Mover::prepare()
     if (!tables)
         return tl::unexpected(tables.error());
     m_copy.emplace(m_writer, *std::move(tables), arriving);
-    ChangeLog log(m_source, m_move.id);
-    const auto explained = [this](const Error &error) { return explainMoveFailure(error, u"triggers in the old database"_s, m_source); };
-    auto done = expectSameSchema().and_then([&] { return log.begin().map_error(explained); });
-    for (const TableShape &table : m_copy->tables())
-        done = done.and_then([&] { return log.watch(table).map_error(explained); }).and_then([this] { return advance(0); });
-    return done;
+    return expectSameSchema().and_then([this] {
+        return ChangeLog(m_source, m_move.id).begin(m_copy->tables(), [this] { return advance(0); }).map_error([this](const Error &error) {
+            return explainMoveFailure(error, u"triggers in the old database"_s, m_source);
+        });
+    });
 }
 
 Result<void> Mover::catchUp(const std::function<Result<void>()> &inSameSnapshot)
