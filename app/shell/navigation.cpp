@@ -79,7 +79,7 @@ QTreeWidgetItem *Navigation::find(const QString &id) const
 void Navigation::setBadge(const QString &id, const Badge &badge)
 {
     if (QTreeWidgetItem *item = find(id)) {
-        item->setFirstColumnSpanned(badge.text.isEmpty() && badge.state == State::None); // a long title has the room
+        item->setFirstColumnSpanned(badge.text.isEmpty() && badge.state == console::State::None); // a long title has the room
         item->setText(1, badge.text);
         item->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);
         item->setData(1, KeyedModel::StateRole, static_cast<int>(badge.state));
