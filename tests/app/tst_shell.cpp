@@ -48,6 +48,7 @@ void answer(const QString &text, Qt::KeyboardModifiers modifiers = {})
 
 void run(MainWindow &window, const QString &typed, Qt::KeyboardModifiers modifiers = {})
 {
+    QCoreApplication::processEvents(); // the going of the palette before would close this one
     keys(window, "Ctrl+K");
     answer(typed, modifiers);
 }
