@@ -2,6 +2,11 @@
 
 #include "api/described.h"
 
+#include <QString>
+
+#include <map>
+#include <optional>
+
 namespace mdash {
 
 struct AlertImportFile

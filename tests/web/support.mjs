@@ -14,7 +14,7 @@ const FLAGS = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-ru
 
 export async function launch(flags = []) {
   if (!existsSync(join(DIST, 'index.html'))) throw new Error(`no built UI in ${DIST}: build the target mdash_web or set MDASH_WEB_DIST`)
-  return chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: [...FLAGS, ...flags] })
+  return chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/lib/chromium/chromium-headless-shell', args: [...FLAGS, ...flags] })
 }
 
 /** A mock node and a browser for the tests of one file. */
