@@ -13537,6 +13537,17 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::Banner</name>
+    <message>
+        <source>This is production: type %1 to go on.</source>
+        <translation>Dies ist die Produktion: Geben Sie %1 ein, um fortzufahren.</translation>
+    </message>
+    <message>
+        <source>The name of what is deleted</source>
+        <translation>Der Name dessen, was gelöscht wird</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::ChangePlan</name>
     <message>
         <source>Concerns</source>

@@ -13477,6 +13477,17 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::Banner</name>
+    <message>
+        <source>This is production: type %1 to go on.</source>
+        <translation>这是生产环境：请输入 %1 以继续。</translation>
+    </message>
+    <message>
+        <source>The name of what is deleted</source>
+        <translation>要删除的对象的名称</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::ChangePlan</name>
     <message>
         <source>Concerns</source>

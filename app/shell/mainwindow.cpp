@@ -36,6 +36,8 @@ MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard
     setWindowTitle(tr("%1 – Metrics Dashboard Console").arg(profile.name));
     if (guard.policy() == WriteGuard::Policy::Never)
         markReadOnly(*this, tr("This window is read-only, by its profile or by --readonly."));
+    if (profile.environment == Environment::Production)
+        markProduction(*this);
     QSplitter &centre = makeCentre(guard, news);
     makeToolBar(profile, guard, news);
     makeDocks(jobs);

@@ -2,10 +2,12 @@
 
 #include "widgets/colours.h"
 #include "widgets/icons.h"
+#include "widgets/readonly.h"
 
 #include <QAccessible>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
 
@@ -31,6 +33,7 @@ void Banner::say(State state, const QString &word, const QString &sentence, cons
 {
     const QString text = word.isEmpty() ? sentence.toHtmlEscaped() : u"<b>%1</b> %2"_s.arg(word.toHtmlEscaped(), sentence.toHtmlEscaped());
     const bool isNew = text != m_text->text() || isHidden();
+    requireName({});
     m_state = state;
     m_text->setText(text);
     m_act->setText(act);
@@ -42,6 +45,38 @@ void Banner::say(State state, const QString &word, const QString &sentence, cons
         QAccessibleEvent event(this, QAccessible::Alert);
         QAccessible::updateAccessibility(&event);
     }
+}
+
+void Banner::askToDestroy(const QString &question, const QString &impact, const QString &act, const QString &name)
+{
+    if (!standsInProduction(*this))
+        return say(State::Warning, question, impact, act);
+    const QString wanted = name.simplified();
+    const QString typed = m_typed && !isHidden() && wanted == m_name ? m_typed->text() : QString();
+    say(State::Warning, question, (impact + u' ' + tr("This is production: type %1 to go on.").arg(wanted)).trimmed(), act);
+    requireName(wanted);
+    if (m_typed) {
+        m_typed->setText(typed);
+        m_typed->setFocus();
+    }
+}
+
+void Banner::requireName(const QString &name)
+{
+    if (name == m_name)
+        return;
+    if (!m_typed) {
+        m_typed = new QLineEdit(this);
+        m_typed->setAccessibleName(tr("The name of what is deleted"));
+        static_cast<QHBoxLayout *>(layout())->insertWidget(1, m_typed);
+        setTabOrder(m_typed, m_act);
+        connect(m_typed, &QLineEdit::textChanged, this, [this](const QString &text) { m_act->setEnabled(text.simplified() == m_name); });
+        connect(m_typed, &QLineEdit::returnPressed, m_act, &QPushButton::click);
+    }
+    m_name = name;
+    m_typed->clear();
+    m_typed->setVisible(!name.isEmpty());
+    m_act->setEnabled(name.isEmpty());
 }
 
 void Banner::clear()

@@ -5,6 +5,7 @@
 #include <QFrame>
 
 class QLabel;
+class QLineEdit;
 class QPushButton;
 
 namespace mdash::console {
@@ -19,6 +20,8 @@ public:
 
     /// @p word stands first and strong, such as "Degraded."; @p act is the button's word, none if empty.
     void say(State state, const QString &word, const QString &sentence, const QString &act = {});
+    /// Asks before something is destroyed. In a window of production the act waits until @p name is typed.
+    void askToDestroy(const QString &question, const QString &impact, const QString &act, const QString &name);
     void clear();
 
 Q_SIGNALS:
@@ -28,8 +31,12 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void requireName(const QString &name);
+
     State m_state = State::None;
     QLabel *m_text;
+    QLineEdit *m_typed = nullptr; // made when it is first needed
+    QString m_name; // to be typed; empty: none
     QPushButton *m_act;
 };
 

@@ -8,6 +8,16 @@ namespace mdash::console {
 namespace {
 
 constexpr const char *readOnlyReason = "readOnlyReason";
+constexpr const char *isProduction = "isProduction";
+
+/// @p name of the nearest object from @p part upwards that has it.
+QVariant inheritedProperty(const QObject &part, const char *name)
+{
+    const QObject *above = &part;
+    while (above && !above->property(name).isValid())
+        above = above->parent();
+    return above ? above->property(name) : QVariant();
+}
 
 /// Undoes what a page sets on its parent when the selection moves.
 class KeptGrey final : public QObject
@@ -49,14 +59,21 @@ void markReadOnly(QObject &window, const QString &reason)
     window.setProperty(readOnlyReason, reason);
 }
 
+void markProduction(QObject &window)
+{
+    window.setProperty(isProduction, true);
+}
+
+bool standsInProduction(const QObject &part)
+{
+    return inheritedProperty(part, isProduction).toBool();
+}
+
 void greyWhereReadOnly(QObject &act)
 {
     const auto look = [&act] {
-        const QObject *above = &act;
-        while (above && !above->property(readOnlyReason).isValid())
-            above = above->parent();
-        if (above)
-            new KeptGrey(act, above->property(readOnlyReason).toString());
+        if (const QVariant reason = inheritedProperty(act, readOnlyReason); reason.isValid())
+            new KeptGrey(act, reason.toString());
     };
     QMetaObject::invokeMethod(&act, look, Qt::QueuedConnection); // a page that is being made has no window yet
 }
