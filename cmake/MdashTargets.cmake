@@ -131,6 +131,14 @@ function(mdash_add_tests)
     endforeach()
 endfunction()
 
+# mdash_build_quickly(): the tests of this folder are barely optimised, which saves a third of their build. GCC's guesses at uninitialised
+# values are wrong then. Not -O0: that would not fit the precompiled header.
+function(mdash_build_quickly)
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
+        add_compile_options(-Og -Wno-maybe-uninitialized)
+    endif()
+endfunction()
+
 function(mdash_add_test_program name)
     add_executable(${name})
     add_dependencies(unit-tests ${name})

@@ -139,19 +139,16 @@ if wants threads; then
     step "build with the thread sanitizer"
     build_preset tsan unit-tests
 fi
-if wants console || wants lint; then
-    step "build of the desktop console"
-    build_preset console-tests metrics-dashboard-console metrics-dashboard-licence unit-app console-steps mdash_web
-fi
 if wants install; then
     step "the node alone, installed and packed"
     build_preset server-only
     run install count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider tests/install
 fi
-if wants lint; then
-    step "formatters and linters (go on beside the unit tests)"
-    { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
-    beside lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
+CONSOLE_BUILD= # process id
+if wants console || wants lint; then
+    step "build of the desktop console (goes on beside the unit tests)"
+    build_preset console-tests metrics-dashboard-console metrics-dashboard-licence unit-app console-steps mdash_web &
+    CONSOLE_BUILD=$!
 fi
 for part in $WITH_NODES; do wait "$part"; done # unit tests that measure time would suffer beside them
 if wants unit; then
@@ -163,6 +160,12 @@ if wants threads; then
     TSAN_OPTIONS="ignore_noninstrumented_modules=1 die_after_fork=0" # Qt is not built for it; its children exec at once
     export TSAN_OPTIONS
     run threads count_qt with_databases ctest --preset tsan -V -L concurrent
+fi
+[ -z "$CONSOLE_BUILD" ] || wait "$CONSOLE_BUILD" || exit 1 # it has said why
+if wants lint; then
+    step "formatters and linters (go on beside the console's tests)"
+    { $PYTHON -m venv build/lint && build/lint/bin/pip install -q -r tests/lint/requirements.txt; } || die "ruff could not be installed."
+    beside lint count_line nice -n 19 sh -c ". tests/web/node.sh && $PYTHON tests/lint/run.py"
 fi
 if wants console; then
     step "the desktop console"

@@ -2,6 +2,10 @@
 import os
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.only_on("sqlite")
+
 PAGE = Path(__file__).parents[2] / "docs" / "http-api.md"
 HEAD = "| route | who | database away |\n| --- | --- | --- |\n"
 

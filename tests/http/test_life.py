@@ -65,6 +65,7 @@ def test_second_process_on_one_sqlite_file_is_refused(make_node):
     assert str(node.process.pid) in refused.stderr or "in use" in refused.stderr
 
 
+@pytest.mark.only_on("sqlite")
 def test_port_in_use_is_one_sentence(make_node):
     node = make_node()
     with socket.socket() as taken:
@@ -90,6 +91,7 @@ def test_port_in_use_is_one_sentence(make_node):
     ({"security.secret_key": "short"}, "[security] secret_key: expected at least 16 characters"),
 ])
 @pytest.mark.parametrize("command", ["serve", "check-config"])
+@pytest.mark.only_on("sqlite")
 def test_wrong_setting_is_one_sentence(make_node, settings, words, command):
     refused = make_node(**settings).run(command)
     assert refused.returncode == 1
@@ -103,6 +105,7 @@ def test_wrong_setting_is_one_sentence(make_node, settings, words, command):
     ("just words\n", "line 1: expected key = value"),
     ("[database]\npassword = \"\"\"open\n", "line 2: expected the closing"),
 ])
+@pytest.mark.only_on("sqlite")
 def test_wrong_file_names_the_line(make_node, text, words):
     node = make_node()
     (node.folder / "metrics-dashboard.ini").write_text(text)
@@ -110,6 +113,7 @@ def test_wrong_file_names_the_line(make_node, text, words):
     assert refused.returncode == 1 and f"{node.folder}/metrics-dashboard.ini {words}" in refused.stderr
 
 
+@pytest.mark.only_on("sqlite")
 def test_unknown_key_warns_once_and_names_the_nearest(make_node):
     node = make_node(**{"server.htp_addr": "127.0.0.1"})
     checked = node.run("check-config")
@@ -117,12 +121,14 @@ def test_unknown_key_warns_once_and_names_the_nearest(make_node):
     assert checked.stderr.count("unknown setting server.htp_addr; did you mean server.http_addr?") == 1
 
 
+@pytest.mark.only_on("sqlite")
 def test_file_that_cannot_be_read(make_node):
     for place, why in (("/no/such.ini", "No such file or directory"), ("/tmp", "file to open is a directory")):
         refused = make_node().run("check-config", "--config", place)
         assert refused.returncode == 1 and f"{place} cannot be read: {why}" in refused.stderr
 
 
+@pytest.mark.only_on("sqlite")
 def test_data_folder_that_cannot_be_written(make_node):
     node = make_node()
     (node.folder / "a-file").touch()
@@ -167,6 +173,7 @@ def test_check_config_and_version(make_node):
         assert version.returncode == 0 and version.stdout.startswith("Metrics Dashboard ")
 
 
+@pytest.mark.only_on("sqlite")
 def test_unknown_command_names_the_known_ones():
     refused = subprocess.run([BINARY, "sevre"], capture_output=True, text=True, timeout=30)
     assert refused.returncode == 1 and "serve" in refused.stderr
@@ -176,6 +183,7 @@ def test_unknown_command_names_the_known_ones():
     (["version", "--dry-run"], "--dry-run belongs to migrate"), (["serve", "--login", "ada"], "--login belongs to admin reset-password"),
     (["serve", "--nonsense"], "nknown option 'nonsense'"), (["serve", "cfg:nonsense"], "cfg:nonsense: expected cfg:section.key=value"),
 ])
+@pytest.mark.only_on("sqlite")
 def test_arguments_that_mean_nothing(words, sentence):
     refused = subprocess.run([BINARY, *words], capture_output=True, text=True, timeout=30)
     assert refused.returncode == 1 and sentence in refused.stderr and refused.stderr.count("\n") == 1
@@ -220,6 +228,7 @@ def test_reset_password_where_no_node_has_run(make_node):
     assert len(refused.stderr.splitlines()) == 1 and not (node.folder / "data").exists()
 
 
+@pytest.mark.only_on("sqlite")
 def test_sub_path(make_node):
     node = make_node(**{"server.root_url": "http://127.0.0.1/metrics/", "server.serve_from_sub_path": "true", "test.prefix": "/metrics"})
     node.start()

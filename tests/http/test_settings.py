@@ -12,6 +12,8 @@ import requests
 from node import BINARY
 from ports import wait_until
 
+pytestmark = pytest.mark.only_on("sqlite")
+
 
 def run(folder, *words, **environment):
     clean = {key: value for key, value in os.environ.items() if not key.startswith(("GF_", "MD_"))}

@@ -9,6 +9,8 @@ import pytest
 
 from ports import wait_until
 
+pytestmark = pytest.mark.only_on("sqlite")
+
 
 def make_certificate(folder, name):
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "1",

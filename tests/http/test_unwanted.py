@@ -7,6 +7,8 @@ import requests
 
 from node import PASSWORD
 
+pytestmark = pytest.mark.only_on("sqlite")
+
 
 class SilentSource:
     """Takes connections and never answers; `hung_up` is set once whoever asked has gone. Use as a context manager."""

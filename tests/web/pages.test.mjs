@@ -22,9 +22,14 @@ after(() => set.stop())
 
 for (const [name, path, { user = 'admin', as = name } = {}] of PAGES) {
   describe(`${as} at ${path}`, () => {
+    let tab // one for all looks: a new one costs more than the page
+    after(() => tab?.context.close())
     for (const [theme, viewport, look] of LOOKS) {
       it(`is ready, named and accessible: ${look}`, async () => {
-        const { page, context, errors } = await open(set, `${path}${path.includes('?') ? '&' : '?'}theme=${theme}`, { user, viewport })
+        const address = `${path}${path.includes('?') ? '&' : '?'}theme=${theme}`
+        await tab?.page.setViewportSize(viewport)
+        await tab?.page.goto(set.mock.url + address)
+        const { page, errors } = (tab ??= await open(set, address, { user, viewport }))
         await ready(page, name)
         await page.waitForLoadState('networkidle')
         await picture(page, `${as}-${look}`)
@@ -34,8 +39,7 @@ for (const [name, path, { user = 'admin', as = name } = {}] of PAGES) {
         assert.equal(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), true, 'no sideways scrolling')
         assert.deepEqual(await idsShown(page), [], 'texts, not their ids')
         assert.deepEqual(await axe(page), [])
-        assert.deepEqual(errors, [])
-        await context.close()
+        assert.deepEqual(errors.splice(0), [])
       })
     }
   })

@@ -55,7 +55,9 @@ export async function setColorScheme(page, colorScheme) {
 export async function axe(page) {
   // Trusted Types forbid script text in the page, so axe comes through the debugger.
   if (!await page.evaluate(() => 'axe' in globalThis)) await (await page.context().newCDPSession(page)).send('Runtime.evaluate', { expression: AXE })
-  const { violations } = await page.evaluate(() => globalThis.axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] }))
+  // Naming each element that passed, and sending that here, costs more than the checks.
+  const options = { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'], resultTypes: ['violations'] }
+  const violations = await page.evaluate(async (given) => (await globalThis.axe.run(document, given)).violations, options)
   return violations.flatMap((one) => one.nodes.map((node) => `${one.impact} ${one.id}: ${node.target.join(' ')} ${node.failureSummary.split('\n')[1]?.trim() ?? ''}`))
 }
 
