@@ -224,3 +224,42 @@ test('a slow panel holds up neither the refreshes of others nor the age of the d
     if (round > 1) await asked[round]!.finish(end)
   }
 })
+
+const idsAsked = () => asked.slice(1).map(({ request }) => request.panels?.map((one) => one.id))
+
+function scrollTo(id: number, visible = true) {
+  session.near([[String(id - 1), null], [String(id), visible]])
+  runTimers()
+}
+
+test('a panel in the window is asked for at once, however many slow ones were scrolled past', async () => {
+  await opened([1, 2, 3, 4, 5, 6], [1])
+  for (const id of [2, 3, 4, 5, 6]) scrollTo(id)
+  expect(idsAsked()).toEqual([[2], [3], [4], [5], [6]])
+  expect(asked.slice(1).map((one) => one.signal.aborted)).toEqual([true, false, false, false, false])
+  expect(cell('2').asking.value).toBe(false)
+  scrollTo(2)
+  expect(idsAsked().at(-1)).toEqual([2])
+  asked.at(-1)!.send(panel(2))
+  expect(cell('2').view.value?.state).toBe('done')
+})
+
+test('a panel outside the window waits for its turn', async () => {
+  await opened([1, 2, 3, 4], [1])
+  for (const id of [2, 3, 4]) scrollTo(id, false)
+  expect(idsAsked()).toEqual([[2], [3]])
+  asked[1]!.send(panel(2))
+  await asked[1]!.finish(end)
+  runTimers()
+  expect(idsAsked()).toEqual([[2], [3], [4]])
+})
+
+test('no answer is given up that a panel in the window waits for', async () => {
+  await opened([1, 2, 3, 4, 5, 6], [1])
+  for (const id of [2, 3, 4, 5, 6]) {
+    session.near([[String(id), true]])
+    runTimers()
+  }
+  expect(idsAsked()).toEqual([[2], [3], [4], [5]])
+  expect(asked.some((one) => one.signal.aborted)).toBe(false)
+})

@@ -39,6 +39,8 @@ type PanelLine = Extract<Line, { kind: 'panel' }>
 const firstRetry = 1000
 const longestRetry = 15_000
 const partsAtOnce = 2
+/** For panels in the window. Over HTTP/1.1 a browser has six connections, and the rest of the page needs some. */
+const mostParts = 4
 /** px from one row of the grid to the next; the server takes the same to tell what stands in a window */
 const gridStep = 38
 
@@ -142,7 +144,7 @@ export class DashboardSession {
   #abortAll() {
     for (const one of this.#running) one.abort.abort()
     this.#running.clear()
-    for (const cell of this.cells.value) { cell.asked = -1; cell.asking.value = false }
+    this.cells.value.forEach(release)
   }
 
   #base(): ViewRequest {
@@ -181,9 +183,23 @@ export class DashboardSession {
 
   #askNear() {
     if (!this.dashboard.value || this.connection.value === 'lost') return
-    if ([...this.#running].filter((one) => !one.whole).length >= partsAtOnce) return
     const cells = this.#wanted()
-    if (cells.length) void this.#run({ ...this.#base(), panels: this.#take(cells), panelsOnly: true }, cells, false)
+    if (cells.length && this.#makeRoom(cells)) void this.#run({ ...this.#base(), panels: this.#take(cells), panelsOnly: true }, cells, false)
+  }
+
+  /** Whether these can be asked for now. A panel in the window does not wait for slow ones that the reader has scrolled past. */
+  #makeRoom(cells: PanelCell[]): boolean {
+    const parts = [...this.#running].filter((one) => !one.whole)
+    const isSeen = (cell: PanelCell) => this.#near.get(cell.key)
+    if (parts.length < partsAtOnce) return true
+    if (!cells.some(isSeen)) return false
+    if (parts.length < mostParts) return true
+    const passed = parts.find((one) => !unansweredOf(one).some(isSeen))
+    if (!passed) return false
+    passed.abort.abort()
+    this.#running.delete(passed)
+    unansweredOf(passed).forEach(release)
+    return true
   }
 
   async #run(request: ViewRequest, owes: PanelCell[], whole: boolean) {
@@ -234,7 +250,7 @@ export class DashboardSession {
     const cell = this.cells.value.find((one) => one.key === key)
     if (!cell || cell.round >= round) return
     // Code that an older answer waited for must not push a newer one out of the queue.
-    const draw = () => { if (cell.round === round) this.#around.queue.add(key, this.#near.get(key) === false ? 1 : 0, () => this.#receive(cell, line, round)) }
+    const draw = () => { if (cell.round === round) this.#around.queue.add(key, this.#observed && !this.#near.get(key) ? 1 : 0, () => this.#receive(cell, line, round)) }
     const code = line.view && this.#around.drawable(line.view)
     cell.round = round
     if (this.ready.peek() && round > this.#freshRound) [this.#freshRound, this.lastGood.value] = [round, this.#around.now()]
@@ -267,11 +283,11 @@ export class DashboardSession {
   }
 
   /** After the last line has been drawn: what was asked and not answered is asked again, later if no node was reached. */
-  #settle(end: StreamEnd, { owes, round }: Question) {
-    const unanswered = owes.filter((cell) => cell.asked === round && cell.round < round)
-    for (const cell of unanswered) { cell.asked = -1; cell.asking.value = false }
+  #settle(end: StreamEnd, question: Question) {
+    const unanswered = unansweredOf(question)
+    unanswered.forEach(release)
     if (end.kind === 'end') {
-      for (const cell of unanswered) if (this.#near.has(cell.key)) this.#unanswered(cell, round)
+      for (const cell of unanswered) if (this.#near.has(cell.key)) this.#unanswered(cell, question.round)
       this.connection.value = 'up'
       this.lastGood.value = this.#around.now()
       this.#retry = firstRetry
@@ -311,6 +327,14 @@ export class DashboardSession {
     const waits = this.cells.value.some((cell) => this.#near.get(cell.key) && cell.placed.value.type !== 'row' && statusOf(cell) === 'loading')
     if (!waits) this.ready.value = true
   }
+}
+
+const unansweredOf = ({ owes, round }: Question) => owes.filter((cell) => cell.asked === round && cell.round < round)
+
+/** No answer is owed to the panel any more, so it can be asked for again. */
+function release(cell: PanelCell) {
+  cell.asked = -1
+  cell.asking.value = false
 }
 
 function byOrder(names: string[] | undefined) {
