@@ -71,6 +71,7 @@ const KINDS = [
   ],
   ['table', [rows('time,price', 30, (i) => [START + i * 60_000, price(i)])], {}, [{ id: 'timeSeriesTable' }]],
   ['geomap', ['country,visits\nAtlantis,1']],
+  ['timeseries', [rows('time,high,low', 30, (i) => [START + i * 60_000, price(i), -price(i)])], {}, [], { min: 0, max: 1 }],
 ]
 
 let browser, node, page, errors
@@ -83,12 +84,13 @@ before(async () => {
       body: JSON.stringify(body),
     })
   await post('/api/datasources', { name: 'Rows', uid: 'rows', type: 'testdata', access: 'proxy' })
-  const panels = KINDS.map(([type, tables, options, transformations], i) => ({
+  const panels = KINDS.map(([type, tables, options, transformations, defaults], i) => ({
     id: i + 1,
     type,
     title: `${type} ${i + 1}`,
     options,
     transformations,
+    fieldConfig: { defaults },
     gridPos: { x: (i % 3) * 8, y: Math.floor(i / 3) * 9, w: 8, h: i < 6 ? 9 : 5 },
     datasource: { uid: 'rows' },
     targets: tables.map((csvContent, k) => ({ refId: 'AB'[k], scenarioId: 'csv_content', csvContent })),
@@ -153,6 +155,18 @@ describe('panel kinds', () => {
 
   it('says why data is a table', async () => {
     assert.match(await panel(9).innerText(), /No row has a place on the map; the data is shown as a table.*Atlantis/s)
+  })
+
+  it('points to series that lie beyond the limits of their axis', async () => {
+    const colouredByThird = await panel(10)
+      .locator('canvas')
+      .evaluate((canvas) =>
+        [0, 1, 2].map((third) => {
+          const { data } = canvas.getContext('2d').getImageData(0, (third * canvas.height) / 3, canvas.width, canvas.height / 3)
+          return data.some((red, at) => at % 4 === 0 && data[at + 3] > 200 && Math.abs(red - data[at + 2]) > 45)
+        }),
+      )
+    assert.deepEqual(colouredByThird, [true, false, true])
   })
 
   it('is accessible in both themes and three widths, and breaks no rule of the policy that forbids other hosts', async () => {

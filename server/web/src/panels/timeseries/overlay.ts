@@ -4,6 +4,7 @@ import type { Annotation, TimeSeriesBody } from '../../api/panelview'
 import { absent } from '../absent'
 import { withAlpha, type Palette } from '../palette'
 import { formatValue } from '../units'
+import { sideBeyond } from './scales'
 
 type Body = TimeSeriesBody
 export type OverlayContext = { body: Body; annotations: Annotation[]; palette: Palette; font: string }
@@ -57,10 +58,30 @@ function thresholdLine(u: uPlot, context: CanvasRenderingContext2D, threshold: N
   context.fillText(text, u.bbox.left + 6 * ratio, y + (context.textBaseline === 'top' ? 2 : -2) * ratio)
 }
 
+/** Arrows along the edge beyond which all of a series lies: a chart whose axis has fixed limits would else look as if it had no data. */
+function pointBeyond(u: uPlot, context: CanvasRenderingContext2D, { body, palette }: OverlayContext, ratio: number) {
+  const { left, top, width, height } = u.bbox
+  for (const [i, series] of body.series.entries()) {
+    const side = u.series[i + 1]?.show ? sideBeyond(u.data[i + 1] ?? [], u.scales[series.axis] ?? {}) : 0
+    if (!side) continue
+    const tip = side > 0 ? top : top + height
+    context.fillStyle = palette.line(series.colour)
+    context.beginPath()
+    for (let x = left + (8 + (i % 6) * 12) * ratio; x < left + width; x += 72 * ratio) {
+      context.moveTo(x, tip)
+      context.lineTo(x - 4 * ratio, tip + side * 6 * ratio)
+      context.lineTo(x + 4 * ratio, tip + side * 6 * ratio)
+    }
+    context.fill()
+  }
+}
+
 /** Called when everything else is drawn. */
-export function drawOver(u: uPlot, { body, annotations, palette, font }: OverlayContext) {
+export function drawOver(u: uPlot, overlay: OverlayContext) {
+  const { body, annotations, palette, font } = overlay
   const ratio = devicePixelRatio || 1
   clipped(u, (context) => {
+    pointBeyond(u, context, overlay, ratio)
     context.font = font
     context.textAlign = 'left'
     for (const threshold of body.thresholds ?? []) {

@@ -1,6 +1,7 @@
 // Ranges and steps of value axes.
 import uPlot from 'uplot'
 import type { Axis } from '../../api/panelview'
+import { absent } from '../absent'
 
 /** What a scale must leave room for besides the values themselves. */
 export type Extent = { /** Bars and stacks stand on zero */ fromZero: boolean }
@@ -37,6 +38,18 @@ export function axisRange(axis: Axis, least: number | null, greatest: number | n
     high = far
   }
   return low < high ? [low, high] : [low, low + Math.max(1, Math.abs(low) * 0.1)]
+}
+
+/** 1 where all values lie above the limits of their axis, -1 where all lie below, else 0. */
+export function sideBeyond(values: Iterable<number | null | undefined>, { min, max }: Pick<uPlot.Scale, 'min' | 'max'>): number {
+  let side = 0
+  for (const value of values) {
+    if (absent(value)) continue
+    const own = Number(value > (max ?? Infinity)) - Number(value < (min ?? -Infinity))
+    if (!own || own === -side) return 0
+    side = own
+  }
+  return side
 }
 
 const ladder = (from: number, to: number, base: number, parts: number[]) => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Axis, Series } from '../../api/panelview'
 import { chartKey } from './keys'
 import { linksAt, nearestIndex, nearValue, tooltipRows } from './nearest'
-import { axisRange, axisSteps } from './scales'
+import { axisRange, axisSteps, sideBeyond } from './scales'
 import { pinched } from './touch'
 import { bridgeGaps, drawnValues, xValues } from './stacking'
 
@@ -109,3 +109,11 @@ test('links of a series stand for the sample that is pointed at', () => {
   expect(linksAt(series('a', [1, 2.5], { unit, links }), 1, 1700)).toEqual([{ text: 'At 2.50%', url: '/d/x?from=1700&v=2.5&t=2.50%25' }])
   expect(linksAt(undefined, 0, 0)).toEqual([])
 })
+
+test.each([
+  [[2, null, 3], 1],
+  [[-2, -1], -1],
+  [[2, 1], 0],
+  [[2, -1], 0],
+  [[null], 0],
+])('%j lie on side %i of an axis from 0 to 1', (values, side) => expect(sideBeyond(values, { min: 0, max: 1 })).toBe(side))
