@@ -1,10 +1,11 @@
-// What a page may weigh: bytes of the built files, gzip level 9, as the node would send them.
+// What a page may weigh: bytes of the built files, gzip level 9, and for a dashboard also what a browser gets from a node.
 import assert from 'node:assert/strict'
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { before, describe, it } from 'node:test'
+import { after, before, describe, it } from 'node:test'
 import { gzipSync } from 'node:zlib'
-import { DIST } from './support.mjs'
+import { startNode } from './node.mjs'
+import { DIST, launch, open, ready } from './support.mjs'
 
 const KB = 1000
 const gzip = (file) => gzipSync(readFileSync(join(DIST, file)), { level: 9 }).length
@@ -55,6 +56,63 @@ describe('budgets', () => {
     assert.deepEqual(['menu.csv', 'tip.more', 'share.pasteHere'].filter((text) => code.includes(text)), [])
   })
   it('has no fonts and no pictures to fetch', () => assert.deepEqual(all.filter((file) => !/\.(js|css)$/.test(file)), []))
+})
+
+describe('a first visit to a dashboard', () => {
+  const panels = ['timeseries', 'stat', 'table', 'bargauge'].map((type, at) => ({
+    id: at + 1,
+    type,
+    title: type,
+    gridPos: { x: at * 6, y: 0, w: 6, h: 8 },
+    targets: [{ scenarioId: 'random_walk' }],
+  }))
+  const templating = { list: [{ type: 'custom', name: 'site', query: 'north,south' }] }
+  let browser, node
+  before(async () => {
+    ;[browser, node] = await Promise.all([launch(), startNode()])
+  })
+  after(() => Promise.all([browser?.close(), node?.stop()]))
+
+  /** Fills with the bytes of each script as they came over the wire, headers included. */
+  async function watchScripts(page) {
+    const [names, bytes] = [new Map(), new Map()]
+    const session = await page.context().newCDPSession(page)
+    session.on('Network.responseReceived', ({ requestId, type, response }) => type === 'Script' && names.set(requestId, response.url))
+    session.on('Network.loadingFinished', ({ requestId, encodedDataLength }) => {
+      if (names.has(requestId)) bytes.set(names.get(requestId), encodedDataLength)
+    })
+    await session.send('Network.enable')
+    return bytes
+  }
+
+  /** Each of these has its code fetched unasked when the panels are drawn. */
+  async function useControls(page) {
+    for (const [button, role] of [
+      ['.time-button', 'dialog'],
+      ['.p-head [aria-haspopup]', 'menu'],
+      ['[data-variable] button', 'listbox'],
+    ]) {
+      await page.locator(button).first().click()
+      await page.getByRole(role).waitFor()
+      await page.keyboard.press('Escape')
+    }
+    await page.locator('.u-over').hover()
+    await page.locator('.tip').waitFor()
+  }
+
+  it('is within the gate with its kinds of panels and all that follows the drawing', async () => {
+    const { page } = await open({ browser, mock: node }, '/api/health')
+    const post = (path, data) => page.request.post(`${node.url}/api/${path}`, { data, failOnStatusCode: true })
+    await post('datasources', { name: 'test', type: 'testdata', access: 'proxy', isDefault: true })
+    await post('dashboards/db', { dashboard: { uid: 'usual', title: 'Usual', schemaVersion: 39, panels, templating } })
+    const bytes = await watchScripts(page)
+    await Promise.all([page.waitForEvent('websocket'), page.goto(`${node.url}/d/usual`)])
+    await ready(page, 'dashboard')
+    await useControls(page)
+    const total = [...bytes.values()].reduce((all, one) => all + one, 0)
+    assert.ok(bytes.size > scripts(dashboard).length, `only these were seen: ${[...bytes.keys()]}`)
+    within(`script of a first visit, in ${bytes.size} files`, total, 90)
+  })
 })
 
 describe('the built files', () => {

@@ -1,8 +1,10 @@
 // Which modules travel in one file. Few files pack better than many, and what opens a dashboard carries nothing of other pages.
 const CORE =
-  /node_modules\/@?preact|icon:(eye|x|chevron-down)$|preload-helper|src\/ui\/(i18n|announce|glyph|icon|button|banner)\.|src\/api\/(client|connection|decode|result)\.|src\/app\/(theme|language)|virtual:tokens\.css|base\.css/
+  /node_modules\/@?preact|icon:(eye|x|chevron-down)$|preload-helper|src\/ui\/(i18n|announce|glyph|icon|button|banner|field)\.|src\/api\/(client|connection|decode|result)\.|src\/app\/(theme|language)|virtual:tokens\.css|base\.css/
 const SHARED = /icon:|src\/(ui|api|app)\/|src\/pages\/star\./
 const LISTS = /icon:|src\/ui\/(card|format|dialog|table|usedata|tabs|tree)\.|src\/api\/(folders|dashboards|datasources)\./
+const CONTROLS = /icon:(bell|check|copy|download|table-2)$|src\/ui\/(choicelist|clipboard)\.|src\/dashboards\/(download|time\/offers)\./
+const ONCE_DRAWN = /src\/(dashboards\/(panelmenulist|bar\/rangechoice)|panels\/tips|live\/dashboardnews)\./
 const FRAME = /src\/app\/main\.tsx$/
 const DASHBOARD = /src\/dashboards\/page\.tsx$/
 
@@ -21,8 +23,11 @@ export const chunkGroups = [
   { name: 'core', test: CORE }, // all that signing in needs
   {
     debugName: 'frame',
-    name: (id, graph) => (isLoadedBy(FRAME, id, graph) || (SHARED.test(id) && isLoadedBy(DASHBOARD, id, graph)) ? 'frame' : null),
+    name: (id, graph) =>
+      FRAME.test(id) || isLoadedBy(FRAME, id, graph) || (SHARED.test(id) && isLoadedBy(DASHBOARD, id, graph)) ? 'frame' : null,
   },
   { debugName: 'dashboard', name: (id, graph) => (DASHBOARD.test(id) || isLoadedBy(DASHBOARD, id, graph) ? 'dashboard' : null) },
+  { name: 'controls', test: CONTROLS }, // what the next shares with other pages
+  { name: 'oncedrawn', test: ONCE_DRAWN }, // a dashboard fetches these unasked, so they count towards opening it
   { name: 'lists', test: LISTS },
 ].map((group, index, all) => Object.assign(group, { priority: all.length - index }))

@@ -1,11 +1,18 @@
-// uPlot's sources have switches for its legend, its time axis and join(), but its package has them all on. Ours are our own, so this
-// switches them off and the bundler drops their code. Charts must say `time: false`. A release that reads otherwise stops the build.
+// Switches off what charts do not use of uPlot, and the bundler drops its code: the legend, the time axis, join() and cursors in step, where
+// ours are our own; faceted data, an upright x axis, focus, and changing the series of a chart that stands.
+// Charts must say `time: false`. A release that reads otherwise stops the build.
 const SWITCHES = [
   ['const showLegend = legend.show;', 'const showLegend = false;'],
   [/let isTime = [^;]+;/g, 'const isTime = false;'],
   [/^const \[ timeIncrs(Ms|S),.*$/gm, ''],
   [/^\tconst _(tzDate|fmtDate|timeAxisSplits|timeAxisVals|timeSeriesVal) .*$/gm, ''],
-  [/^\tuPlot\.(join|fmtDate|tzDate) .*$/gm, ''],
+  [/^\t?uPlot\.(join|fmtDate|tzDate|sync) .*$/gm, ''],
+  [/\b(mode == 1|scaleX\.ori == 0)\b/g, 'true'],
+  [/\b(mode == 2|scaleX\.ori == 1|src != null|syncKey != null|focus\.prox >= 0)\b/g, 'false'],
+  [/^\tconst events = \{\};$[^]*?^\t\};$/m, ''],
+  [/^\tconst syncKey = [^]*?self\.pub = pub;$/m, 'function pubSync() {}'],
+  ['sync.unsub(self);', ''],
+  [/^\tself\.((add|set|del)(Series|Band)|batch|setLegend|valToIdx|posToIdx) = .*$/gm, ''],
 ]
 
 export const slimUplot = () => ({
