@@ -21,7 +21,8 @@ OLD_KEY = base64.b64encode(json.dumps({"k": "b" * 32, "n": "old key", "id": 1}).
 QUERIES = [{"refId": "A", "datasourceUid": "prom", "relativeTimeRange": {"from": 600, "to": 0}, "model": {"expr": "up"}},
            {"refId": "B", "datasourceUid": "-100", "model": {"type": "math", "expression": "$A > 1"}}]
 RULE = {"org_id": 1, "rule_group": "disks", "interval_seconds": 120, "condition": "B", "data": QUERIES, "for": 300 * 10**9,
-        "no_data_state": "OK", "exec_err_state": "Alerting", "labels": {"team": "ops"}, "annotations": {"summary": "{{ $labels.a }} ü"}}
+        "no_data_state": "OK", "exec_err_state": "Alerting", "labels": {"team": "ops", "": ""},  # the form's empty row
+        "annotations": {"summary": "{{ $labels.a }} ü"}}
 PANEL_ALERT = {"name": "Old", "frequency": "1m", "conditions": [
     {"type": "query", "query": {"params": ["A", "5m", "now"]}, "reducer": {"type": "avg"}, "evaluator": {"type": "gt", "params": [1]}}]}
 
@@ -96,7 +97,11 @@ def add_sources_and_alerting(source, url):
     hook = {"uid": "hook", "name": "ops", "type": "webhook", "settings": {"url": url, "username": "hook"},
             "secureSettings": {"password": source.sealed("of-the-hook")}}
     source.add("alert_configuration", org_id=1, default=True, alertmanager_configuration={"alertmanager_config": {}})
-    source.add("alert_configuration", org_id=1, default=False, alertmanager_configuration={
+    shipped = {"name": "grafana-default-email", "grafana_managed_receiver_configs": [
+        {"uid": "", "name": "email receiver", "type": "email", "settings": {"addresses": "<example@email.com>"}}]}
+    source.add("alert_configuration", org_id=2, default=True, alertmanager_configuration={
+        "alertmanager_config": {"route": {"receiver": shipped["name"], "group_by": ["grafana_folder", "alertname"]}, "receivers": [shipped]}})
+    source.add("alert_configuration", org_id=1, default=True, alertmanager_configuration={  # provisioning leaves it the default
         "template_files": {"ops": '{{ define "ops" }}x{{ end }}'},
         "alertmanager_config": {"route": {"receiver": "ops", "routes": [{"object_matchers": [["a", "=", "b"]], "mute_time_intervals": ["past"]}]},
                                 "templates": None, "mute_time_intervals": [{"name": "past", "time_intervals": [{"years": ["2020"]}]}],

@@ -16,6 +16,27 @@ bool isTextOfASecret(const QByteArray &bytes)
     return std::ranges::none_of(bytes, isControl) && simdjson::validate_utf8(std::string_view(bytes));
 }
 
+/// The column `default` alone does not tell: it stays set when provisioning changes the configuration.
+bool isAlertingAsShipped(const std::string &configuration)
+{
+    const auto document = JsonDocument::parse(configuration);
+    if (!document)
+        return false;
+    const auto hasOnly = [](const JsonValue &object, std::initializer_list<std::string_view> names) {
+        return std::ranges::all_of(object.members(), [&](const JsonMember &each) {
+            return std::ranges::count(names, each.key) > 0 || (each.value.size() == 0 && each.value.string().empty());
+        });
+    };
+    const auto tellsNobody = [](const JsonValue &receiver) {
+        return std::ranges::all_of(receiver["grafana_managed_receiver_configs"].elements(), [](const JsonValue &integration) {
+            return integration["settings"]["addresses"].string() == "<example@email.com>";
+        });
+    };
+    const JsonValue config = document->root()["alertmanager_config"];
+    return hasOnly(document->root(), {"alertmanager_config"}) && hasOnly(config, {"route", "receivers"}) &&
+           hasOnly(config["route"], {"receiver", "group_by"}) && std::ranges::all_of(config["receivers"].elements(), tellsNobody);
+}
+
 } // namespace
 
 bool SourceSecrets::Key::isProven() const
@@ -127,7 +148,8 @@ Result<std::map<qint64, std::string>> alertConfigurationsIn(ForeignDatabase &sou
 {
     std::map<qint64, std::string> newest;
     const auto keep = [&](const ForeignRow &row) {
-        newest[row.integer("org_id")] = row.truth("default") ? std::string() : row.utf8("alertmanager_configuration");
+        const std::string configuration = row.utf8("alertmanager_configuration");
+        newest[row.integer("org_id")] = row.truth("default") && isAlertingAsShipped(configuration) ? std::string() : configuration;
         return Result<void>();
     };
     return source.forEach({.table = "alert_configuration", .pageSize = 10}, keep).map([&] { return std::move(newest); });

@@ -155,6 +155,8 @@ Labels readLabels(BodyReader &body, std::string_view name)
 {
     Labels labels;
     for (const JsonMember &each : body.object(name).members()) {
+        if (each.key.empty() && each.value.isString() && each.value.string().empty())
+            continue; // Grafana's form stores its empty row
         const bool isScalar = each.value.isString() || each.value.isNumber() || each.value.isBool(); // files often have numbers
         if (each.key.empty() || !isScalar)
             body.refuse(name, u"names with texts"_s);
