@@ -26,7 +26,8 @@ void require(bool succeeded)
 QByteArray sha256(QByteArrayView bytes)
 {
     QByteArray digest(SHA256_DIGEST_LENGTH, Qt::Uninitialized);
-    SHA256(unsignedData(bytes), static_cast<std::size_t>(bytes.size()), unsignedData(digest));
+    static const EVP_MD *const method = EVP_MD_fetch(nullptr, "SHA256", nullptr); // looking it up costs more than hashing a token
+    require(EVP_Digest(bytes.data(), static_cast<std::size_t>(bytes.size()), unsignedData(digest), nullptr, method, nullptr) == 1);
     return digest;
 }
 
