@@ -14,6 +14,7 @@
 #include "api/dashboardconversion.h"
 #include "api/databasemove.h"
 #include "api/frontendsession.h"
+#include "api/holdings.h"
 #include "api/licence.h"
 #include "api/nodereports.h"
 #include "api/people.h"
@@ -35,6 +36,7 @@ int main(int count, char *arguments[])
     TypeScript types;
     types.add<OrganisationPage, OrganisationAccess, AccessExplanation, DependantsReport>();
     types.add<SessionPage, GrantedAccess>();
+    types.add<TeamRoster, SessionCount, TeamGrant>();
     types.add<ClusterReport, EventList, UserPage, ProfileReport, ContentHit, DashboardReport>();
     types.add<RuleListPage, RuleForm, RuleVersionList, RuleBin, BulkEditOutcome, LegacyImportOutcome>();
     types.add<StateChangeList, AlertExplanation, AlertingAsOf, AcknowledgeRequest, RulePreview, RoutePreview, RehearsalReport>();

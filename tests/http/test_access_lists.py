@@ -1,4 +1,4 @@
-"""What the console's pages of access ask beyond the browser's: all sessions, a team's right, the first expiry of an account's tokens."""
+"""What the console's pages of access ask beyond the browser's: all sessions and members, a team's rights, the first expiry of an account's tokens."""
 import pytest
 
 from person import Person
@@ -26,9 +26,12 @@ def test_the_sessions_of_all_users_are_paged(node, admin):
     assert listed(f"userId={ids['kim']}") == (1, [("kim", False)])
     admin("PATCH", f"/api/org/users/{ids['ana']}", json={"role": "Admin"})
     assert node.api("ana", PASSWORD)("GET", "/api/admin/sessions").status_code == 403
+    assert node.api("ana", PASSWORD)("GET", "/api/admin/sessions/counts").status_code == 403
+    assert admin("GET", "/api/admin/sessions/counts").json() == [{"userId": ids["ana"], "count": 2}, {"userId": ids["kim"], "count": 1}]
     admin("POST", f"/api/admin/users/{ids['ana']}/logout")
     admin("POST", f"/api/admin/users/{ids['kim']}/disable")
     assert listed() == (0, [])
+    assert admin("GET", "/api/admin/sessions/counts").json() == []
 
 
 def test_the_right_of_a_team_is_explained(node, admin):
@@ -44,6 +47,25 @@ def test_the_right_of_a_team_is_explained(node, admin):
     assert admin("GET", f"{question}9999").status_code == 404
     admin("POST", "/api/admin/users", json={"login": "viewer", "password": PASSWORD})
     assert node.api("viewer", PASSWORD)("GET", f"{question}{team}").status_code == 403
+
+    assert admin("GET", f"/api/teams/{team}/grants").json() == [{"kind": "folder", "uid": "prod", "title": "Production", "permission": "Edit"},
+                                                                {"kind": "dashboard", "uid": "deep", "title": "Deep", "permission": "View"}]
+    assert admin("GET", f"/api/teams/{other}/grants").json() == []
+    assert admin("GET", "/api/teams/9999/grants").status_code == 404
+    assert node.api("viewer", PASSWORD)("GET", f"/api/teams/{team}/grants").status_code == 403
+
+
+def test_the_members_of_all_teams_of_one_organisation_come_at_once(node, admin):
+    there = {"headers": {"X-Grafana-Org-Id": str(admin("POST", "/api/orgs", json={"name": "Rosters"}).json()["orgId"])}}
+    admin("POST", "/api/teams", json={"name": "elsewhere"})
+    web, db, empty = (admin("POST", "/api/teams", json={"name": name}, **there).json()["teamId"] for name in ("web", "db", "empty"))
+    ole = admin("POST", "/api/admin/users", json={"login": "ole", "password": PASSWORD}).json()["id"]
+    admin("POST", "/api/org/users", json={"loginOrEmail": "ole", "role": "Editor"}, **there)
+    admin("POST", f"/api/teams/{web}/members", json={"userId": ole}, **there)
+    admin("DELETE", f"/api/teams/{empty}/members/1", **there)
+    assert admin("GET", "/api/org/team-members", **there).json() == [{"teamId": db, "name": "db", "userIds": [1]},
+                                                                     {"teamId": web, "name": "web", "userIds": [1, ole]}]
+    assert node.api("ole", PASSWORD)("GET", "/api/org/team-members", **there).status_code == 403
 
 
 def test_an_account_says_when_its_first_token_expires(admin):

@@ -2,6 +2,7 @@
 import csv
 import io
 import json
+import time
 
 import pytest
 import requests
@@ -110,6 +111,19 @@ def test_a_sign_in_is_told_but_not_a_name_of_nobody(node, admin):
     for user, password in (("admin", PASSWORD), ("admin@localhost", "wrong"), ("a password by mistake", "wrong")):
         requests.post(node.url + "/login", json={"user": user, "password": password}, timeout=30)
     assert [(one["actor"], one["result"]) for one in events(admin, kind="session", limit=3)] == [("", "failed"), ("admin", "failed"), ("admin", "ok")]
+
+
+@pytest.mark.only_on("sqlite")
+def test_a_worker_records_thirty_wrong_passwords_a_minute_and_every_right_one(make_node):
+    node = make_node(**{"server.worker_threads": "1"}).start()
+    began = time.monotonic()
+    for _ in range(35):
+        assert requests.post(node.url + "/login", json={"user": "nobody", "password": "wrong"}, timeout=30).status_code == 401
+    is_one_minute = time.monotonic() - began < 60
+    assert requests.post(node.url + "/login", json={"user": "admin", "password": PASSWORD}, timeout=30).status_code == 200
+    results = [one["result"] for one in events(node.api(), kind="session")]
+    assert results[0] == "ok"
+    assert results.count("failed") in ([30] if is_one_minute else range(30, 36))
 
 
 def test_no_name_keeps_a_write_from_being_recorded(admin):

@@ -207,6 +207,32 @@ def test_tokens_go_on_working(imported):
     assert [status(token) for token in (token_of("c" * 32)[0], TOKEN, TOKEN, OLD_KEY, OLD_KEY, TOKEN_HASH)] == [401, 200, 200, 200, 200, 401]
 
 
+@pytest.mark.only_on("sqlite")
+def test_unknown_tokens_cost_few_hashes_and_keep_no_imported_one_out(make_node, tmp_path):
+    node = make_node(**{"server.trusted_proxies": "127.0.0.1"}).start()
+    source = source_at(tmp_path, True)
+    robot = source.user("sa-robot", {1: "Editor"}, name="robot", is_service_account=True)
+    good = [token_of(f"{number:032}") for number in range(23)]
+    for number, (_, stored) in enumerate(good):
+        source.add("api_key", org_id=1, name=f"t{number}", key=stored, service_account_id=robot)
+    source.commit()
+    report_of(node, source, "--apply")
+
+    def status(token, client="192.0.2.1"):
+        return requests.get(node.url + "/api/folders", headers={"Authorization": f"Bearer {token}", "X-Forwarded-For": client}, timeout=60).status_code
+
+    def unknown(number):
+        return base64.b64encode(json.dumps({"k": f"{number:032}", "n": "old key", "id": 1}).encode()).decode()
+
+    assert {status(token) for token, _ in good[2:]} == {200}  # who is found does not count
+    assert {status(unknown(0)) for _ in range(25)} == {401}  # nor who comes again
+    began = time.monotonic()
+    statuses = [status(unknown(number)) for number in range(1, 61)]
+    assert set(statuses) <= {401, 429} and statuses.count(401) <= 20 * (2 + (time.monotonic() - began) // 10)
+    assert status(good[0][0], "198.51.100.1") == 200
+    assert status(good[0][0]) == 200
+
+
 def test_nobody_sees_more_than_before(imported):
     assert seen_by(imported.node, "ana", "pässword of ana".encode()) == {"public", "overview", "secret", "inner", "salaries"}
     assert seen_by(imported.node, "bo", "password of bo") == seen_by(imported.node, "cy", "password of cy") == {"public", "overview"}

@@ -37,6 +37,9 @@ void DependantsRoutes::declare(Router &router)
     router.add({Method::Get, "/api/folders/:uid/usage", Access::to("folders:delete"), 0, handler(this, &DependantsRoutes::ofFolder)});
     router.add(
         {Method::Get, "/api/dashboards/uid/:uid/usage", Access::to("dashboards:delete"), 0, handler(this, &DependantsRoutes::ofDashboard)});
+    router.add({Method::Get, "/api/org/team-members", Access::to("org.users:read"), 0, handler(this, &DependantsRoutes::rosters)});
+    router.add(
+        {Method::Get, "/api/teams/:id/grants", Access::to("teams.permissions:read"), 0, handler(this, &DependantsRoutes::grantsOfTeam)});
 }
 
 Result<Response> DependantsRoutes::ofOrganisation(const Request &request, const Principal &caller)
@@ -72,6 +75,19 @@ Result<Response> DependantsRoutes::ofDashboard(const Request &request, const Pri
     return m_dashboards.get(caller, request.param("uid")).and_then([&](const DashboardView &view) {
         return dependantsShownTo(caller, m_store.ofDashboard(caller.orgId, view.record.entry.uid));
     });
+}
+
+Result<Response> DependantsRoutes::rosters(const Request &, const Principal &caller)
+{
+    return m_store.rosters(caller.orgId).map([](const std::vector<TeamRoster> &teams) { return Response::json(jsonOf(teams)); });
+}
+
+/// Only members and administrators find a team, and both see whatever it was granted.
+Result<Response> DependantsRoutes::grantsOfTeam(const Request &request, const Principal &caller)
+{
+    return m_teams.find(caller, request.param("id"))
+        .and_then([&](const Team &team) { return m_store.grantsOf(caller.orgId, team.id); })
+        .map([](const std::vector<TeamGrant> &grants) { return Response::json(jsonOf(grants)); });
 }
 
 } // namespace mdash

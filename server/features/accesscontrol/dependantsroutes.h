@@ -9,7 +9,8 @@ class DashboardsService;
 class FoldersService;
 class TeamsService;
 
-/// `…/usage` of organisations, members, teams, folders and dashboards, for those who may delete them. One per worker.
+/// `…/usage` of organisations, members, teams, folders and dashboards, for those who may delete them; and the members and
+/// grants of teams. One per worker.
 class DependantsRoutes
 {
 public:
@@ -25,6 +26,8 @@ private:
     Result<Response> ofTeam(const Request &request, const Principal &caller);
     Result<Response> ofFolder(const Request &request, const Principal &caller);
     Result<Response> ofDashboard(const Request &request, const Principal &caller);
+    Result<Response> rosters(const Request &request, const Principal &caller);
+    Result<Response> grantsOfTeam(const Request &request, const Principal &caller);
 
     DependantsStore m_store;
     TeamsService &m_teams;

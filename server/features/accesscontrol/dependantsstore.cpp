@@ -3,6 +3,7 @@
 #include "api/administration.h"
 #include "features/content/foldersstore.h"
 #include "features/playlists/playlistsstore.h"
+#include "model/rights.h"
 #include "platform/storage/conditions.h"
 
 #include <algorithm>
@@ -19,7 +20,7 @@ constexpr qint64 mostDependantTitles = 10;
 /// Of the folders or dashboards on which somebody has a grant. Parameters: organisation, user or 0, team or 0.
 QString grantedTitlesSql(const QString &table)
 {
-    return u"SELECT o.title FROM object_grant g JOIN %1 o ON o.id = g.object_id"
+    return u"SELECT o.title, o.uid, g.granted FROM object_grant g JOIN %1 o ON o.id = g.object_id"
            " WHERE g.kind = '%1' AND g.org_id = ? AND g.user_id = ? AND g.team_id = ?"_s.arg(table);
 }
 
@@ -94,6 +95,33 @@ Result<DependantsReport> DependantsStore::ofTeam(OrgId orgId, TeamId teamId)
         {u"folderPermissions"_s, grantedTitlesSql(u"folder"_s), {orgId, 0, teamId}},
         {u"dashboardPermissions"_s, grantedTitlesSql(u"dashboard"_s), {orgId, 0, teamId}},
     });
+}
+
+Result<std::vector<TeamRoster>> DependantsStore::rosters(OrgId orgId)
+{
+    std::vector<TeamRoster> teams;
+    const QString sql = u"SELECT t.id, t.name, m.user_id FROM team_member m JOIN team t ON t.id = m.team_id WHERE m.org_id = ?"
+                        " ORDER BY t.name, t.id, m.user_id"_s;
+    const auto done = m_database.forEach(sql, {orgId}, [&teams](const Row &row) {
+        if (teams.empty() || teams.back().teamId != row.integer(0))
+            teams.push_back({row.integer(0), row.text(1), {}});
+        teams.back().userIds.push_back(row.integer(2));
+    });
+    return done.map([&teams] { return std::move(teams); });
+}
+
+Result<std::vector<TeamGrant>> DependantsStore::grantsOf(OrgId orgId, TeamId teamId)
+{
+    std::vector<TeamGrant> grants;
+    for (const QString &kind : {u"folder"_s, u"dashboard"_s}) {
+        const auto done = m_database.forEach(grantedTitlesSql(kind) + u" ORDER BY 1"_s, {orgId, 0, teamId}, [&](const Row &row) {
+            if (const Right right = rightOfNumber(row.integer(2)).value_or(Right::None); right != Right::None)
+                grants.push_back({kind, row.text(1), row.text(0), rightName(right)});
+        });
+        if (!done)
+            return tl::unexpected(done.error());
+    }
+    return grants;
 }
 
 Result<DependantsReport> DependantsStore::ofDashboard(OrgId orgId, const QString &uid)

@@ -1,12 +1,13 @@
 #pragma once
 
+#include "api/holdings.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
 struct DependantsReport;
 
-/// What depends on a thing that somebody is about to delete. Kinds of which there are none are left out.
+/// What depends on a thing: in short for whoever is about to delete it, without kinds of which there are none; for teams also in full.
 class DependantsStore
 {
 public:
@@ -20,11 +21,16 @@ public:
     /// Of the dashboards in it, at any depth.
     [[nodiscard]] Result<DependantsReport> ofFolder(OrgId orgId, const QString &uid);
 
+    /// All teams that have members, by name.
+    [[nodiscard]] Result<std::vector<TeamRoster>> rosters(OrgId orgId);
+    /// On folders first, by title.
+    [[nodiscard]] Result<std::vector<TeamGrant>> grantsOf(OrgId orgId, TeamId teamId);
+
 private:
     struct Question
     {
         QString kind;
-        QString sql; // a title a row
+        QString sql; // a title in the first column
         SqlValues values;
     };
     Result<DependantsReport> answer(const std::vector<Question> &questions);

@@ -2,7 +2,6 @@
 
 #include "base/utf8.h"
 #include "features/serviceaccounts/apitoken.h"
-#include "features/serviceaccounts/importedtoken.h"
 #include "features/sessions/basiccredentials.h"
 #include "features/users/usersservice.h"
 #include "platform/http/dispatcher.h"
@@ -63,24 +62,6 @@ bool isPageLoad(const Request &request)
     return request.method == Method::Get && !isApiPath(request.path);
 }
 
-/// An imported token costs Grafana's slow hash once: then it has ours.
-Result<std::optional<StoredToken>> findOwnOrImportedToken(AuthenticationStore &store, std::string_view token)
-{
-    const QString hash = tokenHash(token);
-    auto found = store.findToken(hash);
-    if (!found || *found)
-        return found;
-    const auto mayBeImported = store.hasTokenHashFrom(importedTokenMark);
-    if (!mayBeImported)
-        return tl::unexpected(mayBeImported.error());
-    const QString former = *mayBeImported ? importedHashOfToken(token) : QString();
-    if (!former.isEmpty())
-        found = store.findToken(former);
-    if (found && *found)
-        static_cast<void>(store.replaceTokenHash(former, hash)); // else at its next use
-    return found && !*found ? store.findToken(hash) : found; // another request may have replaced it meanwhile
-}
-
 } // namespace
 
 ClientTraits traitsOf(const Request &request)
@@ -93,7 +74,7 @@ Authentication SessionAuthenticator::authenticate(const Request &request)
     const std::string_view authorization = request.header("authorization");
     if (const auto token = parseBearer(authorization)) {
         const auto session = m_sessions.checkBearer(*token, wantedOrganisation(request), traitsOf(request));
-        Authentication answer = session ? bySession(*session) : byToken(*token);
+        Authentication answer = session ? bySession(*session) : byToken(*token, request);
         answer.isByHeader = true;
         return answer;
     }
@@ -106,12 +87,36 @@ Authentication SessionAuthenticator::authenticate(const Request &request)
     return {};
 }
 
-Authentication SessionAuthenticator::byToken(std::string_view token)
+/// An imported token costs Grafana's slow hash once: then it has ours.
+Result<std::optional<StoredToken>> SessionAuthenticator::findOwnOrImportedToken(std::string_view token, const Request &request)
+{
+    const QString hash = tokenHash(token);
+    auto found = m_store.findToken(hash);
+    const bool hasOwnChecksum = isServiceAccountToken(token) && !isGrafanaToken(token);
+    if (!found || *found || hasOwnChecksum)
+        return found;
+    const auto mayBeImported = m_store.hasTokenHashFrom(importedTokenMark);
+    if (!mayBeImported)
+        return tl::unexpected(mayBeImported.error());
+    const QByteArray network = networkOf(request.clientAddress);
+    const auto former = *mayBeImported ? m_importedHashes.of(token, hash, network) : Result<QString>();
+    if (!former)
+        return tl::unexpected(former.error());
+    if (!former->isEmpty())
+        found = m_store.findToken(*former);
+    if (found && *found) {
+        m_importedHashes.wasFound(network);
+        static_cast<void>(m_store.replaceTokenHash(*former, hash)); // else at its next use
+    }
+    return found && !*found ? m_store.findToken(hash) : found; // another request may have replaced it meanwhile
+}
+
+Authentication SessionAuthenticator::byToken(std::string_view token, const Request &request)
 {
     const QString invalid = u"invalid API key"_s, messageId = u"token.invalid"_s;
     if (!looksLikeToken(token))
         return refused(invalid, messageId);
-    const auto found = findOwnOrImportedToken(m_store, token);
+    const auto found = findOwnOrImportedToken(token, request);
     if (!found)
         return failed(found.error());
     if (!*found)
@@ -148,7 +153,7 @@ Authentication SessionAuthenticator::byPassword(std::string_view authorization, 
     if (!credentials)
         return refused(u"Invalid Basic Auth Header"_s);
     if (credentials->user == "api_key"_L1)
-        return byToken(std::string_view(credentials->password.reveal()));
+        return byToken(std::string_view(credentials->password.reveal()), request);
     const auto outcome = m_passwords.check(credentials->user, credentials->password, wantedOrganisation(request), request.clientAddress);
     if (!outcome)
         return failed(outcome.error());

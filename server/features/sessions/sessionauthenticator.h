@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/sessions/authenticationstore.h"
+#include "features/sessions/importedtokenhashes.h"
 #include "features/sessions/passwordcheck.h"
 #include "features/sessions/sessioncookies.h"
 #include "features/sessions/sessionsservice.h"
@@ -28,14 +29,16 @@ class SessionAuthenticator final : public Authenticator
 {
 public:
     SessionAuthenticator(AuthenticationStore &store, SessionsService &sessions, UsersService &users, const SessionCookies &cookies,
-                         PasswordCheck &passwords, const AuthenticationOptions &options)
-        : m_store(store), m_sessions(sessions), m_users(users), m_cookies(cookies), m_passwords(passwords), m_options(options)
+                         PasswordCheck &passwords, ImportedTokenHashes &importedHashes, const AuthenticationOptions &options)
+        : m_store(store), m_sessions(sessions), m_users(users), m_cookies(cookies), m_passwords(passwords),
+          m_importedHashes(importedHashes), m_options(options)
     {
     }
     [[nodiscard]] Authentication authenticate(const Request &request) override;
 
 private:
-    Authentication byToken(std::string_view token);
+    Result<std::optional<StoredToken>> findOwnOrImportedToken(std::string_view token, const Request &request);
+    Authentication byToken(std::string_view token, const Request &request);
     Authentication byPassword(std::string_view authorization, const Request &request);
     Authentication byCookie(std::string_view token, const Request &request);
     Authentication bySession(const SessionCheck &check);
@@ -50,6 +53,7 @@ private:
     UsersService &m_users;
     const SessionCookies &m_cookies;
     PasswordCheck &m_passwords;
+    ImportedTokenHashes &m_importedHashes;
     AuthenticationOptions m_options;
 };
 

@@ -59,7 +59,8 @@ AuthenticationOptions authenticationOptions(const NodeBase &node)
 
 SessionsNode::SessionsNode(NodeBase &node, Needs needs)
     : tokens(node.secretKey), lifetimes(lifetimesOf(*node.settings)), cookies(cookieOptions(node)),
-      passwords(needs.get<UsersNode>().hasher, node.clock), throttleKey(deriveKey(node.secretKey, "login-throttle")),
+      passwords(needs.get<UsersNode>().hasher, node.clock), importedHashes(node.clock),
+      throttleKey(deriveKey(node.secretKey, "login-throttle")),
       checked(node.clock, node.settings->boolean(u"database"_s, u"serve_stale"_s)), authentication(authenticationOptions(node)),
       m_cookieName(node.settings->text(u"auth"_s, u"login_cookie_name"_s)), m_findings(node.findings),
       m_hasher(needs.get<UsersNode>().hasher),
@@ -159,7 +160,7 @@ SessionsWorker::SessionsWorker(WorkerBase &worker, Needs needs)
       passwords(authenticationStore, throttle, needs.get<SessionsNode>().passwords, needs.get<UsersNode>().hasher,
                 [&delay = needs.get<SessionsNode>().delay](std::chrono::milliseconds time) { return delay.after(time); }),
       sessionAuthenticator(authenticationStore, service, needs.get<UsersWorker>().service, needs.get<SessionsNode>().cookies, passwords,
-                           needs.get<SessionsNode>().authentication),
+                           needs.get<SessionsNode>().importedHashes, needs.get<SessionsNode>().authentication),
       loginRoutes(passwords, signInCodes, service, needs.get<PeopleWorker>().users, needs.get<UsersNode>().hasher,
                   needs.get<SessionsNode>().cookies, worker.node.subUrl().toStdString(), worker.worker),
       routes(service, needs.get<UsersWorker>().service, worker.node.subUrl().toStdString())

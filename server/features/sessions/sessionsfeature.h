@@ -27,6 +27,7 @@ struct SessionsNode
     const SessionLifetimes lifetimes;
     const SessionCookies cookies;
     VerifiedPasswords passwords;
+    ImportedTokenHashes importedHashes;
     const HmacKey throttleKey;
     AnswerDelay delay;
     CheckedSessions checked;

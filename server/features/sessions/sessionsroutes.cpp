@@ -52,6 +52,8 @@ void SessionsRoutes::declare(Router &router)
     router.add({Method::Get, "/api/user/auth-tokens/rotate", person, 1_KiB, handler(this, &SessionsRoutes::rotateAndReturn)});
 
     router.add({Method::Get, "/api/admin/sessions", Access::to("users.authtoken:read"), 1_KiB, handler(this, &SessionsRoutes::listAll)});
+    router.add(
+        {Method::Get, "/api/admin/sessions/counts", Access::to("users.authtoken:read"), 0, handler(this, &SessionsRoutes::countAll)});
     const std::string user = "/api/admin/users/:id";
     router.add({Method::Get, user + "/auth-tokens", Access::to("users.authtoken:read"), 1_KiB, handler(this, &SessionsRoutes::listOf)});
     router.add({Method::Post, user + "/revoke-auth-token", Access::to("users.authtoken:write"), 4_KiB, handler(this, &SessionsRoutes::revokeOf)});
@@ -86,6 +88,11 @@ Result<Response> SessionsRoutes::listAll(const Request &request, const Principal
     return m_sessions.list(owner, paging.offset(), paging.perPage).map([&](const ListPage<OwnedSession> &found) {
         return Response::json(jsonOf(sessionPageOf(found, caller.sessionId)));
     });
+}
+
+Result<Response> SessionsRoutes::countAll(const Request &, const Principal &)
+{
+    return m_sessions.countByUser().map([](const std::vector<SessionCount> &counts) { return Response::json(jsonOf(counts)); });
 }
 
 Result<Response> SessionsRoutes::listOf(const Request &request, const Principal &caller)

@@ -23,6 +23,7 @@ private:
     Result<Response> rotate(const Request &request, const Principal &caller);
     Result<Response> rotateAndReturn(const Request &request, const Principal &caller);
     Result<Response> listAll(const Request &request, const Principal &caller);
+    Result<Response> countAll(const Request &request, const Principal &caller);
     Result<Response> listOf(const Request &request, const Principal &caller);
     Result<Response> revokeOf(const Request &request, const Principal &caller);
     Result<Response> endAllOf(const Request &request, const Principal &caller);

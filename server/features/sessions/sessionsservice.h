@@ -68,6 +68,7 @@ public:
     Result<void> signOut(std::string_view token);
 
     [[nodiscard]] Result<std::vector<SessionEntry>> listOf(UserId userId) { return m_store.listOf(userId, m_lifetimes); }
+    [[nodiscard]] Result<std::vector<SessionCount>> countByUser() { return m_store.countByUser(m_lifetimes); }
     [[nodiscard]] Result<ListPage<OwnedSession>> list(UserId owner, qint64 offset, qint64 limit)
     {
         return m_store.list(owner, m_lifetimes, offset, limit);

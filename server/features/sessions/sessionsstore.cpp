@@ -15,6 +15,15 @@ const QString findSession =
     " LEFT JOIN org_user m ON m.user_id = s.user_id AND m.org_id = CASE WHEN ? > 0 THEN ? ELSE u.org_id END"
     " WHERE s.sid_hash = ?"_s;
 
+/// Parameters: the absolute and the idle lifetime.
+const QString servingSessions = u" FROM user_session s JOIN user_account u ON u.id = s.user_id WHERE s.revoked_at IS NULL"
+                                " AND u.is_disabled = 0 AND s.created_at > SCANNOW - ? AND s.rotated_at > SCANNOW - ?"_s;
+
+SqlValues lifetimeValues(const SessionLifetimes &lifetimes)
+{
+    return {static_cast<qint64>(lifetimes.absolute.count()), static_cast<qint64>(lifetimes.idle.count())};
+}
+
 StoredSession readSession(const Row &row, OrgId wantedOrg)
 {
     StoredSession session{row.id<SessionId>(0), {row.integer(1), row.integer(2), row.integer(3), row.optionalInteger(4), !row.isNull(5)}, {}};
@@ -180,9 +189,8 @@ Result<std::vector<SessionEntry>> SessionsStore::listOf(UserId userId, const Ses
 
 Result<ListPage<OwnedSession>> SessionsStore::list(UserId owner, const SessionLifetimes &lifetimes, qint64 offset, qint64 limit)
 {
-    QString serving = u" FROM user_session s JOIN user_account u ON u.id = s.user_id WHERE s.revoked_at IS NULL"
-                      " AND u.is_disabled = 0 AND s.created_at > SCANNOW - ? AND s.rotated_at > SCANNOW - ?"_s;
-    SqlValues values{static_cast<qint64>(lifetimes.absolute.count()), static_cast<qint64>(lifetimes.idle.count())};
+    QString serving = servingSessions;
+    SqlValues values = lifetimeValues(lifetimes);
     if (owner.isSet()) {
         serving += u" AND s.user_id = ?"_s;
         values.emplace_back(owner);
@@ -201,6 +209,14 @@ Result<ListPage<OwnedSession>> SessionsStore::list(UserId owner, const SessionLi
         .map([&](std::vector<OwnedSession> rows) {
             return ListPage<OwnedSession>{std::move(rows), total->value_or(0)};
         });
+}
+
+Result<std::vector<SessionCount>> SessionsStore::countByUser(const SessionLifetimes &lifetimes)
+{
+    return m_database.select(u"SELECT s.user_id, COUNT(*)"_s + servingSessions + u" GROUP BY s.user_id ORDER BY s.user_id"_s,
+                             lifetimeValues(lifetimes), [](const Row &row) {
+                                 return SessionCount{row.integer(0), row.integer(1)};
+                             });
 }
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/holdings.h"
 #include "features/people/listpage.h"
 #include "features/sessions/identity.h"
 #include "features/sessions/sessionrules.h"
@@ -69,6 +70,8 @@ public:
     [[nodiscard]] Result<std::vector<SessionEntry>> listOf(UserId userId, const SessionLifetimes &lifetimes);
     /// Those of all users, or of @p owner if that is set, in the order in which they began.
     [[nodiscard]] Result<ListPage<OwnedSession>> list(UserId owner, const SessionLifetimes &lifetimes, qint64 offset, qint64 limit);
+    /// How many of those each user has who has any.
+    [[nodiscard]] Result<std::vector<SessionCount>> countByUser(const SessionLifetimes &lifetimes);
     /// Deletes at most @p most sessions that ended more than @p keptFor ago. Answers how many.
     Result<qint64> removeEnded(const SessionLifetimes &lifetimes, std::chrono::milliseconds keptFor, qint64 most);
 

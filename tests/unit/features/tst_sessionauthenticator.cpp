@@ -32,7 +32,9 @@ std::string basic(const QByteArray &user, const QByteArray &secret)
 /// Everything that one worker needs to know who asks.
 struct Worker
 {
-    explicit Worker(Database &given, AuthenticationOptions options = {}) : database(given), authenticator(store, sessions, users, cookies, check, options) {}
+    explicit Worker(Database &given, AuthenticationOptions options = {})
+        : database(given), authenticator(store, sessions, users, cookies, check, importedHashes, options)
+    {}
 
     /// Asks until no hash is waited for.
     Authentication ask(const Request &asked)
@@ -59,6 +61,7 @@ struct Worker
     SystemClock clock;
     PasswordHasher hasher{cheapHash};
     VerifiedPasswords passwords{hasher, clock};
+    ImportedTokenHashes importedHashes{clock};
     SessionCookies cookies{CookieOptions{}};
     AuthenticationStore store{database};
     HmacKey throttleKey{Secret("throttle"_ba)};

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "api/described.h"
+
+#include <QString>
+
+#include <vector>
+
+// What users and teams have, for lists that show it of all at once.
+namespace mdash {
+
+/// An element of GET /api/org/team-members: a team that has members.
+struct TeamRoster
+{
+    qint64 teamId = 0;
+    QString name;
+    std::vector<qint64> userIds;
+};
+template<>
+inline constexpr auto members<TeamRoster> =
+    std::tuple{member("teamId", &TeamRoster::teamId), member("name", &TeamRoster::name), member("userIds", &TeamRoster::userIds)};
+
+/// An element of GET /api/admin/sessions/counts: a user who is signed in.
+struct SessionCount
+{
+    qint64 userId = 0;
+    qint64 count = 0;
+};
+template<>
+inline constexpr auto members<SessionCount> = std::tuple{member("userId", &SessionCount::userId), member("count", &SessionCount::count)};
+
+/// An element of GET /api/teams/:id/grants: an entry that names the team.
+struct TeamGrant
+{
+    QString kind; // "folder" or "dashboard"
+    QString uid, title;
+    QString permission; // View, Edit or Admin
+};
+template<>
+inline constexpr auto members<TeamGrant> = std::tuple{member("kind", &TeamGrant::kind), member("uid", &TeamGrant::uid),
+                                                      member("title", &TeamGrant::title), member("permission", &TeamGrant::permission)};
+
+} // namespace mdash
