@@ -48,6 +48,20 @@ Cell tippedCell(const QString &text)
     return {text.left(300), {}, State::None, text.left(2'000)};
 }
 
+constexpr std::size_t auditObjectColumn = 3;
+
+/// Empty where something was made or deleted: that is all of its values.
+QString alterationText(const AuditEvent &event)
+{
+    QStringList values;
+    for (const Row &row : event.before &&event.after ? changeRows(event) : std::vector<Row>()) {
+        const QString member = row.cells[0].text.section(u'.', -1);
+        if (member != "updatedAt"_L1 && member != "avatarUrl"_L1)
+            values.append(u"%1: %2 → %3"_s.arg(member, row.cells[1].text, row.cells[2].text));
+    }
+    return values.join(u"; "_s);
+}
+
 } // namespace
 
 QString auditResultText(const QString &result)
@@ -82,6 +96,21 @@ std::vector<Row> auditRows(const std::vector<AuditEvent> &events)
                          {auditResultText(event.result), {}, state, event.message},
                          tippedCell(event.reason)}});
     }
+    return rows;
+}
+
+std::vector<Column> objectHistoryColumns()
+{
+    std::vector<Column> columns = auditColumns();
+    columns[auditObjectColumn] = {u"change"_s, AuditRows::tr("Change")};
+    return columns;
+}
+
+std::vector<Row> objectHistoryRows(const AuditPage &page)
+{
+    std::vector<Row> rows = auditRows(page.events);
+    for (std::size_t i = 0; i < rows.size(); ++i)
+        rows[i].cells[auditObjectColumn] = tippedCell(alterationText(page.events[i]));
     return rows;
 }
 

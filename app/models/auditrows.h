@@ -11,6 +11,10 @@ namespace mdash::console {
 /// By id.
 [[nodiscard]] std::vector<Row> auditRows(const std::vector<AuditEvent> &events);
 
+/// The same for the events of one object: what each one altered stands in its place.
+[[nodiscard]] std::vector<Column> objectHistoryColumns();
+[[nodiscard]] std::vector<Row> objectHistoryRows(const AuditPage &page);
+
 /// All that is known of @p event but its before and after, a line for each fact.
 [[nodiscard]] QString auditFacts(const AuditEvent &event);
 

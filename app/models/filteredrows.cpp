@@ -8,7 +8,10 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr int manyRows = 500; // Qt takes each run of rows out by itself, in time that grows with their square
+constexpr int manyRows = 500;
+/// Qt tells of each run of rows that comes or goes by itself, and a view measures its columns each time: beyond so many rows it is told
+/// once.
+constexpr int fewRows = 30;
 
 /// The words of @p text; "two words" in quotation marks are one.
 QStringList wordsOf(const QString &text)
@@ -49,7 +52,15 @@ FilteredRows::FilteredRows(KeyedModel &source, QObject *parent) : QSortFilterPro
     connect(&source, &KeyedModel::dataChanged, this, forgetRanks);
     connect(&source, &KeyedModel::rowsInserted, this, forgetRanks);
     connect(&source, &KeyedModel::rowsRemoved, this, forgetRanks);
+    connect(&source, &KeyedModel::rowsAboutToBeInserted, this, [this](const QModelIndex &parent, int first, int last) {
+        if (first > 0 && last - first >= fewRows && !parent.isValid())
+            setDynamicSortFilter(false); // so they come last, as one run
+    });
     setSourceModel(&source);
+    connect(&source, &KeyedModel::rowsInserted, this, [this] {
+        if (!dynamicSortFilter())
+            setDynamicSortFilter(true); // which sorts
+    });
     setRecursiveFilteringEnabled(true);
     setAutoAcceptChildRows(true); // a folder that matches shows what is in it
     setSortCaseSensitivity(Qt::CaseInsensitive);
@@ -69,7 +80,7 @@ void FilteredRows::setFilter(const QString &text)
         one.text = one.column < 0 ? word : word.section(u':', 1);
         m_words.push_back(one);
     }
-    if (m_source.rowCount() > manyRows)
+    if (m_source.rowCount() > fewRows)
         invalidate();
     else
         invalidateFilter();

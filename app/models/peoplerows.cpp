@@ -4,6 +4,7 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QLocale>
 
 #include <map>
 
@@ -16,6 +17,28 @@ struct PeopleTexts
 {
     Q_DECLARE_TR_FUNCTIONS(People)
 };
+
+using PeopleById = std::map<qint64, Person>;
+
+void addTeams(PeopleById &people, const std::vector<TeamRoster> &teams)
+{
+    QHash<qint64, QStringList> names;
+    for (const TeamRoster &team : teams) {
+        for (const qint64 id : team.userIds)
+            names[id].append(team.name);
+    }
+    for (auto &[id, person] : people)
+        person.teams = names.value(id);
+}
+
+void addSessions(PeopleById &people, const std::vector<SessionCount> &sessions)
+{
+    QHash<qint64, qint64> counts;
+    for (const SessionCount &each : sessions)
+        counts.insert(each.userId, each.count);
+    for (auto &[id, person] : people)
+        person.sessions = counts.value(id);
+}
 
 } // namespace
 
@@ -39,16 +62,20 @@ QStringList organisationRoles()
     return {u"Viewer"_s, u"Editor"_s, u"Admin"_s, u"None"_s};
 }
 
-std::vector<Person> peopleOf(const std::vector<OrgUserReport> &members, const std::vector<UserReport> &all)
+std::vector<Person> peopleOf(const PeopleLists &lists)
 {
-    std::map<qint64, Person> people;
-    for (const OrgUserReport &member : members)
+    PeopleById people;
+    for (const OrgUserReport &member : lists.inside)
         people[member.userId] = {member.userId, member.login,      member.name, member.email,
                                  member.role,   member.lastSeenAt, false,       member.isDisabled};
-    for (const UserReport &user : all) {
+    for (const UserReport &user : lists.all) {
         Person &person = people[user.id];
         person = {user.id, user.login, user.name, user.email, person.role, user.lastSeenAt, user.isAdmin, user.isDisabled};
     }
+    if (lists.teams)
+        addTeams(people, *lists.teams);
+    if (lists.sessions)
+        addSessions(people, *lists.sessions);
     std::vector<Person> sorted;
     for (auto &[id, person] : people)
         sorted.push_back(std::move(person));
@@ -67,9 +94,14 @@ QString roleText(const QString &role)
 
 std::vector<Column> peopleColumns()
 {
-    return {{u"login"_s, PeopleTexts::tr("Login")},  {u"name"_s, PeopleTexts::tr("Name")},
-            {u"email"_s, PeopleTexts::tr("E-mail")}, {u"role"_s, PeopleTexts::tr("Role")},
-            {u"state"_s, PeopleTexts::tr("State")},  {u"seen"_s, PeopleTexts::tr("Last seen"), true}};
+    return {{u"login"_s, PeopleTexts::tr("Login")},
+            {u"name"_s, PeopleTexts::tr("Name")},
+            {u"email"_s, PeopleTexts::tr("E-mail")},
+            {u"role"_s, PeopleTexts::tr("Role")},
+            {u"state"_s, PeopleTexts::tr("State")},
+            {u"teams"_s, PeopleTexts::tr("Teams")},
+            {u"sessions"_s, PeopleTexts::tr("Sessions"), true},
+            {u"seen"_s, PeopleTexts::tr("Last seen"), true}};
 }
 
 std::vector<Row> peopleRows(const std::vector<Person> &people)
@@ -79,8 +111,17 @@ std::vector<Row> peopleRows(const std::vector<Person> &people)
         const QString role =
             person.isServerAdmin ? PeopleTexts::tr("%1, server administrator").arg(roleText(person.role)) : roleText(person.role);
         const Cell state = accountStateCell(person.isDisabled);
+        const QString teams = person.teams ? person.teams->join(u", "_s) : u"–"_s;
+        const Cell sessions{person.sessions ? QLocale().toString(*person.sessions) : u"–"_s, person.sessions.value_or(-1)};
         rows.push_back({QString::number(person.id),
-                        {{person.login, {}}, {person.name, {}}, {person.email, {}}, {role, {}}, state, lastSeenCell(person.lastSeenAt)},
+                        {{person.login, {}},
+                         {person.name, {}},
+                         {person.email, {}},
+                         {role, {}},
+                         state,
+                         {teams, {}, State::None, person.teams ? teams : QString()},
+                         sessions,
+                         lastSeenCell(person.lastSeenAt)},
                         {},
                         QVariant::fromValue(person)});
     }

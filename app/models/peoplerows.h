@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/holdings.h"
 #include "api/people.h"
 #include "models/keyedmodel.h"
 
@@ -12,11 +13,21 @@ struct Person
     QString login, name, email, role; // role in the organisation; empty: not a member
     QString lastSeenAt;
     bool isServerAdmin = false, isDisabled = false;
+    std::optional<QStringList> teams = {}; // of the organisation; nothing: not known
+    std::optional<qint64> sessions = {};
     friend bool operator==(const Person &, const Person &) = default;
 };
 
+struct PeopleLists
+{
+    std::vector<OrgUserReport> inside; // the organisation
+    std::vector<UserReport> all;
+    std::optional<std::vector<TeamRoster>> teams;
+    std::optional<std::vector<SessionCount>> sessions;
+};
+
 /// Members of the organisation, and everybody else as far as the caller may see them.
-[[nodiscard]] std::vector<Person> peopleOf(const std::vector<OrgUserReport> &members, const std::vector<UserReport> &all);
+[[nodiscard]] std::vector<Person> peopleOf(const PeopleLists &lists);
 
 /// How long ago; the latest sorts first.
 [[nodiscard]] Cell lastSeenCell(const QString &isoTime);

@@ -40,6 +40,68 @@ def test_step(peopled, tmp_path, step):
     finish(begin_step("access", step, peopled, tmp_path))
 
 
+def test_an_edit_meets_another_and_is_undone(peopled, tmp_path):
+    peopled.api()("POST", "/api/teams", json={"name": "web"})
+    finish(begin_step("access", "anEditMeetsAnotherAndIsUndone", peopled, tmp_path))
+
+
+def test_production_asks_before_a_plan_deletes(peopled, tmp_path):
+    api = peopled.api()
+    for name in ("old 1", "old 2"):
+        api("POST", "/api/teams", json={"name": name})
+    finish(begin_step("access", "productionWantsTheNumberOfWhatIsDeleted", peopled, tmp_path))
+    assert api("GET", "/api/teams/search?query=old").json()["totalCount"] == 0
+
+
+def test_changes_of_the_audit_log_are_reverted(peopled, tmp_path):
+    api = peopled.api()
+    reverts = []
+
+    def change(method, path, body, outcome="Reverted.", **options):
+        """`outcome` is what the console says of its revert; empty: it offers none."""
+        answer = api(method, path, json=body, **options)
+        assert answer.ok, answer.text
+        reverts.append(f"{api('GET', '/api/audit?limit=1').json()['events'][0]['id']} {outcome}")
+        return answer.json()
+
+    one, two, three = (change("POST", "/api/admin/users", {"login": name, "password": PASSWORD}, "")["id"] for name in ("one", "two", "three"))
+    team = change("POST", "/api/teams", {"name": "first"}, "")["teamId"]
+    account = change("POST", "/api/serviceaccounts", {"name": "job"}, "")["id"]
+    org = change("POST", "/api/orgs", {"name": "Far"}, "")["orgId"]
+    far = {"headers": {"X-Grafana-Org-Id": str(org)}}
+    for uid in ("named", "moved", "gone"):
+        change("POST", "/api/folders", {"uid": uid, "title": uid}, "")
+    change("POST", "/api/folders", {"uid": "named", "title": "far"}, "", **far)
+    for title, outcome in [("v1", ""), ("v2", "It has changed since: version is “3”, expected “2”."), ("v3", "Reverted.")]:
+        change("POST", "/api/dashboards/db", {"dashboard": {"uid": "saved", "title": title}, "overwrite": True}, outcome)
+    change("PUT", f"/api/teams/{team}", {"name": "second"}, "It has changed since: name is “third”, expected “second”.")
+    change("PUT", f"/api/teams/{team}", {"name": "third", "email": "third@example.org"})
+    change("PUT", f"/api/users/{one}", {"login": "one", "name": "<b>One</b>", "email": "one@example.org"})
+    change("POST", f"/api/admin/users/{two}/disable", {})
+    change("PUT", f"/api/admin/users/{three}/permissions", {"isGrafanaAdmin": True})
+    change("PATCH", f"/api/org/users/{one}", {"role": "Admin"})
+    change("PATCH", f"/api/serviceaccounts/{account}", {"role": "Admin", "isDisabled": True})
+    change("PUT", f"/api/orgs/{org}", {"name": "Near"})
+    change("PUT", "/api/folders/named", {"title": "new", "overwrite": True}, f"It belongs to organisation {org}, and you work in 1.", **far)
+    change("PUT", "/api/folders/named", {"title": "new", "description": "More", "overwrite": True})
+    change("POST", "/api/folders/moved/move", {"parentUid": "named"})
+    change("PUT", "/api/folders/gone", {"title": "going", "overwrite": True}, "It has been deleted since.")
+    change("DELETE", "/api/folders/gone", None, "")
+    finish(begin_step("access", "changesOfTheAuditLogAreReverted", peopled, tmp_path, MDASH_REVERTS="\n".join(reverts)))
+
+    def stored(path, *names):
+        answer = api("GET", path).json()
+        return [answer.get(name) for name in names]
+
+    assert stored("/api/dashboards/uid/saved", "dashboard")[0]["title"] == "v2"
+    assert stored(f"/api/teams/{team}", "name", "email") == ["second", ""]
+    assert [stored(f"/api/users/{each}", "name", "isDisabled", "isGrafanaAdmin") for each in (one, two, three)] == [["", False, False]] * 3
+    assert [each["role"] for each in api("GET", f"/api/users/{one}/orgs").json()] == ["Viewer"]
+    assert stored(f"/api/serviceaccounts/{account}", "role", "isDisabled") == ["Viewer", False]
+    assert stored(f"/api/orgs/{org}", "name") == ["Far"]
+    assert stored("/api/folders/named", "title", "description") + stored("/api/folders/moved", "parentUid") == ["named", None, None]
+
+
 def test_a_new_user_signs_in_with_the_password_that_was_set(peopled, tmp_path):
     finish(begin_step("access", "aUserIsAddedEditedAndExplained", peopled, tmp_path))
     assert peopled.api("noor", "another-one")("GET", "/api/user").status_code == 200

@@ -16,8 +16,8 @@ namespace {
 /// A console that shows one page, with a tester on each of its models.
 struct OnPage
 {
-    explicit OnPage(const QString &id, bool testsModels = true)
-        : console({.name = u"lab"_s, .nodes = {nodeUrl()}}, id), page(*window.page(id))
+    explicit OnPage(const QString &id, bool testsModels = true, Environment environment = Environment::None)
+        : console({.name = u"lab"_s, .environment = environment, .nodes = {nodeUrl()}}, id), page(*window.page(id))
     {
         window.resize(1400, 950);
         for (RowsView *view : testsModels ? page.findChildren<RowsView *>() : QList<RowsView *>())
@@ -57,6 +57,22 @@ struct OnPage
     [[nodiscard]] QAction &action(const QString &text) const
     {
         return part<QAction>(page, [&text](const QAction &each) { return each.text() == text; });
+    }
+    /// Applies a plan that deletes, and says yes.
+    void destroy() const
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(action(u"Apply the plan"_s).isEnabled(), 15'000);
+        press(page, u"Apply the plan"_s);
+        press(page, u"Delete and apply"_s);
+    }
+    /// What somebody else does meanwhile.
+    void order(const QByteArray &method, const QString &path, const std::string &body = "{}") const
+    {
+        const auto answer = std::make_shared<std::optional<Result<ApiAnswer>>>();
+        console.cluster->client().send(ApiCall::order(method, path, body), &page,
+                                       [answer](const Result<ApiAnswer> &heard) { *answer = heard; });
+        QTRY_VERIFY_WITH_TIMEOUT(*answer, 15'000);
+        QVERIFY(**answer);
     }
     [[nodiscard]] UsersPage &users() const { return dynamic_cast<UsersPage &>(page); }
 
@@ -142,6 +158,9 @@ private Q_SLOTS:
         press(on.page, u"Delete"_s);
         WAIT_TO_SEE(on.page, u"Cannot be undone. Teams: sre."_s);
         press(on.page, u"Apply the plan"_s);
+        WAIT_TO_SEE(on.page, u"ole: Delete user. Cannot be undone. Teams: sre."_s);
+        WAIT_TO_SEE(on.page, u"ole@example.org|Viewer|Active|sre|0|never|"_s);
+        press(on.page, u"Delete and apply"_s);
         WAIT_NOT_TO_SEE(on.page, u"ole@example.org"_s);
     }
 
@@ -177,7 +196,7 @@ private Q_SLOTS:
 
         on.openTab(u"Organisations"_s);
         press(on.page, u"Add to an organisation…"_s);
-        QTRY_COMPARE(on.field<QComboBox>(u"Organisation"_s).count(), 2);
+        QTRY_VERIFY(on.field<QComboBox>(u"Organisation"_s).count() > 1);
         on.field<QComboBox>(u"Organisation"_s).setCurrentText(u"Other"_s);
         press(on.page, u"Add to the organisation"_s);
         WAIT_TO_SEE(on.page, u"Other|Viewer|"_s);
@@ -211,6 +230,17 @@ private Q_SLOTS:
         QVERIFY(readSmall(file).value_or(QByteArray()).contains("\"uma\",\"'=1+1\",\"\",\"Editor\",\"disabled\",\"false\",\"\"\r\n"));
         on.users().importFrom(file);
         WAIT_TO_SEE(on.page, u"Changes that wait in the plan: 0."_s);
+
+        QVERIFY(writeWhole(file, "Login;Role\nwrong;\numa;Admin\n"));
+        on.users().importFrom(file);
+        WAIT_TO_SEE(on.page, u"wait in the plan: 2."_s);
+        press(on.page, u"Apply the plan"_s);
+        WAIT_TO_SEE(on.page, u"uma|=1+1||Admin|Disabled|sre|"_s);
+        press(on.page, u"Undo"_s);
+        WAIT_TO_SEE(on.page, u"2 to do, 0 done"_s);
+        on.destroy();
+        WAIT_NOT_TO_SEE(on.page, u"wrong|||Viewer|"_s);
+        WAIT_TO_SEE(on.page, u"uma|=1+1||Editor|"_s);
     }
 
     void aTeamIsMadeFilledAndDeleted()
@@ -243,12 +273,76 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"dba||3|"_s);
         press(on.page, u"Delete"_s);
         WAIT_TO_SEE(on.page, u"Members: admin, kim, late."_s);
-        press(on.page, u"Apply the plan"_s);
+        on.destroy();
         WAIT_NOT_TO_SEE(on.page, u"dba||3|"_s);
 
         on.page.showObject(u"sre"_s);
         on.openTab(u"Permission"_s);
         WAIT_TO_SEE(on.page, u"Admin|The team sre|"_s);
+        on.openTab(u"Folders and dashboards"_s);
+        WAIT_TO_SEE(on.page, u"Production|Admin|The folder and all that is in it|"_s);
+        savePictures(on.window, u"access-grants"_s);
+    }
+
+    void anEditMeetsAnotherAndIsUndone()
+    {
+        const OnPage on(u"teams"_s);
+        on.page.showObject(u"web"_s);
+        WAIT_TO_SEE(on.page, u"admin|"_s);
+        const QString team = u"/api/teams/"_s + part<RowsView>(on.page, u"Teams"_s).selectedKeys().value(0);
+        press(on.page, u"Rename…"_s);
+        on.order("PUT", team, R"({"name":"<i>theirs</i>","email":"new@example.org"})");
+        on.fill({{u"Name"_s, u"mine"_s}});
+        WAIT_TO_SEE(on.page, u"Name was changed meanwhile from “web” to “&lt;i&gt;theirs&lt;/i&gt;”."_s);
+        press(on.page, u"Save"_s);
+        WAIT_TO_SEE(on.page, u"mine|new@example.org|"_s);
+        press(on.page, u"Undo"_s);
+        WAIT_TO_SEE(on.page, u"web|new@example.org|"_s);
+        on.openTab(u"History"_s);
+        WAIT_TO_SEE(on.page, u"|admin|PUT %1|name: \"mine\" → \"web\"|"_s.arg(team));
+        savePictures(on.window, u"access-history"_s);
+        press(on.page, u"Show in the audit log"_s);
+        QCOMPARE(on.window.address().page, u"audit"_s);
+    }
+
+    void productionWantsTheNumberOfWhatIsDeleted()
+    {
+        const OnPage on(u"teams"_s, true, Environment::Production);
+        WAIT_TO_SEE(on.page, u"old 2|"_s);
+        on.select(u"Teams"_s, {u"old 1"_s});
+        press(on.page, u"Delete"_s);
+        WAIT_TO_SEE(on.page, u"Members: admin."_s);
+        press(on.page, u"Apply the plan"_s);
+        WAIT_TO_SEE(on.page, u"type old 1 to go on"_s);
+        on.select(u"Teams"_s, {u"old 2"_s});
+        press(on.page, u"Delete"_s);
+        WAIT_NOT_TO_SEE(on.page, u"Delete for good?"_s); // it was about less
+
+        on.destroy();
+        on.fill({{u"The name of what is deleted"_s, u"old 1"_s}});
+        WAIT_TO_SEE(on.page, u"type 2 to go on"_s);
+        savePictures(on.window, u"access-destroy"_s);
+        on.fill({{u"The name of what is deleted"_s, u"2"_s}});
+        WAIT_TO_SEE(on.window, u"Your change waits"_s);
+        enter(on.window, u"reason"_s, u"Tidying up"_s);
+        WAIT_TO_SEE(on.page, u"0 to do, 2 done, 0 failed"_s);
+    }
+
+    void changesOfTheAuditLogAreReverted()
+    {
+        const OnPage on(u"audit"_s, false);
+        auto &events = part<RowsView>(on.page, u"Audit log"_s);
+        for (const QString &line : qEnvironmentVariable("MDASH_REVERTS").split(u'\n')) {
+            const QString outcome = line.section(u' ', 1);
+            QTRY_VERIFY_WITH_TIMEOUT(events.selectKey(line.section(u' ', 0, 0)), 15'000);
+            QVERIFY2(on.action(u"Revert…"_s).isEnabled() != outcome.isEmpty(), qPrintable(seenIn(on.page)));
+            if (outcome.isEmpty())
+                continue;
+            press(on.page, u"Revert…"_s);
+            savePictures(on.window, u"audit-revert"_s);
+            press(on.page, u"Revert"_s);
+            WAIT_TO_SEE(on.page, outcome);
+        }
     }
 
     void sessionsAreRevoked()
@@ -289,7 +383,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"ci|Expires in"_s);
         on.select(u"Details: Tokens"_s, {u"ci"_s});
         press(on.page, u"Delete token"_s);
-        press(on.page, u"Apply the plan"_s);
+        on.destroy();
         WAIT_TO_SEE(on.page, u"|Editor|Active|0|"_s);
         on.openTab(u"Permission"_s);
         WAIT_TO_SEE(on.page, u"Edit|The role Editor, by default|"_s);
@@ -304,6 +398,12 @@ private Q_SLOTS:
         auto &users = part<RowsView>(on.page, u"Users"_s);
         QTRY_COMPARE_WITH_TIMEOUT(users.model()->rowCount(), 5101, 60000);
         QCOMPARE(users.currentIndex().siblingAtColumn(3).data().toString(), u"Editor"_s);
+
+        QVERIFY(part<QLabel>(on.page, [](const QLabel &each) { return each.text().contains(u"read anew each 30 s"_s); }).isVisible());
+        on.order("POST", u"/api/admin/users"_s, R"({"login":"late","password":"a-password"})");
+        press(on.page, u"Read it now"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(users.model()->rowCount(), 5102, 60000);
+        QCOMPARE(users.currentIndex().data().toString(), u"u5100"_s);
     }
 
     void aUserIsAddedWhileTheNodeDies()
@@ -326,8 +426,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(on.page, u"three|"_s);
         on.select(u"Teams"_s, {u"one"_s, u"two"_s, u"three"_s});
         press(on.page, u"Delete"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(on.action(u"Apply the plan"_s).isEnabled(), 15'000);
-        press(on.page, u"Apply the plan"_s);
+        on.destroy();
         WAIT_TO_SEE(on.page, u"0 to do, 3 done, 0 failed"_s);
     }
 

@@ -17,7 +17,7 @@ ApiCall callWithBody(const QByteArray &method, const QString &path, const QJsonO
 AccessChange AccessChange::undoneBy(AccessChange other) const
 {
     AccessChange change = *this;
-    change.inverse = std::make_shared<const AccessChange>(std::move(other));
+    change.inverse = [back = std::move(other)] { return back; };
     return change;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/orders.h"
+#include "pages/access/conflicts.h"
 
 #include <QJsonObject>
 
@@ -20,7 +21,8 @@ struct AccessChange
     Steps steps;
     QString impact = {}; // said before it is applied
     QString usagePath = {}; // names what depends on the thing that is deleted
-    std::shared_ptr<const AccessChange> inverse = {};
+    bool destroys = false; // so a plan asks first
+    std::function<AccessChange()> inverse = {}; // is called after all steps
 
     [[nodiscard]] AccessChange undoneBy(AccessChange other) const;
 };

@@ -1,11 +1,14 @@
 #include "pages/access/accesspage.h"
 
 #include "api/accesslists.h"
+#include "models/auditrows.h"
+#include "models/offthread.h"
+#include "models/texts.h"
 #include "pages/access/accessform.h"
-#include "pages/access/longlists.h"
 #include "pages/access/planpanel.h"
 #include "pages/access/relatedrows.h"
 #include "pages/access/rowacts.h"
+#include "widgets/banner.h"
 #include "widgets/filterbar.h"
 #include "widgets/icons.h"
 #include "widgets/rowsview.h"
@@ -21,8 +24,8 @@ namespace mdash::console {
 
 AccessPage::AccessPage(PagePlace place, const Listing &listing, ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page(std::move(place), parent), m_client(client), m_jobs(jobs), m_path(listing.path), m_rows(listing.columns), m_plan(client, jobs),
-      m_view(new RowsView(m_rows, this)), m_bar(new FilterBar(*m_view, listing.filterHint, this)), m_acts(new RowActs(*m_view, *this)),
-      m_splitter(new QSplitter(Qt::Vertical, this)), m_tabs(new QTabWidget(this))
+      m_restNote(new Banner(this)), m_view(new RowsView(m_rows, this)), m_bar(new FilterBar(*m_view, listing.filterHint, this)),
+      m_acts(new RowActs(*m_view, *this)), m_splitter(new QSplitter(Qt::Vertical, this)), m_tabs(new QTabWidget(this))
 {
     m_view->setAccessibleName(Page::place().title);
     m_view->setWideColumn(listing.wideColumn);
@@ -42,10 +45,12 @@ AccessPage::AccessPage(PagePlace place, const Listing &listing, ClusterClient &c
     m_splitter->setSizes({460, 240, 280});
     m_tabs->hide();
     body().addWidget(m_bar);
+    body().addWidget(m_restNote);
     body().addWidget(m_splitter, 1);
     connect(m_view, &RowsView::selectionMoved, this, &AccessPage::onSelection);
     connect(m_tabs, &QTabWidget::currentChanged, this, &AccessPage::showDetails);
     connect(m_acts, &RowActs::planned, &m_plan, &ChangePlan::take);
+    connect(m_restNote, &Banner::acted, this, &AccessPage::reload);
     connect(&m_plan, &ChangePlan::ended, this, &AccessPage::reload);
 }
 
@@ -54,12 +59,17 @@ AccessPage::~AccessPage()
     m_tabs->disconnect(this); // it changes its tab while it is deleted
 }
 
+qint64 AccessPage::restMs() const
+{
+    constexpr int rowsOfAStep = 5'000;
+    constexpr qint64 step = 30'000;
+    return std::max(0, m_rows.rowCount() - 1) / rowsOfAStep * step;
+}
+
 void AccessPage::refresh()
 {
-    constexpr int longList = 5'000;
-    constexpr qint64 pauseOfLongList = 30'000;
     showDetails();
-    const bool isResting = m_rows.rowCount() > longList && QDateTime::currentMSecsSinceEpoch() - answeredAt() < pauseOfLongList;
+    const bool isResting = std::abs(QDateTime::currentMSecsSinceEpoch() - answeredAt()) < restMs();
     if (!isResting && !std::exchange(m_isLoading, true))
         load();
 }
@@ -85,20 +95,27 @@ Badge AccessPage::badgeOf(const std::vector<Row> &rows) const
     return {QString::number(rows.size())};
 }
 
-void AccessPage::showRows(const std::function<std::vector<Row>()> &make)
+void AccessPage::showRows(std::function<std::vector<Row>()> make)
 {
-    const auto makeDistinct = [make] {
-        std::vector<Row> rows = make();
+    const auto makeDistinct = [makeAll = std::move(make)] {
+        std::vector<Row> rows = makeAll();
         QHash<QString, int> seen;
         std::erase_if(rows, [&seen](const Row &row) { return seen[row.key]++ > 0; });
         return rows;
     };
-    workAside(this, makeDistinct, [this](const std::vector<Row> &rows) {
+    offThread(this, makeDistinct, [this](const std::vector<Row> &rows) {
         m_rows.setRows(rows);
         m_acts->follow();
         selectWanted();
         if (!m_isOutdated)
             m_wanted.clear();
+        if (restMs() > 0)
+            m_restNote->say(State::Info, {},
+                            tr("This long list is read anew each %1, and after your own changes. The status line says how old it is.")
+                                .arg(durationText(restMs())),
+                            tr("Read it now"));
+        else
+            m_restNote->clear();
         Q_EMIT badgeChanged(badgeOf(rows));
         setReady();
         loadEnded();
@@ -203,6 +220,18 @@ RelatedRows *AccessPage::addTab(RelatedRows *tab)
     return tab;
 }
 
+void AccessPage::addHistoryTab(const QString &kind)
+{
+    RelatedRows *tab =
+        addTab(new RelatedRows(m_client, *this, tr("History"), objectHistoryColumns(), tr("The audit log has no change of it.")));
+    tab->readFrom<AuditPage>(u"/api/audit?limit=50&kind="_s + kind + u"&object=%1"_s, &objectHistoryRows);
+    tab->view().setWideColumn(3);
+    tab->view().sortByColumn(0, Qt::DescendingOrder);
+    const auto showAll = [this, kind] { Q_EMIT pageWanted(u"audit"_s, kind + u'/' + selectedRow().data(KeyedModel::KeyRole).toString()); };
+    connect(&tab->view(), &RowsView::activated, this, showAll);
+    tab->acts().place(m_acts->ofOne<QVariant>(u"scroll-text"_s, tr("Show in the audit log"), [showAll](const QVariant &) { showAll(); }));
+}
+
 void AccessPage::showTab(RelatedRows *tab)
 {
     m_tabs->setCurrentWidget(tab);
@@ -226,9 +255,8 @@ void AccessPage::perform(AccessForm &form, const AccessChange &change, const std
         if (!outcome.result && !outcome.hasChanged)
             return form.refuse(outcome.result.error().detail);
         form.finish();
-        if (!outcome.result)
-            m_plan.keepFailed(change, outcome);
-        else if (succeeded)
+        m_plan.keep(change, outcome);
+        if (outcome.result && succeeded)
             succeeded();
         reload();
     });

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "pages/access/changeplan.h"
+#include "pages/access/longlists.h"
 #include "widgets/page.h"
 
 class QSplitter;
@@ -40,7 +41,17 @@ protected:
     /// Asks for the whole list, and ends with showRows() or loadFailed().
     virtual void load() = 0;
     /// @p make runs on another thread.
-    void showRows(const std::function<std::vector<Row>()> &make);
+    void showRows(std::function<std::vector<Row>()> make);
+    /// All of load(), where the rows are made of the paged list alone.
+    template<class Answer, class Entry>
+    void loadPages(std::vector<Entry> Answer::*entries, std::vector<Row> (*rowsOf)(const std::vector<Entry> &))
+    {
+        askAllPages(m_client, this, m_path, entries, [this, rowsOf](Result<std::vector<Entry>> read) {
+            if (!read)
+                return loadFailed(read.error());
+            showRows([rowsOf, all = std::make_shared<const std::vector<Entry>>(std::move(*read))] { return rowsOf(*all); });
+        });
+    }
     void loadFailed(const Error &error);
     [[nodiscard]] virtual Badge badgeOf(const std::vector<Row> &rows) const;
 
@@ -49,6 +60,8 @@ protected:
     AccessForm *addForm(const QString &act);
     void addAboveList(QWidget *widget);
     RelatedRows *addTab(RelatedRows *tab);
+    /// What the audit log has of the selected thing, which it knows as of @p kind.
+    void addHistoryTab(const QString &kind);
     void showTab(RelatedRows *tab);
     /// Enter on a row of @p view shows the thing that its first cell names on the page @p id.
     void link(RowsView &view, const QString &id);
@@ -65,6 +78,8 @@ protected:
 private:
     void reload();
     void loadEnded();
+    /// How long the list rests between two readings; 0: it is read whenever the window asks.
+    [[nodiscard]] qint64 restMs() const;
     void onSelection();
     void showDetails();
     void selectWanted();
@@ -75,6 +90,7 @@ private:
     QString m_path;
     KeyedModel m_rows;
     ChangePlan m_plan;
+    Banner *m_restNote;
     RowsView *m_view;
     FilterBar *m_bar;
     RowActs *m_acts;

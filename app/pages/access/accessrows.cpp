@@ -121,6 +121,24 @@ std::vector<Row> teamMemberRows(const std::vector<TeamMemberReport> &people)
     });
 }
 
+std::vector<Column> teamGrantColumns()
+{
+    return {{u"on"_s, AccessTexts::tr("Given on")},
+            {u"permission"_s, AccessTexts::tr("Permission")},
+            {u"reach"_s, AccessTexts::tr("Holds for")}};
+}
+
+std::vector<Row> teamGrantRows(const std::vector<TeamGrant> &grants)
+{
+    const auto keyOf = [](const TeamGrant &grant) { return QString(grant.kind + u'/' + grant.uid); };
+    return rowsOfReports(grants, keyOf, [](const TeamGrant &grant) {
+        const bool isFolder = grant.kind == "folder"_L1;
+        return std::vector<Cell>{{.text = grant.title, .icon = isFolder ? u"folder"_s : u"layout-dashboard"_s},
+                                 {grantedPermissionText(grant.permission)},
+                                 {isFolder ? AccessTexts::tr("The folder and all that is in it") : AccessTexts::tr("This dashboard")}};
+    });
+}
+
 QString sessionClientText(const SessionReport &session)
 {
     if (session.isActive)

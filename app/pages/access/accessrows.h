@@ -2,6 +2,7 @@
 
 #include "api/access.h"
 #include "api/accesslists.h"
+#include "api/holdings.h"
 #include "models/keyedmodel.h"
 
 namespace mdash::console {
@@ -18,6 +19,8 @@ namespace mdash::console {
 [[nodiscard]] std::vector<Row> teamRows(const std::vector<TeamReport> &teams);
 [[nodiscard]] std::vector<Column> teamMemberColumns();
 [[nodiscard]] std::vector<Row> teamMemberRows(const std::vector<TeamMemberReport> &people);
+[[nodiscard]] std::vector<Column> teamGrantColumns();
+[[nodiscard]] std::vector<Row> teamGrantRows(const std::vector<TeamGrant> &grants);
 [[nodiscard]] std::vector<Column> sessionColumns();
 [[nodiscard]] std::vector<Row> sessionRows(const std::vector<SessionReport> &sessions);
 [[nodiscard]] std::vector<Column> serviceAccountColumns();

@@ -15,12 +15,14 @@ QString serviceAccountPath(const ServiceAccountReport &account, const QString &b
     return u"/api/serviceaccounts/"_s + QString::number(account.id) + below;
 }
 
-AccessChange patchOfAccount(const ServiceAccountReport &account, const QString &what, const QString &field, const QJsonValue &value)
+AccessChange patchOfAccount(const ServiceAccountReport &account, const QString &what, const QString &field, const QJsonValue &value,
+                            const std::function<Result<void>(const ServiceAccountReport &)> &compare = {})
 {
-    return {serviceAccountPath(account, u' ' + field),
-            account.name,
-            what,
-            {stepOf(settingOrder("PATCH", serviceAccountPath(account), {{field, value}}))}};
+    const QString path = serviceAccountPath(account);
+    AccessChange change{path + u' ' + field, account.name, what, {stepOf(settingOrder("PATCH", path, {{field, value}}))}};
+    if (compare)
+        change.steps.push_front(askingStep<ServiceAccountReport>(path, compare));
+    return change;
 }
 
 /// 0 if there is none.
@@ -45,15 +47,23 @@ AccessChange serviceAccountCreation(const QString &name, const QString &role)
                                 proofBy<ServiceAccountPage>(search, hasIt)))}};
 }
 
-AccessChange serviceAccountRenaming(const ServiceAccountReport &account, const QString &name)
+AccessChange serviceAccountRenaming(const ServiceAccountReport &account, const QString &name, const Conflicts &conflicts)
 {
-    return patchOfAccount(account, AccessTexts::tr("Rename to %1").arg(name), u"name"_s, name);
+    const auto change = [&account](const QString &from, const QString &to, const Conflicts &told) {
+        return patchOfAccount(account, AccessTexts::tr("Rename to %1").arg(to), u"name"_s, to, [=](const ServiceAccountReport &stored) {
+            return told.check({{AccessTexts::tr("Name"), from, to, stored.name}});
+        });
+    };
+    return change(account.name, name, conflicts).undoneBy(change(name, account.name, {}));
 }
 
 MaybeChange serviceAccountRoleChange(const ServiceAccountReport &account, const QString &role)
 {
     const auto change = [&account](const QString &from, const QString &to) {
-        return patchOfAccount(account, AccessTexts::tr("Role: %1 → %2").arg(roleText(from), roleText(to)), u"role"_s, to);
+        const auto compare = [from, to, conflicts = Conflicts()](const ServiceAccountReport &stored) {
+            return conflicts.check({{AccessTexts::tr("Role"), roleText(from), roleText(to), roleText(stored.role)}});
+        };
+        return patchOfAccount(account, AccessTexts::tr("Role: %1 → %2").arg(roleText(from), roleText(to)), u"role"_s, to, compare);
     };
     if (account.role == role)
         return {};
@@ -78,7 +88,8 @@ AccessChange serviceAccountDeletion(const ServiceAccountReport &account)
             AccessTexts::tr("Delete service account"),
             {stepOf(removingOrder("DELETE", path))},
             AccessTexts::tr("Cannot be undone."),
-            u"/api/orgs/%1/users/%2/usage"_s.arg(account.orgId).arg(account.id)};
+            u"/api/orgs/%1/users/%2/usage"_s.arg(account.orgId).arg(account.id),
+            true};
 }
 
 AccessChange tokenCreation(const ServiceAccountReport &account, const QString &name, int days,
@@ -115,7 +126,9 @@ AccessChange tokenDeletion(const ServiceAccountReport &account, const TokenRepor
             account.name,
             AccessTexts::tr("Delete the token %1").arg(token.name),
             {stepOf(removingOrder("DELETE", path))},
-            AccessTexts::tr("Programs that use it are refused from then on.")};
+            AccessTexts::tr("Programs that use it are refused from then on."),
+            {},
+            true};
 }
 
 } // namespace mdash::console

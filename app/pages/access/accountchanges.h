@@ -6,7 +6,7 @@
 namespace mdash::console {
 
 [[nodiscard]] AccessChange serviceAccountCreation(const QString &name, const QString &role);
-[[nodiscard]] AccessChange serviceAccountRenaming(const ServiceAccountReport &account, const QString &name);
+[[nodiscard]] AccessChange serviceAccountRenaming(const ServiceAccountReport &account, const QString &name, const Conflicts &conflicts);
 [[nodiscard]] MaybeChange serviceAccountRoleChange(const ServiceAccountReport &account, const QString &role);
 [[nodiscard]] MaybeChange serviceAccountSwitch(const ServiceAccountReport &account, bool isDisabled);
 [[nodiscard]] AccessChange serviceAccountDeletion(const ServiceAccountReport &account);

@@ -43,10 +43,14 @@ void ChangePlan::take(const AccessChanges &changes)
         apply();
 }
 
-void ChangePlan::keepFailed(AccessChange change, const StepsOutcome &outcome)
+void ChangePlan::keep(AccessChange change, const StepsOutcome &outcome)
 {
+    if (outcome.result && !change.inverse)
+        return;
+    collect({});
     change.steps = outcome.left;
-    m_entries.emplace(++m_last, Entry{std::move(change), Stage::Failed, outcome.result ? QString() : outcome.result.error().detail});
+    m_entries.emplace(++m_last, outcome.result ? Entry{std::move(change), Stage::Done}
+                                               : Entry{std::move(change), Stage::Failed, outcome.result.error().detail});
     publish();
 }
 
@@ -66,11 +70,12 @@ void ChangePlan::undo()
         const Entry &entry = each->second;
         const bool isUndone = entry.stage == Stage::Done && entry.change.inverse;
         if (isUndone)
-            inverses.push_back(*entry.change.inverse);
+            inverses.push_back(entry.change.inverse());
         each = isUndone ? m_entries.erase(each) : std::next(each);
     }
+    const Stage stage = std::ranges::any_of(inverses, &AccessChange::destroys) ? Stage::Planned : Stage::Queued;
     for (auto each = inverses.rbegin(); each != inverses.rend(); ++each)
-        m_entries.emplace(++m_last, Entry{*each, Stage::Queued});
+        m_entries.emplace(++m_last, Entry{*each, stage});
     examineNext();
     start();
 }
@@ -105,6 +110,27 @@ ChangePlan::Counts ChangePlan::counts() const
         counts.unexamined += !entry.change.usagePath.isEmpty();
     }
     return counts;
+}
+
+ChangePlan::Losses ChangePlan::losses() const
+{
+    constexpr qsizetype mostNamed = 3;
+    Losses losses;
+    QStringList sentences;
+    for (const auto &[number, entry] : m_entries) {
+        if (entry.stage != Stage::Planned || !entry.change.destroys)
+            continue;
+        losses.numbers.append(number);
+        losses.name = entry.change.about;
+        if (sentences.size() < mostNamed)
+            sentences.append(tr("%1: %2. %3").arg(entry.change.about, entry.change.what, entry.change.impact));
+    }
+    if (losses.numbers.size() > mostNamed)
+        sentences.append(tr("Further deletions in the plan: %1.").arg(losses.numbers.size() - mostNamed));
+    if (losses.numbers.size() > 1)
+        losses.name = QString::number(losses.numbers.size());
+    losses.impact = sentences.join(u' ');
+    return losses;
 }
 
 void ChangePlan::start()

@@ -18,16 +18,25 @@ public:
         int unexamined = 0; // deletions of which it is not known yet what they concern
     };
 
+    /// What apply() would destroy.
+    struct Losses
+    {
+        QList<int> numbers; // of the rows
+        QString name; // of the only thing, or how many they are
+        QString impact;
+    };
+
     ChangePlan(ClusterClient &client, Jobs &jobs, QObject *parent = nullptr);
 
     /// What was done before leaves the plan.
     void collect(const AccessChanges &changes);
     /// The same; but one change that can be undone is applied at once, unless others wait.
     void take(const AccessChanges &changes);
-    /// A change that was begun elsewhere, for its retry.
-    void keepFailed(AccessChange change, const StepsOutcome &outcome);
+    /// A change that was carried out elsewhere, if it can be retried or undone.
+    void keep(AccessChange change, const StepsOutcome &outcome);
     void apply() { queue(Stage::Planned); }
     void retry() { queue(Stage::Failed); }
+    /// If that would destroy something, the inverse changes are only planned.
     void undo();
     /// After the change under way.
     void stop();
@@ -36,6 +45,7 @@ public:
 
     [[nodiscard]] KeyedModel &rows() { return m_rows; }
     [[nodiscard]] Counts counts() const;
+    [[nodiscard]] Losses losses() const;
 
 Q_SIGNALS:
     void changed();

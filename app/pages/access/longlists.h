@@ -4,26 +4,10 @@
 
 namespace mdash::console {
 
-/// Runs @p work away from this thread, and then @p done here, unless @p context is gone.
-template<class Work, class Done>
-void workAside(QObject *context, Work work, Done done)
-{
-    QThreadPool::globalInstance()->start([guard = QPointer<QObject>(context), work, done] {
-        QMetaObject::invokeMethod(
-            QCoreApplication::instance(),
-            [guard, done, value = work()] {
-                if (guard)
-                    done(value);
-            },
-            Qt::QueuedConnection);
-    });
-}
-
 /// Reads the list at @p path page by page. An entry may come twice if the list changes meanwhile.
 template<class Answer, class Entry>
 void askAllPages(ClusterClient &client, QObject *context, const QString &path, std::vector<Entry> Answer::*entries,
-                 std::type_identity_t<std::function<void(const Result<std::vector<Entry>> &)>> done,
-                 std::shared_ptr<std::vector<Entry>> read = {})
+                 std::type_identity_t<std::function<void(Result<std::vector<Entry>>)>> done, std::shared_ptr<std::vector<Entry>> read = {})
 {
     constexpr std::size_t perPage = 1'000;
     if (!read)

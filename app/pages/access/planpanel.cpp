@@ -1,12 +1,14 @@
 #include "pages/access/planpanel.h"
 
 #include "pages/access/rowacts.h"
+#include "widgets/banner.h"
 #include "widgets/icons.h"
 #include "widgets/page.h"
 #include "widgets/rowsview.h"
 
 #include <QAction>
 #include <QLabel>
+#include <QPushButton>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -14,8 +16,8 @@ namespace mdash::console {
 
 PlanPanel::PlanPanel(ChangePlan &plan, QWidget &page)
     : QWidget(&page), m_plan(plan), m_view(new RowsView(plan.rows(), this)), m_acts(new RowActs(*m_view, page)),
-      m_summary(new QLabel(this)),
-      m_apply(changesCluster(page.addAction(icon(u"check"_s), tr("Apply the plan"), &plan, &ChangePlan::apply))),
+      m_summary(new QLabel(this)), m_question(new Banner(this)),
+      m_apply(changesCluster(page.addAction(icon(u"check"_s), tr("Apply the plan"), this, &PlanPanel::applyOrAsk))),
       m_retry(changesCluster(page.addAction(icon(u"refresh-cw"_s), tr("Retry what failed"), &plan, &ChangePlan::retry))),
       m_undo(changesCluster(page.addAction(icon(u"undo-2"_s), tr("Undo"), &plan, &ChangePlan::undo))),
       m_stop(page.addAction(icon(u"pause"_s), tr("Stop the plan"), &plan, &ChangePlan::stop)),
@@ -39,14 +41,42 @@ PlanPanel::PlanPanel(ChangePlan &plan, QWidget &page)
     layout->setSpacing(2);
     layout->addWidget(m_summary);
     layout->addWidget(m_view, 1);
+    layout->addWidget(m_question);
     layout->addWidget(m_acts);
+    m_question->addAction(tr("Cancel"), QKeySequence::Cancel, this, &PlanPanel::dropQuestion)
+        ->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    connect(m_question, &Banner::acted, this, [this] {
+        dropQuestion();
+        m_plan.apply();
+    });
     connect(&plan, &ChangePlan::changed, this, &PlanPanel::follow);
     connect(m_view, &RowsView::selectionMoved, this, &PlanPanel::follow);
     follow();
 }
 
+void PlanPanel::applyOrAsk()
+{
+    const ChangePlan::Losses losses = m_plan.losses();
+    m_asked = losses.numbers;
+    if (m_asked.isEmpty())
+        return m_plan.apply();
+    m_question->askToDestroy(tr("Delete for good?"), losses.impact, tr("Delete and apply"), losses.name);
+    if (auto *button = m_question->findChild<QPushButton *>(); button && button->isEnabled())
+        button->setFocus();
+}
+
+void PlanPanel::dropQuestion()
+{
+    if (m_question->isAncestorOf(window()->focusWidget()))
+        m_view->setFocus();
+    m_asked.clear();
+    m_question->clear();
+}
+
 void PlanPanel::follow()
 {
+    if (!m_asked.isEmpty() && m_asked != m_plan.losses().numbers)
+        dropQuestion();
     const ChangePlan::Counts counts = m_plan.counts();
     const int open = counts.planned + counts.underWay;
     const bool isIdle = counts.underWay == 0, hasRows = open + counts.done + counts.failed > 0;

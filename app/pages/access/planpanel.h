@@ -8,10 +8,11 @@ class QLabel;
 
 namespace mdash::console {
 
+class Banner;
 class RowActs;
 class RowsView;
 
-/// Shows a plan while it has rows, with the acts that are possible on it.
+/// Shows a plan while it has rows, with the acts that are possible on it. Asks before a plan destroys something.
 class PlanPanel final : public QWidget
 {
     Q_OBJECT
@@ -22,11 +23,15 @@ public:
 
 private:
     void follow();
+    void applyOrAsk();
+    void dropQuestion();
 
     ChangePlan &m_plan;
     RowsView *m_view;
     RowActs *m_acts;
     QLabel *m_summary;
+    Banner *m_question;
+    QList<int> m_asked; // the rows that it is about
     QAction *m_apply, *m_retry, *m_undo, *m_stop, *m_drop, *m_discard;
 };
 

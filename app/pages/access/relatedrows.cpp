@@ -1,6 +1,6 @@
 #include "pages/access/relatedrows.h"
 
-#include "pages/access/longlists.h"
+#include "models/offthread.h"
 #include "pages/access/rowacts.h"
 #include "widgets/rowsview.h"
 
@@ -38,7 +38,7 @@ void RelatedRows::showFor(qint64 id)
     if (path.isEmpty() || !isVisible())
         return;
     m_client.send({.path = path}, this, [this, path](const Result<ApiAnswer> &answer) {
-        workAside(
+        offThread(
             this, [answer, rowsOf = m_rowsOf] { return answer.and_then(rowsOf); },
             [this, path](const Result<std::vector<Row>> &rows) {
                 if (path != m_askedPath)

@@ -1,9 +1,9 @@
 #include "pages/access/serviceaccountspage.h"
 
+#include "models/offthread.h"
 #include "pages/access/accessform.h"
 #include "pages/access/accessrows.h"
 #include "pages/access/accountchanges.h"
-#include "pages/access/longlists.h"
 #include "pages/access/permissiontab.h"
 #include "pages/access/rowacts.h"
 
@@ -35,33 +35,30 @@ ServiceAccountsPage::ServiceAccountsPage(ClusterClient &client, Jobs &jobs, QWid
     acts().forEach<Account>(u"trash-2"_s, tr("Delete"), &serviceAccountDeletion);
     addTokensTab();
     addTab(new PermissionTab(client, *this, u"users"_s));
+    addHistoryTab(u"service-account"_s);
 }
 
 void ServiceAccountsPage::load()
 {
-    askAllPages(client(), this, u"/api/serviceaccounts/search"_s, &ServiceAccountPage::serviceAccounts,
-                [this](const Result<std::vector<ServiceAccountReport>> &accounts) {
-                    if (!accounts)
-                        return loadFailed(accounts.error());
-                    showRows([all = *accounts] { return serviceAccountRows(all); });
-                });
+    loadPages(&ServiceAccountPage::serviceAccounts, &serviceAccountRows);
 }
 
 void ServiceAccountsPage::refreshBadge()
 {
     client().ask<ServiceAccountPage>({.path = u"/api/serviceaccounts/search"_s}, this, [this](const Result<ServiceAccountPage> &first) {
-        if (first && std::cmp_equal(first->serviceAccounts.size(), first->totalCount))
-            Q_EMIT badgeChanged(badgeOf(serviceAccountRows(first->serviceAccounts)));
+        if (!first || std::cmp_not_equal(first->serviceAccounts.size(), first->totalCount))
+            return;
+        offThread(
+            this, [first] { return serviceAccountRows(first->serviceAccounts); },
+            [this](const std::vector<Row> &rows) { Q_EMIT badgeChanged(badgeOf(rows)); });
     });
 }
 
 /// How many accounts have a token that has expired or will soon, if any has.
 Badge ServiceAccountsPage::badgeOf(const std::vector<Row> &rows) const
 {
-    const auto expiring = std::ranges::count_if(rows, [](const Row &row) {
-        const auto account = row.value.value<ServiceAccountReport>();
-        return !account.isDisabled && tokenExpiryCell(account.firstTokenExpiration).state != State::None;
-    });
+    const auto expiring = std::ranges::count_if(
+        rows, [](const Row &row) { return row.cells.back().state != State::None && !row.value.value<ServiceAccountReport>().isDisabled; });
     return expiring > 0 ? Badge{QString::number(expiring), State::Warning} : AccessPage::badgeOf(rows);
 }
 
@@ -84,7 +81,9 @@ void ServiceAccountsPage::offerRenaming()
     AccessForm *form = addForm(tr("Save"));
     QLineEdit *name = form->addText(tr("Name"));
     const auto open = [=, this](const ServiceAccountReport &account) {
-        const auto submit = [=, this] { perform(*form, serviceAccountRenaming(account, name->text().trimmed())); };
+        const auto submit = [=, this, conflicts = Conflicts()] {
+            perform(*form, serviceAccountRenaming(account, name->text().trimmed(), conflicts));
+        };
         if (form->open(tr("The service account %1").arg(account.name), submit))
             name->setText(account.name);
     };

@@ -1,7 +1,6 @@
 #include "pages/access/sessionspage.h"
 
 #include "pages/access/accessrows.h"
-#include "pages/access/longlists.h"
 #include "pages/access/rowacts.h"
 #include "pages/access/userchanges.h"
 
@@ -23,12 +22,7 @@ SessionsPage::SessionsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
 
 void SessionsPage::load()
 {
-    askAllPages(client(), this, u"/api/admin/sessions"_s, &SessionPage::sessions,
-                [this](const Result<std::vector<SessionReport>> &sessions) {
-                    if (!sessions)
-                        return loadFailed(sessions.error());
-                    showRows([all = *sessions] { return sessionRows(all); });
-                });
+    loadPages(&SessionPage::sessions, &sessionRows);
 }
 
 } // namespace mdash::console

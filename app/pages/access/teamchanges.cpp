@@ -72,6 +72,22 @@ AccessChange changeOfTeamMember(const TeamReport &team, const QString &login, bo
             (joins ? AccessTexts::tr("Add to the team %1") : AccessTexts::tr("Remove from the team %1")).arg(team.name), std::move(steps)};
 }
 
+AccessChange changeOfTeam(const TeamReport &team, const TeamReport &wanted, const Conflicts &conflicts)
+{
+    const auto body = std::make_shared<QJsonObject>();
+    const auto compare = askingStep<TeamReport>(teamPath(team), [=](const TeamReport &stored) {
+        const Conflicts::Field name{AccessTexts::tr("Name"), team.name, wanted.name, stored.name};
+        const Conflicts::Field email{AccessTexts::tr("E-mail"), team.email, wanted.email, stored.email};
+        *body = {{u"name"_s, name.toSend()}, {u"email"_s, email.toSend()}};
+        return conflicts.check({name, email});
+    });
+    return {teamPath(team, u" name"_s),
+            team.name,
+            team.name == wanted.name ? AccessTexts::tr("E-mail: %1 → %2").arg(team.email, wanted.email)
+                                     : AccessTexts::tr("Rename to %1").arg(wanted.name),
+            {compare, [team, body] { return settingOrder("PUT", teamPath(team), *body); }}};
+}
+
 } // namespace
 
 AccessChange teamCreation(const QString &name, const QString &email)
@@ -84,12 +100,10 @@ AccessChange teamCreation(const QString &name, const QString &email)
                                 proofBy<CountedPage>(search, [](const CountedPage &found) { return found.totalCount > 0; })))}};
 }
 
-AccessChange teamEdit(const TeamReport &team, const QString &name, const QString &email)
+AccessChange teamEdit(const TeamReport &team, const QString &name, const QString &email, const Conflicts &conflicts)
 {
-    return {teamPath(team, u" name"_s),
-            team.name,
-            AccessTexts::tr("Rename to %1").arg(name),
-            {stepOf(settingOrder("PUT", teamPath(team), {{u"name"_s, name}, {u"email"_s, email}}))}};
+    const TeamReport wanted{team.id, name, email};
+    return changeOfTeam(team, wanted, conflicts).undoneBy(changeOfTeam(wanted, team, {}));
 }
 
 AccessChange teamDeletion(const TeamReport &team)
@@ -99,7 +113,8 @@ AccessChange teamDeletion(const TeamReport &team)
             AccessTexts::tr("Delete team"),
             {stepOf(removingOrder("DELETE", teamPath(team)))},
             AccessTexts::tr("Cannot be undone."),
-            teamPath(team, u"/usage"_s)};
+            teamPath(team, u"/usage"_s),
+            true};
 }
 
 AccessChange teamJoining(const TeamReport &team, const QString &login, FoundId userId)

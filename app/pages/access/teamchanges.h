@@ -6,7 +6,7 @@
 namespace mdash::console {
 
 [[nodiscard]] AccessChange teamCreation(const QString &name, const QString &email);
-[[nodiscard]] AccessChange teamEdit(const TeamReport &team, const QString &name, const QString &email);
+[[nodiscard]] AccessChange teamEdit(const TeamReport &team, const QString &name, const QString &email, const Conflicts &conflicts);
 [[nodiscard]] AccessChange teamDeletion(const TeamReport &team);
 /// Does nothing, and undoes nothing, to somebody who is in the team already. Without @p userId it is looked up by @p login.
 [[nodiscard]] AccessChange teamJoining(const TeamReport &team, const QString &login, FoundId userId = {});

@@ -2,10 +2,10 @@
 
 #include "pages/access/accessform.h"
 #include "pages/access/accessrows.h"
-#include "pages/access/longlists.h"
 #include "pages/access/permissiontab.h"
 #include "pages/access/rowacts.h"
 #include "pages/access/teamchanges.h"
+#include "widgets/rowsview.h"
 
 #include <QLineEdit>
 #include <QRegularExpression>
@@ -23,35 +23,34 @@ TeamsPage::TeamsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     offerNaming();
     acts().forEach<TeamReport>(u"trash-2"_s, tr("Delete"), &teamDeletion);
     addMembersTab();
+    addGrantsTab();
     addTab(new PermissionTab(client, *this, u"teams"_s));
+    addHistoryTab(u"team"_s);
 }
 
 void TeamsPage::load()
 {
-    askAllPages(client(), this, u"/api/teams/search"_s, &TeamPage::teams, [this](const Result<std::vector<TeamReport>> &teams) {
-        if (!teams)
-            return loadFailed(teams.error());
-        showRows([all = *teams] { return teamRows(all); });
-    });
+    loadPages(&TeamPage::teams, &teamRows);
 }
 
 void TeamsPage::offerNaming()
 {
     AccessForm *form = addForm(tr("Save"));
     QLineEdit *name = form->addText(tr("Name")), *email = form->addText(tr("E-mail"));
-    const auto save = [=, this](const std::optional<TeamReport> &team) {
+    const auto save = [=, this](const std::optional<TeamReport> &team, const Conflicts &conflicts) {
         const QString wanted = name->text().trimmed(), address = email->text().trimmed();
         if (wanted.isEmpty())
             return form->refuse(tr("Expected a name."));
-        perform(*form, team ? teamEdit(*team, wanted, address) : teamCreation(wanted, address), [this, wanted] { showObject(wanted); });
+        perform(*form, team ? teamEdit(*team, wanted, address, conflicts) : teamCreation(wanted, address),
+                [this, wanted] { showObject(wanted); });
     };
     const auto rename = [=](const TeamReport &team) {
-        if (!form->open(tr("The team %1").arg(team.name), [save, team] { save(team); }))
+        if (!form->open(tr("The team %1").arg(team.name), [save, team, conflicts = Conflicts()] { save(team, conflicts); }))
             return;
         name->setText(team.name);
         email->setText(team.email);
     };
-    changesCluster(addListAct(u"plus"_s, tr("Add team…"), [form, save] { form->open(tr("New team"), [save] { save({}); }); }));
+    changesCluster(addListAct(u"plus"_s, tr("Add team…"), [form, save] { form->open(tr("New team"), [save] { save({}, {}); }); }));
     acts().place(changesCluster(acts().ofOne<TeamReport>(u"pencil"_s, tr("Rename…"), rename)));
 }
 
@@ -84,6 +83,19 @@ void TeamsPage::addMembersTab()
                                          [selected](const TeamMemberReport &each) { return teamRoleChange(selected(), each, 0); });
     memberActs.forEach<TeamMemberReport>(u"x"_s, tr("Remove from the team"), [selected](const TeamMemberReport &each) {
         return teamLeaving(selected(), each.login, each.userId);
+    });
+}
+
+void TeamsPage::addGrantsTab()
+{
+    RelatedRows *tab = addTab(new RelatedRows(client(), *this, tr("Folders and dashboards"), teamGrantColumns(),
+                                              tr("No folder or dashboard gives this team a permission.")));
+    tab->readFrom<std::vector<TeamGrant>>(u"/api/teams/%1/grants"_s, &teamGrantRows);
+    tab->view().setWideColumn(2);
+    tab->acts().hide();
+    connect(&tab->view(), &RowsView::activated, this, [this](const QModelIndex &index) {
+        if (const auto grant = index.data(KeyedModel::ValueRole).value<TeamGrant>(); grant.kind == "dashboard"_L1)
+            Q_EMIT pageWanted(u"dashboards"_s, grant.uid);
     });
 }
 

@@ -16,6 +16,7 @@ private:
     void load() override;
     void offerNaming();
     void addMembersTab();
+    void addGrantsTab();
 };
 
 } // namespace mdash::console

@@ -27,6 +27,23 @@ AccessChange switchOfUser(const Person &person, bool isDisabled)
             {stepOf(settingOrder("POST", adminPathOf(person.id, isDisabled ? u"/disable"_s : u"/enable"_s)))}};
 }
 
+QString memberSearchPath(const Person &person, qint64 orgId)
+{
+    return u"/api/orgs/%1/users?query="_s.arg(orgId) + queryValueOf(person.login);
+}
+
+AccessChange::Step comparingRole(const Person &person, const MembershipReport &shown, const QString &role)
+{
+    using Found = std::vector<OrgUserReport>;
+    return askingStep<Found>(
+        memberSearchPath(person, shown.orgId), [id = person.id, shown, role, conflicts = Conflicts()](const Found &found) {
+            const auto stored = std::ranges::find(found, id, &OrgUserReport::userId);
+            return stored == found.end()
+                       ? Result<void>()
+                       : conflicts.check({{AccessTexts::tr("Role"), roleText(shown.role), roleText(role), roleText(stored->role)}});
+        });
+}
+
 Order joiningOrder(const Person &person, qint64 orgId, const QString &role)
 {
     const QString path = u"/api/orgs/%1/users"_s.arg(orgId);
@@ -34,7 +51,7 @@ Order joiningOrder(const Person &person, qint64 orgId, const QString &role)
         return std::ranges::find(found, id, &OrgUserReport::userId) != found.end();
     };
     return makingOrder(path, {{u"loginOrEmail"_s, person.login}, {u"role"_s, role}},
-                       proofBy<std::vector<OrgUserReport>>(path + u"?query="_s + queryValueOf(person.login), hasHim));
+                       proofBy<std::vector<OrgUserReport>>(memberSearchPath(person, orgId), hasHim));
 }
 
 AccessChange changeOfMembership(const Person &person, const MembershipReport &now, const QString &role)
@@ -46,7 +63,8 @@ AccessChange changeOfMembership(const Person &person, const MembershipReport &no
                 AccessTexts::tr("Remove from %1").arg(now.name),
                 {stepOf(removingOrder("DELETE", path))},
                 AccessTexts::tr("The account stays."),
-                path + u"/usage"_s};
+                path + u"/usage"_s,
+                true};
     }
     if (now.role.isEmpty())
         return {path,
@@ -56,7 +74,30 @@ AccessChange changeOfMembership(const Person &person, const MembershipReport &no
     return {path,
             person.login,
             AccessTexts::tr("Role in %1: %2 → %3").arg(now.name, roleText(now.role), roleText(role)),
-            {stepOf(settingOrder("PATCH", path, {{u"role"_s, role}}))}};
+            {comparingRole(person, now, role), stepOf(settingOrder("PATCH", path, {{u"role"_s, role}}))}};
+}
+
+AccessChange changeOfProfile(const Person &before, const Person &wanted, const Conflicts &conflicts)
+{
+    const QString path = u"/api/users/%1"_s.arg(before.id);
+    QStringList names{wanted.login, wanted.name, wanted.email};
+    names.removeAll(QString());
+    AccessChange change{path, before.login, AccessTexts::tr("Change the profile: %1").arg(names.join(u", "_s)), {}};
+    if (std::tie(before.login, before.name, before.email) != std::tie(wanted.login, wanted.name, wanted.email)) {
+        const auto body = std::make_shared<QJsonObject>();
+        change.steps.push_back(askingStep<ProfileReport>(path, [=](const ProfileReport &stored) {
+            const Conflicts::Field login{AccessTexts::tr("Login"), before.login, wanted.login, stored.login};
+            const Conflicts::Field name{AccessTexts::tr("Name"), before.name, wanted.name, stored.name};
+            const Conflicts::Field email{AccessTexts::tr("E-mail"), before.email, wanted.email, stored.email};
+            *body = {{u"login"_s, login.toSend()}, {u"name"_s, name.toSend()}, {u"email"_s, email.toSend()}, {u"theme"_s, stored.theme}};
+            return conflicts.check({login, name, email});
+        }));
+        change.steps.push_back([path, body] { return settingOrder("PUT", path, *body); });
+    }
+    if (before.isServerAdmin != wanted.isServerAdmin)
+        change.steps.push_back(
+            stepOf(settingOrder("PUT", adminPathOf(before.id, u"/permissions"_s), {{u"isGrafanaAdmin"_s, wanted.isServerAdmin}})));
+    return change;
 }
 
 } // namespace
@@ -91,33 +132,14 @@ AccessChange userCreation(const Person &wanted, const QString &password, qint64 
         change.what += u"; "_s + joining.what;
         change.steps.insert(change.steps.end(), joining.steps.begin(), joining.steps.end());
     }
+    change.inverse = [id, login, orgId] { return userDeletion({.id = *id, .login = login}, orgId); };
     return change;
 }
 
-AccessChange userEdit(const Person &before, const Person &wanted)
+AccessChange userEdit(const Person &before, const Person &wanted, const Conflicts &conflicts)
 {
-    const QString path = u"/api/users/%1"_s.arg(before.id);
-    QStringList names{wanted.login, wanted.name, wanted.email};
-    names.removeAll(QString());
-    AccessChange change{path, before.login, AccessTexts::tr("Change the profile: %1").arg(names.join(u", "_s)), {}};
-    if (std::tie(before.login, before.name, before.email) != std::tie(wanted.login, wanted.name, wanted.email)) {
-        const auto stored = std::make_shared<ProfileReport>(); // the order replaces all of it
-        change.steps.push_back(askingStep<ProfileReport>(path, [stored](const ProfileReport &profile) {
-            *stored = profile;
-            return Result<void>();
-        }));
-        change.steps.push_back([path, stored, before, wanted] {
-            return settingOrder("PUT", path,
-                                {{u"login"_s, wanted.login == before.login ? stored->login : wanted.login},
-                                 {u"name"_s, wanted.name == before.name ? stored->name : wanted.name},
-                                 {u"email"_s, wanted.email == before.email ? stored->email : wanted.email},
-                                 {u"theme"_s, stored->theme}});
-        });
-    }
-    if (before.isServerAdmin != wanted.isServerAdmin)
-        change.steps.push_back(
-            stepOf(settingOrder("PUT", adminPathOf(before.id, u"/permissions"_s), {{u"isGrafanaAdmin"_s, wanted.isServerAdmin}})));
-    return change;
+    const AccessChange change = changeOfProfile(before, wanted, conflicts);
+    return change.steps.empty() ? change : change.undoneBy(changeOfProfile(wanted, before, {}));
 }
 
 AccessChange userPasswordChange(const Person &person, const QString &password)
@@ -151,7 +173,8 @@ AccessChange userDeletion(const Person &person, qint64 orgId)
             AccessTexts::tr("Delete user"),
             {stepOf(removingOrder("DELETE", path))},
             AccessTexts::tr("Cannot be undone."),
-            membershipPath(orgId, person.id) + u"/usage"_s};
+            membershipPath(orgId, person.id) + u"/usage"_s,
+            true};
 }
 
 MaybeChange membershipChange(const Person &person, const MembershipReport &now, const QString &role)

@@ -9,11 +9,12 @@ namespace mdash::console {
 
 /// Changes of users, their memberships and sessions. Those that may be nothing are so where all is as wanted already.
 
-/// Makes @p wanted, whose id is not known yet, with role and state in the organisation @p orgId, and puts them into @p teams.
+/// Makes @p wanted, whose id is not known yet, with role and state in the organisation @p orgId, and puts them into @p teams. Its undoing
+/// deletes them.
 [[nodiscard]] AccessChange userCreation(const Person &wanted, const QString &password, qint64 orgId,
                                         const std::vector<TeamReport> &teams = {});
 /// Of login, name, e-mail and being a server administrator. What @p before and @p wanted agree on stays as the cluster has it.
-[[nodiscard]] AccessChange userEdit(const Person &before, const Person &wanted);
+[[nodiscard]] AccessChange userEdit(const Person &before, const Person &wanted, const Conflicts &conflicts = {});
 [[nodiscard]] AccessChange userPasswordChange(const Person &person, const QString &password);
 [[nodiscard]] MaybeChange userSwitch(const Person &person, bool isDisabled);
 [[nodiscard]] AccessChange userSignOut(qint64 userId, const QString &login);

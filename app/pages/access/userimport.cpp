@@ -36,7 +36,7 @@ void addDifferences(AccessChanges &changes, const Person &person, const ListedUs
     wanted.name = user.name.isEmpty() ? person.name : user.name;
     wanted.email = user.email.isEmpty() || user.email.compare(person.email, Qt::CaseInsensitive) == 0 ? person.email : user.email;
     if (wanted != person)
-        changes.push_back(userEdit(person, wanted).undoneBy(userEdit(wanted, person)));
+        changes.push_back(userEdit(person, wanted));
     const QString role = user.role.isEmpty() ? person.role : user.role;
     for (const MaybeChange &change : {membershipChange(person, {organisation.id, organisation.name, person.role}, role),
                                       userSwitch(person, user.isDisabled.value_or(person.isDisabled))}) {
@@ -74,8 +74,10 @@ Result<AccessChanges> importChangesOf(const std::vector<ListedUser> &listed, con
             continue;
         }
         addDifferences(changes, *known, user, organisation);
-        for (const TeamReport &team : *joined)
-            changes.push_back(teamJoining(team, known->login, std::make_shared<qint64>(known->id)));
+        for (const TeamReport &team : *joined) {
+            if (!known->teams || !known->teams->contains(team.name))
+                changes.push_back(teamJoining(team, known->login, std::make_shared<qint64>(known->id)));
+        }
     }
     return changes;
 }

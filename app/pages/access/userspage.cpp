@@ -1,6 +1,7 @@
 #include "pages/access/userspage.h"
 
 #include "client/wholefile.h"
+#include "models/offthread.h"
 #include "pages/access/accessform.h"
 #include "pages/access/accessrows.h"
 #include "pages/access/longlists.h"
@@ -22,7 +23,7 @@ namespace mdash::console {
 
 UsersPage::UsersPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : AccessPage({u"users"_s, tr("Users"), tr("Access"), u"users"_s},
-                 {u"/api/users/search"_s, peopleColumns(), 2, tr("Filter, such as role:admin -state:disabled ana"), tr("Nobody matches.")},
+                 {u"/api/users/search"_s, peopleColumns(), 5, tr("Filter, such as role:admin -state:disabled ana"), tr("Nobody matches.")},
                  client, jobs, parent),
       m_fileNote(new Banner(this))
 {
@@ -33,6 +34,7 @@ UsersPage::UsersPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     addTeamsTab();
     addSessionsTab();
     addTab(new PermissionTab(client, *this, u"users"_s));
+    addHistoryTab(u"user"_s);
     addInvitationsTab();
     offerFiles();
     offerChanges();
@@ -44,24 +46,13 @@ void UsersPage::load()
         if (!organisation)
             return loadFailed(organisation.error());
         m_organisation = *organisation;
-        loadPeople();
-    });
-}
-
-void UsersPage::loadPeople()
-{
-    askAllPages(
-        client(), this, u"/api/org/users/search"_s, &OrgUserPage::orgUsers, [this](const Result<std::vector<OrgUserReport>> &inside) {
-            if (!inside)
-                return loadFailed(inside.error());
-            askAllPages(
-                client(), this, u"/api/users/search"_s, &UserPage::users, [this, inside](const Result<std::vector<UserReport>> &all) {
-                    if (!all && all.error().code != ErrorCode::Forbidden) // only server administrators see everybody
-                        return loadFailed(all.error());
-                    m_people = std::make_shared<const std::vector<Person>>(peopleOf(*inside, all.value_or(std::vector<UserReport>())));
-                    showRows([people = m_people] { return peopleRows(*people); });
-                });
+        askForPeople(client(), this, [this](const Result<People> &people) {
+            if (!people)
+                return loadFailed(people.error());
+            m_people = *people;
+            showRows([all = *people] { return peopleRows(*all); });
         });
+    });
 }
 
 void UsersPage::offerAdding()
@@ -166,7 +157,7 @@ void UsersPage::importFrom(const QString &path)
                 return Import{file, std::move(changes)};
             });
         };
-        workAside(
+        offThread(
             this, [path, compare] { return readUsersFile(path).and_then(compare); }, show);
     });
 }
@@ -185,7 +176,7 @@ void UsersPage::exportTo(const QString &path)
             people.push_back(row.value<Person>());
         return writeWhole(path, usersCsvOf(people).toStdString());
     };
-    workAside(this, write, [this, path, count = rows.size()](const Result<void> &written) {
+    offThread(this, write, [this, path, count = rows.size()](const Result<void> &written) {
         if (written)
             m_fileNote->say(State::Ok, {}, tr("Users written to %1: %2.").arg(path, QString::number(count)), tr("Close"));
         else

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "api/administration.h"
-#include "models/peoplerows.h"
 #include "pages/access/accesspage.h"
+#include "pages/access/allpeople.h"
 
 namespace mdash::console {
 
@@ -21,7 +21,6 @@ public:
 
 private:
     void load() override;
-    void loadPeople();
     void offerAdding();
     void offerFiles();
     void offerChanges();
@@ -37,7 +36,7 @@ private:
 
     Banner *m_fileNote;
     OrganisationHit m_organisation; // that the caller works in
-    std::shared_ptr<const std::vector<Person>> m_people;
+    People m_people;
 };
 
 } // namespace mdash::console

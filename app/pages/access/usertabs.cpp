@@ -33,16 +33,16 @@ void UsersPage::offerEditing(RowActs &profileActs)
     QLineEdit *login = form->addText(tr("Login")), *name = form->addText(tr("Name")), *email = form->addText(tr("E-mail"));
     QCheckBox *isServerAdmin = form->addTick(tr("Server administrator"));
     const auto before = std::make_shared<Person>();
-    const auto submit = [=, this] {
+    const auto submit = [=, this](const Conflicts &conflicts) {
         Person wanted = *before;
         wanted.login = login->text().trimmed();
         wanted.name = name->text().trimmed();
         wanted.email = email->text().trimmed();
         wanted.isServerAdmin = isServerAdmin->isChecked();
-        perform(*form, userEdit(*before, wanted));
+        perform(*form, userEdit(*before, wanted, conflicts));
     };
     const auto open = [=](const Person &person) {
-        if (!form->open(tr("Profile of %1").arg(person.login), submit))
+        if (!form->open(tr("Profile of %1").arg(person.login), [submit, conflicts = Conflicts()] { submit(conflicts); }))
             return;
         *before = person;
         login->setText(person.login);

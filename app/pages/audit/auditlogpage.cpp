@@ -2,7 +2,9 @@
 
 #include "client/wholefile.h"
 #include "models/auditrows.h"
+#include "models/offthread.h"
 #include "pages/audit/auditfilterform.h"
+#include "pages/audit/revertquestion.h"
 #include "widgets/banner.h"
 #include "widgets/filechoice.h"
 #include "widgets/filterbar.h"
@@ -21,8 +23,9 @@ namespace mdash::console {
 
 AuditLogPage::AuditLogPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"audit"_s, tr("Audit log"), tr("System"), u"scroll-text"_s}, parent), m_client(client), m_jobs(jobs), m_events(auditColumns()),
-      m_changes(changeColumns()), m_form(new AuditFilterForm(this)), m_problem(new Banner(this)), m_view(new RowsView(m_events, this)),
-      m_changesView(new RowsView(m_changes, this)), m_facts(new QLabel(this))
+      m_changes(changeColumns()), m_form(new AuditFilterForm(this)), m_problem(new Banner(this)),
+      m_revert(new RevertQuestion(client, jobs, *this)), m_view(new RowsView(m_events, this)), m_changesView(new RowsView(m_changes, this)),
+      m_facts(new QLabel(this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter the rows that are shown, such as reason:ticket"), this);
     makeActs(*bar);
@@ -39,7 +42,9 @@ AuditLogPage::AuditLogPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     body().addWidget(m_form);
     body().addWidget(m_problem);
     body().addWidget(bar);
+    body().addWidget(m_revert->banner());
     body().addWidget(splitter, 1);
+    connect(m_revert, &RevertQuestion::ended, this, &AuditLogPage::refresh);
     connect(m_form, &AuditFilterForm::changed, this, &AuditLogPage::applyFilter);
     connect(m_view, &RowsView::selectionMoved, this, &AuditLogPage::showSelected);
     showEvents();
@@ -58,7 +63,7 @@ void AuditLogPage::makeActs(FilterBar &bar)
         }));
     }
     m_export->setMenu(formats);
-    for (QAction *action : {m_follow, m_older, m_export})
+    for (QAction *action : {m_revert->action(), m_follow, m_older, m_export})
         bar.add(action);
 }
 
@@ -155,6 +160,7 @@ void AuditLogPage::showSelected()
 {
     const AuditEvent *event = selected();
     m_follow->setEnabled(event && !event->object.isEmpty());
+    m_revert->offerFor(event);
     m_facts->setText(event ? auditFacts(*event) : tr("Choose a change to see what it did."));
     m_changes.setRows(event ? changeRows(*event) : std::vector<Row>());
     m_changesView->setEmptyText(event ? tr("No value changed, or none is kept for this kind of change.") : QString());
@@ -169,10 +175,15 @@ void AuditLogPage::followObject()
 void AuditLogPage::exportTo(const QString &path, const QString &format)
 {
     const ApiCall call{.path = u"/api/audit/export?format="_s + format + m_query, .deadline = std::chrono::minutes(5)};
+    const Jobs::Number job = m_jobs.start(tr("Export the audit log to %1").arg(path));
     const auto save = [path](const ApiAnswer &answer) {
         return writeWhole(path, {answer.body.constData(), static_cast<std::size_t>(answer.body.size())});
     };
-    runOrders(m_client, m_jobs, this, tr("Export the audit log to %1").arg(path), {{tr("Audit log"), call, save}}, {});
+    const auto report = [&jobs = m_jobs, job](const Result<void> &saved) { saved ? jobs.finish(job) : jobs.fail(job, saved.error()); };
+    m_client.send(call, &m_jobs, [&jobs = m_jobs, save, report](const Result<ApiAnswer> &answer) {
+        offThread(
+            &jobs, [answer, save] { return answer.and_then(save); }, report);
+    });
 }
 
 } // namespace mdash::console

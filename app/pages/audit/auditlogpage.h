@@ -10,6 +10,7 @@ namespace mdash::console {
 
 class AuditFilterForm;
 class FilterBar;
+class RevertQuestion;
 class RowsView;
 
 /// Who changed what, when, where and why, with the before and after of the selected change.
@@ -44,6 +45,7 @@ private:
     KeyedModel m_events, m_changes;
     AuditFilterForm *m_form;
     Banner *m_problem;
+    RevertQuestion *m_revert;
     RowsView *m_view, *m_changesView;
     QLabel *m_facts;
     QAction *m_older = nullptr, *m_follow = nullptr, *m_export = nullptr;

@@ -1,6 +1,8 @@
 #include "models/filteredrows.h"
 #include "models/keyedmodel.h"
 
+#include <QAbstractItemModelTester>
+#include <QSignalSpy>
 #include <QTest>
 
 using namespace Qt::Literals::StringLiterals;
@@ -82,6 +84,30 @@ private Q_SLOTS:
         all.push_back({u"new"_s, {nameOf(1'500)}});
         model.setRows(all);
         QVERIFY(isSorted());
+    }
+
+    void scatteredRows_areToldOfAtOnce()
+    {
+        std::vector<Row> all;
+        for (int i = 0; i < 100; ++i)
+            all.push_back({QString::number(i), {{i % 2 ? u"odd"_s : u"even"_s, i % 50 * 2 + i / 50}}});
+        KeyedModel model({{u"kind"_s, u"Kind"_s}});
+        model.setRows({all.begin(), all.begin() + 50});
+        FilteredRows rows(model);
+        rows.sort(0, Qt::DescendingOrder);
+        const QAbstractItemModelTester tester(&rows);
+        const QPersistentModelIndex kept = rows.index(0, 0);
+        const QSignalSpy came(&rows, &FilteredRows::rowsInserted), went(&rows, &FilteredRows::rowsRemoved);
+
+        model.setRows(all);
+        for (int row = 0; row < 100; ++row)
+            QCOMPARE(rows.index(row, 0).data(KeyedModel::OrderRole).toInt(), 99 - row);
+        rows.setFilter(u"odd"_s);
+        QCOMPARE(rows.rowCount(), 50);
+        rows.setFilter({});
+
+        QCOMPARE(came.size() + went.size(), 1);
+        QCOMPARE(kept.data(KeyedModel::KeyRole).toString(), u"49"_s);
     }
 };
 

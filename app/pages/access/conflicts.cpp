@@ -1,0 +1,21 @@
+#include "pages/access/conflicts.h"
+
+#include "pages/access/accesstexts.h"
+
+namespace mdash::console {
+
+Result<void> Conflicts::check(const std::vector<Field> &fields) const
+{
+    QStringList sentences;
+    for (const auto &[title, shown, wanted, stored] : fields) {
+        if (wanted == shown || stored == wanted || stored == m_told->value(title, shown))
+            continue;
+        m_told->insert(title, stored);
+        sentences.append(AccessTexts::tr("%1 was changed meanwhile from “%2” to “%3”.").arg(title, shown, stored));
+    }
+    if (sentences.isEmpty())
+        return {};
+    return fail(ErrorCode::Conflict, sentences.join(u' ') + u' ' + AccessTexts::tr("Try again to overwrite that."));
+}
+
+} // namespace mdash::console
