@@ -7,6 +7,7 @@ namespace mdash {
 struct SourceHealthAtNode
 {
     QString name, status, message;
+    qint64 queries = 0, errors = 0, p95Ms = 0; // of that node to the data source, in the last 15 minutes
 };
 
 /// Answer of GET /api/datasources/uid/:uid/health/nodes.
@@ -29,8 +30,9 @@ struct SourceUsage
 
 template<>
 inline constexpr auto members<SourceHealthAtNode> =
-    std::tuple{member("name", &SourceHealthAtNode::name), member("status", &SourceHealthAtNode::status, "OK|ERROR|SILENT"),
-               member("message", &SourceHealthAtNode::message)};
+    std::tuple{member("name", &SourceHealthAtNode::name),       member("status", &SourceHealthAtNode::status, "OK|ERROR|SILENT"),
+               member("message", &SourceHealthAtNode::message), sparse("queries", &SourceHealthAtNode::queries),
+               sparse("errors", &SourceHealthAtNode::errors),   sparse("p95Ms", &SourceHealthAtNode::p95Ms)};
 template<>
 inline constexpr auto members<SourceHealthReport> = std::tuple{member("nodes", &SourceHealthReport::nodes)};
 template<>

@@ -95,7 +95,10 @@ def test_data_sources_and_rights_hold_on_another_node_at_once(cluster):
 def test_each_node_says_whether_it_reaches_a_data_source(cluster):
     api = cluster.nodes[0].api()
     api("POST", "/api/datasources", json={"name": "made", "uid": "made", "type": "testdata", "access": "proxy"}).raise_for_status()
+    queries = [{"refId": name, "datasource": {"uid": "made"}, "scenarioId": name} for name in ("random_walk", "server_error_500")]
+    cluster.nodes[1].api()("POST", "/api/ds/query", json={"from": "now-1h", "to": "now", "queries": queries})
     told = api("GET", "/api/datasources/uid/made/health/nodes").json()["nodes"]
+    assert [(each["name"], each["queries"], each["errors"]) for each in told if "queries" in each] == [(cluster.nodes[1].name, 2, 1)]
     assert {each["name"]: each["status"] for each in told} == {node.name: "OK" for node in cluster.nodes}
 
 

@@ -5,12 +5,13 @@
 namespace mdash {
 namespace {
 
-void count(QueryCounters &counters, const QueryResults &results)
+void count(QueryCounters &counters, OrgId orgId, const std::string &uid, const QueryResults &results)
 {
     for (const auto &[refId, result] : results) {
         counters.queries += 1;
         counters.errors += result.error ? 1 : 0;
         counters.milliseconds += result.took.count();
+        counters.bySource.note(orgId, uid, result.took, static_cast<bool>(result.error));
     }
 }
 
@@ -22,12 +23,12 @@ QFuture<QueryResults> CountedBackend::query(const DataSourceSettings &source, st
 {
     auto answer = m_inner->query(source, std::move(queries));
     if (answer.isFinished()) {
-        count(m_counters, *answer.constBegin());
+        count(m_counters, source.orgId, source.uid, *answer.constBegin());
         return answer;
     }
-    return whenFinished(answer, [this](const QFuture<QueryResults> &done) {
+    return whenFinished(answer, [this, orgId = source.orgId, uid = source.uid](const QFuture<QueryResults> &done) {
         QueryResults results = takeResultOf(done);
-        count(m_counters, results);
+        count(m_counters, orgId, uid, results);
         return results;
     });
 }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "features/queries/sourceloads.h"
+
 #include <atomic>
 #include <cstdint>
 
@@ -11,6 +13,7 @@ struct QueryCounters
     std::atomic<std::int64_t> queries{0};
     std::atomic<std::int64_t> errors{0};
     std::atomic<std::int64_t> milliseconds{0}; // that the sources took, summed
+    SourceLoads bySource;
 };
 
 } // namespace mdash

@@ -23,14 +23,15 @@ QFuture<SourceHealthReport> HealthRounds::begin(const QString &round, const std:
     return made.promise.future();
 }
 
-void HealthRounds::note(const QString &round, const QString &nodeId, bool isWell, const QString &message)
+void HealthRounds::note(const QString &round, const QString &nodeId, bool isWell, const QString &message, const SourceLoads::Load &load)
 {
     const std::lock_guard lock(m_mutex);
     const auto found = m_rounds.find(round);
     if (found == m_rounds.end())
         return;
     if (const auto node = found->second.awaited.extract(nodeId))
-        found->second.report.nodes.push_back({node.mapped(), isWell ? u"OK"_s : u"ERROR"_s, message});
+        found->second.report.nodes.push_back(
+            {node.mapped(), isWell ? u"OK"_s : u"ERROR"_s, message, load.queries, load.errors, load.p95Ms});
     if (found->second.awaited.empty()) {
         found->second.finish();
         m_rounds.erase(found);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/sourcereports.h"
+#include "features/queries/sourceloads.h"
 #include "platform/storage/database.h"
 
 #include <QFuture>
@@ -10,7 +11,8 @@
 
 namespace mdash {
 
-/// The event that asks all nodes: `round organisation uid`; and that of each answer: `round node OK|ERROR message`.
+/// The event that asks all nodes: `round organisation uid`; and that of each answer:
+/// `round node queries errors p95 OK|ERROR message`.
 inline constexpr QLatin1StringView sourceCheckTopic("source_check"), sourceCheckedTopic("source_checked");
 
 Result<void> publishHealthEvent(Database &database, QLatin1StringView topic, const QStringList &words);
@@ -23,7 +25,7 @@ public:
     [[nodiscard]] QFuture<SourceHealthReport> begin(const QString &round, const std::map<QString, QString> &nodes,
                                                     std::chrono::seconds patience = std::chrono::seconds(12));
     /// Rounds of other nodes are ignored.
-    void note(const QString &round, const QString &nodeId, bool isWell, const QString &message);
+    void note(const QString &round, const QString &nodeId, bool isWell, const QString &message, const SourceLoads::Load &load = {});
     void endLate();
 
 private:

@@ -8,7 +8,9 @@ using namespace Qt::StringLiterals;
 
 namespace mdash {
 
-SourceReportsNode::SourceReportsNode(NodeBase &node) : rounds(std::make_shared<HealthRounds>()), m_node(node) {}
+SourceReportsNode::SourceReportsNode(NodeBase &node, Needs needs)
+    : rounds(std::make_shared<HealthRounds>()), m_node(node), m_loads(needs.get<QueriesNode>().counters().bySource)
+{}
 
 void SourceReportsNode::follow(EventBus &bus)
 {
@@ -16,8 +18,9 @@ void SourceReportsNode::follow(EventBus &bus)
         post([this, question = event.payload](Worker &worker) { answer(worker, question); });
     });
     bus.subscribe(sourceCheckedTopic, [this](const ReceivedEvent &event) {
-        const QString &words = event.payload;
-        rounds->note(words.section(u' ', 0, 0), words.section(u' ', 1, 1), words.section(u' ', 2, 2) == "OK"_L1, words.section(u' ', 3));
+        const QStringList words = event.payload.split(u' ');
+        rounds->note(words.value(0), words.value(1), words.value(5) == "OK"_L1, words.mid(6).join(u' '),
+                     {words.value(2).toLongLong(), words.value(3).toLongLong(), words.value(4).toLongLong()});
     });
 }
 
@@ -42,11 +45,13 @@ void SourceReportsNode::post(std::function<void(Worker &)> job)
 /// Where this fails, the node counts as silent.
 void SourceReportsNode::answer(Worker &worker, const QString &question)
 {
-    auto checked =
-        worker.queries.checkHealth(OrgId{question.section(u' ', 1, 1).toLongLong()}, {{}, question.section(u' ', 2).toStdString()});
-    whenFinished(checked, [this, round = question.section(u' ', 0, 0)](const Result<std::string> &health) {
-        const QStringList words{round, m_node.nodeId, health ? u"OK"_s : u"ERROR"_s,
-                                health ? QString::fromStdString(*health) : health.error().detail};
+    const OrgId orgId{question.section(u' ', 1, 1).toLongLong()};
+    const std::string uid = question.section(u' ', 2).toStdString();
+    const SourceLoads::Load load = m_loads.of(orgId, uid);
+    auto checked = worker.queries.checkHealth(orgId, {{}, uid});
+    whenFinished(checked, [this, load, round = question.section(u' ', 0, 0)](const Result<std::string> &health) {
+        const QStringList words{round, m_node.nodeId, u"%1 %2 %3"_s.arg(load.queries).arg(load.errors).arg(load.p95Ms),
+                                health ? u"OK"_s : u"ERROR"_s, health ? QString::fromStdString(*health) : health.error().detail};
         post([words](Worker &idle) { std::ignore = publishHealthEvent(idle.database, sourceCheckedTopic, words); });
     });
 }

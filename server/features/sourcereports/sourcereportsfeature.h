@@ -13,9 +13,10 @@ struct SourceReportsWorker;
 class SourceReportsNode
 {
 public:
+    using Needs = Uses<QueriesNode>;
     using Worker = SourceReportsWorker;
 
-    explicit SourceReportsNode(NodeBase &node);
+    SourceReportsNode(NodeBase &node, Needs needs);
     void follow(EventBus &bus);
     void attach(PostTo<Worker> toWorker);
     void stop() { attach(nullptr); }
@@ -28,6 +29,7 @@ private:
     void post(std::function<void(Worker &)> job);
 
     NodeBase &m_node;
+    SourceLoads &m_loads;
     std::mutex m_mutex; // guards m_post
     PostTo<Worker> m_post;
 };
