@@ -3,6 +3,8 @@
 #include "pagelist.h"
 #include "shell/connectpanel.h"
 
+#include <QCryptographicHash>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
@@ -15,13 +17,21 @@ WriteGuard::Policy policyOf(const Profile &profile)
                                                             : WriteGuard::Policy::Free;
 }
 
+QString draftsFolderOf(const Profile &profile, const Preferences &preferences)
+{
+    const QString cluster = profile.id.isEmpty() ? profile.nodes.value(0) : profile.id;
+    const QByteArray name = QCryptographicHash::hash(cluster.toUtf8(), QCryptographicHash::Sha256).toHex().left(16);
+    return preferences.folder() + "/drafts/"_L1 + QString::fromLatin1(name);
+}
+
 } // namespace
 
 OpenCluster::OpenCluster(Profile profile, const std::optional<QSslConfiguration> &tls, ProfileStore &store, Keychain &keychain,
                          Preferences &preferences)
     : m_profile(std::move(profile)), m_store(store), m_keychain(keychain), m_client(store.certificatesFile()),
       m_guard(m_client, policyOf(m_profile)), m_news(m_client),
-      m_window(m_profile, m_client, m_guard, m_news, m_jobs, preferences, pageSource({m_client, m_news, m_jobs, preferences, keychain}))
+      m_window(m_profile, m_client, m_guard, m_news, m_jobs, preferences,
+               pageSource({m_client, m_news, m_jobs, preferences, keychain, draftsFolderOf(m_profile, preferences)}))
 {
     m_client.useTls(tls);
     connect(&m_window.connectPanel(), &ConnectPanel::entered, this, &OpenCluster::signIn);

@@ -33,7 +33,7 @@ const std::vector<PageKind> &pageKinds()
         {u"teams"_s, [](const PageNeeds &of) -> Page * { return new TeamsPage(of.client, of.jobs); }},
         {u"sessions"_s, [](const PageNeeds &of) -> Page * { return new SessionsPage(of.client, of.jobs); }},
         {u"service-accounts"_s, [](const PageNeeds &of) -> Page * { return new ServiceAccountsPage(of.client, of.jobs); }},
-        {u"dashboards"_s, [](const PageNeeds &of) -> Page * { return new DashboardsPage(of.client, of.jobs); }},
+        {u"dashboards"_s, [](const PageNeeds &of) -> Page * { return new DashboardsPage(of.client, of.jobs, of.draftsFolder); }},
         {u"data-sources"_s, [](const PageNeeds &of) -> Page * { return new DataSourcesPage(of.client, of.jobs); }},
         {u"alerting/rules"_s, [](const PageNeeds &of) -> Page * { return new AlertRulesPage(of.client, of.jobs); }},
         {u"alerting/silences"_s, [](const PageNeeds &of) -> Page * { return new SilencesPage(of.client, of.jobs); }},

@@ -16,6 +16,7 @@ struct PageNeeds
     Jobs &jobs;
     Preferences &preferences;
     Keychain &keychain;
+    QString draftsFolder = {}; // of this cluster alone
 };
 
 struct PageKind

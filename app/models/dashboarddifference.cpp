@@ -87,16 +87,6 @@ DashboardParts partsOfDashboard(JsonTree dashboard, bool isV2)
     return parts;
 }
 
-bool isSameJson(const JsonTree &a, const JsonTree &b)
-{
-    if (a.isArray() && b.isArray())
-        return std::ranges::equal(a.elements(), b.elements(), isSameJson);
-    if (!a.isObject() || !b.isObject())
-        return a == b;
-    return a.members().size() == b.members().size() &&
-           std::ranges::all_of(a.members(), [&b](const auto &each) { return b.has(each.first) && isSameJson(each.second, b[each.first]); });
-}
-
 std::set<std::string> membersThatDiffer(const JsonTree &before, const JsonTree &after)
 {
     std::set<std::string> names;
@@ -182,6 +172,16 @@ QStringList markedLines(const QStringList &before, const QStringList &after)
 }
 
 } // namespace
+
+bool isSameJson(const JsonTree &a, const JsonTree &b)
+{
+    if (a.isArray() && b.isArray())
+        return std::ranges::equal(a.elements(), b.elements(), isSameJson);
+    if (!a.isObject() || !b.isObject())
+        return a == b;
+    return a.members().size() == b.members().size() &&
+           std::ranges::all_of(a.members(), [&b](const auto &each) { return b.has(each.first) && isSameJson(each.second, b[each.first]); });
+}
 
 Result<std::vector<PartChange>> changesBetween(std::string_view before, std::string_view after)
 {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/error.h"
+#include "panels/upgrade/jsontree.h"
 
 #include <QStringList>
 
@@ -18,6 +19,9 @@ struct PartChange
     QStringList what; // of a changed one: `query A`, and names of members
     QString lines; // see lineDifference()
 };
+
+/// The order of members does not count.
+[[nodiscard]] bool isSameJson(const JsonTree &a, const JsonTree &b);
 
 /// Of two dashboards, classic or of schema v2; the order of members does not count. Fails with InvalidInput.
 [[nodiscard]] Result<std::vector<PartChange>> changesBetween(std::string_view before, std::string_view after);

@@ -2,6 +2,8 @@
 
 #include "models/dashboardtext.h"
 
+#include <QUrl>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
@@ -17,6 +19,11 @@ QString namesakeKey(const ContentHit &folder)
 bool isFolderHit(const ContentHit &hit)
 {
     return hit.type == "dash-folder"_L1;
+}
+
+QString contentPath(const ContentHit &hit)
+{
+    return isFolderHit(hit) ? u"/api/folders/"_s + QString::fromLatin1(QUrl::toPercentEncoding(hit.uid)) : dashboardPath(hit.uid);
 }
 
 DashboardFolders::DashboardFolders(const std::vector<ContentHit> &hits)

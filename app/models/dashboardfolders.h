@@ -7,6 +7,8 @@
 namespace mdash::console {
 
 [[nodiscard]] bool isFolderHit(const ContentHit &hit);
+/// Of the folder or dashboard in the API.
+[[nodiscard]] QString contentPath(const ContentHit &hit);
 
 /// The folders among the hits of a search.
 class DashboardFolders

@@ -29,12 +29,14 @@ struct DashboardGrant
     QString userLogin, team, role;
     int permission = 0; // 1 view, 2 edit, 4 admin
     bool inherited = false;
+    qint64 userId = 0, teamId = 0;
 };
 template<>
 inline constexpr auto members<DashboardGrant> =
     std::tuple{sparse("userLogin", &DashboardGrant::userLogin), sparse("team", &DashboardGrant::team),
-               sparse("role", &DashboardGrant::role), member("permission", &DashboardGrant::permission),
-               sparse("inherited", &DashboardGrant::inherited)};
+               sparse("role", &DashboardGrant::role),           member("permission", &DashboardGrant::permission),
+               sparse("inherited", &DashboardGrant::inherited), sparse("userId", &DashboardGrant::userId),
+               sparse("teamId", &DashboardGrant::teamId)};
 
 /// POST /api/folders.
 struct FolderToMake
@@ -44,6 +46,25 @@ struct FolderToMake
 template<>
 inline constexpr auto members<FolderToMake> =
     std::tuple{member("uid", &FolderToMake::uid), member("title", &FolderToMake::title), sparse("parentUid", &FolderToMake::parentUid)};
+
+/// Of GET /api/folders/:uid, and PUT of it.
+struct FolderTitle
+{
+    QString title;
+    int version = 0;
+};
+template<>
+inline constexpr auto members<FolderTitle> = std::tuple{member("title", &FolderTitle::title), member("version", &FolderTitle::version)};
+
+/// GET /api/folders/:uid/counts: what is in it, at any depth.
+struct FolderContent
+{
+    qint64 folders = 0, dashboards = 0, libraryPanels = 0, alertRules = 0;
+};
+template<>
+inline constexpr auto members<FolderContent> =
+    std::tuple{member("folder", &FolderContent::folders), member("dashboard", &FolderContent::dashboards),
+               member("librarypanel", &FolderContent::libraryPanels), member("alertrule", &FolderContent::alertRules)};
 
 /// An element of GET /api/datasources.
 struct ListedSource

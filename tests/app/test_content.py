@@ -60,6 +60,59 @@ def test_a_draft(filled, tmp_path):
     assert stored(filled, "edited")["dashboard"]["panels"][0]["targets"][0]["scenarioId"] == "logs"
 
 
+def test_a_draft_outlives_the_program_and_is_merged(filled, tmp_path):
+    api = filled.api()
+    post(api, "/api/dashboards/db", dashboard=dashboard("kept", "Kept", panel(1, "One"), panel(2, "Two", x=12)))
+    (tmp_path / "drafts").mkdir()
+    run("aDraftIsTypedAndTheProgramDies", filled, tmp_path)
+    [draft] = (tmp_path / "drafts").glob("*/*.json")
+    assert draft.parent.stat().st_mode & 0o777 == 0o700
+    wider = panel(1, "One", alias="theirs")
+    post(api, "/api/dashboards/db", overwrite=True, dashboard=dashboard("kept", "Kept", wider, panel(2, "Second", x=12), panel(3, "Three", y=8)))
+
+    run("theDraftIsOfferedAndMerged", filled, tmp_path)
+
+    panels = stored(filled, "kept")["dashboard"]["panels"]
+    assert ([each["title"] for each in panels], panels[0]["targets"][0]["alias"]) == (["One of mine", "Second", "Three"], "theirs")
+    assert not list(draft.parent.iterdir())
+
+
+def test_problems_usage_and_sharing(filled, tmp_path):
+    api = filled.api()
+    post(api, "/api/library-elements", uid="common", name="Common", kind=1, model=panel(9, "Common", "spare"))
+    lost = {**panel(3, "Hidden <b>", y=9), "datasource": {"type": "loki", "uid": "gone"}}
+    row = {"id": 2, "type": "row", "title": "More", "collapsed": True, "gridPos": {"x": 0, "y": 8, "w": 24, "h": 1}, "panels": [lost]}
+    common = {"id": 4, "gridPos": {"x": 12, "y": 0, "w": 12, "h": 8}, "libraryPanel": {"uid": "common", "name": "Common"}}
+    post(api, "/api/dashboards/db", dashboard=dashboard("troubled", "Troubled", panel(1, "Fine"), common, row))
+    post(api, "/api/playlists", name="Troubles", interval="5m", items=[{"type": "dashboard_by_uid", "value": "troubled"}])
+
+    run("aProblemLeadsToItsJson", filled, tmp_path)
+
+    shared = json.loads((tmp_path / "shared.json").read_text())
+    assert shared["__elements"]["common"]["model"]["datasource"]["uid"] == "${DS_SPARE}"
+    inputs = [{**each, "value": "spare"} for each in shared["__inputs"]]
+    post(api, "/api/dashboards/import", inputs=inputs, dashboard={**shared, "uid": "elsewhere", "title": "Elsewhere"})
+    assert stored(filled, "elsewhere")["dashboard"]["panels"][0]["datasource"]["uid"] == "spare"
+
+
+def test_folders_and_the_bin(filled, tmp_path):
+    api = filled.api()
+    post(api, "/api/admin/users", login="vera", password="vera-password-1")
+    dragged = post(api, "/api/dashboards/convert", to="v2", dashboard=dashboard("dragged", "Dragged", panel(1, "CPU")))["dashboard"]
+    post(api, "/api/dashboards/db", dashboard=dragged)
+    (tmp_path / "dropped.json").write_text(json.dumps(dashboard("dropped", "Dropped")))
+
+    run("aFolderIsMadeFilledDeletedAndBroughtBack", filled, tmp_path)
+
+    back = stored(filled, "dragged")
+    assert (back["meta"]["folderTitle"], len(back["dashboard"]["elements"])) == ("<i>Shop</i>", 1)
+    assert api("GET", "/api/dashboards/uid/dropped").status_code == 404
+
+
+def test_production(filled, tmp_path):
+    run("productionWantsTheNameTyped", filled, tmp_path)
+
+
 def test_import_and_export(filled, tmp_path):
     second = post(filled.api(), "/api/dashboards/convert", to="v2", dashboard=dashboard("second", "Second", panel(1, "Old name")))["dashboard"]
     inputs = [{"name": "DS", "type": "datasource", "pluginId": "testdata"}]

@@ -1,13 +1,18 @@
 // The pages Dashboards and Data sources against real nodes. test_content.py fills them, and looks at what they stored.
 #include "client/wholefile.h"
+#include "pages/dashboards/dashboardsharing.h"
 #include "pages/dashboards/dashboardspage.h"
 #include "pages/dashboards/jsoneditor.h"
+#include "pages/dashboards/jsonfolds.h"
+#include "pages/dashboards/treedragging.h"
 #include "widgets/chart.h"
 #include "widgets/chartcursor.h"
 #include "windowkit.h"
 
+#include <QDirIterator>
 #include <QDropEvent>
 #include <QListWidget>
+#include <QMenu>
 #include <QMimeData>
 #include <QTabWidget>
 
@@ -19,8 +24,8 @@ namespace {
 /// A console that shows one page, with a tester on each of its models.
 struct ContentConsole : Started
 {
-    explicit ContentConsole(const QString &id)
-        : Started({.name = u"lab"_s, .nodes = {nodeUrl()}}, id), window(cluster->window()),
+    explicit ContentConsole(const QString &id, Environment environment = Environment::None)
+        : Started({.id = u"lab"_s, .name = u"lab"_s, .environment = environment, .nodes = {nodeUrl()}}, id), window(cluster->window()),
           page(part<Page>(window, [&id](const Page &each) { return each.place().id == id; }))
     {
         window.resize(1400, 860);
@@ -52,6 +57,27 @@ struct ContentConsole : Started
         part<QAbstractButton>(page, [&text](const QAbstractButton &each) {
             return each.isVisible() && each.inherits("QPushButton") && each.text() == text;
         }).click();
+    }
+    void trigger(const QString &text)
+    {
+        part<QAction>(page, [&text](const QAction &each) { return each.text() == text; }).trigger();
+    }
+    [[nodiscard]] RowsView &tree() { return part<RowsView>(page, u"Dashboards"_s); }
+    void select(const QString &key) { QTRY_VERIFY2_WITH_TIMEOUT(tree().selectKey(key), qPrintable(key), 30'000); }
+    void dropOn(const QString &key, const QMimeData &data)
+    {
+        const QPoint at = tree().visualRect(tree().rows().mapFromSource(tree().rows().source().find(key))).center();
+        QDragEnterEvent coming(at, Qt::CopyAction | Qt::MoveAction, &data, {}, {});
+        QDropEvent drop(at, Qt::CopyAction | Qt::MoveAction, &data, {}, {});
+        QApplication::sendEvent(tree().viewport(), &coming);
+        QApplication::sendEvent(tree().viewport(), &drop);
+    }
+    /// In the test's folder, so that the next program finds them.
+    void shareDrafts() { QVERIFY(QFile::link(qEnvironmentVariable("MDASH_FILES") + u"/drafts"_s, folder.filePath(u"drafts"_s))); }
+    [[nodiscard]] QByteArray draftOnDisk() const
+    {
+        QDirIterator files(folder.filePath(u"drafts/"_s), {u"*.json"_s}, QDir::Files, QDirIterator::Subdirectories);
+        return files.hasNext() ? readSmall(files.next()).value_or(QByteArray()) : QByteArray();
     }
     /// As somebody else would, past the page.
     void order(const QByteArray &method, const QString &path, const std::string &body = "{}")
@@ -153,6 +179,152 @@ private Q_SLOTS:
         WAIT_TO_SEE(console.page, u"Saved as version 1."_s);
     }
 
+    void aDraftIsTypedAndTheProgramDies()
+    {
+        ContentConsole console(u"dashboards"_s);
+        console.shareDrafts();
+        console.select(u"dashboard/kept"_s);
+        console.showTab(1);
+        console.retype(u"One"_s, u"One of mine"_s);
+        console.retype(u"Two"_s, u"Two of mine"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(console.draftOnDisk().contains("Two of mine"), 30'000);
+        std::_Exit(QTest::currentTestFailed() ? 1 : 0);
+    }
+
+    void theDraftIsOfferedAndMerged()
+    {
+        ContentConsole console(u"dashboards"_s);
+        console.shareDrafts();
+        console.page.refresh();
+        WAIT_TO_SEE(console.page, u"Drafts were kept from earlier: Kept."_s);
+        press(console.page, u"Show"_s);
+        WAIT_TO_SEE(console.page, u"admin saved version 2, "_s);
+        press(console.page, u"Merge"_s);
+        WAIT_TO_SEE(console.page, u"Panel Two of mine|Not chosen|title|"_s);
+        savePictures(console.window, u"dashboard-merge"_s);
+        press(console.page, u"Take theirs"_s);
+        press(console.page, u"Finish the merge"_s);
+        WAIT_TO_SEE(console.page, u"Merged with version 2"_s);
+        console.editor().undo();
+        WAIT_TO_SEE(console.page, u"admin saved version 2, "_s);
+        console.editor().redo();
+        press(console.page, u"Merge"_s);
+        WAIT_TO_SEE(console.page, u"Merged with version 2"_s);
+        press(console.page, u"Save"_s);
+        WAIT_TO_SEE(console.page, u"Saved as version 3."_s);
+        QTRY_VERIFY_WITH_TIMEOUT(console.draftOnDisk().isEmpty(), 30'000);
+
+        console.retype(u"Three"_s, u"Four"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(console.draftOnDisk().contains("Four"), 30'000);
+        press(console.page, u"Discard"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(console.draftOnDisk().isEmpty(), 30'000);
+    }
+
+    void aProblemLeadsToItsJson()
+    {
+        ContentConsole console(u"dashboards"_s);
+        console.select(u"dashboard/troubled"_s);
+        console.showTab(5);
+        WAIT_TO_SEE(console.page, u"Error|Panel Hidden <b>|"_s);
+        savePictures(console.window, u"dashboard-problems"_s);
+        auto &problems = part<RowsView>(console.page, u"Problems"_s);
+        Q_EMIT problems.activated(problems.rows().match(problems.rows().index(0, 1), Qt::DisplayRole, u"Panel Hidden"_s).value(0));
+        auto &panels = part<QComboBox>(console.page, u"Go to a panel"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(panels.currentText(), u"Hidden <b>"_s, 15'000);
+        console.trigger(u"Show the panel in the preview"_s);
+        WAIT_TO_SEE(console.page, u"\nHidden <b>"_s);
+        part<QAbstractButton>(console.page, u"Show Fine in the JSON"_s).click();
+        QTRY_COMPARE_WITH_TIMEOUT(panels.currentText(), u"Fine"_s, 15'000);
+
+        JsonEditor &editor = console.editor();
+        const QTextBlock head = editor.textCursor().block();
+        console.trigger(u"Fold all panels, or unfold all"_s);
+        QTRY_VERIFY(isFolded(head));
+        QCOMPARE(foldLabelOf(head), u"Fine"_s);
+        QVERIFY(!editor.document()->isModified());
+        savePictures(console.window, u"dashboard-folds"_s);
+        console.retype(u"timeseries"_s, u"gau"_s);
+        QVERIFY(!isFolded(head));
+        WAIT_TO_SEE(console.page, u"panels › 0 › type   How the panel draws its data."_s);
+        console.trigger(u"Propose names or values"_s);
+        QTRY_VERIFY(QApplication::activePopupWidget());
+        QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
+        QVERIFY(editor.textCursor().block().text().endsWith(u"\"type\": \"gauge\","_s));
+
+        console.showTab(4);
+        WAIT_TO_SEE(console.page, u"Data source that it asks|Made up|"_s);
+        WAIT_TO_SEE(console.page, u"Playlist that shows it|Troubles|"_s);
+        savePictures(console.window, u"dashboard-usage"_s);
+        Jobs jobs;
+        exportForSharing(console.cluster->client(), jobs, {.uid = u"troubled"_s}, qEnvironmentVariable("MDASH_FILES") + u"/shared.json"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(jobs.running(), 0, 30'000);
+    }
+
+    void aFolderIsMadeFilledDeletedAndBroughtBack()
+    {
+        ContentConsole console(u"dashboards"_s);
+        console.select(u"dashboard/dragged"_s);
+        console.trigger(u"New folder…"_s);
+        enter(console.page, u"Title of the folder"_s, u"Draft"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(console.tree().currentIndex().data().toString(), u"Draft"_s, 15'000);
+        const QString folder = console.tree().selectedKeys().value(0);
+        console.trigger(u"Rename the folder…"_s);
+        console.order("PUT", u"/api/folders/"_s + folder.section(u'/', 1), R"({"title":"Theirs","overwrite":true})");
+        enter(console.page, u"Title of the folder"_s, u"<i>Shop</i>"_s);
+        WAIT_TO_SEE(console.page, u"Somebody has called it Theirs meanwhile."_s);
+        savePictures(console.window, u"folder-rename"_s);
+        press(console.page, u"Rename"_s);
+        WAIT_TO_SEE(console.page, u"<i>Shop</i>||"_s);
+
+        auto &grants = part<RowsView>(console.page,
+                                      [](const RowsView &each) { return each.isVisible() && each.accessibleName() == u"Permissions"_s; });
+        enter(*grants.parentWidget(), u"Login, or name of the team"_s, u"vera"_s);
+        WAIT_TO_SEE(console.page, u"User vera|May view|"_s);
+        QVERIFY(grants.selectKey(u"builtInRoles/Viewer"_s));
+        press(console.page, u"Take away…"_s);
+        savePictures(console.window, u"folder-permissions"_s);
+        press(console.page, u"Take away"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!grants.rows().source().find(u"builtInRoles/Viewer"_s).isValid(), 15'000);
+
+        QMimeData selection, files;
+        selection.setData(TreeDragging::format, {});
+        console.dropOn(folder, selection);
+        QVERIFY(!seenIn(console.page).contains(u"Move <i>Shop"_s));
+        console.select(u"dashboard/dragged"_s);
+        console.dropOn(folder, selection);
+        press(console.page, u"Move"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(console.tree().currentIndex().parent().data().toString(), u"<i>Shop</i>"_s, 15'000);
+        files.setUrls({QUrl::fromLocalFile(qEnvironmentVariable("MDASH_FILES") + u"/dropped.json"_s)});
+        console.dropOn(folder, files);
+        WAIT_TO_SEE(console.page, u"|<i>Shop</i> / Dropped|"_s);
+        console.pressButton(u"Import"_s);
+        WAIT_TO_SEE(console.page, u"Imported: 1 of 1."_s);
+        press(console.page, u"Close"_s);
+
+        console.select(folder);
+        press(console.page, u"Delete…"_s);
+        WAIT_TO_SEE(console.page, u"Dashboards that go with it: 2."_s);
+        press(console.page, u"Delete"_s);
+        WAIT_TO_SEE(console.page, u"Deleted: 1."_s);
+        console.trigger(u"Open the bin"_s);
+        WAIT_TO_SEE(console.page, u"\nDragged|"_s);
+        QVERIFY(part<RowsView>(console.page, u"Bin"_s).selectKey(u"dash-db/dragged"_s));
+        press(console.page, u"Bring back…"_s);
+        savePictures(console.window, u"bin"_s);
+        press(console.page, u"Bring back"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(!seenIn(console.page).contains(u"\nDragged|"_s), qPrintable(seenIn(console.page)), 15'000);
+    }
+
+    void productionWantsTheNameTyped()
+    {
+        ContentConsole console(u"dashboards"_s, Environment::Production);
+        console.select(u"folder/prod"_s);
+        press(console.page, u"Delete…"_s);
+        WAIT_TO_SEE(console.page, u"type &lt;b&gt;Prod&lt;/b&gt; to go on."_s);
+        savePictures(console.window, u"folder-delete"_s);
+        QVERIFY(!part<QAbstractButton>(console.page, [](const QAbstractButton &each) { return each.text() == u"Delete"_s; }).isEnabled());
+    }
+
     void dashboardsAreImportedMovedDeletedAndExported()
     {
         ContentConsole console(u"dashboards"_s);
@@ -240,6 +412,10 @@ private Q_SLOTS:
         enter(console.page, u"Query"_s, u"random_walk"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(console.page.findChild<Chart *>(), qPrintable(seenIn(console.page)), 15'000);
         savePictures(console.window, u"data-source-query"_s);
+        press(console.page, u"Test from all nodes"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(seenIn(console.page).contains(QRegularExpression(uR"(Doomed\|.*\|\d+ ms\|0 of \d)"_s)),
+                                  qPrintable(seenIn(console.page)), 15'000);
+        savePictures(console.window, u"data-source-load"_s);
         press(console.page, u"Delete…"_s);
         WAIT_TO_SEE(console.page, u"(Dashboards: 1)"_s);
         press(console.page, u"Delete"_s);

@@ -1,12 +1,13 @@
 #include "pages/dashboards/dashboarddetail.h"
 
 #include "models/dashboardrows.h"
-#include "models/dashboardtext.h"
-#include "models/peoplerows.h"
 #include "pages/dashboards/dashboardpreview.h"
 #include "pages/dashboards/editorpane.h"
+#include "pages/dashboards/editortools.h"
+#include "pages/dashboards/grantspane.h"
+#include "pages/dashboards/problemspane.h"
+#include "pages/dashboards/usagepane.h"
 #include "pages/dashboards/versionspane.h"
-#include "widgets/rowsview.h"
 
 #include <QLabel>
 #include <QTabWidget>
@@ -15,28 +16,12 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
-namespace {
 
-Row grantRow(const DashboardGrant &grant, std::size_t number)
-{
-    const QString who = !grant.userLogin.isEmpty() ? DashboardDetail::tr("User %1").arg(grant.userLogin)
-                        : !grant.team.isEmpty()    ? DashboardDetail::tr("Team %1").arg(grant.team)
-                                                   : DashboardDetail::tr("Role %1").arg(roleText(grant.role));
-    const QString right = grant.permission >= 4   ? DashboardDetail::tr("May administer")
-                          : grant.permission >= 2 ? DashboardDetail::tr("May edit")
-                                                  : DashboardDetail::tr("May view");
-    const QString source = grant.inherited ? DashboardDetail::tr("A folder above it") : DashboardDetail::tr("This dashboard");
-    return {QString::number(number), {{who, {}}, {right, grant.permission}, {source, {}}}};
-}
-
-} // namespace
-
-DashboardDetail::DashboardDetail(ClusterClient &client, Jobs &jobs, QWidget *parent)
+DashboardDetail::DashboardDetail(ClusterClient &client, Jobs &jobs, const QString &draftsFolder, QWidget *parent)
     : QWidget(parent), m_client(client), m_title(new QLabel(this)), m_facts(new QLabel(this)), m_tabs(new QTabWidget(this)),
-      m_preview(new DashboardPreview(client, this)), m_editor(new EditorPane(client, jobs, this)),
-      m_versions(new VersionsPane(client, jobs, this)),
-      m_grants({{u"who"_s, tr("Who")}, {u"permission"_s, tr("Permission")}, {u"source"_s, tr("Granted on")}}),
-      m_grantsView(new RowsView(m_grants, this))
+      m_preview(new DashboardPreview(client, this)), m_editor(new EditorPane(client, jobs, draftsFolder, this)),
+      m_versions(new VersionsPane(client, jobs, this)), m_grants(new GrantsPane(client, jobs, this)), m_usage(new UsagePane(client, this)),
+      m_problems(new ProblemsPane(client, this))
 {
     QFont strong;
     strong.setWeight(QFont::DemiBold);
@@ -50,23 +35,43 @@ DashboardDetail::DashboardDetail(ClusterClient &client, Jobs &jobs, QWidget *par
         layout->addWidget(label);
     }
     layout->addWidget(m_tabs, 1);
-    m_grantsView->setAccessibleName(tr("Permissions"));
-    m_grantsView->setWideColumn(2);
+    makeTabs();
+    connect(m_preview, &DashboardPreview::ready, this, &DashboardDetail::ready);
+    connect(m_editor, &EditorPane::saved, this, &DashboardDetail::saved);
+    connect(m_editor, &EditorPane::resumed, this, &DashboardDetail::feedTab);
+    connect(m_versions, &VersionsPane::restored, this, &DashboardDetail::saved);
+    connect(m_usage, &UsagePane::pageWanted, this, &DashboardDetail::pageWanted);
+}
+
+void DashboardDetail::makeTabs()
+{
     m_tabs->setAccessibleName(tr("Dashboard"));
     m_tabs->addTab(m_preview, tr("Preview"));
     m_tabs->addTab(m_editor, tr("JSON"));
     m_tabs->addTab(m_versions, tr("Versions"));
-    m_tabs->addTab(m_grantsView, tr("Permissions"));
+    m_tabs->addTab(m_grants, tr("Permissions"));
+    m_tabs->addTab(m_usage, tr("Usage"));
+    m_tabs->addTab(m_problems, tr("Problems"));
     connect(m_tabs, &QTabWidget::currentChanged, this, &DashboardDetail::feedTab);
-    connect(m_preview, &DashboardPreview::ready, this, &DashboardDetail::ready);
-    connect(m_editor, &EditorPane::draftsChanged, this, &DashboardDetail::draftsChanged);
-    connect(m_editor, &EditorPane::saved, this, &DashboardDetail::saved);
-    connect(m_versions, &VersionsPane::restored, this, &DashboardDetail::saved);
+    const auto showJsonOf = [this](qint64 id, const QString &title) {
+        showJson();
+        m_editor->tools().goToPanel(id, title);
+    };
+    connect(m_preview, &DashboardPreview::jsonWanted, this, showJsonOf);
+    connect(m_problems, &ProblemsPane::jsonWanted, this, showJsonOf);
+    connect(&m_editor->tools(), &EditorTools::previewWanted, this, [this](qint64 id, const QString &title) {
+        m_tabs->setCurrentWidget(m_preview);
+        m_preview->goToPanel(id, title);
+    });
+    connect(m_preview, &DashboardPreview::loaded, m_problems, &ProblemsPane::glimpse);
+    connect(m_problems, &ProblemsPane::counted, this, [this](int count) {
+        m_tabs->setTabText(m_tabs->indexOf(m_problems), count > 0 ? tr("Problems: %1").arg(count) : tr("Problems"));
+    });
 }
 
-std::vector<ContentHit> DashboardDetail::drafted() const
+void DashboardDetail::showJson()
 {
-    return m_editor->drafted();
+    m_tabs->setCurrentWidget(m_editor);
 }
 
 void DashboardDetail::open(const ContentHit &dashboard)
@@ -80,8 +85,9 @@ void DashboardDetail::open(const ContentHit &dashboard)
     m_preview->open(m_uid);
     m_editor->open(m_uid);
     m_versions->open(m_uid);
-    m_grants.setRows({});
-    m_grantsView->setEmptyText({});
+    m_grants->open(dashboard);
+    m_usage->open(m_uid);
+    m_problems->open(m_uid);
     refresh();
 }
 
@@ -130,24 +136,12 @@ void DashboardDetail::feedTab()
         m_editor->follow(*m_stored);
     else if (m_tabs->currentWidget() == m_versions)
         m_versions->follow(*m_stored);
+    else if (m_tabs->currentWidget() == m_grants)
+        m_grants->refresh();
+    else if (m_tabs->currentWidget() == m_usage)
+        m_usage->follow(*m_stored);
     else
-        askForGrants();
-}
-
-void DashboardDetail::askForGrants()
-{
-    const auto show = [this, uid = m_uid](const Result<std::vector<DashboardGrant>> &grants) {
-        if (uid != m_uid)
-            return;
-        m_grantsView->setEmptyText(grants ? tr("Only administrators may see it.") : grants.error().detail);
-        if (!grants)
-            return;
-        std::vector<Row> rows;
-        for (const DashboardGrant &grant : *grants)
-            rows.push_back(grantRow(grant, rows.size()));
-        m_grants.setRows(rows);
-    };
-    m_client.ask<std::vector<DashboardGrant>>({.path = dashboardPath(m_uid) + "/permissions"_L1}, this, show);
+        m_problems->follow(m_stored->meta.version);
 }
 
 } // namespace mdash::console

@@ -12,34 +12,36 @@ namespace mdash::console {
 
 class DashboardPreview;
 class EditorPane;
-class RowsView;
+class GrantsPane;
+class ProblemsPane;
+class UsagePane;
 class VersionsPane;
 
-/// One dashboard: preview, JSON, versions and permissions. Only the tab that is seen asks.
+/// One dashboard: preview, JSON, versions, permissions, usage and problems. Only the tab that is seen asks.
 class DashboardDetail final : public QWidget
 {
     Q_OBJECT
 
 public:
-    DashboardDetail(ClusterClient &client, Jobs &jobs, QWidget *parent);
+    DashboardDetail(ClusterClient &client, Jobs &jobs, const QString &draftsFolder, QWidget *parent);
 
     /// One without a uid: none.
     void open(const ContentHit &dashboard);
     void refresh();
     [[nodiscard]] const QString &uid() const { return m_uid; }
-    /// The dashboards that have a draft.
-    [[nodiscard]] std::vector<ContentHit> drafted() const;
+    [[nodiscard]] EditorPane &editor() { return *m_editor; }
+    void showJson();
 
 Q_SIGNALS:
     /// It shows the dashboard, or why not.
     void ready();
-    void draftsChanged();
     void saved();
+    void pageWanted(const QString &id, const QString &object);
 
 private:
     void take(const Result<StoredDashboard> &stored);
     void feedTab();
-    void askForGrants();
+    void makeTabs();
 
     ClusterClient &m_client;
     QLabel *m_title, *m_facts;
@@ -47,8 +49,9 @@ private:
     DashboardPreview *m_preview;
     EditorPane *m_editor;
     VersionsPane *m_versions;
-    KeyedModel m_grants;
-    RowsView *m_grantsView;
+    GrantsPane *m_grants;
+    UsagePane *m_usage;
+    ProblemsPane *m_problems;
     QString m_uid;
     std::optional<StoredDashboard> m_stored;
 };

@@ -2,18 +2,72 @@
 
 #include "pages/dashboards/jsoneditor.h"
 
+#include <QDateTime>
 #include <QTextBlock>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-DashboardDraft::DashboardDraft(ClusterClient &client, Jobs &jobs, const StoredDashboard &stored, QObject *parent)
-    : QObject(parent), m_client(client), m_jobs(jobs), m_base(stored), m_newest(stored),
-      m_document(JsonEditor::makeDocument(QString::fromStdString(stored.text), this))
+DashboardDraft::DashboardDraft(ClusterClient &client, Jobs &jobs, DraftFiles &files, const StoredDashboard &stored, QObject *parent)
+    : QObject(parent), m_client(client), m_jobs(jobs), m_files(files), m_base(stored), m_newest(stored),
+      m_document(JsonEditor::makeDocument(QString::fromStdString(stored.text), this)), m_file(DraftFiles::newFileFor(stored.uid))
 {
-    connect(m_document, &QTextDocument::modificationChanged, this,
-            [this](bool isModified) { set(isModified && m_phase == Phase::Saved ? Phase::Editing : m_phase, m_problem); });
+    m_keeping.setSingleShot(true);
+    m_keeping.setInterval(500);
+    connect(&m_keeping, &QTimer::timeout, this, &DashboardDraft::keep);
+    connect(m_document, &QTextDocument::contentsChanged, this, &DashboardDraft::onTyped);
+    connect(m_document, &QTextDocument::modificationChanged, this, [this](bool isModified) {
+        const bool isOver = isModified ? m_phase == Phase::Saved : m_phase == Phase::Resumed;
+        set(isOver ? Phase::Editing : m_phase, m_problem);
+    });
+}
+
+DashboardDraft::DashboardDraft(ClusterClient &client, Jobs &jobs, DraftFiles &files, const KeptDraft &kept, QObject *parent)
+    : DashboardDraft(client, jobs, files,
+                     StoredDashboard{kept.uid, kept.title, kept.id, {.version = kept.version, .folderUid = kept.folderUid}, kept.base},
+                     parent)
+{
+    replaceText(kept.text);
+    m_document->setModified(true);
+    m_phase = Phase::Resumed;
+    m_message = kept.message;
+    m_file = kept.file;
+    m_typedAt = kept.typedAt;
+    m_keptHash = qHashMulti(0, kept.text, kept.message, kept.version);
+}
+
+void DashboardDraft::onTyped()
+{
+    while (!m_formerBases.empty() && m_document->availableUndoSteps() < m_formerBases.back().first) {
+        m_base = m_formerBases.back().second; // else saving would silently take back what the other one did
+        m_formerBases.pop_back();
+        set(Phase::Overtaken);
+    }
+    if (!m_keeping.isActive())
+        m_keeping.start();
+}
+
+void DashboardDraft::setMessage(const QString &message)
+{
+    m_message = message;
+    onTyped();
+}
+
+void DashboardDraft::keep()
+{
+    m_keeping.stop();
+    if (!isPrecious()) {
+        if (std::exchange(m_keptHash, 0) != 0)
+            m_files.drop(m_file);
+        return;
+    }
+    const QString typed = text();
+    if (const std::size_t hash = qHashMulti(0, typed, m_message, m_base.meta.version); std::exchange(m_keptHash, hash) == hash)
+        return;
+    m_typedAt = QDateTime::currentMSecsSinceEpoch();
+    m_files.keep({m_base.uid, m_base.title, m_base.meta.folderUid, m_base.id, m_base.meta.version, m_base.text, typed, m_message, m_typedAt,
+                  m_file});
 }
 
 /// toPlainText() would make spaces of no-break spaces.
@@ -31,6 +85,8 @@ void DashboardDraft::set(Phase phase, const QString &problem)
 {
     m_phase = phase;
     m_problem = problem;
+    if (!isPrecious())
+        keep();
     Q_EMIT changed();
 }
 
@@ -49,24 +105,47 @@ void DashboardDraft::follow(const StoredDashboard &stored)
 }
 
 /// Replaces only what differs, so that the cursor and the view stay where they are.
-void DashboardDraft::takeNewest()
+void DashboardDraft::replaceText(const QString &now)
 {
-    const QString old = text(), now = QString::fromStdString(m_newest.text);
+    const QString old = text();
     const auto head = std::mismatch(old.begin(), old.end(), now.begin(), now.end()).first - old.begin();
     const auto tail = std::mismatch(old.rbegin(), old.rend() - head, now.rbegin(), now.rend() - head).first - old.rbegin();
     QTextCursor cursor(m_document);
     cursor.setPosition(static_cast<int>(head));
     cursor.setPosition(static_cast<int>(old.size() - tail), QTextCursor::KeepAnchor);
+    cursor.beginEditBlock();
     cursor.insertText(now.sliced(head, now.size() - head - tail));
-    m_document->setModified(false);
-    m_base = m_newest;
+    cursor.endEditBlock();
+}
+
+void DashboardDraft::rebase(const StoredDashboard &base, const std::string &now)
+{
+    const int steps = m_document->availableUndoSteps();
+    const bool wasOvertaken = m_phase == Phase::Overtaken;
+    replaceText(QString::fromStdString(now));
+    if (wasOvertaken && m_document->availableUndoSteps() > steps)
+        m_formerBases.emplace_back(steps + 1, m_base);
+    m_base = base;
+    m_document->setModified(now != base.text);
+    onTyped();
+}
+
+void DashboardDraft::takeNewest()
+{
+    rebase(m_newest, m_newest.text);
     set(Phase::Editing);
+}
+
+void DashboardDraft::takeMerged(const StoredDashboard &theirs, const std::string &merged)
+{
+    rebase(theirs, merged);
+    set(theirs.meta.version == m_newest.meta.version ? Phase::Merged : Phase::Overtaken);
 }
 
 void DashboardDraft::save()
 {
     const QString typed = text();
-    const auto order = saveOrder(m_base, typed.toStdString(), message);
+    const auto order = saveOrder(m_base, typed.toStdString(), m_message);
     if (!order)
         return set(Phase::Failed, order.error().detail);
     set(Phase::Saving);
@@ -95,10 +174,12 @@ void DashboardDraft::onSaved(const QString &typed)
     ++m_base.meta.version;
     m_base.text = typed.toStdString();
     m_newest = m_base;
-    message.clear();
+    m_message.clear();
+    m_formerBases.clear();
     m_document->setModified(false);
     m_document->setModified(text() != typed);
     set(Phase::Saved);
+    keep();
     Q_EMIT saved();
 }
 

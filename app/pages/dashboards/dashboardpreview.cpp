@@ -2,6 +2,7 @@
 
 #include "models/dashboardtext.h"
 #include "models/offthread.h"
+#include "models/texts.h"
 #include "pages/dashboards/previewbar.h"
 #include "widgets/icons.h"
 #include "widgets/panelcard.h"
@@ -21,6 +22,20 @@ namespace {
 constexpr int gridColumns = 24, rowHeight = 30, gridGap = 8;
 
 } // namespace
+
+void askForViews(ClusterClient &client, QObject *context, const QString &uid, view::ViewRequest request,
+                 const std::function<void(const Result<DashboardContent> &)> &done)
+{
+    request.browserZone = QTimeZone::systemTimeZoneId().toStdString();
+    request.everyTab = true;
+    const ApiCall call{.path = dashboardPath(uid) + "/view"_L1, .method = "POST", .body = jsonOf(request)};
+    client.send(call, context, [context, done](const Result<ApiAnswer> &answer) {
+        if (!answer)
+            return done(tl::unexpected(answer.error()));
+        offThread(
+            context, [body = answer->body] { return readDashboardContent(body); }, done);
+    });
+}
 
 DashboardPreview::DashboardPreview(ClusterClient &client, QWidget *parent)
     : QWidget(parent), m_client(client), m_bar(new PreviewBar(this)), m_area(new QScrollArea(this))
@@ -45,6 +60,7 @@ void DashboardPreview::open(const QString &uid)
 {
     m_uid = uid;
     m_openRows.clear();
+    m_wanted.reset();
     m_bar->forgetVariables();
     say(uid.isEmpty() ? tr("Choose a dashboard to see it.") : tr("Loading"));
 }
@@ -58,19 +74,10 @@ void DashboardPreview::follow(int version)
 void DashboardPreview::ask(view::ViewRequest request, const std::function<void(const Result<DashboardContent> &)> &done)
 {
     m_bar->fill(request);
-    request.browserZone = QTimeZone::systemTimeZoneId().toStdString();
     request.rows = m_openRows;
-    request.everyTab = true;
-    const auto deliver = [this, done, question = m_question](const Result<DashboardContent> &content) {
+    askForViews(m_client, this, m_uid, request, [this, done, question = m_question](const Result<DashboardContent> &content) {
         if (question == m_question)
             done(content);
-    };
-    const ApiCall call{.path = dashboardPath(m_uid) + "/view"_L1, .method = "POST", .body = jsonOf(request)};
-    m_client.send(call, this, [this, deliver](const Result<ApiAnswer> &answer) {
-        if (!answer)
-            return deliver(tl::unexpected(answer.error()));
-        offThread(
-            this, [body = answer->body] { return readDashboardContent(body); }, deliver);
     });
 }
 
@@ -81,8 +88,10 @@ void DashboardPreview::load()
     ++m_question;
     const view::WindowSize window{static_cast<double>(m_area->viewport()->width()), m_area->viewport()->height() * 2.0};
     ask({.window = window}, [this](const Result<DashboardContent> &content) {
-        if (content)
+        if (content) {
             m_bar->offer(*content);
+            Q_EMIT loaded(*content);
+        }
         if (content && content->problem.isEmpty() && !content->dashboard.layout.empty())
             return layOut(*content);
         const int version = content && content->problem.isEmpty() ? m_version : 0;
@@ -138,7 +147,7 @@ QWidget *DashboardPreview::makeRow(const view::Placed &place, QWidget *canvas)
 {
     const bool isClosed = place.collapsed.value_or(false);
     auto *row = new QToolButton(canvas);
-    row->setText(QString::fromStdString(place.title).replace(u'&', u"&&"_s));
+    row->setText(plainCaption(QString::fromStdString(place.title)));
     row->setIcon(icon(isClosed ? u"chevron-right"_s : u"chevron-down"_s));
     row->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     row->setAutoRaise(true);
@@ -164,14 +173,57 @@ void DashboardPreview::layOut(const DashboardContent &content)
         const PanelView *view = content.viewOf(place);
         if (view)
             m_toDraw.emplace_back(card, *view);
-        m_panels.push_back({place, card, view ? nullptr : card});
+        m_panels.push_back({place, card, view ? nullptr : card, makeJsonButton(place, card)});
     }
     const int position = m_area->verticalScrollBar()->value();
     m_canvas = canvas;
     arrange();
     m_area->setWidget(canvas);
     m_area->verticalScrollBar()->setValue(position);
+    showWanted();
     drawNext();
+}
+
+QWidget *DashboardPreview::makeJsonButton(const view::Placed &place, QWidget *card)
+{
+    const QString title = QString::fromStdString(place.title);
+    auto *button = new QToolButton(card);
+    button->setIcon(icon(u"code"_s));
+    button->setAutoRaise(true);
+    button->setAccessibleName(tr("Show %1 in the JSON").arg(title));
+    button->setToolTip(plainTip(button->accessibleName()));
+    button->resize(24, 22);
+    connect(button, &QToolButton::clicked, this, [this, id = place.id, title] { Q_EMIT jsonWanted(id, title); });
+    return button;
+}
+
+void DashboardPreview::goToPanel(qint64 id, const QString &title)
+{
+    if (id == 0 && title.isEmpty())
+        return;
+    m_wanted.emplace(id, title.toStdString());
+    if (m_canvas)
+        showWanted();
+}
+
+void DashboardPreview::showWanted()
+{
+    if (!m_wanted)
+        return;
+    auto found = std::ranges::find(m_panels, m_wanted->first, [](const Shown &each) { return qint64(each.place.id); });
+    if (found == m_panels.end())
+        found = std::ranges::find(m_panels, m_wanted->second, [](const Shown &each) { return each.place.title; });
+    if (found != m_panels.end()) {
+        m_area->verticalScrollBar()->setValue(found->widget->y());
+        (found->toJson ? found->toJson : found->widget)->setFocus(Qt::TabFocusReason);
+        return m_wanted.reset();
+    }
+    bool opens = false;
+    for (const Shown &each : m_panels) {
+        if (each.place.collapsed.value_or(false))
+            opens |= !std::exchange(m_openRows[std::to_string(each.place.id)], true);
+    }
+    opens ? load() : m_wanted.reset();
 }
 
 /// One panel a turn of the event loop, so that the window answers in between.
@@ -197,11 +249,13 @@ void DashboardPreview::arrange()
         return;
     const double column = static_cast<double>(m_area->viewport()->width() + gridGap) / gridColumns;
     int bottom = 0;
-    for (const auto &[place, widget, awaiting] : m_panels) {
+    for (const auto &[place, widget, awaiting, toJson] : m_panels) {
         const int height = place.h * (rowHeight + gridGap) - gridGap;
         const QRect where(static_cast<int>(place.x * column), place.y * (rowHeight + gridGap), static_cast<int>(place.w * column) - gridGap,
                           height);
         widget->setGeometry(where);
+        if (toJson)
+            toJson->move(where.width() - toJson->width() - 2, 2);
         bottom = std::max(bottom, where.bottom() + 1);
     }
     m_canvas->setMinimumHeight(bottom);

@@ -5,12 +5,16 @@
 #include "widgets/page.h"
 
 class QSplitter;
+class QStackedWidget;
 
 namespace mdash::console {
 
+class BinPane;
 class DashboardDetail;
 class DeletionBar;
 class FilterBar;
+class FolderBar;
+class GrantsPane;
 class ImportPane;
 class MoveBar;
 class RowsView;
@@ -21,14 +25,16 @@ class DashboardsPage final : public Page
     Q_OBJECT
 
 public:
-    DashboardsPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
+    /// Without @p draftsFolder, drafts end with the page.
+    DashboardsPage(ClusterClient &client, Jobs &jobs, const QString &draftsFolder, QWidget *parent = nullptr);
 
     void refresh() override;
-    /// The uid of a dashboard.
+    void refreshBadge() override;
+    /// The uid of a dashboard or a folder.
     void showObject(const QString &object) override;
 
     /// Begins the dry run of files and directories.
-    void importFrom(const QStringList &paths);
+    void importFrom(const QStringList &paths, const std::optional<QString> &folderUid = {});
     void exportTree(const QString &directory, bool isAll);
 
 protected:
@@ -37,14 +43,20 @@ protected:
 
 private:
     QAction *act(const QString &text, const QString &iconName, std::function<void()> run);
-    void makeActs(FilterBar &bar);
-    void makeFileActs(FilterBar &bar);
+    void addMenu(const QString &text, const QString &iconName, const QList<QAction *> &actions);
+    void makeActs();
+    void makeFileActs();
+    void makeFolderActs();
+    void connectParts();
+    void connectDrafts();
+    /// @p pane instead of the tree; null: the tree again.
+    void showInstead(const QWidget *pane);
     void askForHits(int page, std::vector<ContentHit> before);
     void take(std::vector<ContentHit> hits);
     void showTree();
     void onSelection();
     void choosePaths(const QString &title, bool isDirectory, std::function<void(const QStringList &)> chosen);
-    void exportOne();
+    void exportOne(bool isForSharing);
     void openInBrowser();
     /// Selected dashboards, and those in selected folders.
     [[nodiscard]] std::vector<ContentHit> selectedDashboards() const;
@@ -55,15 +67,21 @@ private:
     Jobs &m_jobs;
     KeyedModel m_tree;
     FilterBar *m_bar = nullptr;
+    Banner *m_drafts;
+    FolderBar *m_naming;
     MoveBar *m_move;
     DeletionBar *m_deletion;
     QSplitter *m_splitter;
     RowsView *m_view;
+    QStackedWidget *m_side;
     DashboardDetail *m_detail;
+    GrantsPane *m_folderGrants;
     ImportPane *m_import;
-    QList<QAction *> m_onOne, m_onDashboards, m_onAny;
+    BinPane *m_bin;
+    QList<QAction *> m_onOne, m_onFolder, m_onDashboards, m_onAny;
     std::vector<ContentHit> m_hits;
     QString m_wanted; // by showObject(), until it is listed or another is selected
+    QString m_offered; // uid of a draft from the disk
     bool m_isDetailReady = false, m_hasHits = false, m_isUpdating = false;
 };
 

@@ -1,11 +1,13 @@
 #include "pages/dashboards/deletionbar.h"
 
 #include "api/administration.h"
+#include "models/dashboardfolders.h"
 #include "models/dashboardrows.h"
-#include "models/dashboardtext.h"
+#include "pages/dashboards/binitems.h"
 #include "widgets/banner.h"
 
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QPushButton>
 
 using namespace Qt::Literals::StringLiterals;
@@ -19,7 +21,11 @@ DeletionBar::DeletionBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
     layout->setContentsMargins({});
     layout->addWidget(m_banner, 1);
     layout->addWidget(m_close);
-    connect(m_banner, &Banner::acted, this, [this] { m_doomed.empty() ? undo() : run(); });
+    connect(m_banner, &Banner::acted, this, [this] {
+        hide();
+        if (const auto act = std::exchange(m_act, {}))
+            act();
+    });
     connect(m_close, &QPushButton::clicked, this, [this] {
         ++m_question;
         hide();
@@ -27,86 +33,125 @@ DeletionBar::DeletionBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
     hide();
 }
 
-void DeletionBar::ask(const std::vector<ContentHit> &dashboards)
+void DeletionBar::keyPressEvent(QKeyEvent *event)
+{
+    event->matches(QKeySequence::Cancel) ? m_close->click() : QWidget::keyPressEvent(event);
+}
+
+void DeletionBar::ask(const std::vector<ContentHit> &doomed, const std::vector<ContentHit> &hits)
 {
     ++m_question;
-    m_doomed = dashboards;
+    m_doomed = doomed;
+    m_hits = hits;
+    m_contents.clear();
     m_uses.clear();
+    m_caveat.clear();
     m_banner->say(State::Info, {}, tr("Looking what depends on %1").arg(titlesText(m_doomed)));
     m_close->setText(tr("Cancel"));
     show();
     m_close->setFocus();
-    askForUses(0);
+    askForContent(0);
+}
+
+void DeletionBar::askForContent(std::size_t next)
+{
+    if (next >= m_doomed.size())
+        return sayImpact();
+    if (!isFolderHit(m_doomed[next]))
+        return askForUses(next);
+    m_client.ask<FolderContent>({.path = contentPath(m_doomed[next]) + "/counts"_L1}, this,
+                                [this, next, question = m_question](const Result<FolderContent> &content) {
+                                    if (question != m_question)
+                                        return;
+                                    if (!content)
+                                        return m_banner->say(
+                                            State::Down, {},
+                                            tr("It is not deleted while nobody knows what is in it: %1").arg(content.error().detail));
+                                    m_contents[m_doomed[next].uid] = *content;
+                                    askForUses(next);
+                                });
 }
 
 void DeletionBar::askForUses(std::size_t next)
 {
-    if (next >= m_doomed.size())
-        return sayImpact({});
-    m_client.ask<DependantsReport>({.path = dashboardPath(m_doomed[next].uid) + "/usage"_L1}, this,
+    m_client.ask<DependantsReport>({.path = contentPath(m_doomed[next]) + "/usage"_L1}, this,
                                    [this, next, question = m_question](const Result<DependantsReport> &report) {
                                        if (question != m_question)
                                            return;
                                        if (!report)
-                                           return sayImpact(tr("More may depend on it: %1").arg(report.error().detail));
-                                       for (const Dependants &each : report->uses)
+                                           m_caveat = tr("More may depend on it: %1").arg(report.error().detail);
+                                       for (const Dependants &each : report.value_or(DependantsReport()).uses)
                                            m_uses[each.kind] += each.count;
-                                       askForUses(next + 1);
+                                       askForContent(next + 1);
                                    });
 }
 
-void DeletionBar::sayImpact(const QString &caveat)
+void DeletionBar::sayImpact()
 {
     const QHash<QString, QString> kinds{{u"rules"_s, tr("Alert rules that link to it: %1.")},
                                         {u"publicLinks"_s, tr("Public links that end: %1.")},
                                         {u"homes"_s, tr("Home pages that it is: %1.")},
                                         {u"playlists"_s, tr("Playlists that show it: %1.")}};
-    QStringList sentences{tr("Its versions and permissions go with it.")};
+    const std::pair<qint64 FolderContent::*, QString> parts[] = {
+        {&FolderContent::alertRules, tr("Alert rules in it that stop and go with it: %1.")},
+        {&FolderContent::dashboards, tr("Dashboards that go with it: %1.")},
+        {&FolderContent::folders, tr("Folders that go with it: %1.")},
+        {&FolderContent::libraryPanels, tr("Library panels that go with it: %1.")}};
+    QStringList sentences;
+    for (const auto &[part, sentence] : parts) {
+        qint64 count = 0;
+        for (const auto &[uid, content] : m_contents)
+            count += content.*part;
+        if (count > 0)
+            sentences.append(sentence.arg(count));
+    }
+    sentences.append(tr("Its versions and permissions go with it."));
+    const qsizetype own = sentences.size();
     for (const auto &[kind, count] : m_uses) {
         if (count > 0)
             sentences.append(kinds.value(kind, tr("Other things that depend on it: %1.")).arg(count));
     }
-    sentences.append(caveat.isEmpty() && sentences.size() == 1 ? tr("Nothing else depends on it.") : caveat);
-    m_banner->say(State::Warning, tr("Delete %1?").arg(titlesText(m_doomed)), sentences.join(u' '), tr("Delete"));
+    sentences.append(m_caveat.isEmpty() && sentences.size() == own ? tr("Nothing else depends on it.") : m_caveat);
+    m_act = [this] { run(); };
+    m_banner->askToDestroy(tr("Delete %1?").arg(titlesText(m_doomed)), sentences.join(u' ').trimmed(), tr("Delete"),
+                           m_doomed.size() == 1 ? m_doomed.front().title : QString::number(m_doomed.size()));
 }
 
-/// Each is read before it is deleted, so that it can come back.
+/// The node refuses a folder that has got its first alert rules since the question.
 void DeletionBar::run()
 {
-    hide();
-    const auto undoing = std::make_shared<std::vector<Order>>();
     std::vector<Order> orders;
-    const QString title = tr("Delete %1").arg(titlesText(m_doomed));
-    for (const ContentHit &each : std::exchange(m_doomed, {})) {
-        const auto keep = [read = std::make_shared<std::string>(), undoing, each](bool isDeleted, const ApiAnswer &answer) -> Result<void> {
-            if (!isDeleted)
-                return fileTextOf(answer.body.toStdString()).map([&read](const std::string &text) { *read = text; });
-            const DashboardToSave save{{*read}, each.folderUid, false, {}};
-            undoing->push_back({each.title, ApiCall::order("POST", u"/api/dashboards/db"_s, jsonOf(save))});
-            return {};
-        };
-        orders.push_back({each.title, {.path = storedDashboardPath(each.uid)}, std::bind_front(keep, false)});
-        orders.push_back({each.title, ApiCall::order("DELETE", dashboardPath(each.uid)), std::bind_front(keep, true), true});
+    for (const ContentHit &each : m_doomed) {
+        const bool hasRules = isFolderHit(each) && m_contents[each.uid].alertRules > 0;
+        orders.push_back({.about = each.title,
+                          .call = ApiCall::order("DELETE", contentPath(each) + (hasRules ? "?forceDeleteRules=true"_L1 : ""_L1)),
+                          .twice = Order::Twice::FindsNothing});
     }
-    runOrders(m_client, m_jobs, this, title, orders, [this, undoing](const OrderResults &) {
-        Q_EMIT done();
-        if (undoing->empty())
-            return;
-        ++m_question;
-        m_doomed.clear();
-        m_undoing = *undoing;
-        m_banner->say(State::Info, {}, tr("Deleted: %1. Undo brings the newest version back, without its history.").arg(m_undoing.size()),
-                      tr("Undo"));
-        m_close->setText(tr("Close"));
-        show();
-    });
+    runOrders(m_client, m_jobs, this, tr("Delete %1").arg(titlesText(m_doomed)), orders,
+              [this, doomed = m_doomed, hits = m_hits, question = m_question](const OrderResults &results) {
+                  Q_EMIT done();
+                  std::vector<ContentHit> deleted;
+                  for (std::size_t i = 0; i < results.size(); ++i) {
+                      if (results[i])
+                          deleted.push_back(doomed.at(i));
+                  }
+                  if (question != m_question || results.empty())
+                      return;
+                  deleted.empty() ? m_banner->say(State::Down, {}, results.front().error().detail) : offerUndo(deleted, hits);
+                  m_close->setText(tr("Close"));
+                  show();
+              });
 }
 
-void DeletionBar::undo()
+void DeletionBar::offerUndo(const std::vector<ContentHit> &deleted, const std::vector<ContentHit> &hits)
 {
-    hide();
-    runOrders(m_client, m_jobs, this, tr("Bring deleted dashboards back"), std::exchange(m_undoing, {}),
-              [this](const OrderResults &) { Q_EMIT done(); });
+    m_act = [this, deleted, hits] {
+        restoreFromBin(m_client, m_jobs, this, withContents(deleted, hits), hits, [this](const OrderResults &) { Q_EMIT done(); });
+    };
+    m_banner->say(
+        State::Info, {},
+        tr("Deleted: %1. Undo brings dashboards and folders back from the bin, without history and own permissions.").arg(deleted.size()),
+        tr("Undo"));
 }
 
 } // namespace mdash::console

@@ -63,9 +63,15 @@ void DifferenceView::compare(std::string before, std::string after)
             std::vector<Row> rows;
             for (const PartChange &change : *changes)
                 rows.push_back(changeRow(change));
-            m_changes.setRows(rows);
-            m_view->setCurrentIndex(m_view->rows().index(0, 0));
+            list(rows);
         });
+}
+
+void DifferenceView::list(const std::vector<Row> &rows)
+{
+    m_changes.setRows(rows);
+    if (m_view->selectedKeys().isEmpty())
+        m_view->selectKey(m_view->rows().index(0, 0).data(KeyedModel::KeyRole).toString());
 }
 
 void DifferenceView::showLines()

@@ -19,6 +19,9 @@ public:
     explicit DifferenceView(QWidget *parent);
 
     void compare(std::string before, std::string after);
+    /// Rows of a part, a word and what differs; each stands for its lines. What is selected stays, else it is the first.
+    void list(const std::vector<Row> &rows);
+    [[nodiscard]] RowsView &parts() { return *m_view; }
     /// Instead of a difference.
     void say(const QString &sentence);
 

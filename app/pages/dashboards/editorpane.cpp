@@ -1,101 +1,117 @@
 #include "pages/dashboards/editorpane.h"
 
-#include "models/dashboardrows.h"
 #include "models/dashboardtext.h"
 #include "models/offthread.h"
+#include "models/texts.h"
 #include "pages/dashboards/differenceview.h"
+#include "pages/dashboards/editortools.h"
 #include "pages/dashboards/jsoneditor.h"
+#include "pages/dashboards/mergepane.h"
 #include "widgets/banner.h"
-#include "widgets/icons.h"
 #include "widgets/page.h"
 
-#include <QGuiApplication>
+#include <QDateTime>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QToolButton>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
+namespace {
 
-EditorPane::EditorPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : QWidget(parent), m_client(client), m_jobs(jobs), m_phase(new Banner(this)), m_mistake(new Banner(this)),
-      m_search(new QLineEdit(this)), m_editor(new JsonEditor(this)), m_difference(new DifferenceView(this)), m_message(new QLineEdit(this))
+ContentHit hitOfDraft(const DashboardDraft &draft)
 {
-    auto *tools = new QHBoxLayout;
-    tools->addWidget(m_search, 1);
-    const auto addTool = [&](const QString &text, const QString &iconName, void (QPlainTextEdit::*run)()) {
-        auto *button = new QToolButton(this);
-        button->setIcon(icon(iconName));
-        button->setText(text);
-        button->setToolTip(text);
-        connect(button, &QToolButton::clicked, m_editor, run);
-        tools->addWidget(button);
-    };
-    addTool(tr("Undo"), u"undo-2"_s, &QPlainTextEdit::undo);
-    addTool(tr("Redo"), u"redo-2"_s, &QPlainTextEdit::redo);
+    const StoredDashboard &stored = draft.newest();
+    return {.uid = stored.uid, .title = stored.title, .type = u"dash-db"_s, .folderUid = stored.meta.folderUid};
+}
+
+QString overtakingText(const DashboardMeta &meta)
+{
+    const qint64 age = QDateTime::fromString(meta.updated, Qt::ISODate).msecsTo(QDateTime::currentDateTimeUtc());
+    return EditorPane::tr("%1 saved version %2, %3 ago. Merge brings their changes into your text.")
+        .arg(meta.updatedBy, QString::number(meta.version), durationText(age));
+}
+
+} // namespace
+
+EditorPane::EditorPane(ClusterClient &client, Jobs &jobs, const QString &draftsFolder, QWidget *parent)
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_files(draftsFolder), m_phase(new Banner(this)), m_mistake(new Banner(this)),
+      m_editor(new JsonEditor(nullptr)), m_tools(new EditorTools(*m_editor, this)), m_merge(new MergePane(this)),
+      m_difference(new DifferenceView(this))
+{
+    m_editor->setParent(this); // only now, so that Tab comes to it after its tools
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(m_phase);
-    layout->addLayout(tools);
-    layout->addWidget(m_editor, 1);
-    layout->addWidget(m_difference, 1);
+    layout->addWidget(m_tools);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_editor, m_merge, m_difference})
+        layout->addWidget(part, 1);
     layout->addWidget(m_mistake);
     layout->addLayout(makeButtons());
     m_editor->setAccessibleName(tr("JSON of the dashboard"));
-    m_difference->hide();
     m_pause.setSingleShot(true);
     m_pause.setInterval(400);
-    connectSearch();
+    connect(&m_files, &DraftFiles::found, this, &EditorPane::resume);
+    connect(m_merge, &MergePane::askingChanged, this, &EditorPane::showPhase);
+    connect(m_merge, &MergePane::failed, this, [this](const QString &sentence) { m_mistake->say(State::Warning, {}, sentence); });
     connect(&m_pause, &QTimer::timeout, this, [this] { check(); });
     connect(m_editor, &JsonEditor::textChanged, &m_pause, qOverload<>(&QTimer::start));
     connect(m_editor, &JsonEditor::tooLong, this, [this] {
         m_mistake->say(State::Warning, {}, tr("The editor takes at most 2 MiB. Export a longer dashboard, and import its file."));
     });
     connect(m_mistake, &Banner::acted, this, [this] { m_editor->goToLine(m_editor->markedLine()); });
-    connect(m_phase, &Banner::acted, this, [this] { check(&DashboardDraft::overwrite); });
+    connect(m_phase, &Banner::acted, this, &EditorPane::resolve);
     showDraft();
+}
+
+EditorPane::~EditorPane()
+{
+    for (const auto &[uid, draft] : m_drafts)
+        draft->keep();
+}
+
+void EditorPane::resolve()
+{
+    m_compare->setChecked(false);
+    check([this](DashboardDraft &draft) {
+        if (draft.phase() == DashboardDraft::Phase::Deleted)
+            draft.overwrite();
+        else if (&draft == m_open)
+            m_merge->begin(draft);
+    });
 }
 
 QLayout *EditorPane::makeButtons()
 {
+    m_message = new QLineEdit(this);
     m_message->setAccessibleName(tr("Message of the version"));
     m_message->setPlaceholderText(tr("What you changed, and why"));
     m_message->setMaxLength(500);
     m_compare = new QPushButton(tr("Difference"), this);
     m_compare->setCheckable(true);
     m_discard = new QPushButton(tr("Discard"), this);
+    m_overwrite = changesCluster(new QPushButton(tr("Overwrite"), this));
     m_save = changesCluster(new QPushButton(tr("Save"), this));
     auto *row = new QHBoxLayout;
     row->addWidget(m_message, 1);
-    for (QPushButton *button : {m_compare, m_discard, m_save})
+    for (QPushButton *button : {m_compare, m_discard, m_overwrite, m_save})
         row->addWidget(button);
     connect(m_message, &QLineEdit::textChanged, this, [this](const QString &text) {
         if (m_open)
-            m_open->message = text;
+            m_open->setMessage(text);
     });
     connect(m_message, &QLineEdit::returnPressed, m_save, &QPushButton::click);
-    connect(m_compare, &QPushButton::toggled, this, &EditorPane::showDifference);
+    connect(m_compare, &QPushButton::toggled, this, [this](bool isOn) {
+        if (isOn && m_open)
+            m_difference->compare(m_open->newest().text, m_open->text().toStdString());
+        showPart();
+    });
+    connect(m_overwrite, &QPushButton::clicked, this, [this] { check(&DashboardDraft::overwrite); });
     connect(m_discard, &QPushButton::clicked, this, [this] {
         if (m_open)
             m_open->takeNewest();
     });
     connect(m_save, &QPushButton::clicked, this, [this] { check(&DashboardDraft::save); });
     return row;
-}
-
-void EditorPane::connectSearch()
-{
-    m_search->setAccessibleName(tr("Find in the JSON"));
-    m_search->setPlaceholderText(tr("Find: Enter for the next, Shift+Enter for the previous"));
-    m_search->addAction(icon(u"search"_s), QLineEdit::LeadingPosition);
-    QAction *none = m_search->addAction(icon(u"triangle-alert"_s), QLineEdit::TrailingPosition);
-    none->setText(tr("Not found"));
-    none->setVisible(false);
-    connect(m_search, &QLineEdit::textChanged, none, [none] { none->setVisible(false); });
-    connect(m_search, &QLineEdit::returnPressed, this, [this, none] {
-        none->setVisible(!m_editor->seek(m_search->text(), QGuiApplication::keyboardModifiers().testFlag(Qt::ShiftModifier)));
-    });
-    connect(m_editor, &JsonEditor::searchWanted, this, [this] { m_search->setFocus(Qt::ShortcutFocusReason); });
 }
 
 void EditorPane::keyPressEvent(QKeyEvent *event)
@@ -110,6 +126,7 @@ void EditorPane::keyPressEvent(QKeyEvent *event)
 
 void EditorPane::open(const QString &uid)
 {
+    m_uid = uid;
     const auto found = m_drafts.find(uid);
     m_open = found == m_drafts.end() ? nullptr : found->second;
     showDraft();
@@ -127,12 +144,35 @@ void EditorPane::follow(const StoredDashboard &stored)
         return m_open->follow(stored);
     if (std::ssize(stored.text) > JsonEditor::longestText)
         return Q_EMIT m_editor->tooLong();
-    auto *draft = new DashboardDraft(m_client, m_jobs, stored, this);
-    m_drafts[stored.uid] = m_open = draft;
+    add(new DashboardDraft(m_client, m_jobs, m_files, stored, this));
+}
+
+void EditorPane::add(DashboardDraft *draft)
+{
+    if (DashboardDraft *replaced = std::exchange(m_drafts[draft->base().uid], draft))
+        replaced->deleteLater();
     connect(draft, &DashboardDraft::changed, this, &EditorPane::showPhase);
     connect(draft, &DashboardDraft::changed, this, &EditorPane::draftsChanged);
     connect(draft, &DashboardDraft::saved, this, &EditorPane::saved);
+    if (draft->base().uid != m_uid)
+        return;
+    m_open = draft;
     showDraft();
+}
+
+void EditorPane::resume(const std::vector<KeptDraft> &drafts)
+{
+    std::vector<ContentHit> hits;
+    for (const KeptDraft &kept : drafts) {
+        if (const auto known = m_drafts.find(kept.uid); known != m_drafts.end() && known->second->isPrecious())
+            continue;
+        auto *draft = new DashboardDraft(m_client, m_jobs, m_files, kept, this);
+        add(draft);
+        hits.push_back(hitOfDraft(*draft));
+    }
+    Q_EMIT draftsChanged();
+    if (!hits.empty())
+        Q_EMIT resumed(hits);
 }
 
 std::vector<ContentHit> EditorPane::drafted() const
@@ -140,7 +180,7 @@ std::vector<ContentHit> EditorPane::drafted() const
     std::vector<ContentHit> hits;
     for (const auto &[uid, draft] : m_drafts) {
         if (draft->isPrecious())
-            hits.push_back({.uid = uid, .title = draft->newest().title, .type = u"dash-db"_s, .folderUid = draft->newest().meta.folderUid});
+            hits.push_back(hitOfDraft(*draft));
     }
     return hits;
 }
@@ -148,6 +188,8 @@ std::vector<ContentHit> EditorPane::drafted() const
 void EditorPane::showDraft()
 {
     ++m_question;
+    m_merge->end();
+    m_compare->setChecked(false);
     m_editor->edit(m_open ? m_open->document() : nullptr);
     m_mistake->clear();
     m_pause.start();
@@ -158,27 +200,33 @@ void EditorPane::showPhase()
 {
     using Phase = DashboardDraft::Phase;
     const Phase phase = m_open ? m_open->phase() : Phase::Editing;
-    const bool isReady = m_open && m_open->isPrecious() && phase != Phase::Saving;
-    for (QPushButton *button : {m_compare, m_discard, m_save})
+    const bool isReady = m_open && m_open->isPrecious() && phase != Phase::Saving && !m_merge->isAsking();
+    for (QPushButton *button : {m_compare, m_discard, m_overwrite})
         button->setEnabled(isReady);
+    m_overwrite->setVisible(phase == Phase::Overtaken);
+    m_save->setEnabled(isReady && phase != Phase::Overtaken);
     m_compare->setChecked(m_compare->isChecked() && isReady);
-    if (const QString message = m_open ? m_open->message : QString(); message != m_message->text())
+    showPart();
+    if (const QString message = m_open ? m_open->message() : QString(); message != m_message->text())
         m_message->setText(message);
     if (!m_open)
         return m_phase->clear();
     const DashboardMeta &meta = m_open->newest().meta;
     switch (phase) {
     case Phase::Editing: return m_phase->clear();
+    case Phase::Resumed:
+        return m_phase->say(
+            State::Info, {},
+            tr("This draft was kept from earlier, and is not saved yet. Last change: %1.").arg(timeText(m_open->typedAt())));
+    case Phase::Merged: return m_phase->say(State::Ok, {}, tr("Merged with version %1, and not saved yet.").arg(meta.version));
     case Phase::Saving: return m_phase->say(State::Info, {}, tr("Saving"));
     case Phase::Saved: return m_phase->say(State::Ok, {}, tr("Saved as version %1.").arg(meta.version));
     case Phase::Failed: return m_phase->say(State::Down, tr("Your text stays here."), m_open->problem());
     case Phase::Deleted:
         return m_phase->say(State::Warning, tr("Your text stays here."), tr("The dashboard was deleted meanwhile."), tr("Create it again"));
     case Phase::Overtaken:
-        return m_phase->say(State::Warning, tr("Your text stays here."),
-                            tr("%1 saved version %2 at %3. Difference shows what overwriting it would change.")
-                                .arg(meta.updatedBy, QString::number(meta.version), isoTimeText(meta.updated)),
-                            tr("Overwrite"));
+        return m_phase->say(State::Warning, tr("Your text stays here."), overtakingText(meta),
+                            m_merge->isAsking() ? QString() : tr("Merge"));
     }
 }
 
@@ -203,12 +251,13 @@ void EditorPane::check(const std::function<void(DashboardDraft &)> &ifGood)
         });
 }
 
-void EditorPane::showDifference()
+void EditorPane::showPart()
 {
-    m_difference->setVisible(m_compare->isChecked());
-    m_editor->setVisible(!m_compare->isChecked());
-    if (m_open && m_compare->isChecked())
-        m_difference->compare(m_open->newest().text, m_open->text().toStdString());
+    const bool isEditing = !m_merge->isAsking() && !m_compare->isChecked();
+    m_merge->setVisible(m_merge->isAsking());
+    m_difference->setVisible(!m_merge->isAsking() && m_compare->isChecked());
+    m_tools->setVisible(isEditing);
+    m_editor->setVisible(isEditing);
 }
 
 } // namespace mdash::console

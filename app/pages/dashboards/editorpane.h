@@ -11,7 +11,9 @@ namespace mdash::console {
 
 class Banner;
 class DifferenceView;
+class EditorTools;
 class JsonEditor;
+class MergePane;
 
 /// Edits dashboards as JSON. It keeps a draft of each that was changed and not saved.
 class EditorPane final : public QWidget
@@ -19,7 +21,8 @@ class EditorPane final : public QWidget
     Q_OBJECT
 
 public:
-    EditorPane(ClusterClient &client, Jobs &jobs, QWidget *parent);
+    EditorPane(ClusterClient &client, Jobs &jobs, const QString &draftsFolder, QWidget *parent);
+    ~EditorPane() override;
 
     /// Shows its draft, if there is one.
     void open(const QString &uid);
@@ -27,32 +30,41 @@ public:
     void follow(const StoredDashboard &stored);
     /// The dashboards that have a draft.
     [[nodiscard]] std::vector<ContentHit> drafted() const;
+    [[nodiscard]] DraftFiles &files() { return m_files; }
+    [[nodiscard]] EditorTools &tools() { return *m_tools; }
 
 Q_SIGNALS:
     void draftsChanged();
     void saved();
+    /// These have drafts from the disk now.
+    void resumed(const std::vector<mdash::ContentHit> &dashboards);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
     [[nodiscard]] QLayout *makeButtons();
-    void connectSearch();
+    void add(DashboardDraft *draft);
+    void resume(const std::vector<KeptDraft> &drafts);
+    void resolve();
     void showDraft();
     void showPhase();
     void check(const std::function<void(DashboardDraft &)> &ifGood = {});
-    void showDifference();
+    void showPart();
 
     ClusterClient &m_client;
     Jobs &m_jobs;
+    DraftFiles m_files;
     std::map<QString, DashboardDraft *> m_drafts; // by uid
+    QString m_uid;
     DashboardDraft *m_open = nullptr;
     Banner *m_phase, *m_mistake;
-    QLineEdit *m_search;
     JsonEditor *m_editor;
+    EditorTools *m_tools;
+    MergePane *m_merge;
     DifferenceView *m_difference;
-    QLineEdit *m_message;
-    QPushButton *m_compare = nullptr, *m_discard = nullptr, *m_save = nullptr;
+    QLineEdit *m_message = nullptr;
+    QPushButton *m_compare = nullptr, *m_discard = nullptr, *m_overwrite = nullptr, *m_save = nullptr;
     QTimer m_pause;
     int m_question = 0; // the newest; results of older checks are dropped
 };

@@ -91,11 +91,13 @@ void ImportPane::forget()
         m_form->removeRow(fixedImportRows);
 }
 
-void ImportPane::open(const QStringList &paths)
+void ImportPane::open(const QStringList &paths, const std::optional<QString> &folderUid)
 {
     if (m_isRunning)
         return;
     forget();
+    if (folderUid)
+        m_folder->setCurrentIndex(std::max(0, m_folder->findData(*folderUid)));
     m_summary->say(State::Info, {}, tr("Reading the files"));
     const auto onFiles = [this, question = m_question](const Result<std::vector<DashboardFile>> &files) {
         if (question != m_question)

@@ -21,8 +21,8 @@ class ImportPane final : public QWidget
 public:
     ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// Files and directories; begins a dry run.
-    void open(const QStringList &paths);
+    /// Files and directories; begins a dry run into the folder @p folderUid, else into the one that was chosen last.
+    void open(const QStringList &paths, const std::optional<QString> &folderUid);
     /// All that the cluster has.
     void follow(const std::vector<ContentHit> &hits);
 

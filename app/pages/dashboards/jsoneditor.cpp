@@ -1,5 +1,6 @@
 #include "pages/dashboards/jsoneditor.h"
 
+#include "pages/dashboards/jsonfolds.h"
 #include "widgets/colours.h"
 #include "widgets/icons.h"
 
@@ -47,6 +48,12 @@ JsonEditor::JsonEditor(QWidget *parent)
     m_gutter->installEventFilter(this);
     connect(this, &QPlainTextEdit::blockCountChanged, this, &JsonEditor::placeGutter);
     connect(this, &QPlainTextEdit::updateRequest, m_gutter, qOverload<>(&QWidget::update));
+    connect(this, &QPlainTextEdit::cursorPositionChanged, this, [this] {
+        if (!textCursor().block().isVisible()) {
+            unfold(*document(), textCursor().block());
+            showFolds();
+        }
+    });
     edit(nullptr);
 }
 
@@ -89,9 +96,57 @@ void JsonEditor::markLine(int line)
 
 void JsonEditor::goToLine(int line)
 {
-    setTextCursor(QTextCursor(document()->findBlockByNumber(std::clamp(line, 1, blockCount()) - 1)));
+    goToPosition(document()->findBlockByNumber(std::clamp(line, 1, blockCount()) - 1).position());
+}
+
+void JsonEditor::goToPosition(qsizetype position)
+{
+    QTextCursor cursor(document());
+    cursor.setPosition(std::min(static_cast<int>(position), document()->characterCount() - 1));
+    setTextCursor(cursor);
     centerCursor();
     setFocus();
+}
+
+void JsonEditor::toggleFold()
+{
+    const QTextBlock line = textCursor().block();
+    toggleFoldAt(isFolded(line) ? line : foldHeadOf(line));
+}
+
+void JsonEditor::toggleFoldAt(const QTextBlock &head)
+{
+    if (isFolded(head))
+        unfold(*document(), head);
+    else
+        fold(*document(), head);
+    showFolds();
+}
+
+void JsonEditor::toggleFolds(const std::vector<qsizetype> &positions)
+{
+    if (!unfoldAll(*document())) {
+        for (const qsizetype position : positions)
+            fold(*document(), document()->findBlock(static_cast<int>(position)));
+    }
+    showFolds();
+    ensureCursorVisible();
+}
+
+/// The cursor leaves what is hidden.
+void JsonEditor::showFolds()
+{
+    QTextBlock line = textCursor().block();
+    while (!line.isVisible() && line.previous().isValid())
+        line = line.previous();
+    if (line != textCursor().block()) {
+        QTextCursor cursor(line);
+        cursor.movePosition(QTextCursor::EndOfBlock);
+        setTextCursor(cursor);
+    }
+    Q_EMIT document()->documentLayout()->documentSizeChanged(document()->documentLayout()->documentSize()); // for the scroll bar
+    viewport()->update();
+    m_gutter->update();
 }
 
 bool JsonEditor::seek(const QString &words, bool isBackwards)
@@ -125,6 +180,10 @@ bool JsonEditor::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == m_gutter && event->type() == QEvent::Paint)
         paintGutter();
+    if (watched == m_gutter && (event->type() == QEvent::MouseButtonPress || event->type() == QEvent::MouseButtonDblClick)) {
+        toggleFoldAt(cursorForPosition({0, static_cast<QMouseEvent *>(event)->pos().y()}).block());
+        return true;
+    }
     return QPlainTextEdit::eventFilter(watched, event);
 }
 
@@ -132,6 +191,9 @@ void JsonEditor::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Find))
         return Q_EMIT searchWanted();
+    if (!event->text().isEmpty() && !event->modifiers().testFlag(Qt::ControlModifier) && event->key() != Qt::Key_Escape &&
+        isFolded(textCursor().block()))
+        toggleFold();
     const QString line = textCursor().block().text().left(textCursor().positionInBlock());
     QPlainTextEdit::keyPressEvent(event);
     if (event->matches(QKeySequence::InsertParagraphSeparator) && !isReadOnly())
@@ -148,10 +210,35 @@ void JsonEditor::insertFromMimeData(const QMimeData *source)
 
 void JsonEditor::placeGutter()
 {
-    const int wide = 24 + fontMetrics().horizontalAdvance(QString::number(std::max(100, blockCount())));
+    const int wide = 36 + fontMetrics().horizontalAdvance(QString::number(std::max(100, blockCount())));
     if (viewportMargins().left() != wide)
         setViewportMargins(wide, 0, 0, 0);
     m_gutter->setGeometry(QRect(contentsRect().topLeft(), QSize(wide, contentsRect().height())));
+}
+
+void JsonEditor::forEachSeenLine(const std::function<void(const QTextBlock &, const QRectF &)> &visit) const
+{
+    QTextBlock block = firstVisibleBlock();
+    QRectF line = blockBoundingGeometry(block).translated(contentOffset());
+    for (; block.isValid() && line.top() <= viewport()->height(); block = block.next()) {
+        if (!block.isVisible())
+            continue;
+        line.setHeight(blockBoundingRect(block).height());
+        visit(block, line);
+        line.moveTop(line.bottom());
+    }
+}
+
+void JsonEditor::paintEvent(QPaintEvent *event)
+{
+    QPlainTextEdit::paintEvent(event);
+    QPainter painter(viewport());
+    painter.setPen(colour(palette(), u"text3"_s));
+    forEachSeenLine([&](const QTextBlock &block, const QRectF &line) {
+        if (isFolded(block))
+            painter.drawText(line.adjusted(fontMetrics().horizontalAdvance(block.text() + u"  "_s), 0, 0, 0),
+                             Qt::TextDontClip | Qt::TextSingleLine, u"… "_s + foldLabelOf(block));
+    });
 }
 
 void JsonEditor::paintGutter()
@@ -159,16 +246,17 @@ void JsonEditor::paintGutter()
     QPainter painter(m_gutter);
     painter.fillRect(m_gutter->rect(), colour(palette(), u"sunken"_s));
     painter.setFont(font());
-    for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
-        const QRectF line = blockBoundingGeometry(block).translated(contentOffset());
-        if (line.top() > m_gutter->height())
-            break;
+    const QIcon closed = icon(u"chevron-right"_s), open = icon(u"chevron-down"_s);
+    forEachSeenLine([&](const QTextBlock &block, const QRectF &line) {
+        const int middle = static_cast<int>(line.top()) + fontMetrics().height() / 2;
         if (block.blockNumber() + 1 == m_marked)
-            drawState(painter, QRectF(3, line.center().y() - 6, 12, 12), State::Down, palette());
+            drawState(painter, QRectF(3, middle - 6, 12, 12), State::Down, palette());
+        if (isFolded(block) || canFold(block))
+            (isFolded(block) ? closed : open).paint(&painter, QRect(m_gutter->width() - 14, middle - 6, 12, 12));
         painter.setPen(colour(palette(), u"text3"_s));
-        painter.drawText(QRectF(0, line.top(), m_gutter->width() - 5, line.height()), Qt::AlignRight,
+        painter.drawText(QRectF(0, line.top(), m_gutter->width() - 17, line.height()), Qt::AlignRight,
                          QString::number(block.blockNumber() + 1));
-    }
+    });
 }
 
 } // namespace mdash::console

@@ -6,7 +6,7 @@ class QSyntaxHighlighter;
 
 namespace mdash::console {
 
-/// JSON in colours, with line numbers and a mark at one line. Tab leaves it.
+/// JSON in colours, with line numbers, folds and a mark at one line. Tab leaves it.
 class JsonEditor final : public QPlainTextEdit
 {
     Q_OBJECT
@@ -25,6 +25,11 @@ public:
     void markLine(int line);
     [[nodiscard]] int markedLine() const { return m_marked; }
     void goToLine(int line);
+    void goToPosition(qsizetype position);
+    /// Folds the object or list at the cursor, or unfolds it.
+    void toggleFold();
+    /// Unfolds all; if nothing is folded, folds what begins at @p positions.
+    void toggleFolds(const std::vector<qsizetype> &positions);
     /// Selects the next or the previous place, going round. False if there is none.
     bool seek(const QString &words, bool isBackwards);
 
@@ -36,9 +41,14 @@ protected:
     bool event(QEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
     void insertFromMimeData(const QMimeData *source) override;
 
 private:
+    void toggleFoldAt(const QTextBlock &head);
+    void showFolds();
+    /// With the rectangle of each in the viewport.
+    void forEachSeenLine(const std::function<void(const QTextBlock &, const QRectF &)> &visit) const;
     void placeGutter();
     void paintGutter();
 

@@ -7,6 +7,7 @@
 #include "widgets/page.h"
 
 #include <QComboBox>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
 
@@ -32,13 +33,20 @@ MoveBar::MoveBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
     hide();
 }
 
-void MoveBar::ask(const std::vector<ContentHit> &moved, const std::vector<ContentHit> &hits)
+void MoveBar::ask(const std::vector<ContentHit> &moved, const std::vector<ContentHit> &hits, const std::optional<QString> &folderUid)
 {
     m_moved = moved;
     offerFolders(*m_folder, hits);
+    if (folderUid)
+        m_folder->setCurrentIndex(std::max(0, m_folder->findData(*folderUid)));
     m_question->setText(tr("Move %1? The permissions of the new folder replace those of the old one.").arg(titlesText(moved)));
     show();
     m_folder->setFocus();
+}
+
+void MoveBar::keyPressEvent(QKeyEvent *event)
+{
+    event->matches(QKeySequence::Cancel) ? hide() : QWidget::keyPressEvent(event);
 }
 
 /// A dashboard moves by being saved as it is read, with its version: what somebody saves in between is not undone.
@@ -53,7 +61,7 @@ void MoveBar::run()
         if (each.folderUid.value_or(QString()) == folder)
             continue;
         if (isFolderHit(each)) {
-            const QString path = u"/api/folders/%1/move"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(each.uid)));
+            const QString path = contentPath(each) + "/move"_L1;
             moves->push_back({each.title, ApiCall::order("POST", path, R"({"parentUid":)" + jsonText(folder) + '}')});
             continue;
         }

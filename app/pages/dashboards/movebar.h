@@ -18,11 +18,14 @@ class MoveBar final : public QWidget
 public:
     MoveBar(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// Folders among @p moved take along what is in them.
-    void ask(const std::vector<ContentHit> &moved, const std::vector<ContentHit> &hits);
+    /// Folders among @p moved take along what is in them. @p folderUid is proposed; empty: the top.
+    void ask(const std::vector<ContentHit> &moved, const std::vector<ContentHit> &hits, const std::optional<QString> &folderUid = {});
 
 Q_SIGNALS:
     void done();
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     void run();

@@ -84,7 +84,7 @@ void DataSourcesPage::makeActs(FilterBar &bar)
 void DataSourcesPage::makeTabs()
 {
     m_healthView->setAccessibleName(tr("Health by node"));
-    m_healthView->setWideColumn(3);
+    m_healthView->setWideColumn(6);
     m_usageView->setAccessibleName(tr("Used by"));
     m_usageView->setWideColumn(1);
     m_tabs->setAccessibleName(tr("Data source"));
@@ -123,7 +123,7 @@ void DataSourcesPage::showSources()
     int troubled = 0;
     for (const ListedSource &source : m_sources) {
         rows.push_back(sourceRow(source, m_usage.of(source.uid), m_health.of(source.uid)));
-        const State state = rows.back().cells.back().state;
+        const State state = sourceState(m_health.of(source.uid));
         troubled += state == State::Down || state == State::Degraded ? 1 : 0;
         uids.append(source.uid);
     }
@@ -143,10 +143,7 @@ void DataSourcesPage::showSources()
 
 void DataSourcesPage::showObject(const QString &object)
 {
-    const QModelIndex row = m_view->rows().mapFromSource(m_rows.find(object));
-    m_wanted = row.isValid() ? QString() : object;
-    if (row.isValid())
-        m_view->selectionModel()->setCurrentIndex(row, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    m_wanted = m_view->selectKey(object) ? QString() : object;
 }
 
 ListedSource DataSourcesPage::selected() const
@@ -168,7 +165,7 @@ void DataSourcesPage::showSelected()
     m_usageView->setEmptyText(
         whyEmpty(m_usage.of(source.uid), tr("Loading"), tr("No dashboard, library panel or alert rule was found that uses it.")));
     m_query->open(source);
-    if (const auto usage = m_usage.of(m_doomed.uid).report)
+    if (const auto usage = m_usage.of(m_doomed.uid).report; usage && !std::exchange(m_isImpactSaid, true))
         sayImpact(m_doomed, *usage);
     m_test->setEnabled(isOne);
     m_edit->setEnabled(isOne && !source.readOnly);
@@ -192,6 +189,7 @@ void DataSourcesPage::test(const QString &uid)
 void DataSourcesPage::askToDelete()
 {
     m_doomed = selected();
+    m_isImpactSaid = false;
     m_question->say(State::Info, {}, tr("Looking what depends on %1").arg(m_doomed.name));
     m_usage.askAnew(m_doomed.uid);
     m_tabs->setCurrentWidget(m_usageView);
@@ -206,7 +204,7 @@ void DataSourcesPage::sayImpact(const ListedSource &source, const Result<SourceU
     if (source.isDefault)
         sentences.append(tr("It is the default data source."));
     sentences.append(tr("Its secrets go with it, so this cannot be undone."));
-    m_question->say(State::Warning, tr("Delete %1?").arg(source.name), sentences.join(u' '), tr("Delete"));
+    m_question->askToDestroy(tr("Delete %1?").arg(source.name), sentences.join(u' '), tr("Delete"), source.name);
 }
 
 void DataSourcesPage::keyPressEvent(QKeyEvent *event)
@@ -222,7 +220,8 @@ void DataSourcesPage::deleteDoomed()
     m_question->clear();
     const ListedSource source = std::exchange(m_doomed, {});
     runOrders(m_client, m_jobs, this, tr("Delete %1").arg(source.name),
-              {{source.name, ApiCall::order("DELETE", dataSourcePath(source.uid))}}, [this](const OrderResults &) { refresh(); });
+              {{.about = source.name, .call = ApiCall::order("DELETE", dataSourcePath(source.uid)), .twice = Order::Twice::FindsNothing}},
+              [this](const OrderResults &) { refresh(); });
 }
 
 } // namespace mdash::console

@@ -56,6 +56,7 @@ private:
     std::vector<ListedSource> m_sources;
     QString m_wanted; // by showObject(), until it is listed
     ListedSource m_doomed;
+    bool m_isImpactSaid = false;
 };
 
 } // namespace mdash::console

@@ -39,6 +39,32 @@ Cell sourceHealthCell(const SourceHealthEntry &health)
     return {SourceTexts::tr("Not from %1").arg(others.join(u", "_s)), 1, State::Degraded, tip};
 }
 
+Cell latencyCell(const SourceHealthAtNode &load, const QString &tip = {})
+{
+    return load.queries > 0 ? Cell{SourceTexts::tr("%1 ms").arg(numberText(load.p95Ms)), load.p95Ms, State::None, tip} : Cell{u"–"_s, -1};
+}
+
+Cell queryErrorsCell(const SourceHealthAtNode &load, const QString &text, const QString &tip = {})
+{
+    return load.queries > 0 ? Cell{text, load.errors, load.errors > 0 ? State::Warning : State::None, tip} : Cell{u"–"_s, -1};
+}
+
+/// The sums of all nodes, with the name and percentile of the slowest.
+SourceHealthAtNode wholeLoadOf(const SourceHealthEntry &health)
+{
+    SourceHealthAtNode whole;
+    for (const SourceHealthAtNode &node :
+         health.report ? health.report->value_or(SourceHealthReport()).nodes : std::vector<SourceHealthAtNode>()) {
+        whole.queries += node.queries;
+        whole.errors += node.errors;
+        if (node.queries > 0 && node.p95Ms >= whole.p95Ms) {
+            whole.p95Ms = node.p95Ms;
+            whole.name = node.name;
+        }
+    }
+    return whole;
+}
+
 Cell sourceUsageCell(const SourceUsageEntry &usage)
 {
     if (!usage.report || !*usage.report)
@@ -53,28 +79,39 @@ Cell sourceUsageCell(const SourceUsageEntry &usage)
 
 std::vector<Column> sourceColumns()
 {
-    return {{u"name"_s, SourceTexts::tr("Name")},       {u"type"_s, SourceTexts::tr("Type")},    {u"url"_s, SourceTexts::tr("Address")},
-            {u"default"_s, SourceTexts::tr("Default")}, {u"used"_s, SourceTexts::tr("Used by")}, {u"health"_s, SourceTexts::tr("Health")}};
+    return {{u"name"_s, SourceTexts::tr("Name")},     {u"type"_s, SourceTexts::tr("Type")},
+            {u"url"_s, SourceTexts::tr("Address")},   {u"default"_s, SourceTexts::tr("Default")},
+            {u"used"_s, SourceTexts::tr("Used by")},  {u"health"_s, SourceTexts::tr("Health")},
+            {u"p95"_s, SourceTexts::tr("p95"), true}, {u"errors"_s, SourceTexts::tr("Errors"), true}};
 }
 
 Row sourceRow(const ListedSource &source, const SourceUsageEntry &usage, const SourceHealthEntry &health)
 {
     static const QRegularExpression credentials(u"[^/]*@|[?#].*"_s);
     const QString url = QString(source.url).remove(credentials);
+    const SourceHealthAtNode load = wholeLoadOf(health);
+    const QString span = SourceTexts::tr("Of the queries in the 15 minutes before %1.").arg(timeText(health.at));
     return {source.uid,
             {{source.readOnly ? SourceTexts::tr("%1 (provisioned)").arg(source.name) : source.name, {}},
              {source.typeName.isEmpty() ? source.type : source.typeName, {}},
              {url, {}, State::None, url},
              {source.isDefault ? SourceTexts::tr("Yes") : QString(), {}},
              sourceUsageCell(usage),
-             sourceHealthCell(health)}};
+             sourceHealthCell(health),
+             latencyCell(load, span + u' ' + SourceTexts::tr("At the slowest node, %1.").arg(load.name)),
+             queryErrorsCell(load, SourceTexts::tr("%1 of %2").arg(numberText(load.errors), numberText(load.queries)), span)}};
+}
+
+State sourceState(const SourceHealthEntry &health)
+{
+    return sourceHealthCell(health).state;
 }
 
 std::vector<Column> sourceHealthColumns()
 {
-    return {{u"node"_s, SourceTexts::tr("Node")},
-            {u"health"_s, SourceTexts::tr("Health")},
-            {u"time"_s, SourceTexts::tr("Time")},
+    return {{u"node"_s, SourceTexts::tr("Node")},      {u"health"_s, SourceTexts::tr("Health")},
+            {u"time"_s, SourceTexts::tr("Time")},      {u"queries"_s, SourceTexts::tr("Queries in 15 min"), true},
+            {u"p95"_s, SourceTexts::tr("p95"), true},  {u"errors"_s, SourceTexts::tr("Errors"), true},
             {u"message"_s, SourceTexts::tr("Message")}};
 }
 
@@ -88,8 +125,14 @@ std::vector<Row> sourceHealthRows(const SourceHealthEntry &health)
                            : node.status == "ERROR"_L1 ? Cell{SourceTexts::tr("Fails"), {}, State::Down}
                                                        : Cell{SourceTexts::tr("No answer"), {}, State::Unknown};
         const QString message = serverText(node.message);
-        rows.push_back(
-            {QString::number(rows.size()), {{node.name, {}}, state, {timeText(health.at), {}}, {message, {}, State::None, message}}});
+        rows.push_back({QString::number(rows.size()),
+                        {{node.name, {}},
+                         state,
+                         {timeText(health.at), {}},
+                         {node.status == "SILENT"_L1 ? u"–"_s : numberText(node.queries), node.queries},
+                         latencyCell(node),
+                         queryErrorsCell(node, numberText(node.errors)),
+                         {message, {}, State::None, message}}});
     }
     return rows;
 }

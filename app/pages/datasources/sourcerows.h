@@ -8,6 +8,7 @@ namespace mdash::console {
 [[nodiscard]] std::vector<Column> sourceColumns();
 /// Its key is the uid.
 [[nodiscard]] Row sourceRow(const ListedSource &source, const SourceUsageEntry &usage, const SourceHealthEntry &health);
+[[nodiscard]] State sourceState(const SourceHealthEntry &health);
 
 [[nodiscard]] std::vector<Column> sourceHealthColumns();
 [[nodiscard]] std::vector<Row> sourceHealthRows(const SourceHealthEntry &health);

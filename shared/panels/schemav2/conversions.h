@@ -47,5 +47,7 @@ struct ExportedSource
 [[nodiscard]] std::map<std::string, ExportedSource> exportedSources(JsonTree spec);
 /// Gives each query whose label is among @p uids that data source.
 void chooseExportedSources(JsonTree &spec, const std::map<std::string, std::string> &uids);
+/// The other way round: each query of a data source whose uid is among @p names loses it, and gets a label that stands for it.
+void leaveSourcesOpen(JsonTree &spec, const std::map<std::string, std::string> &names);
 
 } // namespace mdash::v2

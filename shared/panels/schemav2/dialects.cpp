@@ -131,17 +131,22 @@ void renewGridRows(JsonTree &holder)
     holder.set("layout", ofKind("RowsLayout", JsonTree().set("rows", JsonTree::array(std::move(rows)))));
 }
 
+/// All that has `group` and `datasource`.
+void visitSourceHolders(JsonTree &spec, const DialectPlaces::Visit &visit)
+{
+    const auto asker = [&visit](JsonTree &holder) {
+        if (JsonTree *query = holder.find("query"))
+            visit(*query);
+    };
+    visitPlaces(spec, {.asker = asker, .filter = visit});
+}
+
 void visitExported(JsonTree &spec, const std::function<void(const std::string &label, JsonTree &holder)> &visit)
 {
-    const auto labelled = [&visit](JsonTree &holder) {
+    visitSourceHolders(spec, [&visit](JsonTree &holder) {
         if (holder["labels"][exportLabel].truthy() && !holder["datasource"]["name"].truthy())
             visit(std::string(holder["labels"][exportLabel].text()), holder);
-    };
-    const auto asker = [&labelled](JsonTree &holder) {
-        if (JsonTree *query = holder.find("query"))
-            labelled(*query);
-    };
-    visitPlaces(spec, {.asker = asker, .filter = labelled});
+    });
 }
 
 } // namespace
@@ -197,6 +202,22 @@ void chooseExportedSources(JsonTree &spec, const std::map<std::string, std::stri
         setSource(holder, JsonTree::object({{"type", holder["group"]}, {"uid", chosen->second}}));
         if (JsonTree others = without(holder.take("labels"), {exportLabel, exportNameLabel}); !others.members().empty())
             holder.set("labels", std::move(others));
+    });
+}
+
+void leaveSourcesOpen(JsonTree &spec, const std::map<std::string, std::string> &names)
+{
+    std::map<std::string, std::string> labels; // by uid
+    std::map<std::string, int> counts; // by type
+    visitSourceHolders(spec, [&](JsonTree &holder) {
+        const auto named = names.find(std::string(holder["datasource"]["name"].text()));
+        if (named == names.end())
+            return;
+        std::string &label = labels[named->first];
+        if (const std::string type(holder["group"].text()); label.empty())
+            label = type + '-' + std::to_string(++counts[type]);
+        holder.remove("datasource");
+        holder.at("labels").set(exportLabel, label).set(exportNameLabel, named->second);
     });
 }
 

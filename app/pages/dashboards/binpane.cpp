@@ -1,0 +1,128 @@
+#include "pages/dashboards/binpane.h"
+
+#include "models/dashboardfolders.h"
+#include "models/dashboardrows.h"
+#include "widgets/banner.h"
+#include "widgets/filterbar.h"
+#include "widgets/page.h"
+#include "widgets/rowsview.h"
+
+#include <QPushButton>
+#include <QSet>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+BinPane::BinPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
+    : QWidget(parent), m_client(client), m_jobs(jobs),
+      m_rows({{u"name"_s, tr("Name")}, {u"deleted"_s, tr("Deleted at")}, {u"folder"_s, tr("Was in")}}), m_view(new RowsView(m_rows, this)),
+      m_question(new Banner(this)), m_restore(changesCluster(new QPushButton(tr("Bring back…"), this)))
+{
+    m_view->setAccessibleName(tr("Bin"));
+    m_view->setWideColumn(2);
+    m_view->sortByColumn(1, Qt::DescendingOrder);
+    m_restore->setEnabled(false);
+    auto *close = new QPushButton(tr("Close the bin"), this);
+    auto *buttons = new QHBoxLayout;
+    buttons->addStretch();
+    buttons->addWidget(m_restore);
+    buttons->addWidget(close);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->addWidget(new FilterBar(*m_view, tr("Filter the bin"), this));
+    layout->addWidget(m_view, 1);
+    layout->addWidget(m_question);
+    layout->addLayout(buttons);
+    connect(m_view, &RowsView::selectionMoved, this, [this] {
+        m_question->clear();
+        m_restore->setEnabled(m_view->selectionModel()->hasSelection());
+    });
+    connect(m_view, &RowsView::activated, m_restore, &QPushButton::click);
+    connect(m_restore, &QPushButton::clicked, this, &BinPane::ask);
+    connect(m_question, &Banner::acted, this, &BinPane::restore);
+    connect(close, &QPushButton::clicked, this, &BinPane::closed);
+}
+
+void BinPane::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    m_view->setFocus();
+    read();
+}
+
+void BinPane::follow(const std::vector<ContentHit> &hits)
+{
+    m_hits = hits;
+    if (isVisible())
+        read();
+}
+
+void BinPane::read()
+{
+    m_isStale = std::exchange(m_isReading, true);
+    if (m_isStale)
+        return;
+    m_view->setEmptyText(tr("Loading"));
+    readBin(m_client, this, [this](const Result<std::vector<BinItem>> &items) {
+        m_isReading = false;
+        m_view->setEmptyText(items ? tr("Deleted dashboards and folders stay here for 30 days.") : items.error().detail);
+        list(items.value_or(std::vector<BinItem>()));
+        if (m_isStale)
+            read();
+    });
+}
+
+void BinPane::list(const std::vector<BinItem> &items)
+{
+    m_deleted.clear();
+    std::ranges::transform(items, std::back_inserter(m_deleted), &BinItem::hit);
+    std::vector<ContentHit> all = m_hits;
+    all.insert(all.end(), m_deleted.begin(), m_deleted.end());
+    const DashboardFolders folders(all);
+    std::vector<Row> rows;
+    for (const auto &[hit, deletedAt] : items) {
+        const QString path = folders.pathText(hit.folderUid.value_or(QString()));
+        rows.push_back({hit.type + u'/' + hit.uid,
+                        {{hit.title, {}, State::None, hit.title, -1, isFolderHit(hit) ? u"folder"_s : u"layout-dashboard"_s},
+                         {isoTimeText(deletedAt), deletedAt},
+                         {path.isEmpty() ? tr("Top level") : path, {}}},
+                        {},
+                        QVariant::fromValue(hit)});
+    }
+    m_rows.setRows(rows);
+}
+
+void BinPane::ask()
+{
+    const DashboardFolders folders(m_deleted);
+    QSet<QString> known;
+    m_chosen.clear();
+    for (const QVariant &value : m_view->selectedValues()) {
+        const auto hit = value.value<ContentHit>();
+        for (const auto &part : {folders.chainTo(hit.folderUid.value_or(QString())), withContents({hit}, m_deleted)}) {
+            for (const ContentHit &each : part) {
+                if (!known.contains(each.type + each.uid))
+                    m_chosen.push_back(each);
+                known.insert(each.type + each.uid);
+            }
+        }
+    }
+    m_question->say(State::Warning, tr("Bring back %1?").arg(titlesText(m_chosen)),
+                    tr("History and own permissions do not come back: whoever may see the folder, or the top level, sees it."),
+                    tr("Bring back"));
+}
+
+void BinPane::restore()
+{
+    m_question->clear();
+    restoreFromBin(m_client, m_jobs, this, m_chosen, m_hits, [this](const OrderResults &results) {
+        if (const auto failed = std::ranges::find_if_not(results, &Result<void>::has_value); failed != results.end())
+            m_question->say(State::Down, {}, failed->error().detail);
+        Q_EMIT restored();
+    });
+}
+
+} // namespace mdash::console
+
+#include "moc_binpane.cpp"

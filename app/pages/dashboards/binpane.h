@@ -1,0 +1,48 @@
+#pragma once
+
+#include "pages/dashboards/binitems.h"
+
+#include <QWidget>
+
+class QPushButton;
+
+namespace mdash::console {
+
+class Banner;
+class RowsView;
+
+/// The folders and dashboards that were deleted in the last 30 days, and the way back for them.
+class BinPane final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    BinPane(ClusterClient &client, Jobs &jobs, QWidget *parent);
+
+    /// All that the cluster has. While it is shown, it reads the bin anew.
+    void follow(const std::vector<ContentHit> &hits);
+
+Q_SIGNALS:
+    void restored();
+    void closed();
+
+protected:
+    void showEvent(QShowEvent *event) override;
+
+private:
+    void read();
+    void list(const std::vector<BinItem> &items);
+    void ask();
+    void restore();
+
+    ClusterClient &m_client;
+    Jobs &m_jobs;
+    KeyedModel m_rows;
+    RowsView *m_view;
+    Banner *m_question;
+    QPushButton *m_restore;
+    std::vector<ContentHit> m_hits, m_deleted, m_chosen;
+    bool m_isReading = false, m_isStale = false;
+};
+
+} // namespace mdash::console

@@ -1,0 +1,157 @@
+// What DashboardsPage offers to do.
+#include "models/dashboardexport.h"
+#include "models/dashboardtext.h"
+#include "pages/dashboards/binpane.h"
+#include "pages/dashboards/dashboardsharing.h"
+#include "pages/dashboards/dashboardspage.h"
+#include "pages/dashboards/deletionbar.h"
+#include "pages/dashboards/folderbar.h"
+#include "pages/dashboards/importpane.h"
+#include "pages/dashboards/movebar.h"
+#include "pages/dashboards/treedragging.h"
+#include "widgets/filechoice.h"
+#include "widgets/filterbar.h"
+#include "widgets/icons.h"
+#include "widgets/rowsview.h"
+
+#include <QDesktopServices>
+#include <QDragEnterEvent>
+#include <QFileDialog>
+#include <QMenu>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+QAction *DashboardsPage::act(const QString &text, const QString &iconName, std::function<void()> run)
+{
+    auto *action = new QAction(icon(iconName), text, this);
+    connect(action, &QAction::triggered, this, std::move(run));
+    addAction(action);
+    return action;
+}
+
+void DashboardsPage::addMenu(const QString &text, const QString &iconName, const QList<QAction *> &actions)
+{
+    auto *menu = new QMenu(this);
+    menu->addActions(actions);
+    auto *opener = new QAction(icon(iconName), text, this);
+    opener->setMenu(menu);
+    m_bar->add(opener);
+}
+
+void DashboardsPage::makeFileActs()
+{
+    const auto importing = [this](const QString &text, bool isDirectory) {
+        return act(text, isDirectory ? u"folder"_s : u"file-text"_s, [this, isDirectory] {
+            choosePaths(tr("Import dashboards"), isDirectory, [this](const QStringList &paths) { importFrom(paths); });
+        });
+    };
+    const auto exporting = [this](const QString &text, bool isAll) {
+        return act(text, u"folder"_s, [this, isAll] {
+            choosePaths(tr("Export into a folder"), true, [this, isAll](const QStringList &paths) { exportTree(paths.value(0), isAll); });
+        });
+    };
+    m_onOne = {act(tr("Export as one file…"), u"file-text"_s, [this] { exportOne(false); }),
+               act(tr("Export for sharing…"), u"share-2"_s, [this] { exportOne(true); })};
+    m_onDashboards = {exporting(tr("Export the selection as a folder tree…"), false)};
+    addMenu(tr("Import"), u"download"_s, {importing(tr("Import files…"), false), importing(tr("Import a folder tree…"), true)});
+    addMenu(tr("Export"), u"save"_s, m_onOne + m_onDashboards + QList{exporting(tr("Export all as a folder tree…"), true)});
+}
+
+void DashboardsPage::makeFolderActs()
+{
+    QAction *make = changesCluster(act(tr("New folder…"), u"plus"_s, [this] {
+        const auto tops = selectedTops();
+        const ContentHit near = tops.empty() ? ContentHit() : tops.front();
+        m_naming->askForNew(isFolderHit(near) ? near.uid : near.folderUid.value_or(QString()), m_hits);
+    }));
+    QAction *rename = changesCluster(act(tr("Rename the folder…"), u"pencil"_s, [this] {
+        if (const auto tops = selectedTops(); !tops.empty())
+            m_naming->askToRename(tops.front());
+    }));
+    rename->setShortcut(Qt::Key_F2);
+    rename->setShortcutContext(Qt::WidgetShortcut);
+    m_view->addAction(rename);
+    m_onFolder = {rename};
+    addMenu(tr("Folders"), u"folder"_s, {make, rename, act(tr("Open the bin"), u"rotate-ccw"_s, [this] { showInstead(m_bin); })});
+}
+
+void DashboardsPage::makeActs()
+{
+    QAction *browse = act(tr("Open in the browser"), u"external-link"_s, [this] { openInBrowser(); });
+    QAction *relocate = changesCluster(act(tr("Move…"), u"arrow-right"_s, [this] { m_move->ask(selectedTops(), m_hits); }));
+    QAction *remove = changesCluster(act(tr("Delete…"), u"trash-2"_s, [this] { m_deletion->ask(selectedTops(), m_hits); }));
+    remove->setShortcut(QKeySequence::Delete);
+    remove->setShortcutContext(Qt::WidgetShortcut);
+    m_view->addAction(remove);
+    m_onAny = {browse, relocate, remove};
+    for (QAction *action : m_onAny)
+        m_bar->add(action);
+    const auto *dragging = new TreeDragging(*m_view);
+    connect(dragging, &TreeDragging::filesDropped, this, [this](const QStringList &paths, const QString &uid) { importFrom(paths, uid); });
+    connect(dragging, &TreeDragging::selectionDropped, this, [this](const QString &uid) { m_move->ask(selectedTops(), m_hits, uid); });
+    setAcceptDrops(true);
+}
+
+void DashboardsPage::choosePaths(const QString &title, bool isDirectory, std::function<void(const QStringList &)> chosen)
+{
+    auto *dialog = new QFileDialog(this, title, {}, isDirectory ? QString() : tr("Dashboards (*.json)"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(isDirectory ? QFileDialog::Directory : QFileDialog::ExistingFiles);
+    connect(dialog, &QFileDialog::filesSelected, this, std::move(chosen));
+    dialog->open();
+}
+
+void DashboardsPage::dragEnterEvent(QDragEnterEvent *event)
+{
+    event->setDropAction(Qt::CopyAction);
+    event->setAccepted(!TreeDragging::filesOf(*event).isEmpty());
+}
+
+void DashboardsPage::dropEvent(QDropEvent *event)
+{
+    event->setDropAction(Qt::CopyAction);
+    event->accept();
+    importFrom(TreeDragging::filesOf(*event));
+}
+
+void DashboardsPage::importFrom(const QStringList &paths, const std::optional<QString> &folderUid)
+{
+    showInstead(m_import);
+    m_import->open(paths, folderUid);
+}
+
+void DashboardsPage::exportTree(const QString &directory, bool isAll)
+{
+    std::vector<ContentHit> dashboards = isAll ? m_hits : selectedDashboards();
+    std::erase_if(dashboards, isFolderHit);
+    if (!directory.isEmpty())
+        runOrders(m_client, m_jobs, this, tr("Export %1 to %2").arg(titlesText(dashboards), directory),
+                  treeExportOrders(dashboards, DashboardFolders(m_hits), directory), {});
+}
+
+void DashboardsPage::exportOne(bool isForSharing)
+{
+    for (const ContentHit &one : selectedDashboards()) {
+        chooseFileToWrite(this, tr("Export"), fileNameOf(one.title, one.uid), [this, one, isForSharing](const QString &path) {
+            if (isForSharing)
+                return exportForSharing(m_client, m_jobs, one, path);
+            runOrders(m_client, m_jobs, this, tr("Export %1 to %2").arg(one.title, path), {fileExportOrder(one, path)}, {});
+        });
+    }
+}
+
+void DashboardsPage::openInBrowser()
+{
+    const auto tops = selectedTops();
+    if (tops.empty())
+        return;
+    QUrl address = m_client.state().node;
+    address.setPath(tops.front().url, QUrl::TolerantMode);
+    if (!QDesktopServices::openUrl(address))
+        m_jobs.fail(m_jobs.start(tr("Open in the browser")),
+                    {ErrorCode::Unavailable, tr("No browser opens %1.").arg(address.toString()), {}, {}});
+}
+
+} // namespace mdash::console

@@ -1,0 +1,189 @@
+#include "pages/dashboards/grantspane.h"
+
+#include "api/accesslists.h"
+#include "api/contentdetails.h"
+#include "models/dashboardfolders.h"
+#include "models/dashboardtext.h"
+#include "models/peoplerows.h"
+#include "widgets/banner.h"
+#include "widgets/page.h"
+#include "widgets/rowsview.h"
+
+#include <QComboBox>
+#include <QLineEdit>
+#include <QPushButton>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+/// Each stands for a QStringList: the subject, empty if it is inherited; its name; and the permission.
+Row grantRow(const DashboardGrant &grant, const QString &title, std::size_t number)
+{
+    const QString name = grant.userId > 0 ? grant.userLogin : grant.teamId > 0 ? grant.team : roleText(grant.role);
+    const QString who = grant.userId > 0   ? GrantsPane::tr("User %1")
+                        : grant.teamId > 0 ? GrantsPane::tr("Team %1")
+                                           : GrantsPane::tr("Role %1");
+    const QString subject = grant.userId > 0   ? u"users/%1"_s.arg(grant.userId)
+                            : grant.teamId > 0 ? u"teams/%1"_s.arg(grant.teamId)
+                                               : QString(u"builtInRoles/"_s + grant.role);
+    const auto [permission, right] = grant.permission >= 4   ? std::pair(u"Admin"_s, GrantsPane::tr("May administer"))
+                                     : grant.permission >= 2 ? std::pair(u"Edit"_s, GrantsPane::tr("May edit"))
+                                                             : std::pair(u"View"_s, GrantsPane::tr("May view"));
+    return {grant.inherited ? QString::number(number) : subject,
+            {{who.arg(name), {}}, {right, grant.permission}, {grant.inherited ? GrantsPane::tr("A folder above it") : title, {}}},
+            {},
+            QStringList{grant.inherited ? QString() : subject, name, permission}};
+}
+
+/// Gives `users/7` or `teams/3`; an empty text if nobody has @p name.
+void findGrantSubject(ClusterClient &client, QObject *context, bool isTeam, const QString &name,
+                      const std::function<void(const Result<QString> &)> &done)
+{
+    const QString encoded = QString::fromLatin1(QUrl::toPercentEncoding(name));
+    if (isTeam) {
+        return client.ask<TeamPage>({.path = u"/api/teams/search?name="_s + encoded}, context, [done](const Result<TeamPage> &page) {
+            done(page.map(
+                [](const TeamPage &found) { return found.teams.empty() ? QString() : u"teams/%1"_s.arg(found.teams.front().id); }));
+        });
+    }
+    using Members = std::vector<MemberHit>;
+    client.ask<Members>({.path = u"/api/org/users/lookup?limit=1000&query="_s + encoded}, context,
+                        [done, name](const Result<Members> &members) {
+                            done(members.map([&name](const Members &all) {
+                                const auto found = std::ranges::find_if(
+                                    all, [&name](const MemberHit &each) { return each.login.compare(name, Qt::CaseInsensitive) == 0; });
+                                return found == all.end() ? QString() : u"users/%1"_s.arg(found->userId);
+                            }));
+                        });
+}
+
+} // namespace
+
+GrantsPane::GrantsPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
+    : QWidget(parent), m_client(client), m_jobs(jobs),
+      m_grants({{u"who"_s, tr("Who")}, {u"permission"_s, tr("Permission")}, {u"source"_s, tr("Granted on")}}),
+      m_view(new RowsView(m_grants, this)), m_question(new Banner(this))
+{
+    m_view->setAccessibleName(tr("Permissions"));
+    m_view->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_view->setWideColumn(2);
+    auto *layout = new QVBoxLayout(this);
+    layout->addWidget(m_view, 1);
+    layout->addWidget(m_question);
+    layout->addLayout(makeForm());
+    connect(m_view, &RowsView::selectionMoved, this, &GrantsPane::onSelection);
+    connect(m_question, &Banner::acted, this, [this] { order(m_object, m_view->selectedKeys().value(0), {}); });
+    open({});
+}
+
+QLayout *GrantsPane::makeForm()
+{
+    m_who = new QComboBox(this);
+    m_who->setAccessibleName(tr("Who"));
+    m_who->addItem(tr("User"), u"users"_s);
+    m_who->addItem(tr("Team"), u"teams"_s);
+    for (const QString &role : {u"Viewer"_s, u"Editor"_s})
+        m_who->addItem(tr("Role %1").arg(roleText(role)), QString(u"builtInRoles/"_s + role));
+    m_name = new QLineEdit(this);
+    m_name->setAccessibleName(tr("Login, or name of the team"));
+    m_name->setPlaceholderText(m_name->accessibleName());
+    m_right = new QComboBox(this);
+    m_right->setAccessibleName(tr("Permission"));
+    m_right->addItem(tr("May view"), u"View"_s);
+    m_right->addItem(tr("May edit"), u"Edit"_s);
+    m_right->addItem(tr("May administer"), u"Admin"_s);
+    m_grant = changesCluster(new QPushButton(tr("Grant"), this));
+    m_remove = changesCluster(new QPushButton(tr("Take away…"), this));
+    auto *row = new QHBoxLayout;
+    for (QWidget *part : std::initializer_list<QWidget *>{m_who, m_name, m_right, m_grant, m_remove})
+        row->addWidget(part, part == m_name ? 1 : 0);
+    connect(m_who, &QComboBox::currentIndexChanged, this, [this] { m_name->setEnabled(!m_who->currentData().toString().contains(u'/')); });
+    connect(m_name, &QLineEdit::returnPressed, m_grant, &QPushButton::click);
+    connect(m_grant, &QPushButton::clicked, this, &GrantsPane::grant);
+    connect(m_remove, &QPushButton::clicked, this, [this] {
+        const QString name = m_view->selectedValues().value(0).toStringList().value(1);
+        m_question->askToDestroy(tr("Take the permission of %1 away?").arg(name), tr("What other entries and folders above grant stays."),
+                                 tr("Take away"), name);
+    });
+    return row;
+}
+
+void GrantsPane::open(const ContentHit &object)
+{
+    const bool isAnother = object.uid != m_object.uid;
+    m_object = object;
+    m_grant->setEnabled(!object.uid.isEmpty());
+    if (!isAnother && !object.uid.isEmpty())
+        return;
+    m_view->clearSelection();
+    m_grants.setRows({});
+    m_view->setEmptyText({});
+    onSelection();
+}
+
+void GrantsPane::refresh()
+{
+    const auto take = [this, uid = m_object.uid](const Result<std::vector<DashboardGrant>> &grants) {
+        if (uid != m_object.uid)
+            return;
+        m_view->setEmptyText(grants ? tr("Only administrators may see it.") : grants.error().detail);
+        if (!grants)
+            return;
+        std::vector<Row> rows;
+        for (const DashboardGrant &grant : *grants)
+            rows.push_back(grantRow(grant, m_object.title, rows.size()));
+        m_grants.setRows(rows);
+    };
+    if (!m_object.uid.isEmpty())
+        m_client.ask<std::vector<DashboardGrant>>({.path = contentPath(m_object) + "/permissions"_L1}, this, take);
+}
+
+void GrantsPane::onSelection()
+{
+    const QStringList chosen = m_view->selectedValues().value(0).toStringList();
+    const QString subject = chosen.value(0);
+    m_question->clear();
+    m_remove->setEnabled(!subject.isEmpty());
+    if (subject.isEmpty() || m_name->isModified())
+        return;
+    const bool isRole = subject.startsWith("builtIn"_L1);
+    m_who->setCurrentIndex(std::max(0, m_who->findData(isRole ? subject : subject.section(u'/', 0, 0))));
+    m_name->setText(isRole ? QString() : chosen.value(1));
+    m_right->setCurrentIndex(m_right->findData(chosen.value(2)));
+}
+
+void GrantsPane::grant()
+{
+    const QString who = m_who->currentData().toString(), name = m_name->text().trimmed(), permission = m_right->currentData().toString();
+    if (who.contains(u'/'))
+        return order(m_object, who, permission);
+    if (name.isEmpty())
+        return m_name->setFocus();
+    findGrantSubject(m_client, this, who == "teams"_L1, name, [this, name, permission, object = m_object](const Result<QString> &subject) {
+        if (subject && !subject->isEmpty())
+            return order(object, *subject, permission);
+        m_question->say(State::Down, {}, subject ? tr("%1 was not found in this organisation.").arg(name) : subject.error().detail);
+    });
+}
+
+void GrantsPane::order(const ContentHit &object, const QString &subject, const QString &permission)
+{
+    m_question->clear();
+    const QString path = u"/api/access-control/%1/%2/%3"_s.arg(isFolderHit(object) ? u"folders"_s : u"dashboards"_s,
+                                                               QString::fromLatin1(QUrl::toPercentEncoding(object.uid)), subject);
+    const Order change{.about = object.title,
+                       .call = ApiCall::order("POST", path, R"({"permission":)" + jsonText(permission) + '}'),
+                       .twice = Order::Twice::Harmless};
+    runOrders(m_client, m_jobs, this, tr("Change the permissions of %1").arg(object.title), {change}, [this](const OrderResults &results) {
+        if (!results.empty() && !results.front())
+            return m_question->say(State::Down, {}, results.front().error().detail);
+        m_name->setModified(false);
+        refresh();
+    });
+}
+
+} // namespace mdash::console
+
+#include "moc_grantspane.cpp"

@@ -1,0 +1,154 @@
+#include "pages/dashboards/problemspane.h"
+
+#include "base/utf8.h"
+#include "client/servertext.h"
+#include "models/texts.h"
+#include "pages/dashboards/dashboardpreview.h"
+#include "widgets/rowsview.h"
+
+#include <QDateTime>
+#include <QLabel>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+/// Those of panels stand for a QVariantList of id and title.
+struct ProblemRows
+{
+    void add(bool isError, const QString &part, const QString &sentence, const QVariant &panel = {})
+    {
+        const Cell weight =
+            isError ? Cell{ProblemsPane::tr("Error"), 0, State::Down} : Cell{ProblemsPane::tr("Warning"), 1, State::Warning};
+        all.push_back({QString::number(all.size()), {weight, {part.left(80), {}}, {sentence, {}, State::None, sentence}}, {}, panel});
+    }
+    void addNotices(const std::vector<Notice> &notices, const QString &part, const QVariant &panel = {})
+    {
+        for (const Notice &notice : notices) {
+            if (notice.severity != "info")
+                add(notice.severity == "error", part, serverText(fromUtf8(notice.text)), panel);
+        }
+    }
+
+    std::vector<Row> all;
+};
+
+std::vector<Row> problemRowsOf(const DashboardContent &content)
+{
+    ProblemRows rows;
+    const QString whole = ProblemsPane::tr("Dashboard");
+    if (!content.problem.isEmpty())
+        rows.add(true, whole, content.problem);
+    rows.addNotices(content.dashboard.notices, whole);
+    for (const MissingSource &source : content.dashboard.missingSources) {
+        if (!source.isChosen)
+            rows.add(source.uid.empty(), ProblemsPane::tr("Data source %1").arg(fromUtf8(source.name.empty() ? source.type : source.name)),
+                     source.uid.empty() ? ProblemsPane::tr("It is not here.")
+                                        : ProblemsPane::tr("It is not here; another one of its type stands in."));
+    }
+    for (const auto &[name, variable] : content.variables) {
+        if (!variable.error.empty())
+            rows.add(true, ProblemsPane::tr("Variable %1").arg(fromUtf8(name)), serverText(fromUtf8(variable.error)));
+    }
+    for (const auto &[key, view] : content.views) {
+        const QString title = fromUtf8(view.title),
+                      part = ProblemsPane::tr("Panel %1").arg(title.isEmpty() ? QString::number(key.first) : title);
+        const QVariantList panel{qint64(key.first), title};
+        if (view.error)
+            rows.add(view.state == view::PanelState::Error, part, serverText(fromUtf8(view.error->message)), panel);
+        rows.addNotices(view.notices, part, panel);
+    }
+    return rows.all;
+}
+
+} // namespace
+
+ProblemsPane::ProblemsPane(ClusterClient &client, QWidget *parent)
+    : QWidget(parent), m_client(client), m_problems({{u"state"_s, tr("State")}, {u"part"_s, tr("Part")}, {u"message"_s, tr("Message")}}),
+      m_view(new RowsView(m_problems, this)), m_status(new QLabel(this))
+{
+    m_view->setAccessibleName(tr("Problems"));
+    m_view->setWideColumn(2);
+    m_status->setTextFormat(Qt::PlainText);
+    m_status->setWordWrap(true);
+    auto *again = new QPushButton(tr("Check again"), this);
+    auto *row = new QHBoxLayout;
+    row->addWidget(m_status, 1);
+    row->addWidget(again);
+    auto *layout = new QVBoxLayout(this);
+    layout->addWidget(m_view, 1);
+    layout->addLayout(row);
+    connect(again, &QPushButton::clicked, this, &ProblemsPane::check);
+    connect(m_view, &RowsView::activated, this, [this](const QModelIndex &index) {
+        if (const QVariantList panel = index.data(KeyedModel::ValueRole).toList(); !panel.isEmpty())
+            Q_EMIT jsonWanted(panel.first().toLongLong(), panel.last().toString());
+    });
+}
+
+void ProblemsPane::open(const QString &uid)
+{
+    ++m_question;
+    m_uid = uid;
+    m_version = 0;
+    m_status->clear();
+    m_view->setEmptyText({});
+    list({});
+}
+
+void ProblemsPane::follow(int version)
+{
+    if (std::exchange(m_version, version) != version)
+        check();
+}
+
+void ProblemsPane::glimpse(const DashboardContent &content)
+{
+    if (content.dashboard.version != m_version)
+        list(problemRowsOf(content));
+}
+
+void ProblemsPane::check()
+{
+    if (m_uid.isEmpty())
+        return;
+    m_status->setText(tr("Running all panels"));
+    run({.panels = std::vector<view::WantedPanel>()});
+}
+
+/// Asks for the layout alone until it knows all closed rows.
+void ProblemsPane::run(const view::ViewRequest &request)
+{
+    askForViews(m_client, this, m_uid, request, [this, request, question = ++m_question](const Result<DashboardContent> &content) {
+        if (question != m_question)
+            return;
+        if (!content)
+            return m_status->setText(content.error().detail);
+        if (request.panels) {
+            view::ViewRequest next = request;
+            for (const view::Placed &place : content->dashboard.layout) {
+                if (place.collapsed.value_or(false))
+                    next.rows[std::to_string(place.id)] = true;
+            }
+            if (next.rows == request.rows)
+                next.panels.reset();
+            return run(next);
+        }
+        m_status->setText(
+            tr("All panels ran at %1. Enter on a problem of one shows its JSON.").arg(timeText(QDateTime::currentMSecsSinceEpoch())));
+        m_view->setEmptyText(tr("No problems were found."));
+        list(problemRowsOf(*content));
+    });
+}
+
+void ProblemsPane::list(const std::vector<Row> &rows)
+{
+    m_problems.setRows(rows);
+    Q_EMIT counted(static_cast<int>(rows.size()));
+}
+
+} // namespace mdash::console
+
+#include "moc_problemspane.cpp"

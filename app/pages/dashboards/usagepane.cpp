@@ -1,0 +1,124 @@
+#include "pages/dashboards/usagepane.h"
+
+#include "api/administration.h"
+#include "base/utf8.h"
+#include "models/dashboardtext.h"
+#include "models/offthread.h"
+#include "panels/queries/missingsources.h"
+#include "panels/upgrade/upgrade.h"
+#include "widgets/rowsview.h"
+
+#include <QVBoxLayout>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+std::vector<Row> dependantRowsOf(const DependantsReport &report)
+{
+    const QHash<QString, QString> kinds{{u"rules"_s, UsagePane::tr("Alert rule that links to it")},
+                                        {u"publicLinks"_s, UsagePane::tr("Public link")},
+                                        {u"homes"_s, UsagePane::tr("Home page of")},
+                                        {u"playlists"_s, UsagePane::tr("Playlist that shows it")}};
+    std::vector<Row> rows;
+    for (const Dependants &each : report.uses) {
+        QStringList names(each.titles.begin(), each.titles.end());
+        if (each.count > names.size())
+            names.append(UsagePane::tr("Not named here: %1").arg(each.count - names.size()));
+        const QStringList place{each.kind == "rules"_L1 ? u"alerting/rules"_s : QString()};
+        for (const QString &name : names)
+            rows.push_back({QString::number(rows.size()), {{kinds.value(each.kind, each.kind), {}}, {name, {}}}, {}, place});
+    }
+    return rows;
+}
+
+std::vector<Row> askedSourceRowsOf(const std::string &text, const std::vector<DataSourceReport> &sources)
+{
+    std::vector<DataSourceEntry> entries;
+    for (const DataSourceReport &source : sources)
+        entries.push_back({source.uid.toStdString(), source.name.toStdString(), source.type.toStdString(), source.isDefault});
+    const DataSourceList known(entries);
+    const auto model = upgradeDashboard(text);
+    std::map<QString, Row> rows;
+    for (const NamedSource &named : model &&*model ? namedSources(**model) : std::vector<NamedSource>()) {
+        if (const DataSourceEntry *source = known.find(named.ref)) {
+            const QString uid = fromUtf8(source->uid);
+            rows[uid] = {u"source/"_s + uid,
+                         {{UsagePane::tr("Data source that it asks"), {}}, {fromUtf8(source->name), {}}},
+                         {},
+                         QStringList{u"data-sources"_s, uid}};
+        }
+    }
+    std::vector<Row> all;
+    for (const auto &[uid, row] : rows)
+        all.push_back(row);
+    return all;
+}
+
+} // namespace
+
+UsagePane::UsagePane(ClusterClient &client, QWidget *parent)
+    : QWidget(parent), m_client(client), m_uses({{u"kind"_s, tr("Kind")}, {u"name"_s, tr("Name")}}), m_view(new RowsView(m_uses, this))
+{
+    m_view->setAccessibleName(tr("Usage"));
+    m_view->setWideColumn(1);
+    (new QVBoxLayout(this))->addWidget(m_view);
+    connect(m_view, &RowsView::activated, this, [this](const QModelIndex &row) {
+        if (const QStringList place = row.data(KeyedModel::ValueRole).toStringList(); !place.value(0).isEmpty())
+            Q_EMIT pageWanted(place.value(0), place.value(1));
+    });
+}
+
+void UsagePane::open(const QString &uid)
+{
+    m_uid = uid;
+    m_version = 0;
+    m_dependants.clear();
+    m_sources.clear();
+    m_view->setEmptyText({});
+    list();
+}
+
+void UsagePane::follow(const StoredDashboard &stored)
+{
+    m_client.ask<DependantsReport>(
+        {.path = dashboardPath(m_uid) + "/usage"_L1}, this, [this, uid = m_uid](const Result<DependantsReport> &report) {
+            if (uid != m_uid)
+                return;
+            m_view->setEmptyText(tr("No alert rule, playlist, home page or public link depends on it."));
+            m_dependants = report ? dependantRowsOf(*report)
+                                  : std::vector<Row>{{u"error"_s, {{tr("Unknown"), {}, State::Unknown}, {report.error().detail, {}}}}};
+            list();
+        });
+    if (stored.meta.version != m_version)
+        askForSources(stored);
+}
+
+void UsagePane::askForSources(const StoredDashboard &stored)
+{
+    const auto take = [this, uid = m_uid, version = stored.meta.version](std::vector<Row> rows) {
+        if (uid != m_uid)
+            return;
+        m_version = version;
+        m_sources = std::move(rows);
+        list();
+    };
+    m_client.ask<std::vector<DataSourceReport>>({.path = u"/api/datasources"_s}, this,
+                                                [this, take, text = stored.text](const Result<std::vector<DataSourceReport>> &sources) {
+                                                    if (sources)
+                                                        offThread(
+                                                            this, [text, all = *sources] { return askedSourceRowsOf(text, all); }, take);
+                                                });
+}
+
+void UsagePane::list()
+{
+    std::vector<Row> rows = m_dependants;
+    rows.insert(rows.end(), m_sources.begin(), m_sources.end());
+    m_uses.setRows(rows);
+}
+
+} // namespace mdash::console
+
+#include "moc_usagepane.cpp"
