@@ -279,7 +279,7 @@ private Q_SLOTS:
         auto &grants = part<RowsView>(console.page,
                                       [](const RowsView &each) { return each.isVisible() && each.accessibleName() == u"Permissions"_s; });
         enter(*grants.parentWidget(), u"Login, or name of the team"_s, u"vera"_s);
-        WAIT_TO_SEE(console.page, u"User vera|May view|"_s);
+        WAIT_TO_SEE(console.page, u"User vera|May view|<i>Shop</i>|"_s);
         QVERIFY(grants.selectKey(u"builtInRoles/Viewer"_s));
         press(console.page, u"Take away…"_s);
         savePictures(console.window, u"folder-permissions"_s);

@@ -7,6 +7,7 @@
 #include "widgets/page.h"
 #include "widgets/rowsview.h"
 
+#include <QKeyEvent>
 #include <QPushButton>
 #include <QSet>
 
@@ -42,6 +43,15 @@ BinPane::BinPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     connect(m_restore, &QPushButton::clicked, this, &BinPane::ask);
     connect(m_question, &Banner::acted, this, &BinPane::restore);
     connect(close, &QPushButton::clicked, this, &BinPane::closed);
+}
+
+void BinPane::keyPressEvent(QKeyEvent *event)
+{
+    if (!event->matches(QKeySequence::Cancel))
+        return QWidget::keyPressEvent(event);
+    if (m_question->isHidden())
+        Q_EMIT closed();
+    m_question->clear();
 }
 
 void BinPane::showEvent(QShowEvent *event)

@@ -84,6 +84,7 @@ Result<MergeSide> mergeSideOf(std::string_view text)
         .and_then([](const std::string &json) { return JsonDocument::parse(json); })
         .map([](const JsonDocument &document) {
             MergeSide side{.frame = JsonTree(document.root())};
+            side.frame.remove("version"); // which no draft has
             if (dashboardFormOf(document.root()).isV2) {
                 side.schema = storedVersionOf(document.root());
                 side.panels = JsonTree::object(std::exchange(side.frame.at("elements"), JsonTree::object()).members());

@@ -56,7 +56,11 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, const QString 
 
 void DashboardsPage::connectParts()
 {
-    connect(m_view, &RowsView::selectionMoved, this, &DashboardsPage::onSelection);
+    connect(m_view, &RowsView::selectionMoved, this, [this] {
+        if (!m_isUpdating && m_view->selectionModel()->hasSelection())
+            m_wanted.clear();
+        onSelection();
+    });
     connect(m_detail, &DashboardDetail::ready, this, [this] {
         if (!std::exchange(m_isDetailReady, true))
             setReady();
@@ -176,7 +180,7 @@ void DashboardsPage::showTree()
     }
     if (!m_tree.find(u"dashboard/"_s + m_detail->uid()).isValid())
         m_detail->open({});
-    if (m_view->selectedKeys() != selected)
+    if (m_view->selectedKeys() != selected || m_side->currentWidget() == m_folderGrants) // it may have another title
         onSelection();
     if (!m_offered.isEmpty() && !drafted.contains(m_offered))
         m_drafts->clear();
@@ -225,8 +229,6 @@ void DashboardsPage::onSelection()
     if (m_isUpdating)
         return;
     const auto tops = selectedTops();
-    if (!tops.empty())
-        m_wanted.clear();
     const bool isOne = tops.size() == 1 && !isFolderHit(tops.front()), isFolder = tops.size() == 1 && !isOne;
     for (const auto &[actions, isOn] : {std::pair(m_onOne, isOne), std::pair(m_onFolder, isFolder),
                                         std::pair(m_onDashboards, !selectedDashboards().empty()), std::pair(m_onAny, !tops.empty())}) {

@@ -33,7 +33,7 @@ EditorTools::EditorTools(JsonEditor &editor, QWidget *parent)
     row->addWidget(m_search, 1);
     row->addWidget(m_choice);
     addTool(*row, tr("Show the panel in the preview"), u"eye"_s, Qt::CTRL | Qt::Key_G, [this] {
-        look([this](const JsonPlace &) {
+        look([this](const CursorPlace &) {
             const int number = panelAtCursor();
             const PanelPlace panel = number < 0 ? PanelPlace() : m_panels.at(static_cast<std::size_t>(number));
             Q_EMIT previewWanted(panel.id, panel.title);
@@ -43,7 +43,7 @@ EditorTools::EditorTools(JsonEditor &editor, QWidget *parent)
             [this] { look(std::bind_front(&EditorTools::offerChoices, this)); });
     addTool(*row, tr("Fold or unfold here"), u"chevron-down"_s, Qt::CTRL | Qt::Key_M, [this] { m_editor.toggleFold(); });
     addTool(*row, tr("Fold all panels, or unfold all"), u"layers"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_M, [this] {
-        look([this](const JsonPlace &) {
+        look([this](const CursorPlace &) {
             std::vector<qsizetype> begins;
             std::ranges::transform(m_panels, std::back_inserter(begins), &PanelPlace::begin);
             m_editor.toggleFolds(begins);
@@ -101,12 +101,12 @@ void EditorTools::goToPanel(qint64 id, const QString &title)
     look();
 }
 
-void EditorTools::look(const std::function<void(const JsonPlace &)> &then)
+void EditorTools::look(const std::function<void(const CursorPlace &)> &then)
 {
     m_pause.stop();
     const QString text = m_editor.document()->toRawText();
     const int position = m_editor.textCursor().position();
-    const auto take = [this, then, text, position](const std::pair<JsonPlace, std::vector<PanelPlace>> &found) {
+    const auto take = [this, then, text, position](const std::pair<CursorPlace, std::vector<PanelPlace>> &found) {
         if (position != m_editor.textCursor().position() || text != m_editor.document()->toRawText())
             return m_pause.start();
         const QStringList &path = found.first.path;
@@ -118,7 +118,7 @@ void EditorTools::look(const std::function<void(const JsonPlace &)> &then)
             then(found.first);
     };
     offThread(
-        this, [text, position] { return std::pair(jsonPlaceAt(text, position), panelPlacesIn(text)); }, take);
+        this, [text, position] { return std::pair(cursorPlaceAt(text, position), panelPlacesIn(text)); }, take);
 }
 
 void EditorTools::showPanels(const std::vector<PanelPlace> &panels)
@@ -149,7 +149,7 @@ int EditorTools::panelAtCursor() const
     return static_cast<int>(m_panels.rend() - found) - 1;
 }
 
-void EditorTools::offerChoices(const JsonPlace &place)
+void EditorTools::offerChoices(const CursorPlace &place)
 {
     if (m_editor.isReadOnly())
         return;

@@ -32,9 +32,9 @@ private:
     void makeSearch();
     void addTool(QHBoxLayout &row, const QString &text, const QString &iconName, const QKeySequence &keys, std::function<void()> run);
     /// Calls @p then unless text or cursor have changed meanwhile.
-    void look(const std::function<void(const JsonPlace &)> &then = {});
+    void look(const std::function<void(const CursorPlace &)> &then = {});
     void showPanels(const std::vector<PanelPlace> &panels);
-    void offerChoices(const JsonPlace &place);
+    void offerChoices(const CursorPlace &place);
     [[nodiscard]] int panelAtCursor() const;
 
     JsonEditor &m_editor;

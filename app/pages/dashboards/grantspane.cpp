@@ -10,6 +10,8 @@
 #include "widgets/rowsview.h"
 
 #include <QComboBox>
+#include <QKeyEvent>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 
@@ -63,13 +65,16 @@ void findGrantSubject(ClusterClient &client, QObject *context, bool isTeam, cons
 
 GrantsPane::GrantsPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs),
-      m_grants({{u"who"_s, tr("Who")}, {u"permission"_s, tr("Permission")}, {u"source"_s, tr("Granted on")}}),
+      m_grants({{u"who"_s, tr("Who")}, {u"permission"_s, tr("Permission")}, {u"source"_s, tr("Granted on")}}), m_heading(new QLabel(this)),
       m_view(new RowsView(m_grants, this)), m_question(new Banner(this))
 {
+    m_heading->setTextFormat(Qt::PlainText);
+    m_heading->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_view->setAccessibleName(tr("Permissions"));
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
     m_view->setWideColumn(2);
     auto *layout = new QVBoxLayout(this);
+    layout->addWidget(m_heading);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_question);
     layout->addLayout(makeForm());
@@ -114,6 +119,8 @@ void GrantsPane::open(const ContentHit &object)
 {
     const bool isAnother = object.uid != m_object.uid;
     m_object = object;
+    m_heading->setText(tr("Permissions of the folder %1, and of all in it").arg(object.title));
+    m_heading->setVisible(isFolderHit(object));
     m_grant->setEnabled(!object.uid.isEmpty());
     if (!isAnother && !object.uid.isEmpty())
         return;
@@ -138,6 +145,11 @@ void GrantsPane::refresh()
     };
     if (!m_object.uid.isEmpty())
         m_client.ask<std::vector<DashboardGrant>>({.path = contentPath(m_object) + "/permissions"_L1}, this, take);
+}
+
+void GrantsPane::keyPressEvent(QKeyEvent *event)
+{
+    event->matches(QKeySequence::Cancel) ? m_question->clear() : QWidget::keyPressEvent(event);
 }
 
 void GrantsPane::onSelection()

@@ -6,6 +6,7 @@
 #include <QWidget>
 
 class QComboBox;
+class QLabel;
 class QLineEdit;
 class QPushButton;
 
@@ -26,6 +27,9 @@ public:
     void open(const ContentHit &object);
     void refresh();
 
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
 private:
     [[nodiscard]] QLayout *makeForm();
     void onSelection();
@@ -36,6 +40,7 @@ private:
     ClusterClient &m_client;
     Jobs &m_jobs;
     KeyedModel m_grants;
+    QLabel *m_heading; // of a folder; a dashboard has its own
     RowsView *m_view;
     Banner *m_question;
     QComboBox *m_who = nullptr, *m_right = nullptr;

@@ -105,12 +105,12 @@ void notePanelMember(PanelPlace &panel, const QStringList &path, QStringView val
 
 } // namespace
 
-JsonPlace jsonPlaceAt(QStringView text, qsizetype position)
+CursorPlace cursorPlaceAt(QStringView text, qsizetype position)
 {
     JsonScanner scanner(text);
     while (scanner.next(position)) {
     }
-    JsonPlace place{scanner.path, scanner.wantsName(), position, position, {}};
+    CursorPlace place{scanner.path, scanner.wantsName(), position, position, {}};
     if (scanner.isWord() && scanner.end >= position) {
         place.begin = scanner.begin;
         place.end = scanner.end;

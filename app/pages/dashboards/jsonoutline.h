@@ -8,14 +8,14 @@ namespace mdash::console {
 
 /// Where things stand in a text that is being typed, and so need not be good JSON. Positions count characters.
 
-struct JsonPlace
+struct CursorPlace
 {
     QStringList path; // names of members and numbers of entries; the last is empty where a name is still to come
     bool isName = false; // else a value stands here, or belongs here
     qsizetype begin = 0, end = 0; // of that name or value; equal if there is none
     QString typed; // of it before the position, without the quotation mark
 };
-[[nodiscard]] JsonPlace jsonPlaceAt(QStringView text, qsizetype position);
+[[nodiscard]] CursorPlace cursorPlaceAt(QStringView text, qsizetype position);
 
 struct PanelPlace
 {

@@ -150,7 +150,7 @@ QString schemaHintFor(const QStringList &path)
     return hint;
 }
 
-QStringList schemaChoicesAt(const JsonPlace &place)
+QStringList schemaChoicesAt(const CursorPlace &place)
 {
     QStringList choices = place.isName ? QStringList() : schemaMemberAt(place.path).values;
     for (const SchemaMember &each : schemaMembers()) {

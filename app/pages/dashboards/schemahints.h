@@ -9,6 +9,6 @@ namespace mdash::console {
 /// Of the innermost member of @p path that has one; else empty.
 [[nodiscard]] QString schemaHintFor(const QStringList &path);
 /// Names or values that fit at @p place and begin with what is typed there, as JSON.
-[[nodiscard]] QStringList schemaChoicesAt(const JsonPlace &place);
+[[nodiscard]] QStringList schemaChoicesAt(const CursorPlace &place);
 
 } // namespace mdash::console

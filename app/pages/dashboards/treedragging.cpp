@@ -8,15 +8,18 @@
 #include <QDrag>
 #include <QDropEvent>
 #include <QMimeData>
-#include <QRubberBand>
 #include <QScrollBar>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-TreeDragging::TreeDragging(RowsView &view) : QObject(&view), m_view(view), m_mark(new QRubberBand(QRubberBand::Rectangle, view.viewport()))
+TreeDragging::TreeDragging(RowsView &view) : QObject(&view), m_view(view), m_mark(new QFrame(view.viewport()))
 {
+    m_mark->setFrameShape(QFrame::Box);
+    m_mark->setLineWidth(2);
+    m_mark->setAttribute(Qt::WA_TransparentForMouseEvents);
+    m_mark->hide();
     view.viewport()->setAcceptDrops(true);
     view.viewport()->installEventFilter(this);
 }

@@ -6,8 +6,8 @@
 #include <QPoint>
 
 class QDropEvent;
+class QFrame;
 class QMouseEvent;
-class QRubberBand;
 
 namespace mdash::console {
 
@@ -41,7 +41,7 @@ private:
     [[nodiscard]] bool takesSelection(const QModelIndex &folder) const;
 
     RowsView &m_view;
-    QRubberBand *m_mark;
+    QFrame *m_mark; // around the folder that would take it
     std::optional<QPoint> m_pressed; // on a row
 };
 

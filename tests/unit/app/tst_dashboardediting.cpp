@@ -38,14 +38,14 @@ QString v2With(const QString &panels)
         elements.append(u"`panel-%1`:{`kind`:`Panel`,`spec`:{`id`:%1,`title`:`%2`}}"_s.arg(panel.left(1), panel.mid(1)));
         items.append(u"{`spec`:{`element`:{`name`:`panel-%1`}}}"_s.arg(panel.left(1)));
     }
-    return u"{`apiVersion`:`dashboard.grafana.app/v2`,`title`:`T`,`elements`:{%1},`layout`:{`kind`:`GridLayout`,`spec`:{`items`:[%2]}}}"_s
+    return u"{`apiVersion`:`dashboard.grafana.app/v2`,`id`:null,`uid`:`u`,`title`:`T`,`elements`:{%1},`layout`:{`kind`:`GridLayout`,`spec`:{`items`:[%2]}}}"_s
         .arg(elements.join(u','), items.join(u','));
 }
 
-JsonPlace placeAtBar(QString text)
+CursorPlace placeAtBar(QString text)
 {
     const qsizetype position = text.indexOf(u'|');
-    return jsonPlaceAt(text.remove(u'|').replace(u'`', u'"'), position);
+    return cursorPlaceAt(text.remove(u'|').replace(u'`', u'"'), position);
 }
 
 } // namespace
@@ -108,7 +108,7 @@ private Q_SLOTS:
 
     void outline_bearsUnfinishedText()
     {
-        const JsonPlace name = placeAtBar(u"{`panels`: [{`title`: `}\\``}, {`gridPos`: {`x`: 1,\n `w|"_s);
+        const CursorPlace name = placeAtBar(u"{`panels`: [{`title`: `}\\``}, {`gridPos`: {`x`: 1,\n `w|"_s);
         QCOMPARE(name.path.join(u'/'), u"panels/1/gridPos/w"_s);
         QVERIFY(name.isName && schemaHintFor(name.path).contains(u"1 to 24"_s));
         QCOMPARE(schemaChoicesAt(placeAtBar(u"{`panels`: [{`gridPos`: {|}}]}"_s)).join(u' ').remove(u'"'), u"h w x y"_s);
