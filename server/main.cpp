@@ -68,11 +68,11 @@ QString addressOf(const mdash::ServerOptions &server, quint16 port)
 
 constexpr int startsAgain = -2; // no exit status
 
-int serveOnce(const mdash::NodeOptions &options, mdash::StopSignals &signals)
+int serveOnce(mdash::ServerRuntime &runtime, const mdash::NodeOptions &options, const std::vector<int> &sockets,
+              mdash::StopSignals &signals)
 {
-    mdash::ServerRuntime runtime(options);
     runtime.onMessage([](const QString &text) { print(text); });
-    if (const auto started = runtime.start(); !started)
+    if (const auto started = runtime.start(sockets); !started)
         return started.error().messageId == mdash::databaseLeft ? startsAgain : reportFatal(started.error());
     QObject::connect(&signals, &mdash::StopSignals::stopRequested, &runtime, &mdash::ServerRuntime::drain);
     QObject::connect(&runtime, &mdash::ServerRuntime::drained, &runtime, [] { QCoreApplication::quit(); });
@@ -98,9 +98,14 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
     if (options.log.file.isOn)
         qInfo("Metrics Dashboard %s starts", qPrintable(QString::fromUtf8(mdash::productVersion)));
     raiseDescriptorLimit();
+    std::vector<int> sockets; // listen on between two runtimes
     for (mdash::NodeOptions present = options;;) {
-        if (const int status = serveOnce(present, signals); status != startsAgain)
-            return status;
+        {
+            mdash::ServerRuntime runtime(present);
+            if (const int status = serveOnce(runtime, present, sockets, signals); status != startsAgain)
+                return status;
+            sockets = runtime.releaseSockets();
+        }
         auto next = mdash::followMoves(present);
         if (!next)
             return reportFatal(next.error());

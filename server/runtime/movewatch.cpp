@@ -7,8 +7,8 @@ using namespace std::chrono_literals;
 
 namespace mdash {
 
-MoveWatch::MoveWatch(DatabaseOptions database, std::function<void()> onLeft)
-    : m_database(std::move(database)), m_onLeft(std::move(onLeft)), m_thread(1h, [this] { watch(); })
+MoveWatch::MoveWatch(DatabaseOptions database, std::function<void(bool)> onPause, std::function<void()> onLeft)
+    : m_database(std::move(database)), m_onPause(std::move(onPause)), m_onLeft(std::move(onLeft)), m_thread(1h, [this] { watch(); })
 {}
 
 void MoveWatch::watch()
@@ -20,14 +20,19 @@ void MoveWatch::watch()
         const auto move = connection ? MoveStore(*connection).find() : fail(ErrorCode::Unavailable, {});
         if (!move) {
             std::this_thread::sleep_for(450ms);
-        } else if (move->state == StoredMove::State::Left) {
+            continue;
+        }
+        if (move->state == StoredMove::State::Left) {
             m_isOver = true;
             return m_onLeft();
-        } else if (move->state != StoredMove::State::Copying) {
-            return;
-        } else if (move->isSilent) {
-            static_cast<void>(MoveStore(*connection).abandon(*move, u"the program that copied has said nothing for a minute"_s));
         }
+        const bool isCopying = move->state == StoredMove::State::Copying, isPausing = isCopying && move->report.isPausing;
+        if (std::exchange(m_isPausing, isPausing) != isPausing)
+            m_onPause(isPausing);
+        if (!isCopying)
+            return;
+        if (move->isSilent)
+            static_cast<void>(MoveStore(*connection).abandon(*move, u"the program that copied has said nothing for a minute"_s));
     }
 }
 

@@ -12,8 +12,8 @@ namespace mdash {
 class MoveWatch
 {
 public:
-    /// @p onLeft is called on the watch's thread.
-    MoveWatch(DatabaseOptions database, std::function<void()> onLeft);
+    /// Both are called on the watch's thread; @p onPause when the pause before the last round begins, and if it ends without one.
+    MoveWatch(DatabaseOptions database, std::function<void(bool isPausing)> onPause, std::function<void()> onLeft);
     ~MoveWatch() { m_isOver = true; }
 
     /// A move may have begun. Any thread.
@@ -23,7 +23,9 @@ private:
     void watch();
 
     const DatabaseOptions m_database;
+    const std::function<void(bool)> m_onPause;
     const std::function<void()> m_onLeft;
+    bool m_isPausing = false;
     std::atomic<bool> m_isOver{false};
     RepeatingThread m_thread;
 };

@@ -38,6 +38,8 @@ constexpr std::size_t QueueLimit = 4096; // requests that wait for a worker
 constexpr std::chrono::seconds LongestDrain{30};
 constexpr std::chrono::milliseconds DrainLook{50};
 constexpr std::chrono::milliseconds LongestLeave{300}; // of a database that was moved: no write under way can succeed
+constexpr std::chrono::seconds LongestHoldBack{3}; // of new connections, while the database changes
+constexpr std::chrono::milliseconds IdleAfter{100}; // in a pause: by then busy clients were told to close
 constexpr std::chrono::seconds Tick{1};
 constexpr std::chrono::milliseconds ReopenAfter{500};
 constexpr std::chrono::seconds LongestFirstWait{15}; // for a database that was never reached: its address may be wrong
@@ -64,6 +66,8 @@ struct ServerRuntime::Private
     [[nodiscard]] QUrl url() const;
     void makeEventBus();
     void watchMoves(ServerRuntime &runtime);
+    void pause(ServerRuntime &runtime);
+    void endPause();
     void startProbe();
     void startWorkers();
     void tellOwnFindings();
@@ -94,6 +98,7 @@ struct ServerRuntime::Private
     bool isReached = false; // the database, at least once
     QTimer tick;
     QTimer drainLook;
+    QTimer pauseEnd; // should the program that moves the database die in the pause
     std::chrono::steady_clock::time_point drainEnd;
 };
 
@@ -109,6 +114,7 @@ ServerRuntime::ServerRuntime(NodeOptions options) : d(std::make_unique<Private>(
         d->tellDatabaseProblem();
         d->features->tick();
     });
+    connect(&d->pauseEnd, &QTimer::timeout, this, [this] { d->endPause(); });
     connect(&d->drainLook, &QTimer::timeout, this, [this] {
         const bool isServed = d->http->requestsInFlight() == 0 && !d->features->isBusy();
         const bool isOver = isServed || std::chrono::steady_clock::now() >= d->drainEnd;
@@ -311,19 +317,39 @@ void ServerRuntime::Private::makeEventBus()
     bus->subscribe(u"schema"_s, [this](const ReceivedEvent &) { cluster->wake(); }); // it may have outgrown this node
 }
 
+/// Requests under way are finished; later ones come on new connections, which wait.
+void ServerRuntime::Private::pause(ServerRuntime &runtime)
+{
+    http->beginDrain();
+    http->holdBack(LongestHoldBack);
+    pauseEnd.start(LongestHoldBack);
+    QTimer::singleShot(IdleAfter, &runtime, [this] { http->closeIdle(); });
+}
+
+void ServerRuntime::Private::endPause()
+{
+    pauseEnd.stop();
+    http->holdBack(0ms);
+    if (node.health.state() != NodeState::Draining && !node.health.isEnding())
+        http->endDrain();
+}
+
 /// Before the bus starts.
 void ServerRuntime::Private::watchMoves(ServerRuntime &runtime)
 {
     const auto leave = [this, &runtime] {
-        http->beginDrain();
-        http->stopAccepting();
+        pause(runtime);
         for (const auto end = std::chrono::steady_clock::now() + LongestLeave;
              http->requestsInFlight() > 0 && std::chrono::steady_clock::now() < end;)
             std::this_thread::sleep_for(5ms);
         Q_EMIT runtime.databaseReplaced();
     };
-    moveWatch =
-        std::make_unique<MoveWatch>(database, [leave, &runtime] { QMetaObject::invokeMethod(&runtime, leave, Qt::QueuedConnection); });
+    const auto onPause = [this, &runtime](bool isPausing) {
+        QMetaObject::invokeMethod(
+            &runtime, [this, &runtime, isPausing] { isPausing ? pause(runtime) : endPause(); }, Qt::QueuedConnection);
+    };
+    moveWatch = std::make_unique<MoveWatch>(database, onPause,
+                                            [leave, &runtime] { QMetaObject::invokeMethod(&runtime, leave, Qt::QueuedConnection); });
     bus->subscribe(moveTopic, [this](const ReceivedEvent &) { moveWatch->wake(); });
     bus->onResync([this] { moveWatch->wake(); });
     node.findings.set(outdatedDatabaseSetting(), !options.followedMoves.isEmpty());
@@ -395,7 +421,7 @@ void ServerRuntime::onMessage(std::function<void(const QString &)> tell)
     d->node.tellOperator = std::move(tell);
 }
 
-Result<void> ServerRuntime::start()
+Result<void> ServerRuntime::start(const std::vector<int> &sockets)
 {
     const NodeOptions &options = d->options;
     if (auto done = d->claimFiles(); !done)
@@ -408,7 +434,7 @@ Result<void> ServerRuntime::start()
     DirectRoutes direct;
     d->features->declare(direct);
     d->http = std::make_unique<HttpServer>(httpOptionsOf(options), d->node.clock, std::move(direct), d->metrics);
-    if (auto done = d->http->start(); !done)
+    if (auto done = d->http->takeOver(sockets, LongestHoldBack); !done)
         return done;
     if (options.server.isHttps)
         d->certificateWatch = std::make_unique<CertificateWatch>(options.server, [this] { return d->http->reloadCertificate(); });
@@ -432,9 +458,15 @@ Result<void> ServerRuntime::start()
     if (auto done = d->features->start(); !done)
         return done;
     d->node.health.setState(NodeState::Ready);
+    d->http->holdBack(0ms);
     d->cluster->startJobs();
     d->cluster->wake();
     return {};
+}
+
+std::vector<int> ServerRuntime::releaseSockets()
+{
+    return d->http ? d->http->releaseSockets() : std::vector<int>();
 }
 
 QString ServerRuntime::waitsFor() const

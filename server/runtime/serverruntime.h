@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <memory>
+#include <vector>
 
 namespace mdash {
 
@@ -25,7 +26,10 @@ public:
     /// Listens, migrates the schema, joins the cluster, starts the workers; blocks until the node is ready, or stays starting
     /// for the reason of waitsFor(). Meanwhile health paths answer. Fails with a sentence for the operator, and
     /// with the id `databaseLeft` where followMoves() knows the way on.
-    [[nodiscard]] Result<void> start();
+    /// With @p sockets of the runtime before, connections wait until then, at most 3 s.
+    [[nodiscard]] Result<void> start(const std::vector<int> &sockets = {});
+    /// Stops the network and gives its sockets away, which go on listening: for the next runtime of this process.
+    [[nodiscard]] std::vector<int> releaseSockets();
     [[nodiscard]] quint16 port() const;
     /// Why the node is not ready after start(), such as a secret key that the cluster does not have; empty if it is.
     [[nodiscard]] QString waitsFor() const;

@@ -34,6 +34,7 @@ struct MoveReport
     qint64 pauseMs = 0; // for which the old database was locked in the end
     QString error;
     std::vector<MovedTable> tables;
+    bool isPausing = false; // the last round is near: nodes let new requests wait
 };
 template<>
 inline constexpr auto members<MoveReport> = std::tuple{member("state", &MoveReport::state, "possible|running|failed|done"),
@@ -47,7 +48,8 @@ inline constexpr auto members<MoveReport> = std::tuple{member("state", &MoveRepo
                                                        member("changedRows", &MoveReport::changedRows),
                                                        member("pauseMs", &MoveReport::pauseMs),
                                                        sparse("error", &MoveReport::error),
-                                                       sparse("tables", &MoveReport::tables)};
+                                                       sparse("tables", &MoveReport::tables),
+                                                       sparse("pausing", &MoveReport::isPausing)};
 
 /// GET /api/admin/database.
 struct DatabaseInUse

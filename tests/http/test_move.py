@@ -1,5 +1,6 @@
 """Moving to another database while people work. The target is a server of the kind under test."""
 import collections
+import concurrent.futures
 import contextlib
 import itertools
 import os
@@ -53,6 +54,7 @@ class Writers:
             try:
                 got = requests.request(method, node.url + path, json=body, cookies=cookies, timeout=30)
             except requests.ConnectionError:
+                self.statuses["no answer"] += 1
                 return None
             self.statuses[got.status_code] += 1
             return got.json() if got.ok else None
@@ -80,7 +82,8 @@ class Writers:
             thread.join()
 
     def check(self, api):
-        assert set(self.statuses) <= {200, 409, 503}
+        failed = self.statuses[503] + self.statuses["no answer"]  # only a request that a busy machine keeps running into the pause
+        assert set(self.statuses) <= {200, 409, 503, "no answer"} and failed <= len(self._threads), self.statuses
         for uid, saves in self.versions.items():
             assert [version for version, _ in saves] == sorted({version for version, _ in saves})
             stored = api("GET", f"/api/dashboards/uid/{uid}").json()["dashboard"]
@@ -163,6 +166,37 @@ def test_a_cluster_is_moved_by_the_api(node_on):
     assert "left by a move" in run_sql(source, "UPDATE org SET name = 'too late'").stderr
 
 
+def test_requests_wait_through_the_pause(node_on):
+    node, target = node_on(""), fresh_database()
+    with concurrent.futures.ThreadPoolExecutor() as pool, move_standing_at("move.fenced", node, target) as mover:
+        made = pool.submit(node.api(), "POST", "/api/folders", json={"uid": "waited", "title": "Waited"})
+        assert not concurrent.futures.wait([made], 0.2).done
+        mover.thaw()
+        assert made.result(60).status_code == 200
+    wait_for_arrival(node, target)
+    assert node.api()("GET", "/api/folders/waited").status_code == 200
+
+
+def test_a_frozen_node_loses_no_write_and_follows(node_on):
+    source, target = fresh_database(OTHER_SERVER), fresh_database()
+    first, frozen = (node_on(source, instance_name=name) for name in "ab")
+    frozen.freeze()
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        try:
+            assert first.run("move", "--to", target).returncode == 0
+            wait_for_arrival(first, target)
+            assert first.api()("POST", "/api/folders", json={"uid": "new", "title": "New"}).status_code == 200
+            late = pool.submit(frozen.api(), "POST", "/api/folders", json={"uid": "late", "title": "Late"})
+            assert not concurrent.futures.wait([late], 0.2).done
+        finally:
+            frozen.thaw()
+        is_acknowledged = not late.exception(60) and late.result().ok
+    wait_for_arrival(frozen, target)
+    assert frozen.api()("GET", "/api/folders/new").status_code == 200
+    assert first.api()("GET", "/api/folders/late").ok == is_acknowledged
+    wait_until(lambda: [each["state"] for each in first.api()("GET", "/api/cluster").json()["nodes"]] == ["ready"] * 2, 30, "both ready")
+
+
 def test_a_cancelled_move_leaves_no_trace_and_can_be_begun_again(node_on):
     node, target = node_on(""), fresh_database()
     with move_standing_at("move.copied", node, target) as mover:
@@ -208,9 +242,11 @@ def test_refusals(node_on):
     node, closed = node_on(""), node_on(used, **{"database.move_by_api": "false"})
     nobody = f"postgres://ana:a-secret@127.0.0.1:{free_port()}/db"
     for url, status, sentence in [(used, 412, "holds data already"), ("sqlite3:///tmp/other.db", 400, "expected postgres://"),
-                                  ("ftp://x", 400, "expected"), (nobody, 400, "127.0.0.1")]:
+                                  ("ftp://x", 400, "no known scheme, expected postgres://"), ("", 400, "is empty, expected postgres://"),
+                                  (nobody, 400, "127.0.0.1")]:
         answer = node.api()("POST", MOVE, json={"url": url})
         assert (answer.status_code, sentence in answer.text, "a-secret" in answer.text) == (status, True, False)
+        assert "sqlite3:" not in answer.text
     assert "a-secret" not in node.api()("GET", "/api/audit").text + node.text()
     assert node.api()("DELETE", MOVE).status_code == 404
     assert closed.api()("POST", MOVE, json={"url": nobody}).status_code == 403

@@ -19,6 +19,8 @@ constexpr qint64 noticeMs = 1'500; // for nodes to hear of the move, so that the
 constexpr qint64 shortRoundMs = 400; // the next round will be as short, so it may be the one under the lock
 constexpr qint64 longestCatchingUpMs = 600'000;
 constexpr auto fencePatience = 400ms; // writers queue behind who waits for the fence
+constexpr auto quietingTime = 250ms; // for nodes to hear of the pause and finish the requests that they have
+constexpr auto betweenPauses = 1s;
 constexpr auto targetPatience = 10s; // for one statement
 
 /// Lets @p work see the database as it is at one instant, without keeping anybody from writing.
@@ -81,6 +83,8 @@ private:
     Result<void> prepare();
     Result<void> catchUp(const std::function<Result<void>()> &inSameSnapshot);
     Result<void> switchOver();
+    Result<bool> pauseAndLeave();
+    Result<void> tellPause(bool isPausing);
     Result<bool> leave();
     Result<void> beginStep(const QString &step);
     Result<void> advance(qint64 rows);
@@ -184,6 +188,30 @@ Result<bool> Mover::leave()
         });
 }
 
+Result<void> Mover::tellPause(bool isPausing)
+{
+    StoredMove told = m_move;
+    told.report.isPausing = isPausing;
+    return MoveStore(m_source).announce(m_move, told).and_then([](bool isMine) {
+        return isMine ? Result<void>() : tl::unexpected(moveCancelled);
+    });
+}
+
+/// A write that meets the closed fence fails, so nodes let new requests wait before it closes.
+Result<bool> Mover::pauseAndLeave()
+{
+    const auto isLeft = tellPause(true).and_then([this] {
+        std::this_thread::sleep_for(quietingTime);
+        return leave();
+    });
+    if (!isLeft || *isLeft)
+        return isLeft;
+    return tellPause(false).map([] {
+        std::this_thread::sleep_for(betweenPauses);
+        return false;
+    });
+}
+
 Result<void> Mover::switchOver()
 {
     std::this_thread::sleep_for(std::chrono::milliseconds(noticeMs - m_age.elapsed()));
@@ -194,7 +222,7 @@ Result<void> Mover::switchOver()
             return goesOn;
         const qint64 began = all.elapsed();
         const auto isLeft = catchUp([] { return Result<void>(); }).and_then([&] {
-            return all.elapsed() - began <= shortRoundMs ? leave() : Result<bool>(false);
+            return all.elapsed() - began <= shortRoundMs ? pauseAndLeave() : Result<bool>(false);
         });
         if (!isLeft || *isLeft)
             return isLeft.map([](bool) {});

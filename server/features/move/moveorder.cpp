@@ -97,7 +97,11 @@ QString databaseName(const DatabaseOptions &database)
 
 Result<DatabaseOptions> movedDatabase(const Secret &url, const DatabaseOptions &former)
 {
-    auto database = parseDatabaseUrl(QString::fromUtf8(url.reveal()));
+    const QString text = QString::fromUtf8(url.reveal());
+    if (!text.contains("://"_L1) || !parseDatabaseKind(text.section("://"_L1, 0, 0))) // not quoted: it may be a password
+        return fail(ErrorCode::InvalidInput,
+                    u"url %1, expected postgres://… or mysql://…"_s.arg(text.isEmpty() ? u"is empty"_s : u"has no known scheme"_s));
+    auto database = parseDatabaseUrl(text);
     if (!database)
         return database;
     if (database->kind == DatabaseKind::Sqlite)

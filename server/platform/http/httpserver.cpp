@@ -67,7 +67,7 @@ struct HttpServer::Private
     {
     }
 
-    Result<void> open(tcp::endpoint endpoint);
+    Result<void> open(tcp::endpoint endpoint, const std::vector<int> &sockets);
 
     ServerContext context;
     std::mutex tlsMutex;
@@ -76,9 +76,9 @@ struct HttpServer::Private
     std::vector<std::unique_ptr<Listener>> listeners; // after threads: destroyed first
 };
 
-Result<void> HttpServer::Private::open(tcp::endpoint endpoint)
+Result<void> HttpServer::Private::open(tcp::endpoint endpoint, const std::vector<int> &sockets)
 {
-    if (endpoint.port() != 0) {
+    if (endpoint.port() != 0 && sockets.empty()) {
         if (const auto error = probe(endpoint))
             return tl::unexpected(cannotListen(endpoint, error));
     }
@@ -90,10 +90,10 @@ Result<void> HttpServer::Private::open(tcp::endpoint endpoint)
         };
     const int wanted = context.options.ioThreads;
     const int count = wanted > 0 ? wanted : std::max(1, static_cast<int>(std::thread::hardware_concurrency()));
-    for (int index = 0; index < count; ++index) {
+    for (int index = 0; index < (sockets.empty() ? count : std::ssize(sockets)); ++index) {
         threads.push_back(std::make_unique<IoThread>(context, index));
-        listeners.push_back(std::make_unique<Listener>(*threads.back(), source));
-        if (const auto error = listeners.back()->open(endpoint))
+        Listener &listener = *listeners.emplace_back(std::make_unique<Listener>(*threads.back(), source));
+        if (const auto error = sockets.empty() ? listener.open(endpoint) : listener.adopt(endpoint, sockets[threads.size() - 1]))
             return tl::unexpected(cannotListen(endpoint, error));
         endpoint.port(listeners.back()->port());
     }
@@ -118,6 +118,11 @@ Result<void> HttpServer::check(const HttpOptions &options)
 
 Result<void> HttpServer::start()
 {
+    return takeOver({}, {});
+}
+
+Result<void> HttpServer::takeOver(const std::vector<int> &sockets, std::chrono::milliseconds time)
+{
     if (d->context.options.useTls) {
         if (auto done = reloadCertificate(); !done)
             return done;
@@ -125,10 +130,9 @@ Result<void> HttpServer::start()
     const auto endpoint = endpointOf(d->context.options);
     if (!endpoint)
         return tl::unexpected(endpoint.error());
-    if (auto done = d->open(*endpoint); !done)
+    if (auto done = d->open(*endpoint, sockets); !done)
         return done;
-    for (const auto &listener : d->listeners)
-        listener->accept();
+    holdBack(sockets.empty() ? std::chrono::milliseconds(0) : time);
     for (const auto &thread : d->threads)
         thread->start();
     return {};
@@ -166,6 +170,17 @@ void HttpServer::stopAccepting()
     d->context.isClosing = true;
     for (const auto &listener : d->listeners)
         listener->close();
+    closeIdle();
+}
+
+void HttpServer::holdBack(std::chrono::milliseconds time)
+{
+    for (const auto &listener : d->listeners)
+        listener->holdBack(time);
+}
+
+void HttpServer::closeIdle()
+{
     for (const auto &thread : d->threads)
         thread->closeIdleSessions();
 }
@@ -179,6 +194,17 @@ void HttpServer::stop()
 {
     for (const auto &thread : d->threads)
         thread->stop();
+}
+
+std::vector<int> HttpServer::releaseSockets()
+{
+    stop();
+    std::vector<int> sockets;
+    for (const auto &listener : d->listeners) {
+        if (const int socket = listener->release(); socket >= 0)
+            sockets.push_back(socket);
+    }
+    return sockets;
 }
 
 Result<void> HttpServer::reloadCertificate()

@@ -28,6 +28,8 @@ public:
     [[nodiscard]] static Result<void> check(const HttpOptions &options);
     /// Binds and answers what needs no worker; other requests get 503 until serve(). Fails with InvalidInput (address, certificate) or Conflict (the port is in use).
     [[nodiscard]] Result<void> start();
+    /// In place of start(): goes on with what releaseSockets() of a server with the same options gave, and holds back for @p time.
+    [[nodiscard]] Result<void> takeOver(const std::vector<int> &sockets, std::chrono::milliseconds time);
     [[nodiscard]] quint16 port() const;
     /// From now on requests go to @p workers; @p router is that of one of them. Both live until stop(). Called once.
     void serve(WorkerPool &workers, const Router &router, Admission admission = {});
@@ -38,12 +40,18 @@ public:
     void beginDrain();
     /// As before beginDrain(): the node goes on serving.
     void endDrain();
+    /// New connections wait in the system's queue for @p time from now; 0 lets them in.
+    void holdBack(std::chrono::milliseconds time);
+    /// Closes the connections that have no request.
+    void closeIdle();
     /// Accepts nothing more; connections without a request are closed.
     void stopAccepting();
     /// How many requests are without the end of their answer.
     [[nodiscard]] int requestsInFlight() const;
     /// Closes everything and ends the threads.
     void stop();
+    /// stop(), but the sockets go on listening, so that nobody is refused; they are the caller's.
+    [[nodiscard]] std::vector<int> releaseSockets();
     /// Reads certificate and key again; new connections use them. Keeps the old ones if they cannot be used.
     [[nodiscard]] Result<void> reloadCertificate();
 

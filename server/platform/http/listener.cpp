@@ -50,6 +50,21 @@ error_code Listener::open(const asio::ip::tcp::endpoint &endpoint)
     return error;
 }
 
+error_code Listener::adopt(const asio::ip::tcp::endpoint &endpoint, int socket)
+{
+    error_code error;
+    m_acceptor.assign(endpoint.protocol(), socket, error);
+    if (!error)
+        m_acceptor.non_blocking(true, error);
+    return error;
+}
+
+int Listener::release()
+{
+    error_code ignored;
+    return m_acceptor.is_open() ? m_acceptor.release(ignored) : -1;
+}
+
 quint16 Listener::port() const
 {
     error_code ignored;
@@ -65,7 +80,8 @@ void Listener::accept()
             return retryLater();
         if (!error)
             onAccepted(std::move(socket));
-        accept();
+        if (!m_isHeldBack)
+            accept();
     });
 }
 
@@ -74,10 +90,25 @@ void Listener::retryLater()
     qCWarning(lcListener) << "cannot accept connections"
                           << "reason"
                           << "no file descriptor left";
-    m_retry.expires_after(RetryAfter);
+    acceptAfter(RetryAfter);
+}
+
+void Listener::holdBack(std::chrono::milliseconds time)
+{
+    asio::post(m_thread.io(), [this, time] { acceptAfter(time); });
+}
+
+void Listener::acceptAfter(std::chrono::milliseconds time)
+{
+    error_code ignored;
+    m_acceptor.cancel(ignored);
+    m_isHeldBack = true;
+    m_retry.expires_after(time);
     m_retry.async_wait([this](error_code error) {
-        if (!error && m_acceptor.is_open())
-            accept();
+        if (error || !m_acceptor.is_open() || m_retry.expiry() > std::chrono::steady_clock::now())
+            return;
+        m_isHeldBack = false;
+        accept();
     });
 }
 

@@ -22,14 +22,21 @@ public:
 
     /// Binds and listens. The error is the system's.
     [[nodiscard]] boost::system::error_code open(const boost::asio::ip::tcp::endpoint &endpoint);
+    /// In place of open(): takes over a socket that listens.
+    [[nodiscard]] boost::system::error_code adopt(const boost::asio::ip::tcp::endpoint &endpoint, int socket);
+    /// Gives the socket up, open; -1 if it is closed. Once the thread has ended.
+    [[nodiscard]] int release();
     [[nodiscard]] quint16 port() const;
-    void accept();
+    /// Accepts from @p time after now on, and not before, whatever was said earlier. Any thread.
+    void holdBack(std::chrono::milliseconds time);
     /// Any thread.
     void close();
 
 private:
+    void accept();
     void onAccepted(TcpSocket socket);
     void retryLater();
+    void acceptAfter(std::chrono::milliseconds time);
     /// Counts a refused connection and says why, once a minute.
     void countRefused(const std::string &address);
 
@@ -37,6 +44,7 @@ private:
     TlsSource m_tls;
     TcpAcceptor m_acceptor;
     boost::asio::steady_timer m_retry{m_thread.io()};
+    bool m_isHeldBack = false; // until m_retry
     std::chrono::steady_clock::time_point m_tellsAgainAt; // of refused connections
 };
 
