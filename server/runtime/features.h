@@ -43,7 +43,7 @@ struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
                DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode,
                AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
-               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, SourceReportsNode, ResourcesNode, NodeReportsNode,
+               ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, NodeRounds, SourceReportsNode, ResourcesNode, NodeReportsNode,
                AlertNewsNode, WhatIfNode, MoveNode>
 {
     using PartList::PartList;

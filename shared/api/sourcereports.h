@@ -7,6 +7,7 @@ namespace mdash {
 struct SourceHealthAtNode
 {
     QString name, status, message;
+    std::optional<double> ms{}; // that connecting took, where only that is tried
 };
 
 /// Answer of GET /api/datasources/uid/:uid/health/nodes.
@@ -30,7 +31,7 @@ struct SourceUsage
 template<>
 inline constexpr auto members<SourceHealthAtNode> =
     std::tuple{member("name", &SourceHealthAtNode::name), member("status", &SourceHealthAtNode::status, "OK|ERROR|SILENT"),
-               member("message", &SourceHealthAtNode::message)};
+               member("message", &SourceHealthAtNode::message), member("ms", &SourceHealthAtNode::ms)};
 template<>
 inline constexpr auto members<SourceHealthReport> = std::tuple{member("nodes", &SourceHealthReport::nodes)};
 template<>

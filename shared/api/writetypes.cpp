@@ -17,6 +17,7 @@
 #include "api/licence.h"
 #include "api/nodereports.h"
 #include "api/people.h"
+#include "api/queryreports.h"
 #include "api/routereport.h"
 #include "api/sourcereports.h"
 #include "api/typescript.h"
@@ -42,6 +43,7 @@ int main(int count, char *arguments[])
     types.add<DatabaseInUse, MoveRequest>();
     types.add<SourceHealthReport, SourceUsage>();
     types.add<ClusterReach, ClusterLive, NodeLogReport, NodeSettingsReport, NodeDiagnostics>();
+    types.add<ClusterQueries>();
     types.add<AlertShardsAnswer, MetricReport, LicenceReport, NewLicence, LicenceRemoval, OrgUserReport, RouteReport>();
     types.add<LicencePreview, LicenceBeliefList, LicenceHistory, LicenceUsage>();
     types.add<AlertImportRequest, AlertTrialStart, AlertTrialReport, AlertOutage>();

@@ -1,4 +1,6 @@
 """The simulation of an outage, and test messages from each node, at one node. tests/app/test_alerting.py has them at three."""
+import socket
+
 import pytest
 
 from alertscene import AlertScene, threshold_rule
@@ -35,6 +37,24 @@ def test_a_test_uses_the_stored_secret_and_says_what_failed(scene):
     assert failed["status"] == "ERROR" and failed["message"]
 
 
+def test_reach_connects_within_the_guard_and_sends_nothing(scene):
+    def reach(kind, **settings):
+        point = scene.call("POST", "/api/v1/provisioning/contact-points", {"name": "reached", "type": kind, "settings": settings})
+        return scene.api("GET", f"/api/alerting/integrations/{point['uid']}/reach")
+
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        listener.settimeout(30)
+        [well] = reach("webhook", url=f"http://127.0.0.1:{listener.getsockname()[1]}/hook").json()["nodes"]
+        assert (well["status"], well["ms"] > 0) == ("OK", True)
+        with listener.accept()[0] as connection:
+            connection.settimeout(30)
+            assert connection.recv(1) == b""
+    for url in (f"http://127.0.0.1:{free_port()}", scene.node.url):  # the guard keeps a node from its own port
+        [failed] = reach("webhook", url=url).json()["nodes"]
+        assert (failed["status"], failed["message"]) == ("ERROR", "The receiver could not be reached")
+    assert reach("email", addresses="ops@example.org").status_code == 400
+
+
 def test_what_is_not_there_is_named(scene):
     refused = scene.api("GET", "/api/alerting/simulate", params={"down": "other"})
     assert (refused.status_code, refused.json()["message"]) == (400, 'down: expected one of only, got "other"')
@@ -46,3 +66,4 @@ def test_a_viewer_may_do_neither(scene):
     viewer = scene.node.api("kim")
     assert viewer("GET", "/api/alerting/simulate").status_code == 403
     assert viewer("POST", "/api/alerting/integrations/ops-0/test").status_code == 403
+    assert viewer("GET", "/api/alerting/integrations/ops-0/reach").status_code == 403

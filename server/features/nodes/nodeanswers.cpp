@@ -3,6 +3,7 @@
 #include "api/describedjson.h"
 #include "features/live/livefeature.h"
 #include "features/nodes/noderounds.h"
+#include "features/queries/runningqueries.h"
 #include "platform/cluster/nodesstore.h"
 #include "platform/config/urlpasswords.h"
 
@@ -38,9 +39,10 @@ std::string NodeAnswers::answer(const NodeQuestion &question)
     case NodeQuestion::Kind::Inside:
         return jsonOf(NodeInside{readAnswer<ReadinessReport>(m_node.health.readiness()).value_or(ReadinessReport()), reach(),
                                  m_live.figures(), log(question)});
-    case NodeQuestion::Kind::RollCall: break;
+    case NodeQuestion::Kind::Queries: return jsonOf(m_queries.report(OrgId{question.orgId}));
+    case NodeQuestion::Kind::CancelQuery: return m_queries.cancel(question.subject.toLongLong()) ? "true" : "false";
+    default: return "{}";
     }
-    return "{}";
 }
 
 NodeReach NodeAnswers::reach()

@@ -1,5 +1,6 @@
 #include "features/queries/countedbackend.h"
 
+#include "features/queries/runningqueries.h"
 #include "platform/work/executor.h"
 
 namespace mdash {
@@ -16,11 +17,13 @@ void count(QueryCounters &counters, const QueryResults &results)
 
 } // namespace
 
-CountedBackend::CountedBackend(std::shared_ptr<DataSourceBackend> inner, QueryCounters &counters) : m_inner(std::move(inner)), m_counters(counters) {}
+CountedBackend::CountedBackend(std::shared_ptr<DataSourceBackend> inner, QueryCounters &counters, RunningQueries &running)
+    : m_inner(std::move(inner)), m_counters(counters), m_running(running)
+{}
 
 QFuture<QueryResults> CountedBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
 {
-    auto answer = m_inner->query(source, std::move(queries));
+    auto answer = m_running.run(*m_inner, source, std::move(queries));
     if (answer.isFinished()) {
         count(m_counters, *answer.constBegin());
         return answer;

@@ -7,11 +7,13 @@
 
 namespace mdash {
 
-/// A backend that counts what it is asked; otherwise the one inside.
+class RunningQueries;
+
+/// A backend that counts what it is asked, and lists it while it runs; otherwise the one inside.
 class CountedBackend final : public DataSourceBackend
 {
 public:
-    CountedBackend(std::shared_ptr<DataSourceBackend> inner, QueryCounters &counters);
+    CountedBackend(std::shared_ptr<DataSourceBackend> inner, QueryCounters &counters, RunningQueries &running);
 
     QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override;
     QFuture<Result<std::string>> checkHealth(const DataSourceSettings &source) override;
@@ -21,6 +23,7 @@ public:
 private:
     std::shared_ptr<DataSourceBackend> m_inner;
     QueryCounters &m_counters;
+    RunningQueries &m_running;
 };
 
 } // namespace mdash

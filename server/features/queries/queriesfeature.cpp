@@ -7,6 +7,7 @@
 #include "features/queries/influx/influxbackend.h"
 #include "features/queries/loki/lokibackend.h"
 #include "features/queries/prometheus/prometheusbackend.h"
+#include "features/queries/runningqueries.h"
 #include "features/queries/sql/sqlbackend.h"
 #include "features/queries/testdata/testdatabackend.h"
 #include "platform/feature/registeredmetrics.h"
@@ -38,13 +39,25 @@ bool answersMultiStatus(const Settings &settings)
 } // namespace
 
 QueriesNode::QueriesNode(NodeBase &node)
-    : m_egress(egressOptions(*node.settings)),
+    : m_running(std::make_shared<RunningQueries>([this] {
+          QMetaObject::invokeMethod(
+              &m_timers, [this] { followAskers(); }, Qt::QueuedConnection);
+      })),
+      m_egress(egressOptions(*node.settings)),
       m_sql(std::make_shared<SqlPool>(egressOptions(*node.settings),
                                       static_cast<std::size_t>(node.settings->integer(u"dataproxy"_s, u"row_limit"_s)))),
       m_queries(registeredCounter(*node.registry, "md_queries_total", "Queries to data sources.")),
       m_errors(registeredCounter(*node.registry, "md_query_errors_total", "Queries to data sources that failed.")),
       m_seconds(registeredCounter(*node.registry, "md_query_seconds_total", "Time that data sources took, summed."))
 {}
+
+void QueriesNode::followAskers()
+{
+    QTimer::singleShot(std::chrono::milliseconds(100), &m_timers, [this] {
+        if (m_running->passOnUnwanted())
+            followAskers();
+    });
+}
 
 void QueriesNode::tick()
 {
@@ -62,7 +75,7 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     const auto testData = std::make_shared<TestDataBackend>(delay, executor, QRandomGenerator::global()->generate64());
     QueryBackends backends;
     const auto add = [&](std::initializer_list<std::string_view> types, std::shared_ptr<DataSourceBackend> backend) {
-        backends.add(types, std::make_shared<CountedBackend>(std::move(backend), m_counters));
+        backends.add(types, std::make_shared<CountedBackend>(std::move(backend), m_counters, *m_running));
     };
     add({"prometheus", "victoriametrics-metrics-datasource"}, std::make_shared<PrometheusBackend>(m_egress, executor));
     add({"loki"}, std::make_shared<LokiBackend>(m_egress, executor));

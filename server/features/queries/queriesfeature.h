@@ -10,6 +10,7 @@
 
 namespace mdash {
 
+class RunningQueries;
 class SqlPool;
 
 /// What a node has to ask data sources: the thread of outgoing requests, and the backends. Thread-safe.
@@ -21,12 +22,16 @@ public:
 
     [[nodiscard]] Egress &egress() { return m_egress; }
     [[nodiscard]] QueryCounters &counters() { return m_counters; }
+    [[nodiscard]] RunningQueries &running() { return *m_running; }
     /// Backends whose answers are read on @p executor; they do not outlive this object.
     [[nodiscard]] QueryBackends backendsOn(const Executor &executor);
 
 private:
+    void followAskers();
+
     QueryCounters m_counters;
     QObject m_timers; // context of delays, on the main thread
+    std::shared_ptr<RunningQueries> m_running;
     Egress m_egress;
     std::shared_ptr<SqlPool> m_sql;
     prometheus::Counter &m_queries, &m_errors, &m_seconds;

@@ -30,9 +30,10 @@ SelfMetricsWorker::SelfMetricsWorker(WorkerBase &worker, Needs needs)
     : store(worker.database), service(store, worker.node.name()), m_sessions(needs.get<SessionsWorker>().service),
       m_listeners(needs.get<SelfMetricsNode>().listeners())
 {
-    needs.get<QueriesWorker>().backends.add(
-        {"metrics-dashboard-self"},
-        std::make_shared<CountedBackend>(std::make_shared<SelfMetricsBackend>(service), needs.get<QueriesNode>().counters()));
+    needs.get<QueriesWorker>().backends.add({"metrics-dashboard-self"},
+                                            std::make_shared<CountedBackend>(std::make_shared<SelfMetricsBackend>(service),
+                                                                             needs.get<QueriesNode>().counters(),
+                                                                             needs.get<QueriesNode>().running()));
 }
 
 std::vector<PeriodicJob> SelfMetricsWorker::jobs(NodeBase &)

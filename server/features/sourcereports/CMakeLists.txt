@@ -1,1 +1,1 @@
-mdash_add_feature(STORE sourceusagestore.cpp SERVICE healthrounds.cpp sourceusage.cpp ROUTES sourcereportsfeature.cpp sourcereportsroutes.cpp)
+mdash_add_feature(STORE sourceusagestore.cpp SERVICE sourceusage.cpp ROUTES sourcereportsfeature.cpp sourcereportsroutes.cpp)

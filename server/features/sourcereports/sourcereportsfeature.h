@@ -5,42 +5,20 @@
 
 namespace mdash {
 
-class EventBus;
-
-struct SourceReportsWorker;
-
-/// Checks a data source when any node asks all of them, and gathers the answers to this node's own questions.
-class SourceReportsNode
-{
-public:
-    using Worker = SourceReportsWorker;
-
-    explicit SourceReportsNode(NodeBase &node);
-    void follow(EventBus &bus);
-    void attach(PostTo<Worker> toWorker);
-    void stop() { attach(nullptr); }
-    void tick();
-
-    const std::shared_ptr<HealthRounds> rounds;
-
-private:
-    void answer(Worker &worker, const QString &question);
-    void post(std::function<void(Worker &)> job);
-
-    NodeBase &m_node;
-    std::mutex m_mutex; // guards m_post
-    PostTo<Worker> m_post;
-};
-
 struct SourceReportsWorker
 {
-    using Needs = Uses<SourceReportsNode, DataSourcesWorker, QueriesWorker>;
-    SourceReportsWorker(WorkerBase &worker, Needs needs);
+    using Needs = Uses<NodeRounds, DataSourcesWorker, QueriesWorker>;
+    SourceReportsWorker(WorkerBase &worker, Needs needs)
+        : queries(needs.get<QueriesWorker>().service), routes(worker, needs.get<DataSourcesWorker>().service, needs.get<NodeRounds>())
+    {}
     void declare(Router &router) { routes.declare(router); }
+    /// Checks a data source.
+    void answer(const NodeQuestion &question, const TellAnswer &tell);
 
-    Database &database;
     QueryService &queries;
     SourceReportsRoutes routes;
 };
+
+using SourceReportsNode = AnsweringNode<SourceReportsWorker, NodeQuestion::Kind::SourceHealth>;
 
 } // namespace mdash

@@ -1,10 +1,7 @@
 #include "features/sourcereports/sourcereportsroutes.h"
 
 #include "api/describedjson.h"
-#include "features/sourcereports/healthrounds.h"
 #include "features/sourcereports/sourceusage.h"
-#include "platform/cluster/nodesstore.h"
-#include "platform/crypto/random.h"
 
 namespace mdash {
 
@@ -18,20 +15,10 @@ void SourceReportsRoutes::declare(Router &router)
 
 Reply SourceReportsRoutes::healthByNode(const Request &request, const Principal &caller)
 {
-    const QString uid = request.param("uid"), round = randomUid();
-    const auto cluster = m_sources.byUid(caller.orgId, uid).and_then([this](const DataSource &) { return NodesStore(m_database).state(); });
-    if (!cluster)
-        return Result<Response>(tl::unexpected(cluster.error()));
-    std::map<QString, QString> nodes{{m_node.nodeId, m_node.name()}};
-    for (const ClusterNode &node : cluster->nodes) {
-        if (node.isLive())
-            nodes.insert_or_assign(node.id, node.name);
-    }
-    const auto report = m_rounds.begin(round, nodes);
-    if (const auto asked = publishHealthEvent(m_database, sourceCheckTopic, {round, QString::number(caller.orgId.value), uid}); !asked)
-        return Result<Response>(tl::unexpected(asked.error()));
-    return thenOn(m_node.workers.executor(), report,
-                  [](const SourceHealthReport &whole) { return Result<Response>(Response::json(jsonOf(whole))); });
+    const QString uid = request.param("uid");
+    if (const auto source = m_sources.byUid(caller.orgId, uid); !source)
+        return Result<Response>(tl::unexpected(source.error()));
+    return m_replies.healthOfAll({NodeQuestion::Kind::SourceHealth, caller.orgId.value, uid});
 }
 
 Result<Response> SourceReportsRoutes::usage(const Request &request, const Principal &caller)

@@ -1,19 +1,16 @@
 #pragma once
 
 #include "features/datasources/datasourcesservice.h"
-#include "platform/feature/workerbase.h"
-#include "platform/http/router.h"
+#include "features/nodes/roundreplies.h"
 
 namespace mdash {
-
-class HealthRounds;
 
 /// What administrators ask about a data source: which nodes reach it, and what uses it. One per worker.
 class SourceReportsRoutes
 {
 public:
-    SourceReportsRoutes(WorkerBase &worker, DataSourcesService &sources, HealthRounds &rounds)
-        : m_node(worker.node), m_database(worker.database), m_sources(sources), m_rounds(rounds)
+    SourceReportsRoutes(WorkerBase &worker, DataSourcesService &sources, NodeRounds &rounds)
+        : m_database(worker.database), m_sources(sources), m_replies(worker, rounds)
     {}
 
     void declare(Router &router);
@@ -22,10 +19,9 @@ private:
     Reply healthByNode(const Request &request, const Principal &caller);
     Result<Response> usage(const Request &request, const Principal &caller);
 
-    NodeBase &m_node;
     Database &m_database;
     DataSourcesService &m_sources;
-    HealthRounds &m_rounds;
+    RoundReplies m_replies;
 };
 
 } // namespace mdash

@@ -1,8 +1,6 @@
 #include "features/whatif/whatiffeature.h"
 
 #include "features/alerting/integrations/samplealert.h"
-#include "features/sourcereports/healthrounds.h"
-#include "platform/cluster/eventbus.h"
 #include "platform/work/continuation.h"
 
 using namespace Qt::StringLiterals;
@@ -20,9 +18,9 @@ AlertInstance sampleAlertOfNode(OrgId orgId, const NodeBase &node)
     return readSampleAlert(body, orgId, node);
 }
 
-Result<QFuture<std::vector<ReceiverTest>>> testStoredIntegration(IntegrationsWorker &worker, const AlertInstance &alert, const QString &uid)
+Result<ReceiverTest> testOfStoredIntegration(NotificationConfigStore &configs, OrgId orgId, const QString &uid)
 {
-    auto document = worker.configs.document(alert.orgId);
+    auto document = configs.document(orgId);
     if (!document)
         return tl::unexpected(document.error());
     const auto [point, stored] = document->integration(uid);
@@ -31,57 +29,34 @@ Result<QFuture<std::vector<ReceiverTest>>> testStoredIntegration(IntegrationsWor
     ReceiverTest test{.receiver = point->name, .draft = {.integration = *stored}};
     for (const auto &[name, sealed] : std::exchange(test.draft.integration.secrets, {}))
         test.draft.kept.insert(name);
-    Principal caller;
-    caller.orgId = alert.orgId;
-    return worker.tests.run(caller, alert, {std::move(test)});
+    return test;
+}
+
+void tellConnections(const QFuture<Result<void>> &connected, const TellAnswer &tell)
+{
+    whenFinished(connected, [tell, begun = std::chrono::steady_clock::now()](const Result<void> &done) {
+        const auto took = std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - begun);
+        tell(done ? healthAnswerOf(true, {}, static_cast<double>(took.count()) / 1000) : healthAnswerOf(false, done.error().detail));
+    });
 }
 
 } // namespace
 
-WhatIfNode::WhatIfNode(NodeBase &node, Needs needs)
-    : rounds(std::make_shared<HealthRounds>()), m_node(node), m_withDatabase(needs.get<IntegrationsNode>().withDatabase())
-{}
-
-void WhatIfNode::follow(EventBus &bus)
+void WhatIfWorker::answer(const NodeQuestion &question, const TellAnswer &tell)
 {
-    bus.subscribe(receiverCheckTopic, [this](const ReceivedEvent &event) {
-        const std::lock_guard lock(m_mutex);
-        if (m_post)
-            m_post([this, question = event.payload](Worker &worker) { answer(worker, question); });
-    });
-    bus.subscribe(receiverCheckedTopic, [this](const ReceivedEvent &event) {
-        const QString &words = event.payload;
-        rounds->note(words.section(u' ', 0, 0), words.section(u' ', 1, 1), words.section(u' ', 2, 2) == "OK"_L1, words.section(u' ', 3));
-    });
-}
-
-void WhatIfNode::attach(PostTo<Worker> toWorker)
-{
-    const std::lock_guard lock(m_mutex);
-    m_post = std::move(toWorker);
-}
-
-void WhatIfNode::tick()
-{
-    rounds->endLate();
-}
-
-/// A mail may end after this object. Where the answer cannot be published, the node counts as silent.
-void WhatIfNode::answer(Worker &worker, const QString &question)
-{
-    const auto tell = [withDatabase = m_withDatabase, round = question.section(u' ', 0, 0), id = m_node.nodeId](const QString &error) {
-        const QStringList words{round, id, error.isEmpty() ? u"OK"_s : u"ERROR"_s, error};
-        withDatabase([words](Database &database) { std::ignore = publishHealthEvent(database, receiverCheckedTopic, words); });
-    };
-    const AlertInstance alert = sampleAlertOfNode(OrgId{question.section(u' ', 1, 1).toLongLong()}, m_node);
-    const auto running = testStoredIntegration(worker.integrations, alert, question.section(u' ', 2));
+    Principal caller;
+    caller.orgId = OrgId{question.orgId};
+    const AlertInstance alert = sampleAlertOfNode(caller.orgId, node);
+    const auto test = testOfStoredIntegration(integrations.configs, caller.orgId, question.subject);
+    if (!test)
+        return tell(healthAnswerOf(false, test.error().detail));
+    if (question.kind == NodeQuestion::Kind::ReceiverReach)
+        return tellConnections(integrations.tests.connect(caller, alert, *test), tell);
+    const auto running = integrations.tests.run(caller, alert, {*test});
     if (!running)
-        return tell(running.error().detail);
-    whenFinished(*running, [tell](const std::vector<ReceiverTest> &done) { tell(done.at(0).error()); });
+        return tell(healthAnswerOf(false, running.error().detail));
+    whenFinished(*running,
+                 [tell](const std::vector<ReceiverTest> &done) { tell(healthAnswerOf(done.at(0).error().isEmpty(), done.at(0).error())); });
 }
-
-WhatIfWorker::WhatIfWorker(WorkerBase &worker, Needs needs)
-    : integrations(needs.get<IntegrationsWorker>()), routes(worker, integrations.configs, *needs.get<WhatIfNode>().rounds)
-{}
 
 } // namespace mdash

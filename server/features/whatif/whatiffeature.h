@@ -5,40 +5,21 @@
 
 namespace mdash {
 
-struct WhatIfWorker;
-
-/// Sends a test message when any node asks all of them, and gathers the answers to this node's own questions.
-class WhatIfNode
-{
-public:
-    using Needs = Uses<IntegrationsNode>;
-    using Worker = WhatIfWorker;
-
-    WhatIfNode(NodeBase &node, Needs needs);
-    void follow(EventBus &bus);
-    void attach(PostTo<Worker> toWorker);
-    void stop() { attach(nullptr); }
-    void tick();
-
-    const std::shared_ptr<HealthRounds> rounds;
-
-private:
-    void answer(Worker &worker, const QString &question);
-
-    NodeBase &m_node;
-    const ReceiverTests::WithDatabase m_withDatabase;
-    std::mutex m_mutex; // guards m_post
-    PostTo<Worker> m_post;
-};
-
 struct WhatIfWorker
 {
-    using Needs = Uses<WhatIfNode, IntegrationsWorker>;
-    WhatIfWorker(WorkerBase &worker, Needs needs);
+    using Needs = Uses<NodeRounds, IntegrationsWorker>;
+    WhatIfWorker(WorkerBase &worker, Needs needs)
+        : node(worker.node), integrations(needs.get<IntegrationsWorker>()), routes(worker, integrations.configs, needs.get<NodeRounds>())
+    {}
     void declare(Router &router) { routes.declare(router); }
+    /// Sends a test message by an integration, or only connects to its hosts.
+    void answer(const NodeQuestion &question, const TellAnswer &tell);
 
+    const NodeBase &node;
     IntegrationsWorker &integrations;
     WhatIfRoutes routes;
 };
+
+using WhatIfNode = AnsweringNode<WhatIfWorker, NodeQuestion::Kind::ReceiverTest, NodeQuestion::Kind::ReceiverReach>;
 
 } // namespace mdash

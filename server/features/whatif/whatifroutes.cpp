@@ -2,11 +2,7 @@
 
 #include "api/describedjson.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
-#include "features/sourcereports/healthrounds.h"
 #include "features/whatif/outagesimulation.h"
-#include "platform/cluster/nodesstore.h"
-#include "platform/crypto/random.h"
-#include "platform/work/continuation.h"
 
 using namespace Qt::StringLiterals;
 
@@ -15,8 +11,11 @@ namespace mdash {
 void WhatIfRoutes::declare(Router &router)
 {
     router.add({Method::Get, "/api/alerting/simulate", Access::to("cluster:read"), 0, handler(this, &WhatIfRoutes::simulate)});
-    router.add({Method::Post, "/api/alerting/integrations/:uid/test", Access::to("alert.notifications:write"), 1_KiB,
-                handler(this, &WhatIfRoutes::testFromEachNode)});
+    const Access writes = Access::to("alert.notifications:write");
+    router.add({Method::Post, "/api/alerting/integrations/:uid/test", writes, 1_KiB,
+                [this](const Request &r, const Principal &c) { return tryFromEachNode(NodeQuestion::Kind::ReceiverTest, r, c); }});
+    router.add({Method::Get, "/api/alerting/integrations/:uid/reach", writes, 0,
+                [this](const Request &r, const Principal &c) { return tryFromEachNode(NodeQuestion::Kind::ReceiverReach, r, c); }});
 }
 
 Result<Response> WhatIfRoutes::simulate(const Request &request, const Principal &)
@@ -26,26 +25,18 @@ Result<Response> WhatIfRoutes::simulate(const Request &request, const Principal 
     });
 }
 
-Reply WhatIfRoutes::testFromEachNode(const Request &request, const Principal &caller)
+Reply WhatIfRoutes::tryFromEachNode(NodeQuestion::Kind kind, const Request &request, const Principal &caller)
 {
-    constexpr std::chrono::seconds patience(20); // a test message has 15 s
-    const QString uid = request.param("uid"), round = randomUid();
+    const QString uid = request.param("uid");
     auto document = m_configs.document(caller.orgId);
-    if (document && !document->integration(uid).second)
+    if (!document)
+        return Result<Response>(tl::unexpected(document.error()));
+    const StoredIntegration *integration = document->integration(uid).second;
+    if (!integration)
         return Result<Response>(fail(ErrorCode::NotFound, u"no contact point has an integration with uid \"%1\""_s.arg(uid.left(190))));
-    const auto cluster = document.and_then([this](const auto &) { return NodesStore(m_database).state(); });
-    if (!cluster)
-        return Result<Response>(tl::unexpected(cluster.error()));
-    std::map<QString, QString> nodes{{m_node.nodeId, m_node.name()}};
-    for (const ClusterNode &node : cluster->nodes) {
-        if (node.isLive())
-            nodes.insert_or_assign(node.id, node.name);
-    }
-    const auto report = m_rounds.begin(round, nodes, patience);
-    if (const auto asked = publishHealthEvent(m_database, receiverCheckTopic, {round, QString::number(caller.orgId.value), uid}); !asked)
-        return Result<Response>(tl::unexpected(asked.error()));
-    return thenOn(m_node.workers.executor(), report,
-                  [](const SourceHealthReport &whole) { return Result<Response>(Response::json(jsonOf(whole))); });
+    if (kind == NodeQuestion::Kind::ReceiverReach && integration->type == "email")
+        return Result<Response>(fail(ErrorCode::InvalidInput, u"the integration's type is email, expected one that is reached by HTTP"_s));
+    return m_replies.healthOfAll({kind, caller.orgId.value, uid});
 }
 
 } // namespace mdash

@@ -55,6 +55,7 @@ struct EgressRequest
     /// the kernel delivers nothing afterwards.
     std::shared_ptr<BodyGate> gate{};
     bool keepsBeginning = false; // of a body above maxBody, which is then no error
+    bool connectsOnly = false; // a new connection is made, with TLS for https, and closed; nothing is sent
 };
 
 struct EgressResponse

@@ -150,6 +150,12 @@ void Transfer::setMethodAndBody()
 {
     CURL *easy = handle();
     const std::string &method = m_request.method;
+    if (m_request.connectsOnly) {
+        curl_easy_setopt(easy, CURLOPT_CONNECT_ONLY, 1L);
+        curl_easy_setopt(easy, CURLOPT_FRESH_CONNECT, 1L);
+        curl_easy_setopt(easy, CURLOPT_FORBID_REUSE, 1L);
+        return;
+    }
     if (method == "HEAD") {
         curl_easy_setopt(easy, CURLOPT_NOBODY, 1L);
         return;

@@ -1,0 +1,192 @@
+#include "features/queries/runningqueries.h"
+
+#include "base/utf8.h"
+#include "features/queries/querymodel.h"
+#include "platform/work/executor.h"
+
+#include <QDateTime>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t mostKeptModelBytes = 16u << 10; // of all queries of one batch
+constexpr qsizetype longestReportedQuery = 1'000;
+
+/// The text that people wrote, where the model has one and is whole; else its JSON.
+QString writtenTextOf(const std::string &model)
+{
+    const JsonDocument document = jsonOrEmpty(model);
+    for (const std::string_view name : {"expr", "rawSql", "query", "target"}) {
+        if (const std::string_view text = document.root()[name].string(); !text.empty())
+            return fromUtf8(text);
+    }
+    return fromUtf8(model);
+}
+
+} // namespace
+
+/// Only copies are made when it begins: texts are read when somebody looks.
+struct RunningQueries::Query
+{
+    [[nodiscard]] Millis age() const { return std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - begun); }
+    [[nodiscard]] QueryReport report(const char *state) const
+    {
+        QStringList texts;
+        for (const std::string &model : models)
+            texts.append(writtenTextOf(model));
+        const qint64 ms = age().count();
+        return {.id = id,
+                .orgId = orgId.value,
+                .sourceType = fromUtf8(sourceType),
+                .startedAt = QDateTime::currentMSecsSinceEpoch() - ms,
+                .ms = ms,
+                .state = QString::fromLatin1(state),
+                .sourceUid = fromUtf8(sourceUid),
+                .sourceName = fromUtf8(sourceName),
+                .text = texts.join(u'\n').left(longestReportedQuery)};
+    }
+
+    qint64 id = 0;
+    OrgId orgId;
+    std::string sourceUid, sourceName, sourceType;
+    std::vector<std::string> refIds, models;
+    const std::chrono::steady_clock::time_point begun = std::chrono::steady_clock::now();
+    std::shared_ptr<const std::atomic<bool>> isAskerGone; // may be null
+    const std::shared_ptr<std::atomic<bool>> isUnwanted = std::make_shared<std::atomic<bool>>(false); // what the backend heeds
+    std::optional<QPromise<QueryResults>> promise; // finished by who takes the query out of the running ones
+};
+
+/// Of a query among the running ones; also given up when its answer is dropped.
+class RunningQueries::Place
+{
+public:
+    Place(std::shared_ptr<RunningQueries> all, qint64 id) : m_all(std::move(all)), m_id(id) {}
+    ~Place() { std::ignore = m_all->take(m_id); }
+    Place(const Place &) = delete;
+    Place &operator=(const Place &) = delete;
+
+    void finish(QueryResults results)
+    {
+        const auto query = m_all->take(m_id);
+        if (!query)
+            return;
+        const bool hasFailed = std::ranges::any_of(results, [](const auto &each) { return each.second.error.has_value(); });
+        m_all->finish(query, !hasFailed ? "done" : *query->isUnwanted ? "abandoned" : "failed", std::move(results));
+    }
+
+private:
+    const std::shared_ptr<RunningQueries> m_all;
+    const qint64 m_id;
+};
+
+RunningQueries::RunningQueries(std::function<void()> onBusy)
+    : m_onBusy(std::move(onBusy)), m_lastId(QDateTime::currentMSecsSinceEpoch() * 1'000)
+{}
+
+QFuture<QueryResults> RunningQueries::run(DataSourceBackend &backend, const DataSourceSettings &source, std::vector<DataQuery> queries)
+{
+    const auto query = std::make_shared<Query>();
+    std::size_t room = mostKeptModelBytes;
+    for (DataQuery &each : queries) {
+        query->refIds.push_back(each.refId);
+        if (room > 0)
+            room -= query->models.emplace_back(each.model, 0, room).size();
+        query->isAskerGone = std::exchange(each.isUnwanted, query->isUnwanted); // all have the same asker
+    }
+    *query->isUnwanted = query->isAskerGone && *query->isAskerGone;
+    const auto answer = backend.query(source, std::move(queries));
+    if (answer.isFinished())
+        return answer;
+    query->orgId = source.orgId;
+    query->sourceUid = source.uid;
+    query->sourceName = source.name;
+    query->sourceType = source.type;
+    QPromise<QueryResults> &promise = query->promise.emplace();
+    promise.start();
+    const auto future = promise.future();
+    whenFinished(answer, [place = std::make_unique<Place>(shared_from_this(), add(query))](const QFuture<QueryResults> &done) {
+        place->finish(takeResultOf(done));
+    });
+    return future;
+}
+
+qint64 RunningQueries::add(const std::shared_ptr<Query> &query)
+{
+    const std::lock_guard lock(m_mutex);
+    query->id = ++m_lastId;
+    m_running.emplace_hint(m_running.end(), query->id, query);
+    if (!std::exchange(m_isBusy, true))
+        m_onBusy();
+    return query->id;
+}
+
+std::shared_ptr<RunningQueries::Query> RunningQueries::take(qint64 id)
+{
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_running.extract(id);
+    return found ? found.mapped() : nullptr;
+}
+
+void RunningQueries::finish(const std::shared_ptr<Query> &query, const char *state, QueryResults results)
+{
+    if (query->age() >= slowFrom || std::string_view(state) == "cancelled") {
+        QueryReport ended = query->report(state);
+        const std::lock_guard lock(m_mutex);
+        m_slow.push_back(std::move(ended));
+        if (m_slow.size() > mostReported)
+            m_slow.pop_front();
+    }
+    query->promise->addResult(std::move(results));
+    query->promise->finish();
+}
+
+bool RunningQueries::cancel(qint64 id)
+{
+    const auto query = take(id);
+    if (!query)
+        return false;
+    *query->isUnwanted = true;
+    QueryResults results;
+    for (const std::string &refId : query->refIds)
+        results[refId] = {
+            {}, Error{ErrorCode::BadGateway, u"An administrator cancelled the query"_s, u"query.cancelled"_s, {}}, query->age()};
+    finish(query, "cancelled", std::move(results));
+    return true;
+}
+
+bool RunningQueries::passOnUnwanted()
+{
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[id, query] : m_running) {
+        if (query->isAskerGone && *query->isAskerGone)
+            *query->isUnwanted = true;
+    }
+    m_isBusy = !m_running.empty();
+    return m_isBusy;
+}
+
+NodeQueries RunningQueries::report(OrgId reader) const
+{
+    NodeQueries all;
+    std::vector<std::shared_ptr<const Query>> oldest;
+    {
+        const std::lock_guard lock(m_mutex);
+        all.runningCount = std::ssize(m_running);
+        all.slow.assign(m_slow.begin(), m_slow.end());
+        for (auto each = m_running.begin(); each != m_running.end() && oldest.size() < mostReported; ++each)
+            oldest.push_back(each->second);
+    }
+    for (const auto &query : oldest)
+        all.running.push_back(query->report("running"));
+    for (std::vector<QueryReport> *list : {&all.running, &all.slow}) {
+        for (QueryReport &query : *list) {
+            if (query.orgId != reader.value)
+                query.sourceUid = query.sourceName = query.text = QString();
+        }
+    }
+    return all;
+}
+
+} // namespace mdash
