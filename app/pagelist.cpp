@@ -27,7 +27,7 @@ namespace mdash::console {
 const std::vector<PageKind> &pageKinds()
 {
     static const std::vector<PageKind> kinds{
-        {u"overview"_s, [](const PageNeeds &of) -> Page * { return new OverviewPage(of.client, of.news); }},
+        {u"overview"_s, [](const PageNeeds &of) -> Page * { return new OverviewPage(of.client, of.news, of.jobs); }},
         {u"nodes"_s, [](const PageNeeds &of) -> Page * { return new NodesPage(of.client, of.news, of.jobs); }},
         {u"users"_s, [](const PageNeeds &of) -> Page * { return new UsersPage(of.client, of.jobs); }},
         {u"teams"_s, [](const PageNeeds &of) -> Page * { return new TeamsPage(of.client, of.jobs); }},
@@ -41,7 +41,7 @@ const std::vector<PageKind> &pageKinds()
         {u"alerting/policies"_s, [](const PageNeeds &of) -> Page * { return new PoliciesPage(of.client); }},
         {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.news, of.jobs); }},
         {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
-        {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client); }},
+        {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client, of.jobs); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
         {u"database"_s, [](const PageNeeds &of) -> Page * { return new DatabasePage(of.client); }},
         {u"settings"_s, [](const PageNeeds &of) -> Page * { return new SettingsPage(of.client, of.news, of.preferences, of.keychain); }},

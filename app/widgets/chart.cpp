@@ -49,6 +49,18 @@ void Chart::setCanvas(QWidget *canvas)
     connect(m_cursor, &ChartCursor::zoomWanted, this, &Chart::zoom);
 }
 
+void Chart::link(const std::vector<Chart *> &charts)
+{
+    for (const Chart *chart : charts) {
+        for (Chart *other : charts) {
+            if (other == chart)
+                continue;
+            connect(chart->m_cursor, &ChartCursor::pointed, other->m_cursor, &ChartCursor::showTime);
+            connect(chart->m_cursor, &ChartCursor::zoomWanted, other, &Chart::zoom);
+        }
+    }
+}
+
 void Chart::show(const ChartContent &content)
 {
     if (content == m_whole)
@@ -141,6 +153,7 @@ void Chart::showTable(bool isShown)
 Result<void> Chart::saveAs(const QString &path)
 {
     QBuffer file;
+    m_cursor->showTime(std::nullopt);
     if (path.endsWith(".csv"_L1, Qt::CaseInsensitive)) {
         file.setData(chartCsv(m_visible));
     } else if (path.endsWith(".svg"_L1, Qt::CaseInsensitive)) {
@@ -182,11 +195,11 @@ void Chart::contextMenuEvent(QContextMenuEvent *event)
         connect(action, &QAction::toggled, this, switched);
         to.addAction(action);
     };
-    menu->addAction(tr("Reset zoom"), this, [this] { zoom(0, 0); })->setEnabled(m_zoomFrom < m_zoomTo);
+    menu->addAction(tr("Reset zoom"), this, [this] { Q_EMIT m_cursor->zoomWanted(0, 0); })->setEnabled(m_zoomFrom < m_zoomTo);
     auto *lines = new QMenu(tr("Lines"), menu);
     menu->addMenu(lines);
     for (const ChartLine &line : m_whole.lines)
-        addSwitch(*lines, QString(line.name).replace(u'&', u"&&"_s), !m_hidden.contains(line.name),
+        addSwitch(*lines, plainCaption(line.name), !m_hidden.contains(line.name),
                   [this, name = line.name](bool isOn) { hideLine(name, !isOn); });
     addSwitch(*menu, tr("Show as a table"), m_stack->currentWidget() == m_table, [this](bool isOn) { showTable(isOn); });
     menu->addSeparator();

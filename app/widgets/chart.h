@@ -55,6 +55,8 @@ public:
     /// As SVG or CSV if @p path ends so, else as PNG. Fails with a sentence that names it.
     [[nodiscard]] Result<void> saveAs(const QString &path);
 
+    /// From now on they have one crosshair and one zoom.
+    static void link(const std::vector<Chart *> &charts);
     [[nodiscard]] static Chart *make(QWidget *parent = nullptr);
 
 protected:

@@ -32,7 +32,7 @@ ChartCursor::ChartCursor(const ChartContent &content, std::function<QRectF()> pl
 void ChartCursor::follow(bool isZoomed)
 {
     m_reset->setVisible(isZoomed);
-    point(m_time && *m_time >= m_content.from && *m_time <= m_content.to ? m_time : std::nullopt);
+    showTime(m_time);
 }
 
 bool ChartCursor::eventFilter(QObject *watched, QEvent *event)
@@ -75,8 +75,14 @@ QStringList ChartCursor::readOut(qint64 time, std::size_t mostLines) const
 
 void ChartCursor::point(std::optional<qint64> time)
 {
-    m_time = time;
-    setAccessibleDescription(time ? readOut(*time, 20).join(u"; "_s) : parentWidget()->accessibleDescription());
+    showTime(time);
+    Q_EMIT pointed(time);
+}
+
+void ChartCursor::showTime(std::optional<qint64> time)
+{
+    m_time = time && *time >= m_content.from && *time <= m_content.to ? time : std::nullopt;
+    setAccessibleDescription(m_time ? readOut(*m_time, 20).join(u"; "_s) : parentWidget()->accessibleDescription());
     update();
 }
 
@@ -174,7 +180,7 @@ void ChartCursor::keyPressEvent(QKeyEvent *event)
     case Qt::Key_End: return point(m_content.to);
     case Qt::Key_Plus: return Q_EMIT zoomWanted(at - span / 4, at + span / 4);
     case Qt::Key_Minus: return Q_EMIT zoomWanted(at - span, at + span);
-    case Qt::Key_Escape: return Q_EMIT zoomWanted(0, 0);
+    case Qt::Key_Escape: return m_reset->isHidden() ? event->ignore() : Q_EMIT zoomWanted(0, 0);
     default: QWidget::keyPressEvent(event);
     }
 }

@@ -17,8 +17,12 @@ public:
 
     /// The content has changed.
     void follow(bool isZoomed);
+    /// Puts the crosshair there; none outside the range.
+    void showTime(std::optional<qint64> time);
 
 Q_SIGNALS:
+    /// By mouse or keys.
+    void pointed(std::optional<qint64> time);
     /// Both 0: the whole range.
     void zoomWanted(qint64 from, qint64 to);
 

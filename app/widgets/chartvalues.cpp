@@ -75,6 +75,8 @@ QString chartSummary(const ChartContent &content)
         sentences.append(Chart::tr("%1: lowest %2, highest %3, last %4.")
                              .arg(line.name, chartValueText(content, low), chartValueText(content, high), chartValueText(content, last)));
     }
+    if (const qsizetype more = std::ssize(content.lines) - (sentences.size() - 1); more > 0)
+        sentences.append(Chart::tr("Further lines: %1.").arg(more));
     return sentences.join(u' ');
 }
 

@@ -5,6 +5,7 @@
 #include "widgets/colours.h"
 #include "widgets/icons.h"
 
+#include <QMouseEvent>
 #include <QPainter>
 #include <QPainterPath>
 
@@ -77,6 +78,20 @@ void ClusterMap::drawBox(QPainter &painter, const QRectF &place, State state, co
                      QFontMetrics(small).elidedText(note, Qt::ElideRight, static_cast<int>(text.width())));
 }
 
+QRectF ClusterMap::placeOfNode(std::size_t number) const
+{
+    const qreal boxWidth = std::clamp(width() * 0.32, 130.0, 220.0), space = std::max<qreal>(border, (width() - 2 * boxWidth) / 4.5);
+    return {space, border + static_cast<qreal>(number) * (boxHeight + gap), boxWidth, boxHeight};
+}
+
+void ClusterMap::mouseReleaseEvent(QMouseEvent *event)
+{
+    for (std::size_t number = 0; number < m_cluster.nodes.size(); ++number) {
+        if (event->button() == Qt::LeftButton && placeOfNode(number).contains(event->position()))
+            return Q_EMIT nodeClicked(QString(m_cluster.nodes[number].name));
+    }
+}
+
 void ClusterMap::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
@@ -86,11 +101,9 @@ void ClusterMap::paintEvent(QPaintEvent *)
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
     if (m_cluster.nodes.empty())
         return;
-    const qreal boxWidth = std::clamp(width() * 0.32, 130.0, 220.0), space = std::max<qreal>(border, (width() - 2 * boxWidth) / 4.5);
-    const QRectF database(width() - space - boxWidth, height() / 2.0 - boxHeight / 2, boxWidth, boxHeight);
-    qreal top = border;
-    for (const MemberReport &node : m_cluster.nodes) {
-        const QRectF place(space, top, boxWidth, boxHeight);
+    const QRectF first = placeOfNode(0), database(width() - first.right(), height() / 2.0 - boxHeight / 2, first.width(), boxHeight);
+    for (std::size_t number = 0; const MemberReport &node : m_cluster.nodes) {
+        const QRectF place = placeOfNode(number++);
         const Cell state = stateCell(node, m_cluster.now);
         const bool isGone = state.state == State::Down;
         const QPointF from(place.right(), place.center().y()), to(database.left(), database.center().y());
@@ -100,7 +113,6 @@ void ClusterMap::paintEvent(QPaintEvent *)
         painter.setPen(QPen(stateColours(palette(), isGone ? State::Down : state.state).text, 1.5, isGone ? Qt::DashLine : Qt::SolidLine));
         painter.drawPath(line);
         drawBox(painter, place, state.state, node.name, node.self ? tr("%1, you are here").arg(state.text) : state.text);
-        top += boxHeight + gap;
     }
     const DatabaseReport &facts = m_cluster.database;
     const QString name = u"%1 %2"_s.arg(databaseName(facts.kind), facts.version.section(u'.', 0, 1).section(u' ', 0, 0));

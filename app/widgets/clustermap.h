@@ -19,10 +19,15 @@ public:
     using QWidget::show;
     [[nodiscard]] QSize sizeHint() const override;
 
+Q_SIGNALS:
+    void nodeClicked(const QString &name);
+
 protected:
+    void mouseReleaseEvent(QMouseEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    [[nodiscard]] QRectF placeOfNode(std::size_t number) const;
     void drawBox(QPainter &painter, const QRectF &place, State state, const QString &name, const QString &note) const;
 
     ClusterReport m_cluster;

@@ -31,7 +31,7 @@ ChartLine lineOfNode(const QString &name, int number, const std::vector<QPointF>
 
 } // namespace
 
-NodeCharts::NodeCharts(ClusterClient &client, bool areAll, QWidget *parent) : QWidget(parent), m_client(client)
+NodeCharts::NodeCharts(ClusterClient &client, bool areAll, QWidget *parent) : QWidget(parent), m_client(client), m_hasLegends(areAll)
 {
     using Kind = NodeFigure::Kind;
     std::vector<NodeFigure> figures{{tr("Requests/s"), "md_http_requests_total", 1, Kind::Counter},
@@ -50,6 +50,9 @@ NodeCharts::NodeCharts(ClusterClient &client, bool areAll, QWidget *parent) : QW
         grid->addWidget(makeCard(figure), place / columns, place % columns);
         grid->setColumnStretch(place++ % columns, 1);
     }
+    std::vector<Chart *> charts;
+    std::ranges::transform(m_cards, std::back_inserter(charts), &Card::chart);
+    Chart::link(charts);
 }
 
 QWidget *NodeCharts::makeCard(const NodeFigure &figure)
@@ -116,6 +119,7 @@ void NodeCharts::draw(const Card &card)
     if (figure.kind == NodeFigure::Kind::Counter)
         nodes = growthOf(nodes);
     ChartContent content{.from = m_answeredAt - chartedMs, .to = m_answeredAt, .lines = {}, .unit = {.id = "short"}, .min = 0};
+    content.hasLegend = m_hasLegends && nodes.size() > 1;
     std::optional<double> newest;
     for (const auto &[name, points] : nodes) {
         const auto number = std::max<qsizetype>(0, m_order.indexOf(name));

@@ -21,13 +21,13 @@ struct NodeFigure
     Kind kind = Kind::Level;
 };
 
-/// Key figures of the last hour, a chart each with a line for each node.
+/// Key figures of the last hour, a chart each with a line for each node. They share crosshair and zoom.
 class NodeCharts final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// The four of the overview, and with @p areAll two more in a second row.
+    /// The four of the overview, and with @p areAll two more in a second row, and legends.
     NodeCharts(ClusterClient &client, bool areAll, QWidget *parent = nullptr);
 
     /// Asks unless the last answer is younger than 15 s.
@@ -52,6 +52,7 @@ private:
     void draw(const Card &card);
 
     ClusterClient &m_client;
+    const bool m_hasLegends;
     std::vector<Card> m_cards;
     QStringList m_order; // names of the nodes: the number of a line is the place in it
     QString m_chosen;

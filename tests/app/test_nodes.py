@@ -1,4 +1,7 @@
 """The steps of tst_nodes.cpp."""
+import concurrent.futures
+import socket
+
 import pytest
 
 from alertscene import AlertScene, threshold_rule
@@ -7,7 +10,7 @@ from cluster import Cluster, own_database_server
 from conftest import begin_step, finish
 from livesocket import LiveSocket
 from node import Node
-from ports import wait_until
+from ports import free_port, wait_until
 from scriptedprometheus import ScriptedPrometheus
 
 
@@ -25,11 +28,38 @@ def cluster(source):
         two.start()
         settings = {"name": "<i>Source", "uid": "prom", "type": "prometheus", "access": "proxy", "url": source.url}
         assert two.nodes[0].api()("POST", "/api/datasources", json=settings).ok
+        for url in (source.url, f"http://127.0.0.1:{free_port()}"):
+            point = {"name": "<u>ops", "type": "webhook", "settings": {"url": url}}
+            assert two.nodes[0].api()("POST", "/api/v1/provisioning/contact-points", json=point).ok
         yield two
 
 
 def test_another_node_is_looked_at_drained_and_resumed(cluster, tmp_path):
     finish(begin_step("nodes", "anotherNodeIsLookedAtDrainedAndResumed", cluster.nodes[0], tmp_path))
+
+
+def test_the_overview_is_saved(cluster, tmp_path):
+    finish(begin_step("nodes", "theOverviewIsSavedAndLeadsToANode", cluster.nodes[0], tmp_path))
+
+
+def test_a_query_of_another_node_is_cancelled(cluster, tmp_path):
+    first, second = cluster.nodes
+
+    def ask(text):
+        return second.api()("POST", "/api/ds/query", json={"from": "now-1h", "to": "now", "queries": [
+            {"refId": "A", "datasource": {"uid": "silent"}, "expr": text, "instant": True}]}).text
+
+    with concurrent.futures.ThreadPoolExecutor() as pool, socket.create_server(("127.0.0.1", 0)) as silent:
+        silent.settimeout(60)
+        assert first.api()("POST", "/api/datasources", json={
+            "name": "Silent", "uid": "silent", "type": "prometheus", "access": "proxy", "jsonData": {"timeout": 120},
+            "url": f"http://127.0.0.1:{silent.getsockname()[1]}"}).ok
+        older = pool.submit(ask, "<i>older")
+        with silent.accept()[0]:
+            pool.submit(ask, "<i>younger")
+            with silent.accept()[0]:
+                finish(begin_step("nodes", "aQueryOfAnotherNodeIsCancelled", first, tmp_path))
+                assert "An administrator cancelled the query" in older.result(60)
 
 
 def test_the_tail_goes_on_at_another_node(cluster, tmp_path):

@@ -1,10 +1,15 @@
-// The pages Nodes and Live against real nodes; test_nodes.py says where they are, and does what a step asks for.
+// The pages Overview, Nodes and Live against real nodes; test_nodes.py says where they are, and does what a step asks for.
 #include "client/wholefile.h"
 #include "pages/nodes/nodespage.h"
+#include "pages/overview/overviewpage.h"
+#include "widgets/chartcursor.h"
+#include "widgets/clustermap.h"
+#include "widgets/readonly.h"
 #include "widgets/tailview.h"
 #include "windowkit.h"
 
 #include <QScrollBar>
+#include <QSignalSpy>
 #include <QTabWidget>
 
 using namespace mdash;
@@ -31,6 +36,22 @@ void showTab(QWidget &page, int number)
     watchModelsOf(page);
 }
 
+void expectOneCrosshairAndZoom(QWidget &page)
+{
+    const auto charts = page.findChildren<Chart *>();
+    QCOMPARE(charts.size(), 6);
+    auto &first = part<ChartCursor>(*charts.first(), u"Values of the chart"_s);
+    auto &last = part<ChartCursor>(*charts.last(), u"Values of the chart"_s);
+    QTest::keyClick(&first, Qt::Key_End);
+    QVERIFY(first.accessibleDescription().contains(u"; "_s));
+    QCOMPARE(last.accessibleDescription().section(u';', 0, 0), first.accessibleDescription().section(u';', 0, 0));
+    const qint64 from = charts.last()->visible().from;
+    QTest::keyClick(&first, Qt::Key_Plus);
+    QVERIFY(charts.last()->visible().from > from);
+    QTest::keyClick(&last, Qt::Key_Escape);
+    QCOMPARE(charts.first()->visible().from, from);
+}
+
 } // namespace
 
 class tst_Nodes : public QObject
@@ -47,6 +68,7 @@ private Q_SLOTS:
         auto &page = part<NodesPage>(window, [](const NodesPage &) { return true; });
         page.showObject(u"<b>two"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page.progress(), Page::Progress::Ready, 30'000);
+        expectOneCrosshairAndZoom(page);
         savePictures(window, u"nodes-metrics"_s);
 
         showTab(page, 1);
@@ -58,6 +80,8 @@ private Q_SLOTS:
         showTab(page, 3);
         WAIT_LONG_TO_SEE(page, u"<b>two|–|Heard|"_s);
         WAIT_LONG_TO_SEE(page, u"<i>Source|Reached|Reached|"_s);
+        WAIT_LONG_TO_SEE(page, u"<u>ops (webhook)|The receiver could not be reached|The receiver could not be reached|"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(seenIn(page).contains(QRegularExpression(uR"(<u>ops \(webhook\)\|[\d.,]+ ms\|[\d.,]+ ms\|)"_s)), 45'000);
         savePictures(window, u"nodes-reach"_s);
 
         showTab(page, 4);
@@ -83,6 +107,49 @@ private Q_SLOTS:
         const QString file = console.folder.filePath(u"diagnostics.json"_s);
         page.saveDiagnostics(file);
         QTRY_VERIFY_WITH_TIMEOUT(readSmall(file).value_or(QByteArray()).contains("\"readiness\""), 30'000);
+        press(page, u"Reload provisioning"_s);
+        const KeyedModel &jobs = console.cluster->jobs().rows();
+        QTRY_COMPARE_WITH_TIMEOUT(console.cluster->jobs().running(), 0, 30'000);
+        const auto &reload = jobs.cells(jobs.index(jobs.rowCount() - 1, 0));
+        QCOMPARE(reload.at(1).text, u"Reload provisioning"_s);
+        QCOMPARE(reload.at(2).state, State::Ok);
+    }
+
+    void theOverviewIsSavedAndLeadsToANode()
+    {
+        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"overview"_s);
+        auto &page = part<OverviewPage>(console.cluster->window(), [](const OverviewPage &) { return true; });
+        QTRY_COMPARE_WITH_TIMEOUT(page.progress(), Page::Progress::Ready, 30'000);
+        savePictures(console.cluster->window(), u"overview"_s);
+        const QString file = qEnvironmentVariable("MDASH_PICTURES", console.folder.path()) + u"/overview.pdf"_s;
+        page.savePdf(file);
+        QTRY_VERIFY_WITH_TIMEOUT(readSmall(file).value_or(QByteArray()).contains("/Subtype /Image"), 30'000);
+
+        const QSignalSpy wanted(&page, &Page::pageWanted);
+        auto &map = part<ClusterMap>(page, [](const ClusterMap &) { return true; });
+        QTest::mouseClick(&map, Qt::LeftButton, {}, {map.width() / 4, 30});
+        QCOMPARE(wanted.value(0), (QVariantList{u"nodes"_s, u"<b>two"_s}));
+    }
+
+    void aQueryOfAnotherNodeIsCancelled()
+    {
+        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"live"_s);
+        MainWindow &window = console.cluster->window();
+        markProduction(window);
+        Page &page = *window.page(u"live"_s);
+        watchModelsOf(page);
+        WAIT_LONG_TO_SEE(page, u"|Silent|<b>two|<i>younger|"_s);
+        auto &running = part<RowsView>(page, u"Running queries"_s);
+        QCOMPARE(running.model()->index(0, 3).data().toString(), u"<i>older"_s);
+        running.setCurrentIndex(running.model()->index(0, 0));
+        press(page, u"Cancel queries…"_s);
+        WAIT_TO_SEE(page, u"type 1 to go on"_s);
+        savePictures(window, u"live-question"_s);
+        enter(page, u"The name of what is deleted"_s, u"1"_s);
+        WAIT_LONG_TO_SEE(page, u"|Query|Cancelled after "_s);
+        QCOMPARE(running.model()->rowCount(), 1);
+        QVERIFY(running.selectedKeys().isEmpty());
+        savePictures(window, u"live-queries"_s);
     }
 
     void theTailGoesOnAtAnotherNode()

@@ -261,8 +261,9 @@ void LicencePage::dropEvent(QDropEvent *event)
 
 void LicencePage::askToRemove()
 {
-    m_question->say(State::Warning, tr("Remove the licence of %1 from all nodes?").arg(m_licence.company),
-                    tr("What it allows is hidden then; dashboards and alerts go on. Esc keeps it."), tr("Remove it"));
+    m_question->askToDestroy(tr("Remove the licence of %1 from all nodes?").arg(m_licence.company),
+                             tr("What it allows is hidden then; dashboards and alerts go on. Esc keeps it."), tr("Remove it"),
+                             m_licence.company.trimmed().isEmpty() ? m_licence.instance : m_licence.company);
 }
 
 void LicencePage::remove()

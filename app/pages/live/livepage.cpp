@@ -1,6 +1,7 @@
 #include "pages/live/livepage.h"
 
 #include "pages/live/liverows.h"
+#include "pages/live/runningqueriesview.h"
 #include "widgets/banner.h"
 #include "widgets/rowsview.h"
 #include "widgets/tailview.h"
@@ -12,24 +13,26 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-LivePage::LivePage(ClusterClient &client, QWidget *parent)
+LivePage::LivePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"live"_s, tr("Live"), tr("System"), u"radio"_s}, parent), m_client(client),
       m_socket(client, {alertStatesChannel, allSavesChannel, allEditorsChannel}), m_connections(connectionColumns()),
       m_connectionsView(new RowsView(m_connections, this)), m_notice(new Banner(this)),
-      m_tail(new TailView(happeningColumns(), tr("Filter what happened"), this))
+      m_tail(new TailView(happeningColumns(), tr("Filter what happened"), this)), m_queries(new RunningQueriesView(client, jobs, this))
 {
     m_connectionsView->setRootIsDecorated(true);
     m_connectionsView->setWideColumn(0);
     m_connectionsView->setAccessibleName(tr("Connections and channels"));
     m_tail->view().setAccessibleName(tr("What happens"));
-    m_tail->view().setEmptyText(tr("Changes of alerts, saves of dashboards and opened editors appear here."));
+    m_tail->view().setEmptyText(tr("Slow queries, changes of alerts, saves of dashboards and opened editors appear here."));
+    addAction(m_queries->cancelAct());
     addActions(m_tail->acts());
     auto *splitter = new QSplitter(Qt::Vertical, this);
+    splitter->addWidget(m_queries);
     splitter->addWidget(m_connectionsView);
     splitter->addWidget(m_tail);
     splitter->setChildrenCollapsible(false);
     splitter->setHandleWidth(10);
-    splitter->setSizes({200, 480});
+    splitter->setSizes({210, 130, 340});
     body().addWidget(m_notice);
     body().addWidget(splitter, 1);
     connect(&m_tail->view(), &RowsView::activated, this, [this](const QModelIndex &row) {
@@ -41,6 +44,10 @@ LivePage::LivePage(ClusterClient &client, QWidget *parent)
 
 void LivePage::hear()
 {
+    connect(m_queries, &RunningQueriesView::ended, this, [this](const QueryReport &query, const QString &node) {
+        Happening one = queryHappening(query, node);
+        m_tail->append(std::move(one.cells), one.link);
+    });
     connect(&m_socket, &LiveTail::began, this, &LivePage::onBegan);
     connect(&m_socket, &LiveTail::refused, this, [this](const QString &channel) { m_refused.append(channel); });
     connect(&m_socket, &LiveTail::failed, this,
@@ -72,6 +79,7 @@ void LivePage::onBegan(const QString &node)
 
 void LivePage::refresh()
 {
+    m_queries->refresh();
     if (std::exchange(m_isAsking, true))
         return;
     m_client.ask<ClusterLive>({.path = u"/api/cluster/live"_s}, this, [this](const Result<ClusterLive> &live) {

@@ -1,20 +1,22 @@
 #pragma once
 
 #include "client/livetail.h"
+#include "models/jobs.h"
 #include "widgets/page.h"
 
 namespace mdash::console {
 
 class RowsView;
+class RunningQueriesView;
 class TailView;
 
-/// Live connections and channels of each node, and a tail of what happens. It listens while it is shown.
+/// Running queries, live connections and channels of each node, and a tail of what happens. It listens while it is shown.
 class LivePage final : public Page
 {
     Q_OBJECT
 
 public:
-    explicit LivePage(ClusterClient &client, QWidget *parent = nullptr);
+    LivePage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
 
     void refresh() override;
 
@@ -32,6 +34,7 @@ private:
     RowsView *m_connectionsView;
     Banner *m_notice;
     TailView *m_tail;
+    RunningQueriesView *m_queries;
     QString m_node; // that is listened at
     QStringList m_refused; // channels
     bool m_isAsking = false;

@@ -100,7 +100,63 @@ Happening dashboardHappening(const JsonValue &news)
             action == "deleted"_L1 ? QStringList() : QStringList{u"dashboards"_s, uid}};
 }
 
+QString sourceTextOf(const QueryReport &query)
+{
+    return query.sourceName.isEmpty() ? LiveRows::tr("%1 of organisation %2").arg(query.sourceType).arg(query.orgId) : query.sourceName;
+}
+
+QString shownTextOf(const QueryReport &query)
+{
+    return query.sourceName.isEmpty() ? LiveRows::tr("Shown to administrators of that organisation only.") : query.text;
+}
+
+Cell queryEndCell(const QueryReport &query)
+{
+    const QString took = durationText(query.ms);
+    if (query.state == "cancelled"_L1)
+        return {LiveRows::tr("Cancelled after %1").arg(took), {}, State::Info};
+    if (query.state == "abandoned"_L1)
+        return {LiveRows::tr("Given up after %1").arg(took), {}, State::Info};
+    if (query.state == "failed"_L1)
+        return {LiveRows::tr("Failed after %1").arg(took), {}, State::Warning};
+    return {LiveRows::tr("Took %1").arg(took), {}, State::Degraded};
+}
+
 } // namespace
+
+std::vector<Column> runningQueryColumns()
+{
+    return {{u"running"_s, LiveRows::tr("Running for"), true},
+            {u"source"_s, LiveRows::tr("Data source")},
+            {u"node"_s, LiveRows::tr("Node")},
+            {u"query"_s, LiveRows::tr("Query")}};
+}
+
+std::vector<Row> runningQueryRows(const ClusterQueries &queries)
+{
+    std::vector<Row> rows;
+    for (const QueriesAtNode &node : queries.nodes) {
+        for (const QueryReport &query : node.answer.value_or(NodeQueries()).running) {
+            const QString path = u"/api/cluster/nodes/%1/queries/%2/cancel"_s.arg(node.id, QString::number(query.id));
+            const QString source = sourceTextOf(query), text = shownTextOf(query);
+            rows.push_back({
+                path,
+                {{durationText(query.ms), query.ms},
+                 {source.left(60), {}, State::None, source},
+                 {node.name, {}},
+                 {text.simplified(), {}, State::None, text}},
+            });
+        }
+    }
+    return rows;
+}
+
+Happening queryHappening(const QueryReport &query, const QString &node)
+{
+    auto cells = happeningCells(LiveRows::tr("Query"), queryEndCell(query), sourceTextOf(query), node, shownTextOf(query));
+    cells.front().text = timeText(query.startedAt + query.ms);
+    return {std::move(cells), query.sourceUid.isEmpty() ? QStringList() : QStringList{u"data-sources"_s, query.sourceUid}};
+}
 
 std::vector<Column> connectionColumns()
 {

@@ -49,8 +49,10 @@ bool NodeMatrix::setNodes(const ClusterReport &cluster, bool withGone)
 
 void NodeMatrix::addRow(const QString &key, const Cell &title)
 {
-    if (std::ranges::find(m_rows, key, &Row::key) != m_rows.end())
-        return;
+    if (const auto row = std::ranges::find(m_rows, key, &Row::key); row != m_rows.end()) {
+        row->cells.front().text = title.text;
+        return m_model->setRows(m_rows);
+    }
     std::vector<Cell> cells{title};
     cells.front().order = ++m_added;
     cells.resize(m_nodes.size() + 1, {u"…"_s, {}});

@@ -77,7 +77,13 @@ void NodesPage::makeActs(FilterBar &bar)
         chooseFileToWrite(this, tr("Save the diagnostics"), u"diagnostics-%1.json"_s.arg(name),
                           [this](const QString &path) { saveDiagnostics(path); });
     });
-    for (QAction *act : {m_drain, m_resume, m_diagnostics})
+    QAction *reload = changesCluster(addAction(icon(u"refresh-cw"_s), tr("Reload provisioning"), this, [this] {
+        const ApiCall call = ApiCall::order("POST", u"/api/admin/provisioning/dashboards/reload"_s); // takes files of all kinds
+        runOrders(m_client, m_jobs, this, tr("Reload provisioning"),
+                  {{.about = m_client.state().nodeName, .call = call, .twice = Order::Twice::Harmless}}, {});
+    }));
+    reload->setToolTip(tr("Applies the provisioning files now. Settings are read only when a node starts."));
+    for (QAction *act : {m_drain, m_resume, m_diagnostics, reload})
         bar.add(act);
 }
 
@@ -185,8 +191,7 @@ void NodesPage::askToDrain()
             ? tr("Balancers stop sending to it; its live connections and its alert rules move to other nodes. Nodes that stay ready: %1.")
                   .arg(others)
             : tr("No other node is ready: balancers will have none to send to, and no node will record alerts.");
-    m_question->say(others > 0 ? State::Warning : State::Down, tr("Drain %1?").arg(node->name), impact + u' ' + tr("Esc keeps it serving."),
-                    tr("Drain it"));
+    m_question->askToDestroy(tr("Drain %1?").arg(node->name), impact + u' ' + tr("Esc keeps it serving."), tr("Drain it"), node->name);
     if (auto *yes = m_question->findChild<QPushButton *>())
         yes->setFocus();
 }

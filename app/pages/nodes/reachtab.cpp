@@ -14,20 +14,26 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-/// What the tab reads of GET /api/datasources.
-struct SourceToReach
+/// What the tab reads of a data source, or of an integration of a contact point.
+struct ServerToReach
 {
-    QString uid, name;
+    QString uid, name, type;
 };
 template<>
-inline constexpr auto members<SourceToReach> = std::tuple{member("uid", &SourceToReach::uid), member("name", &SourceToReach::name)};
+inline constexpr auto members<ServerToReach> =
+    std::tuple{member("uid", &ServerToReach::uid), member("name", &ServerToReach::name), member("type", &ServerToReach::type)};
 
 } // namespace mdash
 
 namespace mdash::console {
 namespace {
 
-const QString sourceRowPrefix = u"source "_s, nodeRowPrefix = u"node "_s;
+const QString outsideRowPrefix = u"outside "_s, nodeRowPrefix = u"node "_s;
+
+QString encodedUidOf(const ServerToReach &server)
+{
+    return QString::fromLatin1(QUrl::toPercentEncoding(server.uid));
+}
 
 Cell silentCell()
 {
@@ -41,12 +47,14 @@ Cell redisCell(const QString &redis)
     return redis == "ok"_L1 ? Cell{ReachTab::tr("Reached"), {}, State::Ok} : Cell{ReachTab::tr("Not reached"), {}, State::Down};
 }
 
-Cell sourceCell(const SourceHealthAtNode &health)
+Cell outsideCell(const SourceHealthAtNode &health)
 {
     const QString message = serverText(health.message);
     if (health.status == "SILENT"_L1)
         return silentCell();
-    return health.status == "OK"_L1 ? Cell{ReachTab::tr("Reached"), {}, State::Ok, message} : Cell{message, {}, State::Down, message};
+    if (health.status != "OK"_L1)
+        return {message, {}, State::Down, message};
+    return {health.ms ? ReachTab::tr("%1 ms").arg(numberText(health.ms, 1)) : ReachTab::tr("Reached"), {}, State::Ok, message};
 }
 
 } // namespace
@@ -54,7 +62,7 @@ Cell sourceCell(const SourceHealthAtNode &health)
 ReachTab::ReachTab(ClusterClient &client, QWidget *parent)
     : NodeTab(parent), m_client(client), m_matrix(new NodeMatrix(tr("Reach"), tr("Is reached by"), this)), m_checkedAt(new QLabel(this))
 {
-    auto *again = new QPushButton(icon(u"refresh-cw"_s), tr("Check the data sources again"), this);
+    auto *again = new QPushButton(icon(u"refresh-cw"_s), tr("Check again"), this);
     m_checkedAt->setTextFormat(Qt::PlainText);
     m_checkedAt->setWordWrap(true);
     auto *row = new QHBoxLayout;
@@ -62,7 +70,7 @@ ReachTab::ReachTab(ClusterClient &client, QWidget *parent)
     row->addWidget(again);
     body().addLayout(row);
     body().addWidget(m_matrix, 1);
-    connect(again, &QPushButton::clicked, this, &ReachTab::checkSources);
+    connect(again, &QPushButton::clicked, this, &ReachTab::checkOutside);
 }
 
 void ReachTab::look(const ClusterReport &cluster, const MemberReport &)
@@ -72,7 +80,7 @@ void ReachTab::look(const ClusterReport &cluster, const MemberReport &)
         m_matrix->addRow(u"redis"_s, {.text = u"Redis"_s, .order = {}, .icon = u"radio"_s});
         for (const MemberReport &node : m_matrix->nodes())
             m_matrix->addRow(nodeRowPrefix + node.id, {.text = node.name, .order = {}, .icon = u"server"_s});
-        checkSources();
+        checkOutside();
     }
     if (std::exchange(m_isAsking, true))
         return;
@@ -99,42 +107,64 @@ void ReachTab::showReach(const ReachAtNode &node)
     }
 }
 
-void ReachTab::checkSources()
+void ReachTab::checkOutside()
 {
-    using Sources = std::vector<SourceToReach>;
-    m_client.ask<Sources>({.path = u"/api/datasources"_s}, this, [this](const Result<Sources> &sources) {
+    using Servers = std::vector<ServerToReach>;
+    const auto take = [this](const Result<Servers> &sources, const Result<Servers> &receivers) {
+        std::vector<Check> checks;
+        for (const ServerToReach &one : sources.value_or(Servers()))
+            checks.push_back({outsideRowPrefix + "source "_L1 + one.uid,
+                              {.text = one.name, .order = {}, .icon = u"chart-line"_s},
+                              u"/api/datasources/uid/%1/health/nodes"_s.arg(encodedUidOf(one))});
+        for (const ServerToReach &one : receivers.value_or(Servers()))
+            checks.push_back({outsideRowPrefix + "receiver "_L1 + one.uid,
+                              {.text = u"%1 (%2)"_s.arg(one.name, one.type), .order = {}, .icon = u"bell"_s},
+                              one.type == "email"_L1 ? QString() : u"/api/alerting/integrations/%1/reach"_s.arg(encodedUidOf(one))});
+        QStringList said{tr("Data sources and receivers of this organisation as of %1. Receivers are connected to, and sent nothing.")
+                             .arg(timeText(QDateTime::currentMSecsSinceEpoch()))};
         if (!sources)
-            return m_checkedAt->setText(tr("Data sources are not checked: %1").arg(sources.error().detail));
-        m_checkedAt->setText(tr("Data sources of this organisation as of %1.").arg(timeText(QDateTime::currentMSecsSinceEpoch())));
-        m_unchecked.clear();
-        for (const SourceToReach &source : *sources) {
-            m_unchecked.append(source.uid);
-            m_matrix->addRow(sourceRowPrefix + source.uid, {.text = source.name, .order = {}, .icon = u"chart-line"_s});
-            m_matrix->setAll(sourceRowPrefix + source.uid, {u"…"_s, {}});
-        }
-        m_matrix->removeRows(
-            [this](const QString &key) { return key.startsWith(sourceRowPrefix) && !m_unchecked.contains(key.section(u' ', 1)); });
-        checkNextSource();
+            said.append(tr("Data sources are not checked: %1").arg(sources.error().detail));
+        if (!receivers)
+            said.append(tr("Receivers are not checked: %1").arg(receivers.error().detail));
+        m_checkedAt->setText(said.join(u'\n'));
+        begin(checks);
+    };
+    m_client.ask<Servers>({.path = u"/api/datasources"_s}, this, [this, take](const Result<Servers> &sources) {
+        m_client.ask<Servers>({.path = u"/api/v1/provisioning/contact-points"_s}, this,
+                              [take, sources](const Result<Servers> &receivers) { take(sources, receivers); });
     });
 }
 
+void ReachTab::begin(const std::vector<Check> &checks)
+{
+    const Cell byMail{tr("Not checked"), {}, State::None, tr("Only a test message tells whether the mail server is reached.")};
+    m_unchecked.clear();
+    for (const Check &check : checks) {
+        m_matrix->addRow(check.row, check.title);
+        m_matrix->setAll(check.row, check.path.isEmpty() ? byMail : Cell{u"…"_s, {}});
+        if (!check.path.isEmpty())
+            m_unchecked.append(check);
+    }
+    m_matrix->removeRows([&checks](const QString &key) {
+        return key.startsWith(outsideRowPrefix) && std::ranges::find(checks, key, &Check::row) == checks.end();
+    });
+    checkNext();
+}
+
 /// Three at a time: the other requests of the window need connections, too.
-void ReachTab::checkNextSource()
+void ReachTab::checkNext()
 {
     for (; m_checking < 3 && !m_unchecked.isEmpty(); ++m_checking) {
-        const QString uid = m_unchecked.takeFirst();
-        const QString path = u"/api/datasources/uid/%1/health/nodes"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(uid)));
-        m_client.ask<SourceHealthReport>(
-            {.path = path}, this, [this, row = sourceRowPrefix + uid](const Result<SourceHealthReport> &health) {
-                m_matrix->setAll(row, health ? silentCell() : Cell{tr("Not checked"), {}, State::Unknown, health.error().detail});
-                for (const SourceHealthAtNode &at : health.value_or(SourceHealthReport()).nodes) {
-                    if (const auto node = std::ranges::find(m_matrix->nodes(), at.name, &MemberReport::name);
-                        node != m_matrix->nodes().end())
-                        m_matrix->set(row, node->id, sourceCell(at));
-                }
-                --m_checking;
-                checkNextSource();
-            });
+        const Check check = m_unchecked.takeFirst();
+        m_client.ask<SourceHealthReport>({.path = check.path}, this, [this, row = check.row](const Result<SourceHealthReport> &health) {
+            m_matrix->setAll(row, health ? silentCell() : Cell{tr("Not checked"), {}, State::Unknown, health.error().detail});
+            for (const SourceHealthAtNode &at : health.value_or(SourceHealthReport()).nodes) {
+                if (const auto node = std::ranges::find(m_matrix->nodes(), at.name, &MemberReport::name); node != m_matrix->nodes().end())
+                    m_matrix->set(row, node->id, outsideCell(at));
+            }
+            --m_checking;
+            checkNext();
+        });
     }
 }
 

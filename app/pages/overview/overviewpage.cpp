@@ -2,38 +2,45 @@
 
 #include "client/servertext.h"
 #include "models/clusterrows.h"
+#include "pages/overview/paperreport.h"
 #include "widgets/banner.h"
 #include "widgets/clustermap.h"
+#include "widgets/filechoice.h"
+#include "widgets/icons.h"
 #include "widgets/nodecharts.h"
 #include "widgets/rowsview.h"
+
+#include <QAction>
+#include <QDateTime>
+#include <QToolButton>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-OverviewPage::OverviewPage(ClusterClient &client, ClusterNews &news, QWidget *parent)
-    : Page({u"overview"_s, tr("Overview"), {}, u"gauge"_s}, parent), m_client(client), m_news(news), m_health(new Banner(this)),
-      m_map(new ClusterMap(this)), m_charts(new NodeCharts(client, false, this)), m_nodes(nodeColumns()), m_findings(findingColumns()),
-      m_events(eventColumns()), m_nodesView(new RowsView(m_nodes, this)), m_findingsView(new RowsView(m_findings, this))
+OverviewPage::OverviewPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent)
+    : Page({u"overview"_s, tr("Overview"), {}, u"gauge"_s}, parent), m_client(client), m_news(news), m_jobs(jobs),
+      m_health(new Banner(this)), m_map(new ClusterMap(this)), m_charts(new NodeCharts(client, false, this)), m_nodes(nodeColumns()),
+      m_findings(findingColumns()), m_events(eventColumns()), m_nodesView(new RowsView(m_nodes, this)),
+      m_findingsView(new RowsView(m_findings, this)), m_eventsView(new RowsView(m_events, this))
 {
-    auto *events = new RowsView(m_events, this);
     m_nodesView->setWideColumn(1);
     m_nodesView->setAccessibleName(tr("Nodes"));
-    events->setWideColumn(2);
-    events->setAccessibleName(tr("Events"));
-    events->setEmptyText(tr("Nothing has happened yet."));
-    events->sortByColumn(0, Qt::DescendingOrder);
+    m_eventsView->setWideColumn(2);
+    m_eventsView->setAccessibleName(tr("Events"));
+    m_eventsView->setEmptyText(tr("Nothing has happened yet."));
+    m_eventsView->sortByColumn(0, Qt::DescendingOrder);
     m_findingsView->setWideColumn(1);
     m_findingsView->setAccessibleName(tr("Findings"));
     for (RowsView *view : {m_nodesView, m_findingsView})
         view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
     m_findingsView->hide();
-    body().addWidget(m_health);
+    body().addLayout(makeHead());
     body().addWidget(m_map);
     body().addWidget(m_charts);
     body().addWidget(m_nodesView);
     body().addWidget(m_findingsView);
-    body().addWidget(events, 1);
+    body().addWidget(m_eventsView, 1);
     connect(&news, &ClusterNews::changed, this, &OverviewPage::follow);
     connect(m_charts, &NodeCharts::failed, this, &OverviewPage::setFailed);
     connect(m_charts, &NodeCharts::answered, this, [this] {
@@ -43,8 +50,44 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterNews &news, QWidget *pa
     followNodes();
 }
 
+QLayout *OverviewPage::makeHead()
+{
+    QAction *pdf = addAction(icon(u"file-text"_s), tr("Save as PDF…"), this, [this] {
+        chooseFileToWrite(this, tr("Save the overview"), u"overview.pdf"_s, [this](const QString &path) { savePdf(path); });
+    });
+    pdf->setShortcut(QKeySequence::Print);
+    auto *button = new QToolButton(this);
+    button->setDefaultAction(pdf);
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    auto *head = new QHBoxLayout;
+    head->addWidget(m_health, 1);
+    head->addWidget(button, 0, Qt::AlignRight);
+    return head;
+}
+
+void OverviewPage::savePdf(const QString &path)
+{
+    const QString time = QLocale().toString(QDateTime::fromMSecsSinceEpoch(answeredAt()), QLocale::LongFormat);
+    PaperReport report(tr("Overview"));
+    report.addText(answeredAt() > 0 ? tr("As %1 saw it on %2.").arg(m_client.state().nodeName, time) : tr("No answer."));
+    report.addText(m_health->accessibleName());
+    report.addPicture(*m_map);
+    report.addPicture(*m_charts);
+    for (const RowsView *view : {m_nodesView, m_findingsView, m_eventsView})
+        report.addTable(view->accessibleName(), view->rows());
+    const auto end = [jobs = QPointer(&m_jobs), job = m_jobs.start(tr("Save the overview to %1").arg(path))](const Result<void> &saved) {
+        if (jobs)
+            saved ? jobs->finish(job) : jobs->fail(job, saved.error());
+    };
+    QThreadPool::globalInstance()->start([report, path, end] {
+        QMetaObject::invokeMethod(
+            QCoreApplication::instance(), [end, saved = report.savePdf(path)] { end(saved); }, Qt::QueuedConnection);
+    });
+}
+
 void OverviewPage::followNodes()
 {
+    connect(m_map, &ClusterMap::nodeClicked, this, [this](const QString &name) { Q_EMIT pageWanted(u"nodes"_s, name); });
     connect(m_nodesView, &RowsView::selectionMoved, this, [this] {
         const QString name = m_nodesView->selectionModel()->selectedRows().value(0).data().toString();
         Q_EMIT objectChanged(name, name);
