@@ -32,14 +32,6 @@ Result<ReceiverTest> testOfStoredIntegration(NotificationConfigStore &configs, O
     return test;
 }
 
-void tellConnections(const QFuture<Result<void>> &connected, const TellAnswer &tell)
-{
-    whenFinished(connected, [tell, begun = std::chrono::steady_clock::now()](const Result<void> &done) {
-        const auto took = std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - begun);
-        tell(done ? healthAnswerOf(true, {}, static_cast<double>(took.count()) / 1000) : healthAnswerOf(false, done.error().detail));
-    });
-}
-
 } // namespace
 
 void WhatIfWorker::answer(const NodeQuestion &question, const TellAnswer &tell)
@@ -50,8 +42,11 @@ void WhatIfWorker::answer(const NodeQuestion &question, const TellAnswer &tell)
     const auto test = testOfStoredIntegration(integrations.configs, caller.orgId, question.subject);
     if (!test)
         return tell(healthAnswerOf(false, test.error().detail));
-    if (question.kind == NodeQuestion::Kind::ReceiverReach)
-        return tellConnections(integrations.tests.connect(caller, alert, *test), tell);
+    if (question.kind == NodeQuestion::Kind::ReceiverReach) {
+        return whenFinished(integrations.tests.connect(caller, alert, *test), [tell](const Result<double> &ms) {
+            tell(ms ? healthAnswerOf(true, {}, *ms) : healthAnswerOf(false, ms.error().detail));
+        });
+    }
     const auto running = integrations.tests.run(caller, alert, {*test});
     if (!running)
         return tell(healthAnswerOf(false, running.error().detail));

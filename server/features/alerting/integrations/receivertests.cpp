@@ -153,28 +153,30 @@ Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &c
     return future;
 }
 
-QFuture<Result<void>> ReceiverTests::connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test)
+QFuture<Result<double>> ReceiverTests::connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test)
 {
     auto stored = m_configs.document(caller.orgId);
     const auto integration = stored ? integrationOf(caller, test.draft, *stored) : tl::unexpected(stored.error());
     if (!integration)
-        return readyFuture(Result<void>(tl::unexpected(integration.error())));
+        return readyFuture(Result<double>(tl::unexpected(integration.error())));
     if (const QString problem = whyIntegrationFails(*integration, m_node.mailer.isOn()); !problem.isEmpty())
-        return readyFuture(Result<void>(fail(ErrorCode::InvalidInput, problem)));
+        return readyFuture(Result<double>(fail(ErrorCode::InvalidInput, problem)));
     const TestMessage message = testMessageOf(sampleSubject(alert, test.receiver, m_node), alert, {.orgId = caller.orgId}, *integration);
     std::vector<QFuture<Result<EgressResponse>>> tries;
-    for (EgressRequest &request : serviceRequests(OutgoingMessage(message.claim, *integration))) {
+    ServiceRequests requests = serviceRequests(OutgoingMessage(message.claim, *integration));
+    const auto begun = std::chrono::steady_clock::now();
+    for (EgressRequest &request : requests) {
         request.connectsOnly = true;
         tries.push_back(m_egress.send(std::move(request)));
     }
     if (tries.empty())
-        return readyFuture(Result<void>(fail(ErrorCode::InvalidInput, QStringLiteral("the integration would send no message"))));
-    return whenFinished(whenAllAnswered(tries), [](const QList<QFuture<Result<EgressResponse>>> &all) -> Result<void> {
+        return readyFuture(Result<double>(fail(ErrorCode::InvalidInput, QStringLiteral("the integration would send no message"))));
+    return whenFinished(whenAllAnswered(tries), [begun](const QList<QFuture<Result<EgressResponse>>> &all) -> Result<double> {
         for (const auto &one : all) {
             if (const auto connected = takeResultOf(one); !connected)
                 return tl::unexpected(connected.error());
         }
-        return {};
+        return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begun).count();
     });
 }
 

@@ -34,8 +34,9 @@ public:
     /// A draft with the uid of a stored integration may use its secrets, as when it is saved. Finished when all stand in the ledger.
     [[nodiscard]] Result<QFuture<std::vector<ReceiverTest>>> run(const Principal &caller, const AlertInstance &alert,
                                                                  std::vector<ReceiverTest> tests);
-    /// Connects to each host that a message would go to, with TLS where it has that, and sends nothing. Not for e-mail.
-    [[nodiscard]] QFuture<Result<void>> connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test);
+    /// Connects to each host that a message would go to, with TLS where it has that, and sends nothing. Answers the milliseconds that it
+    /// took. Not for e-mail.
+    [[nodiscard]] QFuture<Result<double>> connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test);
 
 private:
     Result<Integration> integrationOf(const Principal &caller, IntegrationDraft draft, NotificationDocument &stored);
