@@ -1,5 +1,6 @@
 #include "features/queries/countedbackend.h"
 
+#include "features/queries/runningqueries.h"
 #include "platform/work/executor.h"
 
 namespace mdash {
@@ -17,11 +18,13 @@ void count(QueryCounters &counters, OrgId orgId, const std::string &uid, const Q
 
 } // namespace
 
-CountedBackend::CountedBackend(std::shared_ptr<DataSourceBackend> inner, QueryCounters &counters) : m_inner(std::move(inner)), m_counters(counters) {}
+CountedBackend::CountedBackend(std::shared_ptr<DataSourceBackend> inner, QueryCounters &counters, RunningQueries &running)
+    : m_inner(std::move(inner)), m_counters(counters), m_running(running)
+{}
 
 QFuture<QueryResults> CountedBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
 {
-    auto answer = m_inner->query(source, std::move(queries));
+    auto answer = m_running.run(*m_inner, source, std::move(queries));
     if (answer.isFinished()) {
         count(m_counters, source.orgId, source.uid, *answer.constBegin());
         return answer;

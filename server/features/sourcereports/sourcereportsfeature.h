@@ -5,44 +5,22 @@
 
 namespace mdash {
 
-class EventBus;
-
-struct SourceReportsWorker;
-
-/// Checks a data source when any node asks all of them, and gathers the answers to this node's own questions.
-class SourceReportsNode
-{
-public:
-    using Needs = Uses<QueriesNode>;
-    using Worker = SourceReportsWorker;
-
-    SourceReportsNode(NodeBase &node, Needs needs);
-    void follow(EventBus &bus);
-    void attach(PostTo<Worker> toWorker);
-    void stop() { attach(nullptr); }
-    void tick();
-
-    const std::shared_ptr<HealthRounds> rounds;
-
-private:
-    void answer(Worker &worker, const QString &question);
-    void post(std::function<void(Worker &)> job);
-
-    NodeBase &m_node;
-    SourceLoads &m_loads;
-    std::mutex m_mutex; // guards m_post
-    PostTo<Worker> m_post;
-};
-
 struct SourceReportsWorker
 {
-    using Needs = Uses<SourceReportsNode, DataSourcesWorker, QueriesWorker>;
-    SourceReportsWorker(WorkerBase &worker, Needs needs);
+    using Needs = Uses<NodeRounds, QueriesNode, DataSourcesWorker, QueriesWorker>;
+    SourceReportsWorker(WorkerBase &worker, Needs needs)
+        : queries(needs.get<QueriesWorker>().service), loads(needs.get<QueriesNode>().counters().bySource),
+          routes(worker, needs.get<DataSourcesWorker>().service, needs.get<NodeRounds>())
+    {}
     void declare(Router &router) { routes.declare(router); }
+    /// Checks a data source.
+    void answer(const NodeQuestion &question, const TellAnswer &tell);
 
-    Database &database;
     QueryService &queries;
+    SourceLoads &loads;
     SourceReportsRoutes routes;
 };
+
+using SourceReportsNode = AnsweringNode<SourceReportsWorker, NodeQuestion::Kind::SourceHealth>;
 
 } // namespace mdash
