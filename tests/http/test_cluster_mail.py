@@ -48,13 +48,16 @@ def test_one_mail_says_what_happened_and_what_to_do(make_cluster, mailbox):
     assert len(mailbox.messages) == 1
 
 
-def test_the_mail_outlives_the_node_and_the_mail_server(make_cluster):
+def test_the_mail_outlives_the_node_and_the_mail_server_and_is_in_the_users_language(make_cluster):
     mailbox = Mailbox()  # not yet there
     cluster = make_cluster(2, None, mailbox.settings())
+    assert cluster.nodes[0].api()("PUT", "/api/user/preferences", json={"language": "de"}).ok
     assert use(copied_session(cluster), cluster.nodes[0]).status == 401
     cluster.nodes[0].kill()
     assert cluster.sql("SELECT COUNT(*) FROM session_notice") == [["1"]]
     with mailbox:
         cluster.sql("UPDATE cluster_lease SET lease_until = 1 WHERE name = 'job:session-notices'")  # of the dead node, a minute from now
         cluster.sql("UPDATE cluster_job SET due_at = 1 WHERE name = 'session-notices'")
-        assert mailbox.wait_for(1)[0]["message-id"].startswith("<session-notice-")
+        message = mailbox.wait_for(1)[0]
+    assert message["message-id"].startswith("<session-notice-")
+    assert message["subject"] == "Ihre Sitzung wurde beendet" and "Firefox 133.0 unter Linux" in text_of(message)

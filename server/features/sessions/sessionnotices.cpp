@@ -1,6 +1,7 @@
 #include "features/sessions/sessionnotices.h"
 
 #include "features/mail/letter.h"
+#include "features/preferences/preferredlanguages.h"
 #include "features/sessions/sessionnoticesstore.h"
 #include "features/sessions/useragent.h"
 
@@ -16,22 +17,34 @@ constexpr qint64 mostAtOnce = 100;
 constexpr std::chrono::hours newsFor{24};
 constexpr std::chrono::minutes noticeEvery{60}; // for what was not sent; a new notice makes the job due at once
 
-QString browserOf(const QString &userAgent)
+QString browserOf(const QString &userAgent, const Language &language)
 {
     const UserAgent parsed = parseUserAgent(userAgent);
-    return (parsed.browser + u' ' + parsed.browserVersion).trimmed() + u" on "_s + (parsed.os + u' ' + parsed.osVersion).trimmed();
+    //: %1: a browser, %2: an operating system
+    const QString text = language.translate("Mail", "%1 on %2");
+    return text.arg((parsed.browser + u' ' + parsed.browserVersion).trimmed(), (parsed.os + u' ' + parsed.osVersion).trimmed());
 }
 
-Mail letterOf(const SessionNotice &notice, const QString &rootUrl)
+QString timeOf(const SessionNotice &notice, const Language &language)
 {
-    const QDateTime time = QDateTime::fromMSecsSinceEpoch(notice.endedAt, Qt::UTC);
-    Mail mail = letter({notice.email, notice.name}, u"Your session was ended"_s,
-                       {{u"Hello %1,"_s.arg(notice.name)},
-                        {u"an old key of a session of yours was used at %1. This happens when somebody has copied the session from a browser,"
-                         " so it was ended: whoever used it has to sign in again."_s.arg(rootUrl)},
-                        {u"When: %1 UTC\nAddress: %2\nBrowser: %3"_s.arg(QLocale::c().toString(time, u"d MMMM yyyy, HH:mm"_s), notice.clientIp, browserOf(notice.userAgent))},
-                        {u"What to do: change your password, which signs out all other browsers"_s, rootUrl + u"profile/password"_s},
-                        {u"Then look at who is signed in as you"_s, rootUrl + u"profile/sessions"_s}});
+    //: a date and time, in the notation of QDateTime::toString()
+    const QString pattern = language.translate("Mail", "d MMMM yyyy, HH:mm");
+    return QLocale(language.tag()).toString(QDateTime::fromMSecsSinceEpoch(notice.endedAt, Qt::UTC), pattern);
+}
+
+Mail letterOf(const SessionNotice &notice, const Language &language, const QString &rootUrl)
+{
+    const QString what = language.translate("Mail", "an old key of a session of yours was used at %1. This happens when somebody has copied"
+                                                    " the session from a browser, so it was ended: whoever used it has to sign in again.");
+    const QString facts = language.translate("Mail", "When: %1 UTC\nAddress: %2\nBrowser: %3");
+    Mail mail = letter({notice.email, notice.name}, language.translate("Mail", "Your session was ended"),
+                       {{language.translate("Mail", "Hello %1,").arg(notice.name)},
+                        {what.arg(rootUrl)},
+                        {facts.arg(timeOf(notice, language), notice.clientIp, browserOf(notice.userAgent, language))},
+                        {language.translate("Mail", "What to do: change your password, which signs out all other browsers"),
+                         rootUrl + u"profile/password"_s},
+                        {language.translate("Mail", "Then look at who is signed in as you"), rootUrl + u"profile/sessions"_s}},
+                       language.tag());
     mail.id = u"session-notice-%1-%2"_s.arg(notice.id).arg(notice.endedAt);
     return mail;
 }
@@ -41,16 +54,17 @@ bool mayWorkLater(const Error &error)
     return error.code == ErrorCode::Unavailable || error.code == ErrorCode::Timeout;
 }
 
-Result<qint64> sendNotices(Database &database, const JobGuard &guard, Mailer &mailer, const QString &rootUrl)
+Result<qint64> sendNotices(Database &database, const JobGuard &guard, Mailer &mailer, const QString &rootUrl, const Settings &settings)
 {
     SessionNoticesStore store(database);
+    PreferredLanguages languages(database, settings);
     const auto guarded = [&](auto change) { return database.transact([&](Transaction &) { return guard().and_then(change); }); };
     const auto due = guarded([&] { return store.removeOlderThan(newsFor); }).and_then([&] { return store.list(mostAtOnce); });
     if (!due)
         return tl::unexpected(due.error());
     std::vector<QFuture<Result<void>>> answers;
     for (const SessionNotice &notice : *due)
-        answers.push_back(mailer.send(letterOf(notice, rootUrl)));
+        answers.push_back(mailer.send(letterOf(notice, languages.of(notice.orgId, notice.userId), rootUrl)));
     Result<qint64> outcome = static_cast<qint64>(due->size());
     for (std::size_t i = 0; i < answers.size(); ++i) {
         const Result<void> sent = answers[i].result();
@@ -64,10 +78,11 @@ Result<qint64> sendNotices(Database &database, const JobGuard &guard, Mailer &ma
 
 } // namespace
 
-PeriodicJob sessionNoticesJob(Mailer &mailer, const QString &rootUrl)
+PeriodicJob sessionNoticesJob(Mailer &mailer, const QString &rootUrl, const Settings &settings)
 {
-    return {SessionNoticesStore::job(), noticeEvery,
-            [&mailer, rootUrl](Database &database, const JobGuard &guard) { return sendNotices(database, guard, mailer, rootUrl); }};
+    return {SessionNoticesStore::job(), noticeEvery, [&mailer, rootUrl, &settings](Database &database, const JobGuard &guard) {
+                return sendNotices(database, guard, mailer, rootUrl, settings);
+            }};
 }
 
 } // namespace mdash

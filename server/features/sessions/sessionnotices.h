@@ -1,6 +1,7 @@
 #pragma once
 
 #include "platform/cluster/jobs.h"
+#include "platform/config/settings.h"
 #include "platform/net/mailer.h"
 
 namespace mdash {
@@ -9,7 +10,7 @@ namespace mdash {
 /// take now is tried again each minute for a day. Whoever breaks off between the server's yes and the next statement has the
 /// mail sent twice, with one Message-ID. Where no mail is sent, nobody is told.
 ///
-/// @p mailer outlives the job; @p rootUrl ends in '/'.
-[[nodiscard]] PeriodicJob sessionNoticesJob(Mailer &mailer, const QString &rootUrl);
+/// @p mailer and @p settings outlive the job; @p rootUrl ends in '/'.
+[[nodiscard]] PeriodicJob sessionNoticesJob(Mailer &mailer, const QString &rootUrl, const Settings &settings);
 
 } // namespace mdash

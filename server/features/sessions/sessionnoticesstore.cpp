@@ -21,12 +21,15 @@ Result<void> SessionNoticesStore::insert(UserId userId, const QString &clientIp,
 
 Result<std::vector<SessionNotice>> SessionNoticesStore::list(qint64 most)
 {
-    return m_database.select(u"SELECT n.id, n.ended_at, n.client_ip, n.user_agent, u.name, u.login, u.email FROM session_notice n"
-                             " LEFT JOIN user_account u ON u.id = n.user_id ORDER BY n.id LIMIT ?"_s,
-                             {most}, [](const Row &row) {
-                                 const QString name = row.text(4);
-                                 return SessionNotice{row.integer(0), row.integer(1), row.text(2), row.text(3), name.isEmpty() ? row.text(5) : name, row.text(6)};
-                             });
+    return m_database.select(
+        u"SELECT n.id, n.ended_at, n.client_ip, n.user_agent, u.name, u.login, u.email, n.user_id, u.org_id"
+        " FROM session_notice n LEFT JOIN user_account u ON u.id = n.user_id ORDER BY n.id LIMIT ?"_s,
+        {most}, [](const Row &row) {
+            const QString name = row.text(4);
+            return SessionNotice{
+                row.integer(0), row.integer(1),         row.text(2),          row.text(3), name.isEmpty() ? row.text(5) : name,
+                row.text(6),    UserId{row.integer(7)}, OrgId{row.integer(8)}};
+        });
 }
 
 Result<void> SessionNoticesStore::remove(qint64 id)

@@ -11,6 +11,8 @@ struct SessionNotice
     qint64 endedAt = 0;          // ms
     QString clientIp, userAgent; // of who used the token
     QString name, email;         // of the user; empty if he is gone
+    UserId userId;
+    OrgId orgId; // where he last worked
 };
 
 /// Rows of session_notice: news that wait for the mail server.

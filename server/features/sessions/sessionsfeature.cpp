@@ -104,7 +104,7 @@ std::vector<PeriodicJob> SessionsNode::jobs(NodeBase &node)
                        [lifetimes](Database &database) {
                            return SessionsStore(database).removeEnded(lifetimes, endedSessionsKeptFor, Jobs::batchRows);
                        }),
-            sessionNoticesJob(node.mailer, node.rootUrl.toString(QUrl::FullyEncoded)),
+            sessionNoticesJob(node.mailer, node.rootUrl.toString(QUrl::FullyEncoded), *node.settings),
             guardedJob(u"login-throttles"_s, 10min,
                        [](Database &database) { return LoginThrottleStore(database).removeOver(Jobs::batchRows); })};
 }
