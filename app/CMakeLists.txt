@@ -14,8 +14,7 @@ endfunction()
 
 mdash_add_console_library(mdash_console_client client
     LINKS mdash_viewreader Qt6::Network
-    PRIVATE_LINKS qt6keychain Qt6::WebSockets)
-target_include_directories(mdash_console_client PRIVATE ${PROJECT_SOURCE_DIR}/translations)
+    PRIVATE_LINKS mdash_nodesentences qt6keychain Qt6::WebSockets)
 mdash_add_console_library(mdash_console_models models LINKS mdash_console_client mdash_panels)
 mdash_add_console_library(mdash_console_widgets widgets
     LINKS mdash_console_models mdash_drawing Qt6::Widgets

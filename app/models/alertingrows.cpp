@@ -1,5 +1,6 @@
 #include "models/alertingrows.h"
 
+#include "client/servertext.h"
 #include "models/clusterrows.h"
 #include "models/texts.h"
 
@@ -180,7 +181,7 @@ std::vector<Row> holderRows(const AlertShardsAnswer &shards, qint64 now)
 Cell fateCell(const NotificationEntry &message)
 {
     Cell cell = wordFor(message.state, fates);
-    cell.tip = message.error;
+    cell.tip = serverText(message.error);
     if (message.isRepeatPossible) {
         cell.text = AlertingTexts::tr("%1, perhaps twice").arg(cell.text);
         cell.state = State::Warning;
@@ -247,7 +248,7 @@ std::vector<Row> messageStepRows(const NotificationDetails &message, const std::
         Cell outcome = wordFor(attempt.outcome, outcomes);
         outcome.text = AlertingTexts::tr("Try %1: %2").arg(number++).arg(outcome.text);
         if (!attempt.detail.isEmpty())
-            outcome.text += u" (%1)"_s.arg(attempt.detail);
+            outcome.text += u" (%1)"_s.arg(serverText(attempt.detail));
         add(attempt.endedAt.value_or(0), attempt.node, outcome);
     }
     add(entry.finishedAt.value_or(0), entry.node, fateCell(entry));

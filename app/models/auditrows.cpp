@@ -1,6 +1,7 @@
 #include "models/auditrows.h"
 
 #include "base/json.h"
+#include "client/servertext.h"
 #include "models/texts.h"
 
 #include <QCoreApplication>
@@ -79,7 +80,7 @@ std::vector<Row> auditRows(const std::vector<AuditEvent> &events)
                          cut(event.action, 48),
                          cut((event.kind + u' ' + event.object).trimmed(), 36),
                          {event.address.isEmpty() ? event.node : AuditRows::tr("%1, from %2").arg(event.node, event.address), {}},
-                         {auditResultText(event.result), {}, state, event.message},
+                         {auditResultText(event.result), {}, state, serverText(event.message)},
                          tippedCell(event.reason)}});
     }
     return rows;
@@ -94,7 +95,7 @@ QString auditFacts(const AuditEvent &event)
         {AuditRows::tr("Object"), (event.kind + u' ' + event.object).trimmed()},
         {AuditRows::tr("Who"), u"%1 (%2)"_s.arg(event.actor, event.actorKind).trimmed()},
         {AuditRows::tr("When"), QDateTime::fromMSecsSinceEpoch(event.time).toString(u"yyyy-MM-dd HH:mm:ss.zzz t"_s)},
-        {AuditRows::tr("Result"), (result + u' ' + event.message).trimmed()},
+        {AuditRows::tr("Result"), (result + u' ' + serverText(event.message)).trimmed()},
         {AuditRows::tr("Reason"), event.reason},
         {AuditRows::tr("Trace"), event.traceId}};
     QStringList lines;

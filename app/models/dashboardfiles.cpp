@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "base/utf8.h"
+#include "client/servertext.h"
 #include "client/wholefile.h"
 #include "models/dashboardfolders.h"
 #include "panels/schemav2/conversions.h"
@@ -100,7 +101,7 @@ DashboardFile dashboardFileOf(std::string_view bytes)
     const auto text = dashboardInFile(bytes);
     const auto document = text.and_then([](const std::string &json) { return JsonDocument::parse(json); });
     if (!text || !document)
-        return {.problem = ReadingTexts::tr("It is no dashboard: %1").arg(document.error().detail)};
+        return {.problem = ReadingTexts::tr("It is no dashboard: %1").arg(serverText(document.error().detail))};
     const JsonValue dashboard = document->root();
     const QString title = dashboard["title"].text().trimmed(), uid = dashboard["uid"].text();
     if (title.isEmpty())

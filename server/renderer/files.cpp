@@ -1,10 +1,14 @@
 #include "renderer/files.h"
 
 #include "base/utf8.h"
+#include "languages/language.h"
+#include "languages/nodesentences.h"
 #include "renderer/sheet.h"
 
 #include <QBuffer>
+#include <QCoreApplication>
 #include <QImage>
+#include <QLocale>
 #include <QPdfWriter>
 
 using namespace Qt::Literals::StringLiterals;
@@ -73,13 +77,29 @@ Result<QByteArray> pdfOf(const RenderOrder &order, const Sheet &sheet, const std
     return file.data();
 }
 
+void translateSentences(DashboardContent &content)
+{
+    const auto translate = [](std::string &text) { text = translatedSentence(fromUtf8(text)).toStdString(); };
+    for (auto &[key, view] : content.views) {
+        translate(view.timeInfo);
+        for (Notice &notice : view.notices)
+            translate(notice.text);
+        if (view.error)
+            translate(view.error->message);
+    }
+}
+
 } // namespace
 
 Result<QByteArray> renderFile(const RenderOrder &order, const QByteArray &lines)
 {
-    const auto content = readDashboardContent(lines);
+    auto content = readDashboardContent(lines);
     if (!content || !content->problem.isEmpty())
         return fail(ErrorCode::BadGateway, content ? content->problem : content.error().detail);
+    Language language({fromUtf8(order.language)});
+    QCoreApplication::installTranslator(&language.translator()); // until it ends
+    QLocale::setDefault(QLocale(language.tag()));
+    translateSentences(*content);
     const Sheet sheet(order, *content);
     if (order.panelId && sheet.isEmpty())
         return fail(ErrorCode::NotFound, u"panelId is %1: expected a panel that this dashboard shows"_s.arg(*order.panelId));

@@ -1,6 +1,8 @@
 """The console in German and Chinese."""
 import pytest
 
+from conftest import begin_step, finish
+
 
 @pytest.mark.parametrize("desktop, arguments, word", [
     ("de_AT", [], "Aufruf:"),
@@ -26,3 +28,8 @@ def test_the_window_speaks_the_language(console, node, tmp_path):
     (tmp_path / "wrong").write_text("not this one")
     done = console("--language", "de", "--connect", node.url, "--user", "admin", "--password-file", tmp_path / "wrong", "--picture", tmp_path / "page.png")
     assert done.stderr == "metrics-dashboard-console: Benutzername oder Passwort ist falsch.\n"
+
+
+@pytest.mark.parametrize("language, refusal", [("de", "url: unbekannter Parameter „text“; erwartet wird sslmode"), ("zh-CN", "url：未知的参数“text”，应为 sslmode")])
+def test_a_refusal_of_the_node_is_in_the_language(node, tmp_path, language, refusal):
+    finish(begin_step("database", "aRefusalIsInTheReadersLanguage", node, tmp_path, MDASH_LANGUAGE=language, MDASH_REFUSAL=refusal))

@@ -1,4 +1,5 @@
 // The page Database against a node on SQLite; test_database.py gives it a PostgreSQL to move to.
+#include "shell/spokenlanguage.h"
 #include "windowkit.h"
 
 using namespace mdash::console;
@@ -26,6 +27,17 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(seenIn(window).contains(u"The cluster uses postgres://"_s), 90'000);
         WAIT_TO_SEE(window, u"user_account|"_s);
         savePictures(window, u"database-moved"_s);
+    }
+
+    void aRefusalIsInTheReadersLanguage()
+    {
+        const SpokenLanguage language(qEnvironmentVariable("MDASH_LANGUAGE"));
+        const Started console({.name = u"one"_s, .nodes = {nodeUrl()}}, u"database"_s);
+        QWidget &window = console.cluster->window();
+        WAIT_TO_SEE(window, u"metrics-dashboard.db"_s);
+        enter(window, u"url"_s, u"postgres://127.0.0.1/x?text=1"_s);
+        WAIT_TO_SEE(window, qEnvironmentVariable("MDASH_REFUSAL"));
+        savePictures(window, u"refusal-"_s + qEnvironmentVariable("MDASH_LANGUAGE"));
     }
 };
 

@@ -88,6 +88,22 @@ def test_a_report_has_pages_and_its_words_stay_text(api):
         assert words in text
 
 
+def test_a_report_is_in_the_language_of_who_asks_unless_another_is_named(api):
+    def words(query=""):
+        report = api("GET", f"/render/d/spoken?encoding=pdf{query}").content
+        return subprocess.run(["pdftotext", "-", "-"], input=report, capture_output=True, check=True).stdout.decode()
+
+    panels = [panel(1, "stat", timeFrom="2h"), panel(2, "stat", timeShift="?")]
+    assert api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "spoken", "title": "spoken", "schemaVersion": 39, "panels": panels}}).ok
+    api("PUT", "/api/user/preferences", json={"language": "de-AT"})
+    try:
+        german, english = words(), words("&lang=en")
+    finally:
+        api("PUT", "/api/user/preferences", json={})
+    assert all(part in german for part in ("Seite 1 von 1", "letzte 2 Stunden", "Die Zeitverschiebung")), german
+    assert all(part in english for part in ("Page 1 of 1", "last 2 hours", "time shift")), english
+
+
 @pytest.mark.parametrize("query, status, words", [
     ("", 400, "panelId"), ("panelId=99", 404, "panelId is 99"), ("panelId=1&width=nan", 400, 'width is "nan"'),
     ("panelId=1&theme=pink", 400, "dark or light"), ("panelId=1&tz=Moon/Base", 400, "Moon"), ("panelId=1&from=then", 400, "then"),

@@ -14,7 +14,10 @@ const UNDRAWN = {
   targets: [{ refId: 'A', scenarioId: 'random_walk' }],
   timeShift: '?',
 }
-const PANELS = [UNDRAWN, { ...UNDRAWN, id: 2, type: 'timeseries', title: '№2', gridPos: { x: 12, y: 0, w: 12, h: 8 } }]
+const PANELS = [
+  UNDRAWN,
+  { ...UNDRAWN, id: 2, type: 'timeseries', title: '№2', timeFrom: '2h', timeShift: undefined, gridPos: { x: 12, y: 0, w: 12, h: 8 } },
+]
 
 let browser, node, set
 const api = async (method, path, body) => {
@@ -87,6 +90,36 @@ describe('who is signed in', () => {
     await api('PUT', '/api/user/preferences', { language: 'de' })
     await context.close()
   })
+})
+
+const RULES = 'groups: [{ name: g, limit: 3, rules: [{ alert: A, record: b, expr: up }] }]'
+const SAID_BY_THE_NODE = {
+  de: {
+    refusal: 'erwartet wird eine Liste von Dingen der Alarmierung',
+    note: 'nicht übernommen: diese Einstellung gibt es hier nicht',
+    range: 'letzte 2 Stunden',
+  },
+  'zh-CN': { refusal: '应为告警相关内容的列表', note: '未导入：此处没有这项设置', range: '最近 2 小时' },
+}
+
+describe('what the node says', () => {
+  for (const [language, said] of Object.entries(SAID_BY_THE_NODE)) {
+    it(`is shown in ${language}`, async () => {
+      await api('PUT', '/api/user/preferences', { language })
+      const { page, context } = await open(set, '/alerting/import', { locale: language })
+      await speaks(page, language)
+      await page.locator('textarea').fill(RULES)
+      await page.getByText(said.note).waitFor()
+      await picture(page, `import-report-${language}`)
+      await page.locator('textarea').fill('- 1')
+      await page.getByText(said.refusal).waitFor()
+      await goTo(page, '/d/one')
+      await page.getByText(said.range).waitFor()
+      await context.close()
+    })
+  }
+
+  after(() => api('PUT', '/api/user/preferences', { language: 'de' }))
 })
 
 const PAGES = {

@@ -1,5 +1,6 @@
 #include "pages/dashboards/dashboardpreview.h"
 
+#include "client/servertext.h"
 #include "models/dashboardtext.h"
 #include "models/offthread.h"
 #include "pages/dashboards/previewbar.h"
@@ -88,7 +89,7 @@ void DashboardPreview::load()
         const int version = content && content->problem.isEmpty() ? m_version : 0;
         say(!content                     ? content.error().detail
             : content->problem.isEmpty() ? tr("%1 has no panels yet.").arg(QString::fromStdString(content->dashboard.title))
-                                         : content->problem);
+                                         : serverText(content->problem));
         m_version = version;
         Q_EMIT ready();
     });
@@ -114,7 +115,7 @@ void DashboardPreview::loadSeen()
             if (const PanelView *view = content ? content->viewOf(place) : nullptr; view && card)
                 m_toDraw.emplace_back(card, *view);
             else if (card)
-                card->say(content ? content->problem : content.error().detail, true);
+                card->say(content ? serverText(content->problem) : content.error().detail, true);
         }
         drawNext();
     });

@@ -1,6 +1,7 @@
 #include "pages/dashboards/previewbar.h"
 
 #include "base/utf8.h"
+#include "client/servertext.h"
 #include "models/texts.h"
 #include "widgets/icons.h"
 #include "widgets/rangechoice.h"
@@ -19,7 +20,7 @@ constexpr int fieldsInARow = 3;
 void offerOptions(QComboBox &field, const view::VariableLine &variable)
 {
     field.clear();
-    field.setToolTip(plainTip(fromUtf8(variable.error)));
+    field.setToolTip(plainTip(serverText(fromUtf8(variable.error))));
     if (variable.includeAll)
         field.addItem(PreviewBar::tr("All"), u"$__all"_s);
     for (const view::VariableOption &option : variable.options) {

@@ -11,6 +11,7 @@
 
 #include <QLabel>
 #include <QPushButton>
+#include <QRegularExpression>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -68,6 +69,7 @@ void VersionsPane::follow(const StoredDashboard &stored)
 
 void VersionsPane::showVersions(const std::vector<DashboardRevision> &versions)
 {
+    static const QRegularExpression noteOfNode(uR"(^(Initial save|Provisioned from a file|Restored from version \d+)$)"_s);
     std::vector<Row> rows;
     for (const DashboardRevision &each : versions) {
         const QString number = QString::number(each.version);
@@ -76,7 +78,7 @@ void VersionsPane::showVersions(const std::vector<DashboardRevision> &versions)
                         {{number, each.version},
                          {isoTimeText(each.created), each.version},
                          {each.createdBy, {}},
-                         {serverText(each.message), {}, State::None, each.message}}});
+                         {each.message.contains(noteOfNode) ? serverText(each.message) : each.message, {}, State::None, each.message}}});
     }
     m_versions.setRows(rows);
     if (selectedVersions().isEmpty())

@@ -1,5 +1,6 @@
 #include "pages/database/databasepage.h"
 
+#include "client/servertext.h"
 #include "models/texts.h"
 #include "widgets/banner.h"
 #include "widgets/rowsview.h"
@@ -137,7 +138,7 @@ void DatabasePage::showMove(const MoveReport &move)
     if (move.state == "running"_L1)
         m_news->say(State::Info, tr("Moving to %1.").arg(move.to), stepText(move));
     else if (move.state == "failed"_L1)
-        m_news->say(State::Warning, tr("Not moved to %1; nothing is lost.").arg(move.to), move.error);
+        m_news->say(State::Warning, tr("Not moved to %1; nothing is lost.").arg(move.to), serverText(move.error));
     else
         m_news->say(
             State::Ok, tr("Moved."),

@@ -1,5 +1,6 @@
 #include "pages/datasources/querybox.h"
 
+#include "client/servertext.h"
 #include "models/offthread.h"
 #include "pages/datasources/sourcekinds.h"
 #include "panels/upgrade/jsontree.h"
@@ -97,7 +98,7 @@ void QueryBox::take(const Result<DashboardContent> &content)
     if (content && !content->views.empty())
         m_card->show(content->views.begin()->second);
     else
-        m_card->say(content ? content->problem : content.error().detail, true);
+        m_card->say(content ? serverText(content->problem) : content.error().detail, true);
 }
 
 } // namespace mdash::console

@@ -19,9 +19,13 @@ struct RenderingNode
 struct RenderingWorker
 {
     using Needs = Uses<RenderingNode, PanelsWorker>;
-    RenderingWorker(WorkerBase &, Needs needs) : routes(needs.get<RenderingNode>().queue, needs.get<PanelsWorker>().service) {}
+    RenderingWorker(WorkerBase &worker, Needs needs)
+        : languages(worker.database, *worker.node.settings),
+          routes(needs.get<RenderingNode>().queue, needs.get<PanelsWorker>().service, languages)
+    {}
     void declare(Router &router) { routes.declare(router); }
 
+    PreferredLanguages languages;
     RenderRoutes routes;
 };
 

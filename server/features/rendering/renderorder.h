@@ -18,12 +18,14 @@ struct RenderOrder
     double scale = 1;
     std::string theme = "dark";
     std::string zone; // where the dashboard names none
+    std::string language = "en";
 };
 
 template<>
-inline constexpr auto members<RenderOrder> = std::tuple{
-    member("pdf", &RenderOrder::isPdf),       member("portrait", &RenderOrder::isPortrait), member("head", &RenderOrder::hasHead),
-    member("panelId", &RenderOrder::panelId), member("width", &RenderOrder::width),         member("height", &RenderOrder::height),
-    member("scale", &RenderOrder::scale),     member("theme", &RenderOrder::theme),         member("zone", &RenderOrder::zone)};
+inline constexpr auto members<RenderOrder> = std::tuple{member("pdf", &RenderOrder::isPdf),    member("portrait", &RenderOrder::isPortrait),
+                                                        member("head", &RenderOrder::hasHead), member("panelId", &RenderOrder::panelId),
+                                                        member("width", &RenderOrder::width),  member("height", &RenderOrder::height),
+                                                        member("scale", &RenderOrder::scale),  member("theme", &RenderOrder::theme),
+                                                        member("zone", &RenderOrder::zone),    member("language", &RenderOrder::language)};
 
 } // namespace mdash

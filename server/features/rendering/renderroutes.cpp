@@ -98,9 +98,11 @@ QFuture<Result<std::string>> RenderRoutes::draw(const Principal &caller, const Q
 Reply RenderRoutes::render(const Request &request, const Principal &caller)
 {
     RenderParameters given{request};
-    const RenderJob job{readRenderOrder(given), std::chrono::seconds(given.number("timeout", 60, 1, 300)), request.isUnwanted};
+    RenderJob job{readRenderOrder(given), std::chrono::seconds(given.number("timeout", 60, 1, 300)), request.isUnwanted};
     if (!given.verdict)
         return Result<Response>(tl::unexpected(given.verdict.error()));
+    const QString asked = given.text("lang").left(40);
+    job.order.language = (asked.isEmpty() ? m_languages.of(caller.orgId, caller.userId).tag() : asked).toStdString();
     return fileReply(draw(caller, request.param("uid"), job, viewInAddress(request)), job.order.isPdf ? "application/pdf" : "image/png");
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/panels/panelsservice.h"
+#include "features/preferences/preferredlanguages.h"
 #include "features/rendering/renderqueue.h"
 #include "platform/http/router.h"
 
@@ -9,7 +10,9 @@ namespace mdash {
 class RenderRoutes
 {
 public:
-    RenderRoutes(RenderQueue &queue, PanelsService &panels) : m_queue(queue), m_panels(panels) {}
+    RenderRoutes(RenderQueue &queue, PanelsService &panels, PreferredLanguages &languages)
+        : m_queue(queue), m_panels(panels), m_languages(languages)
+    {}
     void declare(Router &router);
 
     /// The dashboard as @p caller sees it. @p view has time and variables; its panels follow from the order.
@@ -20,6 +23,7 @@ private:
 
     RenderQueue &m_queue;
     PanelsService &m_panels;
+    PreferredLanguages &m_languages;
 };
 
 [[nodiscard]] Reply fileReply(QFuture<Result<std::string>> file, std::string contentType);

@@ -36,11 +36,14 @@ export function languagesOf(folder) {
   return Object.fromEntries(readdirSync(folder).map((name) => [/^mdash_([\w-]+)\.ts$/.exec(name)?.[1], name]).filter(([tag]) => tag && tag !== 'en').map(([tag, name]) => [tag.replaceAll('_', '-'), join(folder, name)]))
 }
 
-/** What the browser needs of these messages: the texts of the ids that it has, and the sentences of nodes. Unfinished ones stay English. */
+/** What the browser needs of these messages: the texts of the ids that it has, the names of units, and the sentences of nodes. Unfinished ones stay English. */
 export function browserPart(messages, known) {
   const finished = messages.filter((message) => message.isFinished)
   return {
-    texts: Object.fromEntries(finished.filter(({ id }) => known.has(id)).map(({ id, translation }) => [id, translation])),
+    texts: Object.fromEntries([
+      ...finished.filter(({ id }) => known.has(id)).map(({ id, translation }) => [id, translation]),
+      ...finished.filter(({ context }) => context === 'Unit').map(({ source, translation }) => [`unit:${source}`, translation]),
+    ]),
     sentences: Object.fromEntries(finished.filter(({ context }) => context === 'Server').map(({ source, translation }) => [source, translation])),
   }
 }

@@ -1,11 +1,12 @@
 // @vitest-environment node
 // The files of translations/ as a whole, for all programs.
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { formsOf, languagesOf, parseLinguist } from './linguist.mjs'
+import { sentencesOf } from '../src/ui/sentences'
+import { browserPart, formsOf, languagesOf, parseLinguist } from './linguist.mjs'
 import { TRANSLATIONS } from './paths.mjs'
 
 type Message = ReturnType<typeof parseLinguist>[number]
@@ -25,11 +26,13 @@ function textsOfTheSources(): Message[] {
   }
 }
 
+const filled = (text: string, part: string): string => text.replace(/%L\d/g, part).replace(/%(\d)/g, '№$1')
+
 /** The last form names the number; one before it may say it in words. */
 function keepsPlaces({ source, translation }: Message): boolean {
   const forms = [translation].flat()
   return (
-    forms.every((form) => placesOf(form, /%\d/g) === placesOf(source, /%\d/g)) &&
+    forms.every((form) => placesOf(form, /%L?\d/g) === placesOf(source, /%L?\d/g)) &&
     placesOf(forms.at(-1) ?? '', /%n/g) === placesOf(source, /%n/g)
   )
 }
@@ -52,6 +55,15 @@ describe.each(Object.entries<string>(languagesOf(TRANSLATIONS)))('the language %
 
   it('keeps the places of each text', () => {
     expect(messages.filter((message) => message.isFinished && !keepsPlaces(message)).map(nameOf)).toEqual([])
+  })
+
+  it('knows each sentence of a node again, and leaves its values alone', () => {
+    const { sentences } = browserPart(messages, new Set())
+    const translate = sentencesOf(sentences)
+    const mistaken = Object.entries<string>(sentences)
+      .filter(([english]) => /[a-z] [a-z]/.test(english)) // shorter ones count only as parts
+      .filter(([english, translation]) => translate(filled(english, 'a record')) !== filled(translation, sentences['a record']))
+    expect(mistaken.map(([english]) => english)).toEqual([])
   })
 
   it('has as many plural forms as browsers choose from, or one for all', () => {
@@ -82,11 +94,31 @@ function literalsFor(text: string, code: string): number {
   return end ? 1 + literalsFor(text.slice(end), code) : Infinity
 }
 
-describe('the sentences of serversentences.h', () => {
-  it('are still what the node says', () => {
+describe('the sentences of a node', () => {
+  it('are all listed: sh translations/update.sh', () => {
+    const { status, stderr } = spawnSync('python3', ['-B', join(TRANSLATIONS, 'findtexts.py'), '--check'], { encoding: 'utf8' })
+    expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
+  }, 120_000)
+
+  it('of serversentences.h are still what the node says', () => {
     const code = codeOfTheNode()
-    const sentences = wanted.filter(({ context }) => context === 'Server').map(({ source }) => source)
-    expect(sentences.length).toBeGreaterThan(100)
-    expect(sentences.flatMap((sentence) => sentence.split(/%\d/)).filter((piece) => literalsFor(piece, code) > 3)).toEqual([])
+    const listed = readFileSync(join(TRANSLATIONS, 'serversentences.h'), 'utf8').matchAll(/"Server", (".*")\),/g)
+    const pieces = [...listed].flatMap(([, literal]) => (JSON.parse(literal ?? '') as string).split(/%L?\d/))
+    expect(pieces.length).toBeGreaterThan(100)
+    expect(pieces.filter((piece) => literalsFor(piece, code) > 3)).toEqual([])
+  })
+
+  const inGerman = sentencesOf(browserPart(read(join(TRANSLATIONS, 'mdash_de.ts')), new Set()).sentences)
+  const vectors = readFileSync(join(TRANSLATIONS, '../tests/vectors/nodesentences.json'), 'utf8')
+
+  it.each<Record<'case' | 'english' | 'german', string>>(JSON.parse(vectors))(
+    'are read as the console does: $case',
+    ({ english, german }) => {
+      expect(inGerman(english)).toBe(german)
+    },
+  )
+
+  it('come to an end however they are nested', () => {
+    expect(inGerman('expected a or b, got c and d: '.repeat(60))).toMatch(/^erwartet/)
   })
 })

@@ -7,6 +7,8 @@
 #include <QAction>
 #include <QApplication>
 #include <QHeaderView>
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTabBar>
@@ -133,13 +135,29 @@ private Q_SLOTS:
         QCOMPARE(QCoreApplication::translate("QPlatformTheme", "Cancel"), u"Abbrechen"_s);
     }
 
+    void serverText_isKnownByItsWording_data()
+    {
+        QTest::addColumn<QString>("english");
+        QTest::addColumn<QString>("german");
+        QFile file(QFINDTESTDATA("../../vectors/nodesentences.json"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        for (const QJsonValue each : QJsonDocument::fromJson(file.readAll()).array())
+            QTest::newRow(qPrintable(each[u"case"].toString())) << each[u"english"].toString() << each[u"german"].toString();
+    }
+
     void serverText_isKnownByItsWording()
     {
-        QCOMPARE(serverText(u"No longer: a, b ended without a word."_s), u"No longer: a, b ended without a word."_s);
+        QFETCH(QString, english);
+        QFETCH(QString, german);
+        QCOMPARE(serverText(english), english);
         const SpokenLanguage language(u"de"_s);
-        QCOMPARE(serverText(u"No longer: a, b ended without a word."_s), u"Behoben: Ohne Abmeldung ausgefallen: a, b."_s);
-        QCOMPARE(serverText(u"%2 started (0.1.0)."_s), u"%2 wurde gestartet (0.1.0)."_s);
-        QCOMPARE(serverText(u"Never heard of"_s), u"Never heard of"_s);
+        QCOMPARE(serverText(english), german);
+    }
+
+    void serverText_ofEndlessNesting_comesToAnEnd()
+    {
+        const SpokenLanguage language(u"de"_s);
+        QVERIFY(serverText(u"expected a or b, got c and d: "_s.repeated(60)).startsWith("erwartet"_L1));
     }
 
 private:

@@ -7,7 +7,7 @@ import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { Dialog } from '../ui/dialog'
 import { SelectField } from '../ui/field'
-import { t } from '../ui/i18n'
+import { readable, t } from '../ui/i18n'
 import { Failed } from '../ui/states'
 import { useData } from '../ui/usedata'
 import { downloadDashboard } from './export'
@@ -60,7 +60,7 @@ export default function ExportDialog({ model, onClose }: { model: DashboardModel
         {error && <Failed error={error} />}
         {file && file.lost.length > 0 && (
           <Banner state="warning" word={t('exportAs.lost')}>
-            {file.lost.join(' ')}
+            {file.lost.map(readable).join(' ')}
           </Banner>
         )}
       </div>

@@ -30,7 +30,7 @@ describe('t', () => {
 })
 
 describe('readable', () => {
-  const sentences = sentencesOf({ '%1 ended.': '%1 ist aus.', 'No longer: %1': 'Vorbei: %1', '%1 had (%2) drained.': '%2 durch %1.', 'The session ended.': 'Sitzung aus.', '%1 ended without a word.': 'Weg: %1.' })
+  const sentences = sentencesOf({ '%1 ended.': '%1 ist aus.', 'No longer: %L1': 'Vorbei: %L1', '%1 had (%2) drained.': '%2 durch %1.', 'The session ended.': 'Sitzung aus.', '%1 ended without a word.': 'Weg: %1.' })
 
   it.each([
     ['node-a ended.', 'node-a ist aus.'],

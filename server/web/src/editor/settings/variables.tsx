@@ -8,7 +8,7 @@ import { PickField } from '../../pages/alerting/forms/fields'
 import { SettingFields, type Editing as Edited } from '../../queries/form/settingfields'
 import { SourcePicker } from '../../queries/sourcepicker'
 import { TextField } from '../../ui/field'
-import { t } from '../../ui/i18n'
+import { readable, t } from '../../ui/i18n'
 import { FormError, refusal } from '../../ui/saving'
 import { useAnswer } from '../../ui/typing'
 import { askToRemove } from '../acts'
@@ -33,7 +33,7 @@ async function resolve(
   const end = await askPreview(() => dashboard)(view, (line) => line.kind === 'variable' && lines.push(line), signal)
   const own = lines.findLast((line) => line.name === name)
   if (own) return own.error ? refusal(own.error) : ok(own)
-  return refusal(end.kind === 'refused' ? end.message : t('error.unreachable'))
+  return refusal(end.kind === 'refused' ? readable(end.message) : t('error.unreachable'))
 }
 
 function Preview({ name, list }: { name: string; list: JsonObject[] }): JSX.Element {

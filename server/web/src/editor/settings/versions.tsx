@@ -7,7 +7,7 @@ import { Button } from '../../ui/button'
 import { Dialog } from '../../ui/dialog'
 import { SelectField } from '../../ui/field'
 import { exactText } from '../../ui/format'
-import { t } from '../../ui/i18n'
+import { readable, t } from '../../ui/i18n'
 import { FormError } from '../../ui/saving'
 import { Failed, Loading } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
@@ -19,6 +19,9 @@ import { changesBetween, type Change } from '../document/changes'
 import { useEditing, type Editing } from '../editing'
 import { ChangeList } from '../saving/changelist'
 import { listVersions, loadStored, loadVersion, restoreVersion, type Version } from '../stored'
+
+/** All others are what people wrote. */
+const NOTE_OF_NODE = /^(Initial save|Provisioned from a file|Restored from version \d+)$/
 
 const PAGE = 50
 
@@ -101,7 +104,7 @@ export function Versions({ locked }: { locked: string }): JSX.Element {
     { id: 'version', title: t('edit.version'), cell: (one) => one.version },
     { id: 'at', title: t('edit.savedAt'), hide: 'phone', cell: (one) => exactText(Date.parse(one.created), timeZone.value) },
     { id: 'by', title: t('edit.savedBy'), hide: 'phone', cell: (one) => one.createdBy },
-    { id: 'message', title: t('edit.message'), cell: (one) => one.message },
+    { id: 'message', title: t('edit.message'), cell: ({ message }) => (NOTE_OF_NODE.test(message) ? readable(message) : message) },
     { id: 'acts', title: t('edit.compare'), quiet: true, cell: acts },
   ]
   return (

@@ -8,7 +8,7 @@ import { Button } from '../../ui/button'
 import { errorSentence } from '../../ui/errors'
 import { lengthText } from '../../ui/format'
 import { Glyph, StateWord } from '../../ui/glyph'
-import { t } from '../../ui/i18n'
+import { readable, t } from '../../ui/i18n'
 import { Failed, Loading } from '../../ui/states'
 import { toast } from '../../ui/toast'
 import { useLive } from '../../ui/uselive'
@@ -72,7 +72,7 @@ function Known({
       {(notification.state === 'dead' || notification.state === 'unknown') && (
         <div class="card-body">
           <Banner state={result.state} word={`${result.word}.`}>
-            {notification.error || t('alerting.unsureAbout')}
+            {readable(notification.error) || t('alerting.unsureAbout')}
           </Banner>
         </div>
       )}
@@ -85,7 +85,7 @@ function Known({
       <h3 class="alert-heading">{t('alerting.why')}</h3>
       <ul class="alert-reasons">
         {explanation.map((sentence) => (
-          <li key={sentence}>{sentence}</li>
+          <li key={sentence}>{readable(sentence)}</li>
         ))}
       </ul>
       <h3 class="alert-heading">{t('alerting.triesOf')}</h3>
@@ -121,7 +121,7 @@ function Attempts({ attempts }: Pick<MessageDetails, 'attempts'>): JSX.Element {
                 ) : (
                   ''
                 )}
-                {attempt.detail && <span class="soft">: {attempt.detail}</span>}
+                {attempt.detail && <span class="soft">: {readable(attempt.detail)}</span>}
               </span>
             </span>
           </li>

@@ -7,7 +7,7 @@ import { Card } from '../../ui/card'
 import { errorSentence } from '../../ui/errors'
 import { countText, lengthText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
-import { t } from '../../ui/i18n'
+import { readable, t } from '../../ui/i18n'
 import { Blank } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
 import { toast } from '../../ui/toast'
@@ -141,7 +141,7 @@ export const messageColumns = (nkey: string | undefined): Column<Message>[] => [
     hide: 'narrow',
     cell: (message) => (
       <span class="soft alert-note clip">
-        {message.error || (message.finishedAt ? lengthText(message.finishedAt - message.decidedAt) : '')}
+        {readable(message.error) || (message.finishedAt ? lengthText(message.finishedAt - message.decidedAt) : '')}
       </span>
     ),
   },
@@ -171,7 +171,7 @@ function Untold(): JSX.Element | null {
               </>
             ),
           },
-          { id: 'why', title: t('alerting.whyNot'), cell: (row) => <span class="alert-why">{row.sentence || row.reason}</span> },
+          { id: 'why', title: t('alerting.whyNot'), cell: (row) => <span class="alert-why">{readable(row.sentence) || row.reason}</span> },
           { id: 'next', title: t('alerting.nextLook'), number: true, hide: 'phone', cell: ({ group }) => <Moment at={group.nextLookAt} /> },
         ]}
       />

@@ -7,7 +7,7 @@ import { Dialog } from '../../ui/dialog'
 import { Check } from '../../ui/field'
 import { countText, lengthText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
-import { t } from '../../ui/i18n'
+import { readable, t } from '../../ui/i18n'
 import { useData } from '../../ui/usedata'
 import { secondsOf } from './forms/durations'
 import { Answered, Moment, Some, Switch } from './parts'
@@ -59,7 +59,7 @@ function Rehearsal({ edit, span }: { edit: RehearsedEdit; span: string }): JSX.E
           </div>
           {notes.map((note) => (
             <p key={note} class="soft">
-              {note}
+              {readable(note)}
             </p>
           ))}
           {receivers.length > 0 && <Check label={t('alerting.onlyDifferent')} checked={onlyDifferent} onChecked={setOnlyDifferent} />}

@@ -8,7 +8,7 @@ import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { TextField } from '../../ui/field'
 import { StateWord } from '../../ui/glyph'
-import { t } from '../../ui/i18n'
+import { readable, t } from '../../ui/i18n'
 import { toast } from '../../ui/toast'
 import { useLive } from '../../ui/uselive'
 import { messageAddress, ruleAddress } from './addresses'
@@ -78,7 +78,7 @@ export function ExplainedAlerts({ alerts, common, onAcknowledged }: ListProps): 
                 {alert.receivers.map((one, index) => (
                   <p key={index}>
                     <span class={one.told ? 'badge ok' : 'badge'}>{one.told ? t('alerting.told') : t('alerting.notTold')}</span>{' '}
-                    <b class="strong">{one.receiver}</b> <span class="soft">{one.sentence}</span>{' '}
+                    <b class="strong">{one.receiver}</b> <span class="soft">{readable(one.sentence)}</span>{' '}
                     {one.nkey && <a href={messageAddress(one.nkey)}>{t('alerting.message')}</a>}
                   </p>
                 ))}

@@ -57,7 +57,7 @@ function useActs(stored: DataSource | undefined): Acts {
     setBusy(what)
     const answer = await work
     setBusy(undefined)
-    if (!answer.ok) setVerdict({ good: false, isTested: what === 'test', sentence: what === 'test' && answer.error.kind === 'refused' ? answer.error.message : errorSentence(answer.error) })
+    if (!answer.ok) setVerdict({ good: false, isTested: what === 'test', sentence: errorSentence(answer.error) })
     return answer
   }
   const test = async (uid: string): Promise<void> => {

@@ -1,11 +1,18 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { textAt } from '../../editor/json'
-import { t } from '../../ui/i18n'
+import { addMessages, t, type PlainId } from '../../ui/i18n'
 import { SearchedField, type ControlProps } from './controls'
 import units from 'virtual:unit-names'
 
-const KNOWN = units.map(([value, name, hint]) => ({ value, text: name, hint }))
+/** The catalogues have the names of units by their English ones: tools/linguist.mjs. */
+function named(english: string): string {
+  const id = `unit:${english}` as PlainId
+  addMessages({ [id]: english })
+  return t(id)
+}
+
+const KNOWN = units.map(([value, name, group]) => ({ value, text: named(name), hint: named(group) }))
 
 /** A unit of the engine's table, or what was typed: that is written behind the number. */
 export default function UnitControl({ label, value, onValue }: ControlProps): JSX.Element {

@@ -5,7 +5,7 @@ import { ok, type Result } from '../../../api/result'
 import { Banner } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { countText } from '../../../ui/format'
-import { t } from '../../../ui/i18n'
+import { readable, t } from '../../../ui/i18n'
 import { useAnswer } from '../../../ui/typing'
 import { RULE_LABELS } from '../labelsets'
 import { Answered, Rows } from '../parts'
@@ -62,7 +62,7 @@ export function RulePreview({ rule, folder }: { rule: Rule; folder: string }): J
             found &&
             (found.error ? (
               <Banner state="warning" word={t('alerting.failsWord')}>
-                {found.error}
+                {readable(found.error)}
               </Banner>
             ) : (
               <div class="alert-scroll" tabIndex={0}>

@@ -16,7 +16,7 @@ import { url } from '../../../app/router'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { StateWord } from '../../../ui/glyph'
-import { t } from '../../../ui/i18n'
+import { readable, t } from '../../../ui/i18n'
 import { useData } from '../../../ui/usedata'
 import { useLive } from '../../../ui/uselive'
 import type { PartProps } from '../page'
@@ -188,7 +188,7 @@ function IntegrationLine({ name, integration, notifier, last }: LineProps): JSX.
         <span class="soft">{t('alerting.lastDelivery')}</span>
         <Moment at={at} />
         {at > 0 && <StateWord {...attemptOutcome({ outcome: last?.lastNotifyAttemptError ? 'failed' : 'delivered' })} />}
-        <span class="soft">{last?.lastNotifyAttemptError}</span>
+        <span class="soft">{readable(last?.lastNotifyAttemptError ?? '')}</span>
       </p>
       {fallbackAfter ? (
         <p class="caption soft">

@@ -6,7 +6,7 @@ import type { Result } from '../../../api/result'
 import { Button } from '../../../ui/button'
 import { Check, TextField } from '../../../ui/field'
 import { StateWord } from '../../../ui/glyph'
-import { t } from '../../../ui/i18n'
+import { readable, t } from '../../../ui/i18n'
 import { toast } from '../../../ui/toast'
 import { orElse } from '../forms/choices'
 import { AreaField, DurationField, JsonField, PickField, plainChoices, type Edits } from '../forms/fields'
@@ -145,7 +145,8 @@ function SettingFields({
 }
 
 function OptionField({ option, value, onValue }: Edits<unknown> & { option: NotifierOption }): JSX.Element {
-  const { label, description: help, placeholder, element } = option
+  const { placeholder, element } = option
+  const [label, help] = [readable(option.label), readable(option.description)]
   if (element === 'checkbox')
     return (
       <div>
@@ -179,7 +180,7 @@ function SecretField({
   if (value.secureFields?.[name])
     return (
       <div class="alert-fields">
-        <TextField disabled label={label} value={t('alerting.secretStored')} onValue={() => {}} />
+        <TextField disabled label={readable(label)} value={t('alerting.secretStored')} onValue={() => {}} />
         <Button
           label={t('alerting.clearSecret')}
           onClick={() => onValue({ ...value, secureFields: { ...value.secureFields, [name]: false } })}
@@ -187,8 +188,8 @@ function SecretField({
       </div>
     )
   const field = {
-    label,
-    help: description,
+    label: readable(label),
+    help: readable(description),
     value: value.secureSettings?.[name] ?? '',
     onValue: (secret: string) => onValue({ ...value, secureSettings: { ...value.secureSettings, [name]: secret } }),
   }

@@ -6,7 +6,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
 import { Glyph } from '../../../ui/glyph'
-import { t } from '../../../ui/i18n'
+import { readable, t } from '../../../ui/i18n'
 import { Blank } from '../../../ui/states'
 import type { Live } from '../../../ui/uselive'
 import { AreaField } from '../forms/fields'
@@ -99,7 +99,7 @@ function TemplateForm({
             {errors.map(({ message }, index) => (
               <p key={index} class="field-error" role="alert">
                 <Glyph state="down" />
-                {message}
+                {readable(message)}
               </p>
             ))}
             {results.map((one) => (

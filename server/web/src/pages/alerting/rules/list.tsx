@@ -8,7 +8,7 @@ import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { countText, lengthText } from '../../../ui/format'
 import { StateWord } from '../../../ui/glyph'
-import { t } from '../../../ui/i18n'
+import { readable, t } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
 import { Blank } from '../../../ui/states'
 import { Table, type Column } from '../../../ui/table'
@@ -140,8 +140,8 @@ const columns = (): Column<RuleRow>[] => [
           <Provisioned by={rule.provenance} />
         </span>
         {rule.lastError && (
-          <span class="soft caption alert-brief" title={rule.lastError}>
-            {rule.lastError}
+          <span class="soft caption alert-brief" title={readable(rule.lastError)}>
+            {readable(rule.lastError)}
           </span>
         )}
       </span>

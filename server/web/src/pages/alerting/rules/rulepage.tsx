@@ -10,7 +10,7 @@ import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { StateWord } from '../../../ui/glyph'
-import { t } from '../../../ui/i18n'
+import { readable, t } from '../../../ui/i18n'
 import { Blank } from '../../../ui/states'
 import { useData } from '../../../ui/usedata'
 import { useLive, type Live } from '../../../ui/uselive'
@@ -80,7 +80,7 @@ export function RulePage({ uid, onReady }: PartProps & { uid: string }): JSX.Ele
       </div>
       {status?.lastError && (
         <Banner state="warning" word={t('alerting.failsWord')}>
-          {status.lastError}
+          {readable(status.lastError)}
         </Banner>
       )}
       <div class="alert-columns">

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import type { TakenOver } from '../../../api/alertimport'
 import { countText } from '../../../ui/format'
 import { StateWord } from '../../../ui/glyph'
-import { t } from '../../../ui/i18n'
+import { readable, t } from '../../../ui/i18n'
 import { Some } from '../parts'
 
 export const Figures = ({ of }: { of: [string, number][] }): JSX.Element => (
@@ -46,12 +46,12 @@ export function TakeoverReport({ of }: { of: TakenOver }): JSX.Element {
                   <StateWord state="ok" word={t('alerting.whole')} />
                 )}
               </p>
-              {error && <p>{error}</p>}
+              {error && <p>{readable(error)}</p>}
               <Some of={notes}>
                 {(shown) =>
                   shown.map((note, at) => (
                     <p key={at}>
-                      <code class="soft">{note.place}</code> {note.text}
+                      <code class="soft">{note.place}</code> {readable(note.text)}
                     </p>
                   ))
                 }
