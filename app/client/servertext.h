@@ -4,7 +4,7 @@
 
 namespace mdash::console {
 
-/// What a node said, in the program's language if it is one of translations/serversentences.h; else as it is.
+/// What a node said, in the program's language as far as it is known. Not for what people wrote.
 [[nodiscard]] QString serverText(const QString &english);
 
 } // namespace mdash::console

@@ -16,7 +16,16 @@ const UNDRAWN = {
 }
 const PANELS = [
   UNDRAWN,
-  { ...UNDRAWN, id: 2, type: 'timeseries', title: '№2', timeFrom: '2h', timeShift: undefined, gridPos: { x: 12, y: 0, w: 12, h: 8 } },
+  {
+    ...UNDRAWN,
+    id: 2,
+    type: 'timeseries',
+    title: '№2',
+    timeFrom: '2h',
+    timeShift: undefined,
+    fieldConfig: { defaults: { unit: 'reqps' } },
+    gridPos: { x: 12, y: 0, w: 12, h: 8 },
+  },
 ]
 
 let browser, node, set
@@ -98,8 +107,18 @@ const SAID_BY_THE_NODE = {
     refusal: 'erwartet wird eine Liste von Dingen der Alarmierung',
     note: 'nicht übernommen: diese Einstellung gibt es hier nicht',
     range: 'letzte 2 Stunden',
+    search: 'Option suchen',
+    option: 'Einheit',
+    unit: 'Anfragen/s',
   },
-  'zh-CN': { refusal: '应为告警相关内容的列表', note: '未导入：此处没有这项设置', range: '最近 2 小时' },
+  'zh-CN': {
+    refusal: '应为告警相关内容的列表',
+    note: '未导入：此处没有这项设置',
+    range: '最近 2 小时',
+    search: '选项',
+    option: '单位',
+    unit: '请求/秒',
+  },
 }
 
 describe('what the node says', () => {
@@ -115,6 +134,9 @@ describe('what the node says', () => {
       await page.getByText(said.refusal).waitFor()
       await goTo(page, '/d/one')
       await page.getByText(said.range).waitFor()
+      await goTo(page, '/d-edit/one?editPanel=2')
+      await page.getByPlaceholder(said.search).fill(said.option)
+      await page.getByText(said.unit).first().waitFor()
       await context.close()
     })
   }
@@ -138,7 +160,7 @@ const NO_TEXTS = [
   /^(Ctrl .*|UTC|YAML|GET|POST|http:.*)$/,
   /^(Prometheus|Loki|InfluxDB|PostgreSQL|MySQL, MariaDB|Graphite|Elasticsearch|OpenSearch|TestData|SQLite .*)$/,
   /admin|^[a-z0-9]+[_=-]\S+$|^(alertname, .*|A-series|Self metrics|-- Grafana --|logs|primary|sessions|snapshots|trash)$/, // names that the node gives
-  /^(English|Deutsch|vor .*)$/, // written by Intl
+  /^(English|Deutsch|vor .*|\d+ min)$/, // written by Intl
 ]
 
 /** As the buttons of the browser do it, which is faster than loading the page. */

@@ -66,6 +66,12 @@ describe.each(Object.entries<string>(languagesOf(TRANSLATIONS)))('the language %
     expect(mistaken.map(([english]) => english)).toEqual([])
   })
 
+  it("names a group of the console's tree alike on all its pages, or the tree would have it twice", () => {
+    const ofPages = messages.filter(({ context }) => /^mdash::console::\w+Page$/.test(context))
+    for (const group of ['Access', 'Content', 'Alerting', 'System'])
+      expect([...new Set(ofPages.filter(({ source }) => source === group).map(({ translation }) => translation))]).toHaveLength(1)
+  })
+
   it('has as many plural forms as browsers choose from, or one for all', () => {
     const counts = [1, formsOf(tag).length]
     expect(messages.filter(({ translation }) => Array.isArray(translation) && !counts.includes(translation.length)).map(nameOf)).toEqual([])

@@ -6,9 +6,10 @@ export function later<Props>(load: () => Promise<{ default: ComponentType<Props>
   let arrived: ComponentType<Props> | null = null
   return (wanted) => {
     const [, setRound] = useState(0)
+    const shown = arrived // it may arrive for another user of the hook before this effect runs
     useEffect(() => {
-      if (wanted && !arrived) load().then((module) => { arrived = module.default; setRound((before) => before + 1) }, () => {})
+      if (wanted && !shown) load().then((module) => { arrived = module.default; setRound((before) => before + 1) }, () => {})
     }, [wanted])
-    return arrived
+    return shown
   }
 }
