@@ -87,3 +87,15 @@ qtTrId("invitation.notOpen");
 qtTrId("invitation.notAccepted");
 //% "This invitation does not work any more. Ask who sent it for another."
 qtTrId("invitation.gone");
+
+// letting a desktop console in
+//% "Sign in the desktop console"
+qtTrId("console.title");
+//% "A program on this machine asks to act as %1, with all of your rights. Allow it only if you have just asked for this in the console."
+qtTrId("console.question");
+//% "Allow"
+qtTrId("console.allow");
+//% "Refuse"
+qtTrId("console.deny");
+//% "This link was not made by a console, or is cut off. Begin again in the console."
+qtTrId("console.badLink");

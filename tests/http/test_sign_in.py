@@ -113,6 +113,25 @@ def test_a_wrong_sign_in_of_the_console_is_told(node):
         assert answer.status_code == status and answer.json()["message"], body
 
 
+def test_a_browser_makes_a_code_for_the_console(node):
+    browser, page = requests.Session(), "/user/console?port=50000&state=abc"
+    assert browser.post(node.url + "/api/login/code", timeout=20).status_code == 401
+    assert browser.get(node.url + page, timeout=20).url == node.url + "/login"
+    assert browser.post(node.url + "/login", json={"user": "admin", "password": PASSWORD}, timeout=20).json()["redirectUrl"] == page
+    assert browser.get(node.url + page, allow_redirects=False, timeout=20).status_code == 200
+    assert browser.post(node.url + "/api/login/code", headers={"Origin": "https://other.example"}, timeout=20).status_code == 403
+    code = browser.post(node.url + "/api/login/code", timeout=20).json()["code"]
+    api = bearer(node, console_token(node, code=code))
+    assert api("GET", "/api/user").json()["login"] == "admin"
+    audit = api("GET", "/api/audit").text
+    assert "POST /api/login/code" in audit and code not in audit
+    assert api("DELETE", "/api/user/write-window").status_code == 200
+    assert api("POST", "/api/login/code").json()["messageId"] == "session.readOnly"  # else it would make a session without a guard
+    account = node.api()("POST", "/api/serviceaccounts", json={"name": "no person", "role": "Admin"}).json()
+    token = node.api()("POST", f"/api/serviceaccounts/{account['id']}/tokens", json={"name": "one"}).json()["key"]
+    assert bearer(node, token)("POST", "/api/login/code").status_code == 401
+
+
 def test_a_code_of_the_program_signs_in_once(node):
     made = node.run("admin", "sign-in-code")
     assert made.returncode == 0 and len(made.stdout.strip()) == 32, made.stderr

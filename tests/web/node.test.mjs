@@ -69,6 +69,17 @@ describe('a new user', () => {
     await late.context.close()
   })
 
+  it('lets a console in, at a port of this machine', async () => {
+    const state = '0123456789abcdef'
+    const { page, context } = await open(set, `/user/console?port=50000&state=${state}`)
+    await context.route('http://127.0.0.1:50000/**', (route) => route.fulfill({ body: 'The console has it.' }))
+    await appears(page, 'asks to act as admin')
+    await page.getByRole('button', { name: 'Allow' }).click()
+    await appears(page, 'The console has it.')
+    assert.match(new URL(page.url()).search, new RegExp(`^[?]state=${state}&code=\\w{32}$`))
+    await context.close()
+  })
+
   it('sees a home without a complaint in the console', async () => {
     const { page, context, errors } = await open(set, '/')
     await ready(page, 'home')

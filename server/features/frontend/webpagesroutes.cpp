@@ -58,11 +58,12 @@ void WebPagesRoutes::declare(Router &router)
     if (!m_page || !m_signIn)
         return;
     router.add({Method::Get, "/login", Access::everyone(), 1_KiB, handler(this, &WebPagesRoutes::signIn)});
-    for (const char *pattern : {"/invite/:code", "/user/password/reset", "/user/password/send-reset-email"}) {
-        router.add({Method::Get, pattern, Access::everyone(), 1_KiB, [this](const Request &, const Principal &) -> Reply {
-                        return Result<Response>(Response::shared(m_signIn, std::string(Html)));
-                    }});
-    }
+    const auto signInFile = [this](const Request &, const Principal &) -> Reply {
+        return Result<Response>(Response::shared(m_signIn, std::string(Html)));
+    };
+    for (const char *pattern : {"/invite/:code", "/user/password/reset", "/user/password/send-reset-email"})
+        router.add({Method::Get, pattern, Access::everyone(), 1_KiB, signInFile});
+    router.add({Method::Get, "/user/console", Access::user(), 1_KiB, signInFile});
     for (const char *pattern : {"/dashboard/snapshot/:code", "/public-dashboards/:code"})
         router.add({Method::Get, pattern, Access::everyone(), 1_KiB, handler(this, &WebPagesRoutes::page), WithoutDatabase::Serves});
     for (const char *pattern : {"/", "/*path"})

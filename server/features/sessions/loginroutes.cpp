@@ -22,6 +22,11 @@ std::string targetOf(const Request &request)
     return isOwnPath(target) ? target : std::string();
 }
 
+Response answerWithCode(const Secret &code)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("code", code.reveal().toStdString()).endObject(); }));
+}
+
 } // namespace
 
 bool isOwnPath(std::string_view target)
@@ -52,6 +57,8 @@ void LoginRoutes::declare(Router &router)
                     [this, keeper = keeper](const Request &request, const Principal &) { return signIn(request, keeper); }});
     }
     router.add({Method::Post, "/api/login/console/end", Access::user(), 1_KiB, handler(this, &LoginRoutes::endSession)});
+    router.add({Method::Post, "/api/login/code", Access::user(), 1_KiB,
+                [this](const Request &, const Principal &caller) -> Reply { return m_codes.make(caller.userId).map(answerWithCode); }});
     router.add({Method::Get, "/logout", Access::everyone(), 1_KiB, handler(this, &LoginRoutes::signOut)});
     router.add({Method::Get, "/api/login/ping", Access::signedIn(), 1_KiB, handler(this, &LoginRoutes::ping)});
 }

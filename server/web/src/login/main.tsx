@@ -22,6 +22,10 @@ async function page(): Promise<JSX.Element> {
     const { ForgottenPage } = await import('./forgotten')
     return <ForgottenPage />
   }
+  if (path === 'user/console') {
+    const { ConsolePage } = await import('./console')
+    return <ConsolePage search={location.search} />
+  }
   return <LoginPage />
 }
 
