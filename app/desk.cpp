@@ -32,6 +32,7 @@ Desk::Desk(Command command, const QString &folder)
 {
     if (!m_command.look.isEmpty())
         m_preferences.chooseForThisRun(u"look"_s, m_command.look);
+    m_lookout.usePassphrases([this](const Profile &profile) { return m_keychain.held(passphraseId(profile)); });
     connect(&m_lookout, &Lookout::looked, this, &Desk::onLooked);
 }
 
@@ -85,6 +86,11 @@ Result<OpenCluster *> Desk::start()
         if (!given.user.isEmpty() && std::exchange(profile->user, given.user) != given.user)
             profile->keepsSecret = false; // that is somebody else's
         cluster = add(*profile);
+        if (!cluster && lacksPassphrase(cluster.error()) && m_command.picture.isEmpty()) {
+            startWatching();
+            unlock(*profile, given, cluster.error());
+            return nullptr;
+        }
     }
     if (!cluster && (!m_command.profile.isEmpty() || !m_command.node.isEmpty() || !m_command.picture.isEmpty()))
         return cluster;
@@ -110,7 +116,7 @@ OpenCluster *Desk::find(const QString &id) const
 
 Result<OpenCluster *> Desk::add(Profile profile)
 {
-    const auto tls = tlsOf(profile);
+    const auto tls = tlsOf(profile, m_keychain.held(passphraseId(profile)));
     if (!tls)
         return tl::unexpected(tls.error());
     profile.isReadOnly = profile.isReadOnly || m_command.isReadOnly;
@@ -139,6 +145,8 @@ void Desk::connectWindow(OpenCluster &cluster)
         if (const auto profile = m_store.named(name))
             open(*profile, {});
     });
+    connect(&cluster.news(), &ClusterNews::changed, this, &Desk::listOpen);
+    connect(&cluster.client(), &ClusterClient::stateChanged, this, &Desk::listOpen);
     connect(&window, &MainWindow::clustersWanted, this, [this] { showClusters(); });
     connect(&window, &MainWindow::addressWanted, this, [this, &window](const PageAddress &address) { follow(address, window); });
     connect(&window, &MainWindow::closed, this, [this, &cluster] { onClosed(cluster); });
@@ -173,6 +181,8 @@ void Desk::open(const Profile &profile, const Credentials &typed)
 {
     OpenCluster *known = find(profile.id);
     const Result<OpenCluster *> cluster = known ? Result<OpenCluster *>(known) : add(profile);
+    if (!cluster && lacksPassphrase(cluster.error()))
+        return unlock(profile, typed, cluster.error());
     if (!cluster)
         return showClusters().complain(cluster.error().detail);
     if (!typed.secret.isEmpty() && (*cluster)->client().state().phase != ConnectionState::Phase::Online)
@@ -184,6 +194,29 @@ void Desk::open(const Profile &profile, const Credentials &typed)
         (*cluster)->window().visit(*std::exchange(m_refused, std::nullopt));
     if (m_clusters)
         m_clusters->hide();
+}
+
+void Desk::unlock(const Profile &profile, const Credentials &typed, const Error &locked)
+{
+    showClusters().askForPassphrase(profile.id, locked.detail);
+    if (!profile.keepsSecret)
+        return;
+    m_keychain.read(passphraseId(profile), this, [this, profile, typed](const Secret &passphrase) {
+        if (!tlsOf(profile, passphrase))
+            return;
+        m_keychain.hold(passphraseId(profile), passphrase);
+        open(profile, typed);
+    });
+}
+
+void Desk::listOpen()
+{
+    if (!m_clusters || !m_clusters->isVisible())
+        return;
+    QHash<QString, OpenFacts> facts;
+    for (const auto &each : m_open)
+        facts.insert(each->profile().id, openFacts(each->client().state(), each->news()));
+    m_clusters->showOpen(facts);
 }
 
 /// A watched cluster stays signed in behind the tray, so that its messages are still seen.
@@ -207,6 +240,7 @@ void Desk::end(OpenCluster &cluster)
         return;
     m_ending.push_back(std::move(*found));
     m_open.erase(found);
+    listOpen();
     cluster.client().signOut(this, [this, isIt] {
         QMetaObject::invokeMethod(
             this, [this, isIt] { std::erase_if(m_ending, isIt); }, Qt::QueuedConnection); // not within a signal of its own reply
@@ -225,10 +259,23 @@ void Desk::signOut()
 void Desk::startWatching()
 {
     for (const Profile &profile : m_store.all()) {
-        if (!profile.isWatched || !profile.keepsSecret || profile.environment == Environment::Production || find(profile.id))
+        if (!profile.isWatched || !profile.keepsSecret)
             continue;
-        if (const auto cluster = add(profile)) // else the lookout says what is wrong with its files
-            (*cluster)->start({});
+        const auto signIn = [this, profile] {
+            if (profile.environment == Environment::Production || find(profile.id))
+                return;
+            if (const auto cluster = add(profile)) // else the lookout says what is wrong with its files
+                (*cluster)->start({});
+        };
+        if (const auto tls = tlsOf(profile); tls || !lacksPassphrase(tls.error())) {
+            signIn();
+            continue;
+        }
+        m_keychain.read(passphraseId(profile), this, [this, profile, signIn](const Secret &passphrase) {
+            if (!passphrase.isEmpty())
+                m_keychain.hold(passphraseId(profile), passphrase);
+            signIn();
+        });
     }
     connect(&m_store, &ProfileStore::changed, this, [this] { m_lookout.watch(m_store.all()); });
     m_lookout.watch(m_store.all());
@@ -279,6 +326,7 @@ ClustersWindow &Desk::showClusters()
         });
     }
     bringToFront(*m_clusters);
+    listOpen();
     return *m_clusters;
 }
 

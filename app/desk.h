@@ -33,6 +33,9 @@ private:
     [[nodiscard]] Result<Profile> profileOf(const PageAddress &address);
     [[nodiscard]] OpenCluster *find(const QString &id) const;
     [[nodiscard]] Result<OpenCluster *> add(Profile profile);
+    /// Opens @p profile once the keychain has given its key's passphrase, or asks for that.
+    void unlock(const Profile &profile, const Credentials &typed, const Error &locked);
+    void listOpen();
     void present(OpenCluster &cluster);
     void connectWindow(OpenCluster &cluster);
     void follow(const PageAddress &address, MainWindow &from);

@@ -26,6 +26,7 @@ public:
     [[nodiscard]] const Profile &profile() const { return m_profile; }
     [[nodiscard]] ClusterClient &client() { return m_client; }
     [[nodiscard]] WriteGuard &guard() { return m_guard; }
+    [[nodiscard]] ClusterNews &news() { return m_news; }
     [[nodiscard]] Jobs &jobs() { return m_jobs; }
     [[nodiscard]] MainWindow &window() { return m_window; }
 

@@ -1,8 +1,9 @@
 #include "client/clusterclient.h"
 
 #include "client/nodeaddress.h"
-#include "client/servertext.h"
+#include "client/nodeerror.h"
 
+#include <QDateTime>
 #include <QNetworkReply>
 #include <QRandomGenerator>
 
@@ -23,41 +24,12 @@ struct ClusterClient::Pending
     QPointer<QNetworkReply> reply;
     int moves = 0; // to another node
     bool isAtGate = false;
+    RequestNote note; // of the last try
 
     [[nodiscard]] std::chrono::milliseconds left() const { return call.deadline - std::chrono::milliseconds(since.elapsed()); }
 };
 
 namespace {
-
-/// How a node explains itself: {"message", "messageId"}, and the reason in "error" where clients compare the message.
-Error errorIn(const NodeOutcome &outcome)
-{
-    const auto document = JsonDocument::parse(std::string_view(outcome.body.constData(), static_cast<std::size_t>(outcome.body.size())));
-    const JsonValue body = document ? document->root() : JsonValue();
-    const QString message = body["message"].text(), reason = body["error"].text();
-    const QString text = message.isEmpty() || reason.isEmpty() ? message : message + u": "_s + reason;
-    const ErrorCode code = [&] {
-        switch (outcome.status) {
-        case 400: return ErrorCode::InvalidInput;
-        case 401: return ErrorCode::Unauthenticated;
-        case 403: return ErrorCode::Forbidden;
-        case 404: return ErrorCode::NotFound;
-        case 409: return ErrorCode::Conflict;
-        case 412: return ErrorCode::PreconditionFailed;
-        case 413: return ErrorCode::TooLarge;
-        case 422: return ErrorCode::Unprocessable;
-        case 429: return ErrorCode::TooManyRequests;
-        case 501: return ErrorCode::NotImplemented;
-        case 503: return ErrorCode::Unavailable;
-        case 504: return ErrorCode::Timeout;
-        default: return outcome.status >= 500 ? ErrorCode::Internal : ErrorCode::BadGateway;
-        }
-    }();
-    return {code,
-            text.isEmpty() ? ClusterClient::tr("%1 answered with status %2.").arg(outcome.nodeName).arg(outcome.status) : serverText(text),
-            body["messageId"].text(),
-            {}};
-}
 
 /// Doubles from half a second to 10 s, with jitter, so that many consoles do not come at once.
 std::chrono::milliseconds pauseAfter(int failures)
@@ -137,6 +109,19 @@ void ClusterClient::pin(const QUrl &node)
 {
     m_pinned = node;
     tryNow();
+}
+
+void ClusterClient::setInBackground(bool isInBackground)
+{
+    m_isInBackground = isInBackground;
+    paceWatch();
+}
+
+void ClusterClient::paceWatch()
+{
+    const std::chrono::milliseconds pause = m_isInBackground && m_calls.empty() ? 10s : 1s;
+    if (m_watch.intervalAsDuration() != pause) // setting it begins the pause anew
+        m_watch.setInterval(pause);
 }
 
 void ClusterClient::learn(const QStringList &addresses)
@@ -239,6 +224,7 @@ void ClusterClient::startSession()
 /// One look a second: a node that was killed refuses it, one that is frozen or cut off lets it wait.
 void ClusterClient::watch()
 {
+    paceWatch();
     if (m_isLooking || m_search)
         return;
     m_isLooking = true;
@@ -283,6 +269,7 @@ void ClusterClient::send(const ApiCall &call, QObject *context, Done done)
     pending->done = std::move(done);
     pending->since.start();
     m_calls.push_back(pending);
+    paceWatch();
     if (m_state.phase == Phase::Online)
         dispatch(pending);
     else if (m_state.phase == Phase::SignInNeeded || m_state.phase == Phase::Closed)
@@ -371,6 +358,8 @@ void ClusterClient::onOutcome(const PendingCall &pending, const QUrl &node, cons
     using Kind = NodeOutcome::Kind;
     if (std::find(m_calls.begin(), m_calls.end(), pending) == m_calls.end())
         return;
+    pending->note = {
+        .node = outcome.nodeName.isEmpty() ? shortAddress(node) : outcome.nodeName, .status = outcome.status, .id = requestIdIn(outcome)};
     const bool isAway = outcome.kind == Kind::NotReached || outcome.kind == Kind::Lost || outcome.kind == Kind::Untrusted;
     const bool surelyNotDone = outcome.kind == Kind::NotReached || outcome.kind == Kind::Untrusted;
     if (isAway && (pending->call.isRepeatable || surelyNotDone) && pending->left() > 0ms) {
@@ -416,9 +405,22 @@ void ClusterClient::onAnswer(const PendingCall &pending, const NodeOutcome &outc
         finish(pending, tl::unexpected(errorIn(outcome)));
 }
 
-void ClusterClient::finish(const PendingCall &pending, const Result<ApiAnswer> &result)
+void ClusterClient::finish(const PendingCall &pending, Result<ApiAnswer> result)
 {
-    if (std::erase(m_calls, pending) > 0 && pending->context)
+    if (std::erase(m_calls, pending) == 0)
+        return;
+    RequestNote &note = pending->note;
+    note.at = QDateTime::currentMSecsSinceEpoch();
+    note.endpoint = endpointOf(pending->call.method, pending->call.path);
+    if (result) {
+        result->request = note;
+        if (!pending->call.isRepeatable)
+            Q_EMIT ordered(note);
+    } else {
+        result = tl::unexpected(withRequest(result.error(), note));
+        Q_EMIT failed(result.error());
+    }
+    if (pending->context)
         pending->done(result);
 }
 

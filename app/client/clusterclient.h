@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "client/nodesearch.h"
+#include "client/requestnote.h"
 #include "client/signin.h"
 
 #include <QThreadPool>
@@ -32,6 +33,7 @@ struct ApiAnswer
     QByteArray body;
     QString nodeName;
     std::optional<int> staleSeconds; // the database is away, and this is as old
+    RequestNote request = {};
 };
 
 /// How it stands with the cluster; all that the window says of it.
@@ -74,6 +76,8 @@ public:
     void tryNow();
     /// Stays at @p node, also when it is in trouble; an empty one: any.
     void pin(const QUrl &node);
+    /// While nobody looks at what it answers, it looks at its node each 10 s, unless a call waits.
+    void setInBackground(bool isInBackground);
 
     [[nodiscard]] const ConnectionState &state() const { return m_state; }
     /// Not with a token.
@@ -109,6 +113,10 @@ Q_SIGNALS:
     void writingRefused();
     /// Another node answers now; @p from is empty at the first one.
     void wentOn(const QString &from, const QString &to);
+    /// Of any call; see requestOf().
+    void failed(const mdash::Error &error);
+    /// A node has done an order.
+    void ordered(const mdash::console::RequestNote &request);
 
 private:
     struct Pending;
@@ -119,6 +127,7 @@ private:
     void onFound(const NodeSearch::Found &found);
     void startSession();
     void watch();
+    void paceWatch();
     void leave(const QUrl &node, const QString &problem);
     void sendWaiting();
     void failWaiting(const Error &error, bool onlyLate);
@@ -127,7 +136,7 @@ private:
     void transmit(const PendingCall &pending);
     void onOutcome(const PendingCall &pending, const QUrl &node, const NodeOutcome &outcome);
     void onAnswer(const PendingCall &pending, const NodeOutcome &outcome);
-    void finish(const PendingCall &pending, const Result<ApiAnswer> &result);
+    void finish(const PendingCall &pending, Result<ApiAnswer> result);
 
     TrustedCertificates m_trusted;
     HttpLine m_line{m_trusted};
@@ -142,7 +151,7 @@ private:
     NodeSearch *m_search = nullptr;
     QTimer m_retry, m_watch;
     int m_failedSearches = 0;
-    bool m_isLooking = false;
+    bool m_isLooking = false, m_isInBackground = false;
     std::vector<PendingCall> m_calls;
 };
 
@@ -152,8 +161,10 @@ void ClusterClient::ask(const ApiCall &call, QObject *context, std::function<voi
     send(call, context, [guard = QPointer<QObject>(context), done = std::move(done)](const Result<ApiAnswer> &answer) {
         if (!answer)
             return done(tl::unexpected(answer.error()));
-        QThreadPool::globalInstance()->start([guard, done, body = answer->body] {
+        QThreadPool::globalInstance()->start([guard, done, body = answer->body, request = answer->request] {
             auto value = readAnswer<Type>(std::string_view(body.constData(), static_cast<std::size_t>(body.size())));
+            if (!value)
+                value = tl::unexpected(withRequest(value.error(), request));
             QMetaObject::invokeMethod(
                 QCoreApplication::instance(),
                 [guard, done, value = std::move(value)] {

@@ -19,10 +19,10 @@ ConnectionTest::ConnectionTest(Profile profile, Credentials credentials, const Q
       m_untried(m_profile.addresses())
 {}
 
-void ConnectionTest::start()
+void ConnectionTest::start(const Secret &passphrase)
 {
     m_since.start();
-    const auto tls = tlsOf(m_profile);
+    const auto tls = tlsOf(m_profile, passphrase);
     if (!tls) {
         note(tr("Files"), Verdict::Bad, tls.error().detail);
         Q_EMIT ended();

@@ -28,7 +28,8 @@ class ConnectionTest final : public QObject
 public:
     ConnectionTest(Profile profile, Credentials credentials, const QString &certificatesFile, QObject *parent = nullptr);
 
-    void start();
+    /// @p passphrase is that of the profile's key.
+    void start(const Secret &passphrase = {});
     [[nodiscard]] const std::vector<TestStep> &steps() const { return m_steps; }
 
 Q_SIGNALS:

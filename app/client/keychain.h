@@ -10,8 +10,8 @@
 
 namespace mdash::console {
 
-/// Passwords and tokens by the id of their profile, in the desktop's keychain. Where none works they are kept until the program ends,
-/// and never in a file.
+/// Passwords, tokens and passphrases by the id of their profile, in the desktop's keychain. Where none works they are kept until the
+/// program ends, and never in a file.
 class Keychain final : public QObject
 {
     Q_OBJECT
@@ -23,6 +23,10 @@ public:
     void read(const QString &id, QObject *context, std::function<void(const Secret &)> done);
     void write(const QString &id, const Secret &secret);
     void forget(const QString &id);
+    /// Until the program ends, and not in the keychain.
+    void hold(const QString &id, const Secret &secret) { m_known.insert(id, secret); }
+    /// What was held or written in this run; empty if nothing was.
+    [[nodiscard]] Secret held(const QString &id) const { return m_known.value(id); }
     /// Asks for an entry that there is not, to learn whether a keychain answers.
     void check();
 

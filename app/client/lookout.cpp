@@ -55,7 +55,7 @@ void Lookout::look()
 
 void Lookout::lookAt(Post &post)
 {
-    const auto tls = tlsOf(post.profile); // each time: files of certificates are renewed
+    const auto tls = tlsOf(post.profile, m_passphraseOf ? m_passphraseOf(post.profile) : Secret()); // each time: files are renewed
     if (!tls)
         return report(post, Trouble::Untrusted, tls.error().detail);
     post.trusted.use(*tls);
@@ -63,9 +63,9 @@ void Lookout::lookAt(Post &post)
     const auto *search = new NodeSearch(post.line, post.profile.addresses(), m_round.get());
     connect(search, &NodeSearch::ended, this, [this, &post](const NodeSearch::Found &found) {
         if (found.isReady)
-            report(post, post.lateMessage.isEmpty() ? Trouble::None : Trouble::LateMessage, post.lateMessage);
+            report(post, post.lateMessage.isEmpty() ? Trouble::None : Trouble::LateMessage, post.lateMessage, found.roundTripMs);
         else if (!found.node.isEmpty())
-            report(post, found.isDatabaseAway ? Trouble::NoDatabase : Trouble::NotReady, {});
+            report(post, found.isDatabaseAway ? Trouble::NoDatabase : Trouble::NotReady, {}, found.roundTripMs);
         else
             report(post, found.certificate ? Trouble::Untrusted : Trouble::NoNode, found.problem);
     });
@@ -96,9 +96,9 @@ void Lookout::askForLateMessage(Post &post, QStringList states)
     });
 }
 
-void Lookout::report(const Post &post, Trouble trouble, const QString &detail)
+void Lookout::report(const Post &post, Trouble trouble, const QString &detail, std::optional<int> roundTripMs)
 {
-    m_sightings.push_back({post.profile.id, post.profile.name, trouble, detail, post.seesMessages});
+    m_sightings.push_back({post.profile.id, post.profile.name, trouble, detail, post.seesMessages, roundTripMs});
     if (m_sightings.size() < m_posts.size())
         return;
     const bool isCalm = std::ranges::all_of(m_sightings, [](const Sighting &each) { return each.trouble == Trouble::None; });

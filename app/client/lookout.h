@@ -16,6 +16,7 @@ struct Sighting
     Trouble trouble = Trouble::None;
     QString detail; // a sentence; may be empty
     bool seesMessages = false;
+    std::optional<int> roundTripMs = {};
 };
 
 /// Looks at all watched clusters at once, from outside: each 10 s, each 5 s while one is in trouble. It signs in nowhere; messages are
@@ -30,6 +31,8 @@ public:
     Lookout(QString certificatesFile, ClientOf clientOf, QObject *parent = nullptr);
     ~Lookout() override;
 
+    /// Where it gets the passphrase of a profile's key.
+    void usePassphrases(std::function<Secret(const Profile &)> passphraseOf) { m_passphraseOf = std::move(passphraseOf); }
     /// Those of @p profiles that are to be watched, from now on.
     void watch(const std::vector<Profile> &profiles);
     void look();
@@ -43,10 +46,11 @@ private:
 
     void lookAt(Post &post);
     void askForLateMessage(Post &post, QStringList states);
-    void report(const Post &post, Trouble trouble, const QString &detail);
+    void report(const Post &post, Trouble trouble, const QString &detail, std::optional<int> roundTripMs = {});
 
     QString m_certificatesFile;
     ClientOf m_clientOf;
+    std::function<Secret(const Profile &)> m_passphraseOf;
     std::vector<std::unique_ptr<Post>> m_posts;
     std::vector<Sighting> m_sightings;
     std::unique_ptr<QObject> m_round; // owns the searches of one look

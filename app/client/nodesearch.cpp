@@ -29,6 +29,7 @@ void NodeSearch::hear(const QUrl &node, bool isFirst, const NodeOutcome &outcome
         if (m_found.isReady || m_found.node.isEmpty()) {
             m_found.node = node;
             m_found.nodeName = outcome.nodeName;
+            m_found.roundTripMs = static_cast<int>(outcome.took.count());
         }
     } else if (isFirst || m_found.problem.isEmpty()) {
         m_found.problem = !answers ? outcome.problem

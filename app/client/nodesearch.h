@@ -17,6 +17,7 @@ public:
         QUrl node; // empty: none answers
         QString nodeName;
         bool isReady = false;
+        std::optional<int> roundTripMs; // to that node
         bool isDatabaseAway = false; // says a node that is not ready
         QString problem; // why the first of them cannot be used
         std::optional<CertificateQuestion> certificate;

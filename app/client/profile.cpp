@@ -16,6 +16,8 @@ struct ProfileTexts
     Q_DECLARE_TR_FUNCTIONS(ProfileTexts)
 };
 
+const QString lockedKey = u"console.lockedKey"_s;
+
 Result<QStringList> checkedNodes(const QStringList &typed)
 {
     QStringList nodes;
@@ -47,17 +49,22 @@ Result<QList<QSslCertificate>> certificatesIn(const QString &file)
     return certificates;
 }
 
-Result<QSslKey> privateKeyIn(const QString &file)
+Result<QSslKey> privateKeyIn(const QString &file, const Secret &passphrase)
 {
     const auto text = readSmall(file);
     if (!text)
         return tl::unexpected(text.error());
+    const bool isLocked = text->contains("BEGIN ENCRYPTED PRIVATE KEY") || text->contains("Proc-Type: 4,ENCRYPTED");
+    if (isLocked && passphrase.isEmpty())
+        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("The key in %1 has a passphrase. Type it in the list of clusters.").arg(file),
+                    lockedKey);
     for (const QSsl::KeyAlgorithm algorithm : {QSsl::Rsa, QSsl::Ec}) {
-        if (const QSslKey key(*text, algorithm); !key.isNull())
+        if (const QSslKey key(*text, algorithm, QSsl::Pem, QSsl::PrivateKey, passphrase.reveal()); !key.isNull())
             return key;
     }
-    return fail(ErrorCode::InvalidInput,
-                ProfileTexts::tr("%1 holds no private key, expected an RSA or EC key as PEM, without a passphrase.").arg(file));
+    if (isLocked)
+        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("The passphrase does not open an RSA or EC key in %1.").arg(file), lockedKey);
+    return fail(ErrorCode::InvalidInput, ProfileTexts::tr("%1 holds no private key, expected an RSA or EC key as PEM.").arg(file));
 }
 
 } // namespace
@@ -101,7 +108,17 @@ Result<Profile> checked(Profile profile)
     return profile;
 }
 
-Result<std::optional<QSslConfiguration>> tlsOf(const Profile &profile)
+bool lacksPassphrase(const Error &error)
+{
+    return error.messageId == lockedKey;
+}
+
+QString passphraseId(const Profile &profile)
+{
+    return profile.id + u"/key"_s;
+}
+
+Result<std::optional<QSslConfiguration>> tlsOf(const Profile &profile, const Secret &passphrase)
 {
     if (profile.authorityFile.isEmpty() && profile.certificateFile.isEmpty())
         return std::nullopt;
@@ -116,7 +133,7 @@ Result<std::optional<QSslConfiguration>> tlsOf(const Profile &profile)
         const auto chain = certificatesIn(profile.certificateFile);
         if (!chain)
             return tl::unexpected(chain.error());
-        const auto key = privateKeyIn(profile.keyFile.isEmpty() ? profile.certificateFile : profile.keyFile);
+        const auto key = privateKeyIn(profile.keyFile.isEmpty() ? profile.certificateFile : profile.keyFile, passphrase);
         if (!key)
             return tl::unexpected(key.error());
         tls.setLocalCertificateChain(*chain);

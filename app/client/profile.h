@@ -42,6 +42,10 @@ struct Profile
 [[nodiscard]] Credentials credentialsOf(const Profile &profile, const Secret &secret);
 
 /// What the profile's files say; nothing if it names none. Fails with InvalidInput that names the file.
-[[nodiscard]] Result<std::optional<QSslConfiguration>> tlsOf(const Profile &profile);
+[[nodiscard]] Result<std::optional<QSslConfiguration>> tlsOf(const Profile &profile, const Secret &passphrase = {});
+/// Whether tlsOf() failed since the key's passphrase is missing or wrong.
+[[nodiscard]] bool lacksPassphrase(const Error &error);
+/// Under which the keychain has it.
+[[nodiscard]] QString passphraseId(const Profile &profile);
 
 } // namespace mdash::console

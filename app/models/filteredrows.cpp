@@ -84,7 +84,11 @@ bool FilteredRows::filterAcceptsRow(int row, const QModelIndex &parent) const
 {
     const std::vector<Cell> &cells = m_source.cells(m_source.index(row, 0, parent));
     return std::ranges::all_of(m_words, [&cells](const Word &word) {
-        const auto hasIt = [&word](const Cell &each) { return each.text.contains(word.text, Qt::CaseInsensitive); };
+        const auto hasIt = [&word](const Cell &each) {
+            if (word.column >= 0 && word.text == u'!')
+                return each.state == State::Degraded || each.state == State::Warning || each.state == State::Down;
+            return each.text.contains(word.text, Qt::CaseInsensitive);
+        };
         return (word.column >= 0 ? hasIt(cellAt(cells, word.column)) : std::ranges::any_of(cells, hasIt)) != word.isUnwanted;
     });
 }

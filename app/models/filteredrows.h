@@ -18,6 +18,7 @@ public:
     explicit FilteredRows(KeyedModel &source, QObject *parent = nullptr);
 
     /// Names of columns are their ids, or as a person reads them; an unknown one is part of the text. Several words all have to match.
+    /// `column:!` matches where that cell shows trouble, in any language.
     void setFilter(const QString &text);
     /// Rows at the top that match, also while none is shown in a view.
     [[nodiscard]] int matching() const { return rowCount(); }

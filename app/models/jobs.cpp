@@ -1,5 +1,6 @@
 #include "models/jobs.h"
 
+#include "models/errortext.h"
 #include "models/texts.h"
 
 #include <QDateTime>
@@ -15,7 +16,9 @@ constexpr std::size_t mostJobs = 200;
 
 } // namespace
 
-Jobs::Jobs(QObject *parent) : QObject(parent), m_rows({{u"time"_s, tr("Time")}, {u"job"_s, tr("Job")}, {u"result"_s, tr("Result")}}) {}
+Jobs::Jobs(QObject *parent)
+    : QObject(parent), m_rows({{u"time"_s, tr("Time")}, {u"job"_s, tr("Job")}, {u"result"_s, tr("Result")}, {u"request"_s, tr("Request")}})
+{}
 
 Jobs::Number Jobs::start(const QString &title, std::function<void()> cancel)
 {
@@ -55,9 +58,19 @@ void Jobs::finish(Number job, const QString &result)
     end(job, State::Ok, result.isEmpty() ? tr("Done") : result);
 }
 
-void Jobs::fail(Number job, const Error &error)
+void Jobs::fail(Number job, const Error &error, std::function<void()> retry)
 {
+    if (Job *known = find(job); known && known->state == State::Info) {
+        known->error = error;
+        known->retry = std::move(retry);
+    }
     end(job, State::Down, error.detail);
+}
+
+void Jobs::retry(Number job)
+{
+    if (Job *known = find(job); known && known->retry)
+        std::exchange(known->retry, {})();
 }
 
 void Jobs::cancel(Number job)
@@ -75,20 +88,22 @@ int Jobs::running() const
     return static_cast<int>(std::count_if(m_jobs.begin(), m_jobs.end(), [](const Job &job) { return job.state == State::Info; }));
 }
 
-bool Jobs::canCancel(Number job) const
-{
-    return std::ranges::any_of(m_jobs, [job](const Job &each) { return each.number == job && each.cancel; });
-}
-
 void Jobs::publish()
 {
     std::vector<Row> rows;
-    for (const Job &job : m_jobs)
-        rows.push_back(
-            {QString::number(job.number),
-             {{timeText(job.startedAt), job.number}, {job.title, {}, State::None, job.title}, {job.result, {}, job.state, job.result}},
-             {},
-             job.number});
+    for (const Job &job : m_jobs) {
+        const auto request = job.state == State::Down ? requestOf(job.error) : std::nullopt;
+        rows.push_back({QString::number(job.number),
+                        {{timeText(job.startedAt), job.number},
+                         {job.title, {}, State::None, job.title},
+                         {job.result, {}, job.state, job.result},
+                         {request ? request->node + u" · "_s + request->endpoint : QString(),
+                          {},
+                          State::None,
+                          request ? errorDetails(job.error) : QString()}},
+                        {},
+                        job.number});
+    }
     m_rows.setRows(rows);
     Q_EMIT changed();
 }

@@ -16,22 +16,6 @@ public:
     explicit Jobs(QObject *parent = nullptr);
 
     using Number = int;
-    /// @p title is the act, such as `Disable user kim`. @p cancel is called at most once; without it the job cannot be cancelled.
-    Number start(const QString &title, std::function<void()> cancel = {});
-    void report(Number job, int done, int total);
-    /// @p result is a sentence; empty: "Done".
-    void finish(Number job, const QString &result = {});
-    void fail(Number job, const Error &error);
-    void cancel(Number job);
-
-    [[nodiscard]] KeyedModel &rows() { return m_rows; }
-    [[nodiscard]] int running() const;
-    [[nodiscard]] bool canCancel(Number job) const;
-
-Q_SIGNALS:
-    void changed();
-
-private:
     struct Job
     {
         Number number = 0;
@@ -39,8 +23,29 @@ private:
         qint64 startedAt = 0;
         State state = State::Info; // while it runs
         std::function<void()> cancel;
+        Error error = {}; // why it failed
+        std::function<void()> retry = {};
     };
 
+    /// @p title is the act, such as `Disable user kim`. @p cancel is called at most once; without it the job cannot be cancelled.
+    Number start(const QString &title, std::function<void()> cancel = {});
+    void report(Number job, int done, int total);
+    /// @p result is a sentence; empty: "Done".
+    void finish(Number job, const QString &result = {});
+    /// @p retry starts a job that does what this one did not. It is called at most once, however late; give it only where that is safe.
+    void fail(Number job, const Error &error, std::function<void()> retry = {});
+    void cancel(Number job);
+    void retry(Number job);
+
+    [[nodiscard]] KeyedModel &rows() { return m_rows; }
+    [[nodiscard]] int running() const;
+    /// Oldest first.
+    [[nodiscard]] const std::vector<Job> &all() const { return m_jobs; }
+
+Q_SIGNALS:
+    void changed();
+
+private:
     void end(Number job, State state, const QString &result);
     void publish();
     [[nodiscard]] Job *find(Number job);

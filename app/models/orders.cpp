@@ -84,6 +84,7 @@ struct Act
     ClusterClient &client;
     Jobs &jobs;
     QPointer<QObject> context;
+    QString title;
     std::vector<Order> orders;
     std::function<void(const OrderResults &)> done;
     Jobs::Number job = 0;
@@ -96,17 +97,42 @@ bool isLeftOut(const Act &act, std::size_t order)
     return order > 0 && act.orders[order].needsTheOneBefore && !act.results[order - 1];
 }
 
+/// Whether it may be sent at any later time. A question is of no use once whoever waited for it has heard that it failed.
+bool mayBeRetried(const Act &act, const Order &order)
+{
+    return order.call.isRepeatable ? !act.done : order.twice != Order::Twice::Unknown;
+}
+
+/// Gives the orders that were not done; nothing unless each of them may be retried.
+std::function<void()> retryOf(const Act &act)
+{
+    const auto isDone = [&act](std::size_t order) { return order < act.results.size() && act.results[order]; };
+    std::vector<Order> rest;
+    for (std::size_t i = 0; i < act.orders.size(); ++i) {
+        if (isDone(i))
+            continue;
+        if (!mayBeRetried(act, act.orders[i]))
+            return {};
+        rest.push_back(act.orders[i]);
+        rest.back().needsTheOneBefore = act.orders[i].needsTheOneBefore && i > 0 && !isDone(i - 1);
+    }
+    return [&client = act.client, &jobs = act.jobs, title = act.title, rest] { runOrders(client, jobs, &jobs, title, rest, {}); };
+}
+
 void finish(const Act &act)
 {
-    QStringList failures;
+    std::optional<Error> all; // with the request of the first
     for (std::size_t i = 0; i < act.results.size(); ++i) {
-        if (!act.results[i] && !isLeftOut(act, i))
-            failures.append(u"%1: %2"_s.arg(act.orders[i].about, act.results[i].error().detail));
+        if (act.results[i] || isLeftOut(act, i))
+            continue;
+        const QString before = all ? all->detail + u' ' : QString();
+        all = all.value_or(act.results[i].error());
+        all->detail = before + u"%1: %2"_s.arg(act.orders[i].about, act.results[i].error().detail);
     }
-    if (failures.isEmpty())
-        act.jobs.finish(act.job);
+    if (all)
+        act.jobs.fail(act.job, *all, retryOf(act));
     else
-        act.jobs.fail(act.job, {ErrorCode::Unprocessable, failures.join(u' '), {}, {}});
+        act.jobs.finish(act.job);
     if (act.context && act.done)
         act.done(act.results);
 }
@@ -152,7 +178,7 @@ void runOrders(ClusterClient &client, Jobs &jobs, QObject *context, const QStrin
                std::function<void(const OrderResults &)> done)
 {
     const auto act = std::make_shared<Act>(
-        Act{.client = client, .jobs = jobs, .context = context, .orders = std::move(orders), .done = std::move(done)});
+        Act{.client = client, .jobs = jobs, .context = context, .title = title, .orders = std::move(orders), .done = std::move(done)});
     const auto cancel = [weak = std::weak_ptr(act)] {
         if (const auto running = weak.lock())
             running->isCancelled = true;

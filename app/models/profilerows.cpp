@@ -1,6 +1,7 @@
 #include "models/profilerows.h"
 
 #include "models/alarms.h"
+#include "models/clusterrows.h"
 #include "models/texts.h"
 
 #include <algorithm>
@@ -15,16 +16,28 @@ struct ProfileRows
     Q_DECLARE_TR_FUNCTIONS(ProfileRows)
 };
 
-Cell watchCell(const Profile &profile, const std::vector<Sighting> &sightings)
+Cell watchCell(const Profile &profile, const Sighting *seen)
 {
-    const auto seen = std::ranges::find(sightings, profile.id, &Sighting::id);
-    if (!profile.isWatched || seen == sightings.end())
+    if (!seen)
         return {profile.isWatched ? ProfileRows::tr("Looking…") : ProfileRows::tr("Not watched"), {}, State::Unknown};
     if (seen->trouble != Trouble::None)
         return {troubleText(seen->trouble), {}, State::Down, seen->detail};
     if (seen->seesMessages)
         return {troubleText(Trouble::None), {}, State::Ok};
     return {ProfileRows::tr("Up; messages unseen"), {}, State::Ok, ProfileRows::tr("Messages are watched while you are signed in.")};
+}
+
+/// A window knows more than a look from outside, unless that finds trouble.
+OpenFacts factsOfProfile(const Profile &profile, const std::vector<Sighting> &sightings, const QHash<QString, OpenFacts> &open)
+{
+    const auto found = std::ranges::find(sightings, profile.id, &Sighting::id);
+    const Sighting *seen = profile.isWatched && found != sightings.end() ? &*found : nullptr;
+    OpenFacts facts = open.value(profile.id);
+    if (facts.version.isEmpty() || (seen && seen->trouble != Trouble::None))
+        facts.state = seen || !open.contains(profile.id) ? watchCell(profile, seen) : facts.state;
+    if (seen && !facts.roundTripMs)
+        facts.roundTripMs = seen->roundTripMs;
+    return facts;
 }
 
 QString comparedLine(const QString &title, const QString &now, const QString &before)
@@ -44,20 +57,48 @@ QString environmentText(Environment environment)
                                                   : QString();
 }
 
+Cell nodesUpCell(const ClusterReport &cluster)
+{
+    const auto ready = std::ranges::count(cluster.nodes, u"ready"_s, &MemberReport::state);
+    return {ProfileRows::tr("%1 of %2 up").arg(ready).arg(cluster.nodes.size()), {}, stateOfHealth(cluster.health)};
+}
+
+OpenFacts openFacts(const ConnectionState &connection, const ClusterNews &news)
+{
+    const MemberReport *node = news.answeringNode();
+    if (connection.phase == ConnectionState::Phase::SignInNeeded)
+        return {{ProfileRows::tr("Not signed in"), {}, State::Unknown, connection.problem}};
+    if (connection.phase != ConnectionState::Phase::Online)
+        return {{ProfileRows::tr("Not connected"), {}, State::Degraded, connection.problem}};
+    if (!node || !news.cluster() || news.error())
+        return {{ProfileRows::tr("Connected"), {}, connection.problem.isEmpty() ? State::Ok : State::Warning, connection.problem},
+                {},
+                connection.latencyMs};
+    return {nodesUpCell(*news.cluster()), node->version, connection.latencyMs};
+}
+
 std::vector<Column> profileColumns()
 {
     return {{u"name"_s, ProfileRows::tr("Cluster")},
             {u"environment"_s, ProfileRows::tr("Environment")},
-            {u"state"_s, ProfileRows::tr("State")}};
+            {u"state"_s, ProfileRows::tr("State")},
+            {u"version"_s, ProfileRows::tr("Version")},
+            {u"ms"_s, ProfileRows::tr("Round trip"), true}};
 }
 
-std::vector<Row> profileRows(const std::vector<Profile> &profiles, const std::vector<Sighting> &sightings)
+std::vector<Row> profileRows(const std::vector<Profile> &profiles, const std::vector<Sighting> &sightings,
+                             const QHash<QString, OpenFacts> &open)
 {
     std::vector<Row> rows;
-    for (const Profile &profile : profiles)
-        rows.push_back(
-            {profile.id,
-             {{profile.name, {}, State::None, profile.name}, {environmentText(profile.environment), {}}, watchCell(profile, sightings)}});
+    for (const Profile &profile : profiles) {
+        const OpenFacts facts = factsOfProfile(profile, sightings, open);
+        rows.push_back({profile.id,
+                        {{profile.name, {}, State::None, profile.name},
+                         {environmentText(profile.environment), {}},
+                         facts.state,
+                         {facts.version.isEmpty() ? u"–"_s : facts.version, {}},
+                         {facts.roundTripMs ? u"%1 ms"_s.arg(*facts.roundTripMs) : u"–"_s, facts.roundTripMs.value_or(-1)}}});
+    }
     return rows;
 }
 

@@ -1,7 +1,6 @@
 #include "shell/clusterbar.h"
 
 #include "client/nodeaddress.h"
-#include "models/clusterrows.h"
 #include "models/profilerows.h"
 #include "models/texts.h"
 #include "widgets/colours.h"
@@ -11,8 +10,6 @@
 #include <QMenu>
 #include <QPainter>
 #include <QToolButton>
-
-#include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -67,7 +64,9 @@ void ClusterBar::addCommands(WindowMenus &menus, const Preferences &preferences)
     interval->setPopupMode(QToolButton::InstantPopup);
     interval->setMenu(menus.choices(u"refresh"_s));
     interval->setToolTip(tr("How often the page asks"));
-    addAction(&menus.action(u"pause"_s));
+    QToolButton *pause = addButton(u"pause"_s, {}); // one that the bar makes of an action takes no focus
+    pause->setDefaultAction(&menus.action(u"pause"_s));
+    pause->setToolButtonStyle(Qt::ToolButtonIconOnly);
     QToolButton *search = addButton(u"search"_s, {});
     connect(search, &QToolButton::clicked, &menus.action(u"search"_s), &QAction::trigger);
     const auto name = [interval, search, &preferences] {
@@ -119,9 +118,8 @@ void ClusterBar::follow()
                                                                          : tr("Open writing…"));
     if (!m_news.cluster() || state.phase != ConnectionState::Phase::Online)
         return m_health->say(State::None, {});
-    const ClusterReport &cluster = *m_news.cluster();
-    const auto ready = std::ranges::count(cluster.nodes, u"ready"_s, &MemberReport::state);
-    m_health->say(stateOfHealth(cluster.health), tr("%1 of %2 up").arg(ready).arg(cluster.nodes.size()));
+    const Cell up = nodesUpCell(*m_news.cluster());
+    m_health->say(up.state, up.text);
 }
 
 void ClusterBar::paintEvent(QPaintEvent *event)

@@ -26,11 +26,11 @@ ClustersWindow::ClustersWindow(ProfileStore &store, Keychain &keychain)
     splitter->addWidget(makeEditor());
     splitter->setChildrenCollapsible(false);
     splitter->setHandleWidth(12);
-    splitter->setSizes({420, 740});
+    splitter->setSizes({600, 640});
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(m_alarm);
     layout->addWidget(splitter, 1);
-    resize(1180, 760);
+    resize(1280, 780);
     connect(new QShortcut(QKeySequence::Quit, this), &QShortcut::activated, this, &QApplication::quit);
     connect(&store, &ProfileStore::changed, this, &ClustersWindow::list);
     connect(&keychain, &Keychain::failed, this, [this](const QString &, const QString &sentence) { complain(sentence); });
@@ -105,7 +105,20 @@ QWidget *ClustersWindow::makeEditor()
 
 void ClustersWindow::list()
 {
-    m_profiles.setRows(profileRows(m_store.all(), m_sightings));
+    m_profiles.setRows(profileRows(m_store.all(), m_sightings, m_open));
+}
+
+void ClustersWindow::showOpen(const QHash<QString, OpenFacts> &open)
+{
+    m_open = open;
+    list();
+}
+
+void ClustersWindow::askForPassphrase(const QString &id, const QString &sentence)
+{
+    m_list->selectKey(id);
+    complain(sentence);
+    m_form->focusPassphrase();
 }
 
 void ClustersWindow::showSightings(const std::vector<Sighting> &sightings, const std::vector<Ring> &standing, bool hasTray)
@@ -150,13 +163,16 @@ std::optional<Profile> ClustersWindow::save()
 {
     const Profile typed = m_form->profile();
     const auto before = m_store.withId(typed.id);
-    const auto stored = tlsOf(typed).and_then([&](const auto &) { return m_store.put(typed); });
+    const auto tls = tlsOf(typed, passphraseOf(typed));
+    const bool isUsable = tls || (lacksPassphrase(tls.error()) && m_form->passphrase().isEmpty()); // that is asked for when it is opened
+    const auto stored = isUsable ? m_store.put(typed) : tl::unexpected(tls.error());
     if (!stored) {
         complain(stored.error().detail);
         return std::nullopt;
     }
     if (before && before->keepsSecret && (!stored->keepsSecret || stored->user != before->user || stored->usesToken != before->usesToken))
         m_keychain.forget(stored->id);
+    keepPassphrase(before, *stored);
     m_note->clear();
     m_drafts.remove(typed.id);
     m_form->adopt(*stored);
@@ -164,6 +180,26 @@ std::optional<Profile> ClustersWindow::save()
     if (before != *stored)
         Q_EMIT edited(stored->id);
     return *stored;
+}
+
+Secret ClustersWindow::passphraseOf(const Profile &profile) const
+{
+    const Secret typed = m_form->passphrase();
+    return typed.isEmpty() ? m_keychain.held(passphraseId(profile)) : typed;
+}
+
+void ClustersWindow::keepPassphrase(const std::optional<Profile> &before, const Profile &stored)
+{
+    const auto keeps = [](const Profile &profile) { return profile.keepsSecret && !profile.certificateFile.isEmpty(); };
+    const Secret passphrase = passphraseOf(stored);
+    if (before && keeps(*before) && !keeps(stored))
+        m_keychain.forget(passphraseId(stored));
+    if (passphrase.isEmpty())
+        return;
+    if (keeps(stored))
+        m_keychain.write(passphraseId(stored), passphrase);
+    else
+        m_keychain.hold(passphraseId(stored), passphrase);
 }
 
 void ClustersWindow::open()
@@ -206,7 +242,7 @@ void ClustersWindow::runTest(const Profile &profile, const Credentials &credenti
             m_note->say(State::Down, tr("%1 failed.").arg(bad->name),
                         bad->node.isEmpty() ? bad->text : tr("%1: %2").arg(bad->node, bad->text));
     });
-    run->start();
+    run->start(passphraseOf(profile));
 }
 
 void ClustersWindow::askToRemove()
@@ -225,6 +261,8 @@ void ClustersWindow::remove()
         return complain(removed.error().detail);
     if (profile->keepsSecret)
         m_keychain.forget(profile->id);
+    if (profile->keepsSecret && !profile->certificateFile.isEmpty())
+        m_keychain.forget(passphraseId(*profile));
     edit(m_list->selectedKeys().value(0));
     Q_EMIT edited(profile->id);
 }

@@ -24,6 +24,10 @@ public:
     ClustersWindow(ProfileStore &store, Keychain &keychain);
 
     void showSightings(const std::vector<Sighting> &sightings, const std::vector<Ring> &standing, bool hasTray);
+    /// Of the clusters that have a window, by the ids of their profiles.
+    void showOpen(const QHash<QString, OpenFacts> &open);
+    /// Says @p sentence at the profile @p id, with the keyboard in the field of its key's passphrase.
+    void askForPassphrase(const QString &id, const QString &sentence);
     void complain(const QString &sentence);
     void importFrom(const QString &path);
     void exportTo(const QString &path);
@@ -41,6 +45,8 @@ private:
     void list();
     void edit(const QString &id);
     std::optional<Profile> save();
+    void keepPassphrase(const std::optional<Profile> &before, const Profile &stored);
+    [[nodiscard]] Secret passphraseOf(const Profile &profile) const;
     void open();
     void test();
     void runTest(const Profile &profile, const Credentials &credentials);
@@ -50,6 +56,7 @@ private:
     ProfileStore &m_store;
     Keychain &m_keychain;
     std::vector<Sighting> m_sightings;
+    QHash<QString, OpenFacts> m_open;
     QHash<QString, Profile> m_drafts; // typed and not saved, by id
     KeyedModel m_profiles, m_steps;
     Banner *m_alarm, *m_note;

@@ -34,6 +34,7 @@ std::vector<WindowCommand> windowCommands()
             {u"pause"_s, Menu::View, Commands::tr("&Pause"), {}, u"pause"_s, true},
             {u"inspector"_s, Menu::View, Commands::tr("&Inspector"), u"Ctrl+I"_s},
             {u"jobs"_s, Menu::View, Commands::tr("&Jobs"), u"Ctrl+J"_s},
+            {u"log"_s, Menu::View, Commands::tr("Log of this &window")},
             {u"columns"_s, Menu::View, Commands::tr("Columns and &order…"), {}, u"table-2"_s, true},
             {u"larger"_s, Menu::View, Commands::tr("Lar&ger text"), u"Ctrl++"_s},
             {u"smaller"_s, Menu::View, Commands::tr("S&maller text"), u"Ctrl+-"_s},
@@ -48,7 +49,8 @@ std::vector<WindowCommand> windowCommands()
             {u"previous-tab"_s, Menu::Go, Commands::tr("&Previous tab"), u"Ctrl+Shift+Tab"_s},
             {u"address"_s, Menu::Go, Commands::tr("Go to an &address…"), u"Ctrl+L"_s},
             {u"search"_s, Menu::Go, Commands::tr("&Search or run…"), u"Ctrl+K"_s, u"search"_s, true},
-            {u"keys"_s, Menu::Help, Commands::tr("&Keys"), u"F1"_s}};
+            {u"keys"_s, Menu::Help, Commands::tr("&Keys"), u"F1"_s},
+            {u"support-bundle"_s, Menu::Help, Commands::tr("Create a &support bundle…"), {}, u"download"_s}};
 }
 
 std::vector<FixedKeys> fixedKeys()

@@ -6,6 +6,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDesktopServices>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -20,12 +21,14 @@ using Phase = ConnectionState::Phase;
 ConnectPanel::ConnectPanel(ClusterClient &client, const Profile &profile, QWidget *parent)
     : QWidget(parent), m_client(client), m_banner(new Banner(this)), m_form(new QWidget(this)), m_user(new QLineEdit(profile.user, this)),
       m_secret(new QLineEdit(this)), m_kind(new QComboBox(this)), m_keep(new QCheckBox(tr("&Keep it in the keychain"), this)),
-      m_userLabel(new QLabel(tr("&User"), this)), m_secretLabel(new QLabel(this)), m_certificate(new QLabel(this)),
+      m_userLabel(new QLabel(tr("Use&r"), this)), m_secretLabel(new QLabel(this)), m_certificate(new QLabel(this)),
       m_submit(new QPushButton(tr("Sign in"), this)), m_canKeep(!profile.id.isEmpty())
 {
     m_kind->addItem(tr("Password"), static_cast<int>(Credentials::Kind::Password));
     m_kind->addItem(tr("Token of a service account"), static_cast<int>(Credentials::Kind::Token));
     m_kind->addItem(tr("One-time code"), static_cast<int>(Credentials::Kind::Code));
+    m_kind->addItem(tr("Browser"), static_cast<int>(Credentials::Kind::Code));
+    m_kind->setObjectName(u"kind"_s);
     m_kind->setCurrentIndex(profile.usesToken ? 1 : 0);
     m_secret->setEchoMode(QLineEdit::Password);
     m_secret->setObjectName(u"secret"_s);
@@ -44,14 +47,20 @@ ConnectPanel::ConnectPanel(ClusterClient &client, const Profile &profile, QWidge
     for (QLineEdit *field : {m_user, m_secret})
         connect(field, &QLineEdit::returnPressed, this, &ConnectPanel::submit);
     connect(m_banner, &Banner::acted, this, [this] {
-        if (!m_client.state().certificate)
+        if (m_browser.isWaiting())
+            showKind();
+        else if (!m_client.state().certificate)
             m_client.tryNow();
         else if (const auto kept = m_client.acceptCertificate(); !kept)
             Q_EMIT failed(kept.error().detail);
     });
     connect(&client, &ClusterClient::stateChanged, this, &ConnectPanel::follow);
+    connect(&m_browser, &BrowserSignIn::failed, this, [this](const Error &error) { sayOfTheBrowser(error.detail); });
+    connect(&m_browser, &BrowserSignIn::allowed, this, [this](const Secret &code) {
+        sayOfTheBrowser({});
+        Q_EMIT entered({Credentials::Kind::Code, {}, code, false});
+    });
     showKind();
-    follow();
 }
 
 void ConnectPanel::arrange()
@@ -90,10 +99,38 @@ void ConnectPanel::showKind()
     m_secretLabel->setText(kind == Credentials::Kind::Password ? tr("&Password")
                            : kind == Credentials::Kind::Token  ? tr("&Token")
                                                                : tr("&Code"));
+    m_secret->setVisible(!isByBrowser());
+    m_secretLabel->setVisible(!isByBrowser());
+    m_browser.stop();
+    sayOfTheBrowser({});
+}
+
+bool ConnectPanel::isByBrowser() const
+{
+    return m_kind->currentIndex() == m_kind->count() - 1;
+}
+
+void ConnectPanel::askTheBrowser()
+{
+    const QUrl node = m_client.state().node.isEmpty() ? m_client.nodes().value(0) : m_client.state().node;
+    const auto page = m_browser.start(node);
+    if (!page)
+        return sayOfTheBrowser(page.error().detail);
+    const QString sentence = QDesktopServices::openUrl(*page) ? tr("Allow it in the browser within 5 minutes, at %1")
+                                                              : tr("No browser was found. Open this on this machine within 5 minutes: %1");
+    sayOfTheBrowser(sentence.arg(page->toString()));
+}
+
+void ConnectPanel::sayOfTheBrowser(const QString &sentence)
+{
+    m_browserSentence = sentence;
+    follow();
 }
 
 void ConnectPanel::submit()
 {
+    if (isByBrowser())
+        return askTheBrowser();
     if (m_secret->text().isEmpty())
         return m_secret->setFocus();
     Q_EMIT entered({static_cast<Credentials::Kind>(m_kind->currentData().toInt()), m_user->text().trimmed(),
@@ -103,12 +140,16 @@ void ConnectPanel::submit()
 void ConnectPanel::follow()
 {
     const ConnectionState &state = m_client.state();
-    m_submit->setEnabled(state.phase != Phase::SigningIn);
-    m_submit->setText(state.phase == Phase::SigningIn ? tr("Signing in…") : tr("Sign in"));
+    m_submit->setEnabled(state.phase != Phase::SigningIn && !(isByBrowser() && m_client.nodes().isEmpty()));
+    m_submit->setText(state.phase == Phase::SigningIn ? tr("Signing in…") : isByBrowser() ? tr("Open the browser") : tr("Sign in"));
     m_certificate->setVisible(state.phase == Phase::CertificateNeeded);
     m_form->setVisible(state.phase != Phase::CertificateNeeded);
     if (state.phase == Phase::Online)
         m_secret->clear();
+    if (state.phase == Phase::Online || state.phase == Phase::CertificateNeeded) {
+        m_browser.stop();
+        m_browserSentence.clear();
+    }
     if (state.phase == Phase::CertificateNeeded && state.certificate) {
         const CertificateQuestion &asked = *state.certificate;
         m_banner->say(asked.before ? State::Down : State::Warning, asked.before ? tr("Another certificate.") : tr("Unknown certificate."),
@@ -117,6 +158,9 @@ void ConnectPanel::follow()
                           : tr("Nobody vouches for %1. Compare the fingerprint with the one on its machine.").arg(shortAddress(asked.node)),
                       tr("Trust it"));
         m_certificate->setText(certificateText(asked));
+    } else if (!m_browserSentence.isEmpty()) {
+        m_banner->say(m_browser.isWaiting() ? State::Info : State::Warning, {}, m_browserSentence,
+                      m_browser.isWaiting() ? tr("Cancel") : QString());
     } else if (!state.problem.isEmpty()) {
         m_banner->say(State::Warning, {}, state.problem, state.phase == Phase::Searching ? tr("Retry now") : QString());
     } else {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/browsersignin.h"
 #include "client/clusterclient.h"
 #include "client/profile.h"
 
@@ -34,6 +35,9 @@ private:
     void follow();
     void showKind();
     void submit();
+    void askTheBrowser();
+    void sayOfTheBrowser(const QString &sentence);
+    [[nodiscard]] bool isByBrowser() const;
 
     ClusterClient &m_client;
     Banner *m_banner;
@@ -44,6 +48,8 @@ private:
     QLabel *m_userLabel, *m_secretLabel, *m_certificate;
     QPushButton *m_submit;
     bool m_canKeep;
+    BrowserSignIn m_browser;
+    QString m_browserSentence; // how it stands with that; empty: it was not asked
 };
 
 } // namespace mdash::console

@@ -1,6 +1,8 @@
 #include "shell/mainwindow.h"
 
+#include "client/wholefile.h"
 #include "languages/language.h"
+#include "models/supportbundle.h"
 #include "models/texts.h"
 #include "shell/clusterbar.h"
 #include "shell/connectionbanner.h"
@@ -8,11 +10,13 @@
 #include "shell/inspector.h"
 #include "shell/jobsdock.h"
 #include "shell/keysheet.h"
+#include "shell/logdock.h"
 #include "shell/navigation.h"
 #include "shell/statusline.h"
 #include "shell/tablecommands.h"
 #include "shell/writebar.h"
 #include "widgets/banner.h"
+#include "widgets/filechoice.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -28,10 +32,11 @@ using Phase = ConnectionState::Phase;
 
 MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard &guard, ClusterNews &news, Jobs &jobs,
                        Preferences &preferences, PageSource pages)
-    : m_profileName(profile.name), m_client(client), m_preferences(preferences), m_shelf(std::move(pages)),
-      m_navigation(new Navigation(this)), m_tabs(new PageTabs(m_shelf, this)), m_connect(new ConnectPanel(client, profile, this)),
-      m_notice(new Banner(this)), m_status(new StatusLine(this)), m_menus(*this, preferences, m_shelf.source().ids),
-      m_clock(client, news, m_shelf, *m_tabs, preferences), m_table(*m_tabs), m_search(m_shelf, *m_tabs)
+    : m_profile(profile), m_client(client), m_news(news), m_jobs(jobs), m_log(client), m_preferences(preferences),
+      m_shelf(std::move(pages)), m_navigation(new Navigation(this)), m_tabs(new PageTabs(m_shelf, this)),
+      m_connect(new ConnectPanel(client, profile, this)), m_notice(new Banner(this)), m_status(new StatusLine(this)),
+      m_menus(*this, preferences, m_shelf.source().ids), m_clock(client, news, m_shelf, *m_tabs, preferences), m_table(*m_tabs),
+      m_search(m_shelf, *m_tabs)
 {
     setWindowTitle(tr("%1 – Metrics Dashboard Console").arg(profile.name));
     if (guard.policy() == WriteGuard::Policy::Never)
@@ -40,7 +45,7 @@ MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard
         markProduction(*this);
     QSplitter &centre = makeCentre(guard, news);
     makeToolBar(profile, guard, news);
-    makeDocks(jobs);
+    makeDocks();
     setStatusBar(m_status);
     resize(1280, 800);
     m_layouts = std::make_unique<Layouts>(*this, centre, m_shelf, *m_tabs, preferences.folder());
@@ -60,7 +65,7 @@ QSplitter &MainWindow::makeCentre(WriteGuard &guard, ClusterNews &news)
     column->setSpacing(0);
     column->addWidget(new ConnectionBanner(m_client, news, this));
     column->addWidget(m_notice);
-    column->addWidget(new WriteBar(guard, m_profileName, this));
+    column->addWidget(new WriteBar(guard, m_profile.name, this));
     column->addWidget(m_connect);
     column->addWidget(m_tabs, 1);
     auto *splitter = new QSplitter(this);
@@ -81,7 +86,7 @@ void MainWindow::makeToolBar(const Profile &profile, WriteGuard &guard, ClusterN
     connect(bar, &ClusterBar::clustersWanted, this, &MainWindow::clustersWanted);
 }
 
-void MainWindow::makeDocks(Jobs &jobs)
+void MainWindow::makeDocks()
 {
     const auto add = [this](Qt::DockWidgetArea area, QDockWidget *dock) {
         addDockWidget(area, dock);
@@ -89,9 +94,14 @@ void MainWindow::makeDocks(Jobs &jobs)
         QAction &toggle = m_menus.action(dock->objectName());
         toggle.setCheckable(true);
         connect(&toggle, &QAction::triggered, dock, &QWidget::setVisible);
+        connect(&toggle, &QAction::triggered, dock, &QWidget::raise);
         connect(dock->toggleViewAction(), &QAction::toggled, &toggle, &QAction::setChecked);
     };
-    add(Qt::BottomDockWidgetArea, new JobsDock(jobs, this));
+    auto *jobs = new JobsDock(m_jobs, this);
+    auto *log = new LogDock(m_log, m_menus.action(u"support-bundle"_s), this);
+    add(Qt::BottomDockWidgetArea, jobs);
+    add(Qt::BottomDockWidgetArea, log);
+    tabifyDockWidget(jobs, log);
     add(Qt::RightDockWidgetArea, new Inspector(m_table, this));
     auto *sheet = new KeySheet(m_preferences, *m_tabs, this);
     add(Qt::RightDockWidgetArea, sheet);
@@ -110,6 +120,10 @@ void MainWindow::connectWindowCommands(WriteGuard &guard)
         m_menus.action(id).setVisible(guard.policy() == WriteGuard::Policy::Asks);
     m_menus.on(u"close-window"_s, [this] { close(); });
     m_menus.on(u"quit"_s, &QApplication::quit);
+    m_menus.on(u"support-bundle"_s, [this] {
+        chooseFileToWrite(this, tr("Create a support bundle"), u"support-bundle.json"_s,
+                          [this](const QString &path) { saveSupportBundle(path); });
+    });
     m_menus.on(u"refresh"_s, [this] { m_clock.now(); });
     m_menus.action(u"pause"_s).setCheckable(true);
     connect(&m_menus.action(u"pause"_s), &QAction::toggled, &m_clock, &RefreshClock::setPaused);
@@ -141,6 +155,10 @@ void MainWindow::connectPlaceCommands()
     connect(&m_menus, &WindowMenus::pageChosen, this, &MainWindow::go);
     connect(&m_search, &WindowSearch::placeChosen, this, &MainWindow::lead);
     connect(m_navigation, &Navigation::chosen, &m_shelf, [this](const QString &id) { go(id); });
+    connect(m_navigation, &Navigation::badgeChosen, &m_shelf, [this](const QString &id, const QString &filter) {
+        go(id);
+        m_shelf.page(id).showFiltered(filter);
+    });
 }
 
 // What children signal is heard through a member, since they outlive the members.
@@ -175,6 +193,7 @@ void MainWindow::adopt(Page *page, int rank)
 {
     connect(page, &Page::progressChanged, &m_shelf, [this] { showStatus(); });
     connect(page, &Page::pageWanted, &m_shelf, [this](const QString &id, const QString &object) { lead({{}, id, object}, false); });
+    connect(page, &Page::badgeChanged, &m_shelf, [this, page](const Badge &badge) { m_status->showDrafts(*page, badge.drafts); });
     if (rank < 0)
         return;
     m_navigation->add(page->place(), rank);
@@ -185,13 +204,13 @@ void MainWindow::adopt(Page *page, int rank)
 PageAddress MainWindow::address() const
 {
     PageAddress here = m_tabs->address();
-    here.profile = m_profileName;
+    here.profile = m_profile.name;
     return here;
 }
 
 void MainWindow::lead(const PageAddress &address, bool inTab)
 {
-    if (!address.profile.isEmpty() && address.profile != m_profileName)
+    if (!address.profile.isEmpty() && address.profile != m_profile.name)
         Q_EMIT addressWanted(address);
     else if (inTab)
         m_tabs->open(address);
@@ -246,6 +265,13 @@ void MainWindow::showStatus()
 void MainWindow::notify(const QString &sentence)
 {
     m_notice->say(State::Warning, {}, sentence, tr("Dismiss"));
+}
+
+void MainWindow::saveSupportBundle(const QString &path)
+{
+    if (const auto written = writeWhole(path, supportBundle(m_profile, m_client, m_news, m_log, m_jobs)); !written)
+        return notify(written.error().detail);
+    m_notice->say(State::Ok, tr("Saved."), tr("%1 has names and addresses, but no password, token or key.").arg(path), tr("Dismiss"));
 }
 
 void MainWindow::showEvent(QShowEvent *event)

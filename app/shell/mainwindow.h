@@ -3,6 +3,7 @@
 #include "client/clusternews.h"
 #include "client/profile.h"
 #include "client/writeguard.h"
+#include "models/clientlog.h"
 #include "models/jobs.h"
 #include "shell/history.h"
 #include "shell/layouts.h"
@@ -42,6 +43,7 @@ public:
     [[nodiscard]] ConnectPanel &connectPanel() { return *m_connect; }
     /// Says above the page what went wrong outside the cluster, until it is dismissed.
     void notify(const QString &sentence);
+    void saveSupportBundle(const QString &path);
 
 Q_SIGNALS:
     void clustersWanted();
@@ -58,7 +60,7 @@ protected:
 private:
     QSplitter &makeCentre(WriteGuard &guard, ClusterNews &news);
     void makeToolBar(const Profile &profile, WriteGuard &guard, ClusterNews &news);
-    void makeDocks(Jobs &jobs);
+    void makeDocks();
     void connectWindowCommands(WriteGuard &guard);
     void connectPlaceCommands();
     void listen(ClusterNews &news);
@@ -68,8 +70,11 @@ private:
     void followPlace();
     void showStatus();
 
-    QString m_profileName;
+    Profile m_profile;
     ClusterClient &m_client;
+    ClusterNews &m_news;
+    Jobs &m_jobs;
+    ClientLog m_log;
     Preferences &m_preferences;
     PageShelf m_shelf;
     Navigation *m_navigation;

@@ -3,6 +3,7 @@
 #include "widgets/rowdelegate.h"
 
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QScopedValueRollback>
 
 namespace mdash::console {
@@ -28,6 +29,24 @@ Navigation::Navigation(QWidget *parent) : QTreeWidget(parent)
     };
     connect(this, &QTreeWidget::currentItemChanged, this, choose);
     connect(this, &QTreeWidget::itemClicked, this, choose); // the current one may be shown in a further tab
+    connect(this, &QTreeWidget::itemClicked, this, [this](const QTreeWidgetItem *item, int column) {
+        if (column == 1)
+            chooseBadge(item);
+    });
+}
+
+void Navigation::chooseBadge(const QTreeWidgetItem *item)
+{
+    const QString id = item ? item->data(0, KeyedModel::KeyRole).toString() : QString();
+    if (const QString filter = m_badges.value(id).filter; !filter.isEmpty())
+        Q_EMIT badgeChosen(id, filter);
+}
+
+void Navigation::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+        chooseBadge(currentItem());
+    QTreeWidget::keyPressEvent(event);
 }
 
 void Navigation::add(const PagePlace &place, int rank)
@@ -78,7 +97,8 @@ QTreeWidgetItem *Navigation::find(const QString &id) const
 
 void Navigation::setBadge(const QString &id, const Badge &badge)
 {
-    if (QTreeWidgetItem *item = find(id)) {
+    if (QTreeWidgetItem *item = find(id); item && std::exchange(m_badges[id], badge) != badge) { // spanning paints all rows anew
+        item->setToolTip(1, badge.filter.isEmpty() ? QString() : tr("A click or Enter shows only these."));
         item->setFirstColumnSpanned(badge.text.isEmpty() && badge.state == console::State::None); // a long title has the room
         item->setText(1, badge.text);
         item->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);

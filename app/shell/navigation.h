@@ -23,11 +23,18 @@ public:
 
 Q_SIGNALS:
     void chosen(const QString &id);
+    /// By a click on a badge that has a filter, or by Enter on its page.
+    void badgeChosen(const QString &id, const QString &filter);
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     [[nodiscard]] QTreeWidgetItem *find(const QString &id) const;
     void placeHeadings();
+    void chooseBadge(const QTreeWidgetItem *item);
 
+    QHash<QString, Badge> m_badges; // by page
     bool m_isFollowing = false; // what changes now is no choice of a person
 };
 

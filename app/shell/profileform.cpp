@@ -25,11 +25,14 @@ ProfileForm::ProfileForm(QWidget *parent)
       m_keeps(addSwitch(u"keeps"_s, tr("&Keep it in the keychain"))),
       m_authority(addFile(u"authority"_s, tr("&Authority (CA)"), tr("Those of the system"))),
       m_certificate(addFile(u"certificate"_s, tr("C&lient certificate"), tr("None"))),
-      m_key(addFile(u"key"_s, tr("Its ke&y"), tr("In the certificate's file"))), m_readOnly(addSwitch(u"readOnly"_s, tr("&Read-only"))),
+      m_key(addFile(u"key"_s, tr("Its ke&y"), tr("In the certificate's file"))),
+      m_passphrase(addText(u"passphrase"_s, tr("Passphrase of the key"), tr("If it has one"))),
+      m_readOnly(addSwitch(u"readOnly"_s, tr("&Read-only"))),
       m_watched(addSwitch(u"watched"_s, tr("Watc&h it from the tray, and ring when it cannot")))
 {
     m_layout->setContentsMargins({});
     m_secret->setEchoMode(QLineEdit::Password);
+    m_passphrase->setEchoMode(QLineEdit::Password);
     setFocusProxy(m_name);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &ProfileForm::showKind);
 }
@@ -61,6 +64,7 @@ QLineEdit *ProfileForm::addFile(const QString &name, const QString &title, const
     row->addWidget(field);
     row->addWidget(choose);
     m_layout->addRow(label, row);
+    connect(field, &QLineEdit::returnPressed, this, &ProfileForm::submitted);
     return field;
 }
 
@@ -92,6 +96,7 @@ void ProfileForm::showKind()
 void ProfileForm::setProfile(const Profile &profile)
 {
     m_secret->setText({}); // unlike clear(), this cannot be undone
+    m_passphrase->setText({});
     adopt(profile);
 }
 
@@ -134,6 +139,16 @@ Profile ProfileForm::profile() const
 Credentials ProfileForm::credentials() const
 {
     return credentialsOf(profile(), Secret(m_secret->text().toUtf8()));
+}
+
+Secret ProfileForm::passphrase() const
+{
+    return Secret(m_passphrase->text().toUtf8());
+}
+
+void ProfileForm::focusPassphrase()
+{
+    m_passphrase->setFocus();
 }
 
 } // namespace mdash::console

@@ -20,13 +20,16 @@ class ProfileForm final : public QWidget
 public:
     explicit ProfileForm(QWidget *parent = nullptr);
 
-    /// Empties the secret.
+    /// Empties the secrets.
     void setProfile(const Profile &profile);
-    /// The same, but the secret stays.
+    /// The same, but the secrets stay.
     void adopt(const Profile &profile);
     /// As it was typed.
     [[nodiscard]] Profile profile() const;
     [[nodiscard]] Credentials credentials() const;
+    /// Of the client certificate's key; empty unless it was typed.
+    [[nodiscard]] Secret passphrase() const;
+    void focusPassphrase();
 
 Q_SIGNALS:
     void submitted();
@@ -46,7 +49,7 @@ private:
     QComboBox *m_kind;
     QLineEdit *m_user, *m_secret;
     QCheckBox *m_keeps;
-    QLineEdit *m_authority, *m_certificate, *m_key;
+    QLineEdit *m_authority, *m_certificate, *m_key, *m_passphrase;
     QCheckBox *m_readOnly, *m_watched;
 };
 

@@ -73,6 +73,7 @@ void RefreshClock::setInBackground(bool isInBackground)
     if (std::exchange(m_isInBackground, isInBackground) == isInBackground)
         return;
     wind();
+    m_client.setInBackground(isInBackground);
     if (!isInBackground && !m_isPaused)
         now();
 }

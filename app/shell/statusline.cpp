@@ -5,15 +5,17 @@
 
 #include <QDateTime>
 
+#include <numeric>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
 StatusLine::StatusLine(QWidget *parent)
-    : QStatusBar(parent), m_node(new StateLabel(this)), m_age(new StateLabel(this)), m_version(new QLabel(this)), m_user(new QLabel(this)),
-      m_zone(new QLabel(this))
+    : QStatusBar(parent), m_node(new StateLabel(this)), m_age(new StateLabel(this)), m_drafts(new StateLabel(this)),
+      m_version(new QLabel(this)), m_user(new QLabel(this)), m_zone(new QLabel(this))
 {
-    for (QLabel *label : std::initializer_list<QLabel *>{m_node, m_version, m_user, m_age}) {
+    for (QLabel *label : std::initializer_list<QLabel *>{m_node, m_version, m_user, m_age, m_drafts}) {
         label->setTextFormat(Qt::PlainText);
         label->setContentsMargins(6, 0, 10, 0);
         addWidget(label);
@@ -32,6 +34,26 @@ void StatusLine::showConnection(const ConnectionState &state)
 void StatusLine::showVersion(const QString &version)
 {
     m_version->setText(version);
+}
+
+void StatusLine::showDrafts(const QObject &page, int count)
+{
+    if (count == m_draftsByPage.value(&page))
+        return;
+    if (!m_draftsByPage.contains(&page)) {
+        connect(&page, &QObject::destroyed, this, [this](const QObject *gone) {
+            m_draftsByPage.remove(gone);
+            sumUpDrafts();
+        });
+    }
+    m_draftsByPage.insert(&page, count);
+    sumUpDrafts();
+}
+
+void StatusLine::sumUpDrafts()
+{
+    const int all = std::accumulate(m_draftsByPage.cbegin(), m_draftsByPage.cend(), 0);
+    m_drafts->say(all > 0 ? State::Info : State::None, all > 0 ? tr("Unsaved drafts: %1").arg(all) : QString());
 }
 
 void StatusLine::showAge(qint64 answeredAt, std::chrono::seconds interval)

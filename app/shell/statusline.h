@@ -22,10 +22,15 @@ public:
     void showVersion(const QString &version);
     /// @p answeredAt: epoch ms, 0 for never. Data is late when two refreshes have not come.
     void showAge(qint64 answeredAt, std::chrono::seconds interval);
+    /// Those of all pages are added up; those of a @p page that goes, go with it.
+    void showDrafts(const QObject &page, int count);
 
 private:
-    StateLabel *m_node, *m_age;
+    void sumUpDrafts();
+
+    StateLabel *m_node, *m_age, *m_drafts;
     QLabel *m_version, *m_user, *m_zone;
+    QHash<const QObject *, int> m_draftsByPage;
 };
 
 } // namespace mdash::console

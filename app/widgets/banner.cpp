@@ -1,10 +1,13 @@
 #include "widgets/banner.h"
 
+#include "models/errortext.h"
 #include "widgets/colours.h"
 #include "widgets/icons.h"
 #include "widgets/readonly.h"
 
 #include <QAccessible>
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -31,11 +34,37 @@ Banner::Banner(QWidget *parent) : QFrame(parent), m_text(new QLabel(this)), m_ac
 
 void Banner::say(State state, const QString &word, const QString &sentence, const QString &act)
 {
+    present(state, word, sentence, act, nullptr);
+}
+
+void Banner::sayError(State state, const QString &word, const Error &error, const QString &act)
+{
+    present(state, word, error.detail, act, &error);
+}
+
+void Banner::offerDetails(const Error *error)
+{
+    m_details = error ? errorDetails(*error) : QString();
+    if (error && !m_copy) {
+        m_copy = new QPushButton(tr("Copy details"), this);
+        layout()->addWidget(m_copy);
+        setTabOrder(m_act, m_copy);
+        connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_details); });
+    }
+    if (m_copy)
+        m_copy->setVisible(error != nullptr);
+}
+
+void Banner::present(State state, const QString &word, const QString &sentence, const QString &act, const Error *error)
+{
     const QString text = word.isEmpty() ? sentence.toHtmlEscaped() : u"<b>%1</b> %2"_s.arg(word.toHtmlEscaped(), sentence.toHtmlEscaped());
-    const bool isNew = text != m_text->text() || isHidden();
+    const QString place = error ? errorPlace(*error) : QString();
+    const bool isNew = accessibleName() != word + u' ' + sentence || isHidden();
     requireName({});
+    offerDetails(error);
     m_state = state;
-    m_text->setText(text);
+    m_text->setText(place.isEmpty() ? text : u"%1<br><small>%2</small>"_s.arg(text, place.toHtmlEscaped()));
+    setAccessibleDescription(place);
     m_act->setText(act);
     m_act->setVisible(!act.isEmpty());
     setAccessibleName(word + u' ' + sentence);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/error.h"
 #include "models/keyedmodel.h"
 
 #include <QFrame>
@@ -20,6 +21,8 @@ public:
 
     /// @p word stands first and strong, such as "Degraded."; @p act is the button's word, none if empty.
     void say(State state, const QString &word, const QString &sentence, const QString &act = {});
+    /// The same of @p error, with the node, endpoint, time and id of its request below, and a button that copies all of it.
+    void sayError(State state, const QString &word, const Error &error, const QString &act = {});
     /// Asks before something is destroyed. In a window of production the act waits until @p name is typed.
     void askToDestroy(const QString &question, const QString &impact, const QString &act, const QString &name);
     void clear();
@@ -31,6 +34,8 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void present(State state, const QString &word, const QString &sentence, const QString &act, const Error *error);
+    void offerDetails(const Error *error);
     void requireName(const QString &name);
 
     State m_state = State::None;
@@ -38,6 +43,8 @@ private:
     QLineEdit *m_typed = nullptr; // made when it is first needed
     QString m_name; // to be typed; empty: none
     QPushButton *m_act;
+    QPushButton *m_copy = nullptr; // made when it is first needed
+    QString m_details;
 };
 
 } // namespace mdash::console

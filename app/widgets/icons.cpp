@@ -7,6 +7,7 @@
 #include <QGuiApplication>
 #include <QIconEngine>
 #include <QPainter>
+#include <QPixmapCache>
 #include <QSvgRenderer>
 
 using namespace Qt::Literals::StringLiterals;
@@ -32,23 +33,28 @@ class LineIcon final : public QIconEngine
 public:
     explicit LineIcon(QString name) : m_name(std::move(name)) {}
 
-    void paint(QPainter *painter, const QRect &rect, QIcon::Mode mode, QIcon::State) override
+    void paint(QPainter *painter, const QRect &rect, QIcon::Mode mode, QIcon::State state) override
+    {
+        painter->drawPixmap(rect, pixmap(rect.size() * painter->device()->devicePixelRatio(), mode, state));
+    }
+    QPixmap pixmap(const QSize &size, QIcon::Mode mode, QIcon::State) override
     {
         const auto group = mode == QIcon::Disabled ? QPalette::Disabled : QPalette::Active;
         const QColor pen = QGuiApplication::palette().color(group, QPalette::ButtonText);
+        const QString key = u"icon %1 %2 %3x%4"_s.arg(m_name, pen.name()).arg(size.width()).arg(size.height());
+        QPixmap drawn;
+        if (size.isEmpty() || QPixmapCache::find(key, &drawn))
+            return drawn;
         const QString svg =
             u"<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 24 24\" fill=\"none\" stroke=\"%1\" stroke-width=\"1.75\""
             " stroke-linecap=\"round\" stroke-linejoin=\"round\">%2</svg>"_s;
-        QSvgRenderer renderer(svg.arg(pen.name(), shapesOf(m_name)).toUtf8());
-        renderer.render(painter, rect);
-    }
-    QPixmap pixmap(const QSize &size, QIcon::Mode mode, QIcon::State state) override
-    {
-        QPixmap pixmap(size);
-        pixmap.fill(Qt::transparent);
-        QPainter painter(&pixmap);
-        paint(&painter, QRect(QPoint(), size), mode, state);
-        return pixmap;
+        drawn = QPixmap(size);
+        drawn.fill(Qt::transparent);
+        QPainter painter(&drawn);
+        QSvgRenderer(svg.arg(pen.name(), shapesOf(m_name)).toUtf8()).render(&painter);
+        painter.end();
+        QPixmapCache::insert(key, drawn);
+        return drawn;
     }
     [[nodiscard]] QIconEngine *clone() const override { return new LineIcon(*this); }
 

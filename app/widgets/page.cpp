@@ -1,6 +1,7 @@
 #include "widgets/page.h"
 
 #include "widgets/banner.h"
+#include "widgets/filterbar.h"
 
 #include <QDateTime>
 
@@ -13,6 +14,12 @@ Page::Page(PagePlace place, QWidget *parent)
     m_body->setSpacing(10);
     m_body->addWidget(m_banner);
     connect(m_banner, &Banner::acted, this, &Page::refresh);
+}
+
+void Page::showFiltered(const QString &filter)
+{
+    if (auto *bar = findChild<FilterBar *>())
+        bar->setText(filter);
 }
 
 void Page::setReady()
@@ -30,7 +37,7 @@ void Page::setFailed(const Error &error)
         m_error.detail = tr("This node does not know what the page asks for. It may run an older version than this program.");
     const bool isForbidden = error.code == ErrorCode::Forbidden;
     const QString word = isForbidden ? tr("Not permitted.") : m_answeredAt ? tr("Old data.") : tr("No answer.");
-    m_banner->say(isForbidden ? State::Info : State::Warning, word, m_error.detail, isForbidden ? QString() : tr("Retry"));
+    m_banner->sayError(isForbidden ? State::Info : State::Warning, word, m_error, isForbidden ? QString() : tr("Retry"));
     m_progress = Progress::Failed;
     Q_EMIT progressChanged();
 }

@@ -25,6 +25,9 @@ struct Badge
 {
     QString text;
     State state = State::None;
+    QString filter = {}; // that leaves what the badge counts, for Page::showFiltered(); empty: the whole page
+    int drafts = 0; // that were typed and are not saved
+    friend bool operator==(const Badge &, const Badge &) = default;
 };
 
 /// Says that @p act, a QAction or a button, changes the cluster: a window that may not keeps it disabled.
@@ -58,6 +61,8 @@ public:
     virtual void refreshBadge() {}
     /// Selects one thing of the page, as an address names it: a uid, a login, a node's name. May come before the first answer.
     virtual void showObject(const QString & /*object*/) {}
+    /// Shows what its badge counts. Unless a page knows better, @p filter is put into its first FilterBar.
+    virtual void showFiltered(const QString &filter);
 
 Q_SIGNALS:
     void progressChanged();

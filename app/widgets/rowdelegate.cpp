@@ -25,6 +25,21 @@ int seriesOf(const QModelIndex &index)
     return series.isValid() ? series.toInt() : -1;
 }
 
+/// Shaping a text is most of what a cell costs, and a table measures the same ones again and again.
+int widthOfText(const QStyleOptionViewItem &cell, const QString &text)
+{
+    constexpr qsizetype mostWidths = 4'000, longestKept = 200;
+    static QHash<std::pair<size_t, QString>, int> widths;
+    if (text.size() > longestKept)
+        return cell.fontMetrics.horizontalAdvance(text);
+    const std::pair key(qHashMulti(0, cell.font, cell.fontMetrics.fontDpi()), text);
+    if (const auto known = widths.constFind(key); known != widths.cend())
+        return *known;
+    if (widths.size() == mostWidths)
+        widths.clear();
+    return *widths.insert(key, cell.fontMetrics.horizontalAdvance(text));
+}
+
 } // namespace
 
 void setRowsCompact(bool isCompact)
@@ -74,7 +89,7 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
     painter->setFont(cell.font);
     painter->setPen(isColoured ? stateColours(option.palette, state).text : option.palette.color(group, QPalette::Text));
     painter->drawText(place, static_cast<int>(cell.displayAlignment) | Qt::TextSingleLine,
-                      cell.fontMetrics.elidedText(text, Qt::ElideRight, place.width()));
+                      widthOfText(cell, text) < place.width() ? text : cell.fontMetrics.elidedText(text, Qt::ElideRight, place.width()));
 }
 
 QSize RowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
@@ -82,7 +97,7 @@ QSize RowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelInde
     const int mark = stateOf(index) != State::None || seriesOf(index) >= 0 ? markWidth : 0;
     const int picture = index.data(KeyedModel::IconRole).toString().isEmpty() ? 0 : iconSize + 8;
     const QString text = index.data().toString();
-    return {option.fontMetrics.horizontalAdvance(text) + mark + picture + 16, heightOfRows(option.fontMetrics)};
+    return {widthOfText(option, text) + mark + picture + 16, heightOfRows(option.fontMetrics)};
 }
 
 } // namespace mdash::console

@@ -29,12 +29,12 @@ RowsView::RowsView(KeyedModel &model, QWidget *parent) : QTreeView(parent), m_ro
     header()->setStretchLastSection(false);
     header()->setSectionsMovable(true);
     header()->setHighlightSections(false);
-    header()->setResizeContentsPrecision(100); // rows
+    header()->setResizeContentsPrecision(60); // rows
     m_columns = new ColumnChoice(*this, model.columns());
     connect(m_columns, &ColumnChoice::changed, this, &RowsView::fitAnew);
     followLayouts();
     connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, &RowsView::selectionMoved);
-    connect(m_rows, &QAbstractItemModel::rowsInserted, this, &RowsView::fitColumns);
+    connect(m_rows, &QAbstractItemModel::rowsInserted, this, &RowsView::fitSoon);
     connect(m_rows, &QAbstractItemModel::dataChanged, this, &RowsView::widenFor);
     connect(m_rows, &QAbstractItemModel::rowsRemoved, viewport(), qOverload<>(&QWidget::update));
 }
@@ -133,6 +133,18 @@ void RowsView::fitAnew()
 {
     m_fittedRows = -1;
     fitColumns();
+}
+
+/// Sorted or filtered rows come in many runs at once.
+void RowsView::fitSoon()
+{
+    if (std::exchange(m_isFitDue, true))
+        return;
+    const auto fit = [this] {
+        m_isFitDue = false;
+        fitColumns();
+    };
+    QMetaObject::invokeMethod(this, fit, Qt::QueuedConnection);
 }
 
 void RowsView::resizeEvent(QResizeEvent *event)

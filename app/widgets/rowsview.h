@@ -53,6 +53,7 @@ private:
     void fitColumns();
     void widenFor(const QModelIndex &first, const QModelIndex &last);
     void fitAnew();
+    void fitSoon();
     void followLayouts();
 
     FilteredRows *m_rows;
@@ -60,6 +61,7 @@ private:
     QString m_emptyText;
     int m_wideColumn = -1;
     int m_fittedRows = -1;
+    bool m_isFitDue = false;
 };
 
 } // namespace mdash::console

@@ -1,4 +1,5 @@
 """The console as a program, without a screen, against a real node. The program is MDASH_CONSOLE, by default that of the release preset."""
+import contextlib
 import json
 import os
 import pathlib
@@ -10,6 +11,8 @@ import pytest
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from node import PASSWORD, ROOT, Node  # noqa: E402
+from ports import accepts, free_port, wait_until  # noqa: E402
+from processes import Process  # noqa: E402
 
 CONSOLE = os.environ.get("MDASH_CONSOLE", str(ROOT / "build/release/app/metrics-dashboard-console"))
 BUILD = pathlib.Path(CONSOLE).parents[1]
@@ -39,6 +42,28 @@ def write_profiles(home, *profiles):
     folder = home / "config/metrics-dashboard-console"
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "profiles.json").write_text(json.dumps({"profiles": profiles}))
+
+
+@contextlib.contextmanager
+def running(command, log, environment=None):
+    process = Process(command, log, environment=environment or {}).start()
+    try:
+        yield process
+    finally:
+        process.kill()
+
+
+@contextlib.contextmanager
+def asking_balancer(node, folder):
+    """The address of a balancer before `node` that wants a client certificate. `folder` has the files of make_certificates(), and gets both.pem."""
+    both, authority, port = folder / "both.pem", str(folder / "ca.pem"), free_port()
+    both.write_text((folder / "server.pem").read_text() + (folder / "server.key").read_text())
+    (folder / "haproxy.cfg").write_text(
+        f"global\n maxconn 50\nlisten one\n timeout client 9s\n timeout server 9s\n timeout connect 9s\n"
+        f" bind 127.0.0.1:{port} ssl crt {both} ca-file {authority} verify required\n server node 127.0.0.1:{node.port}\n")
+    with running(["haproxy", "-db", "-f", str(folder / "haproxy.cfg")], folder / "haproxy.log"):
+        wait_until(lambda: accepts(port), 10, "HAProxy listens")
+        yield f"https://127.0.0.1:{port}"
 
 
 @pytest.fixture(scope="session")

@@ -1,34 +1,12 @@
 """The program with stored profiles."""
-import contextlib
-
 from certificates import make_certificates
-from conftest import CONSOLE, environment_in, write_profiles
-from ports import accepts, free_port, wait_until
-from processes import Process
-
-
-@contextlib.contextmanager
-def running(command, log, environment=None):
-    process = Process(command, log, environment=environment or {}).start()
-    try:
-        yield process
-    finally:
-        process.kill()
+from conftest import CONSOLE, asking_balancer, environment_in, running, write_profiles
+from ports import free_port, wait_until
 
 
 def test_a_profile_brings_its_nodes_its_authority_and_its_client_certificate(console, node, tmp_path):
     make_certificates(tmp_path)
-    both, authority, port = tmp_path / "both.pem", str(tmp_path / "ca.pem"), free_port()
-    both.write_text((tmp_path / "server.pem").read_text() + (tmp_path / "server.key").read_text())
-    (tmp_path / "haproxy.cfg").write_text(
-        f"global\n maxconn 50\nlisten one\n timeout client 9s\n timeout server 9s\n timeout connect 9s\n"
-        f" bind 127.0.0.1:{port} ssl crt {both} ca-file {authority} verify required\n server node 127.0.0.1:{node.port}\n")
-    nodes = [f"https://127.0.0.1:{port}"]
-    write_profiles(tmp_path,
-                   {"name": "whole", "nodes": [f"https://127.0.0.1:{free_port()}", *nodes], "authorityFile": authority, "certificateFile": str(both)},
-                   {"name": "no authority", "nodes": nodes, "certificateFile": str(both)},
-                   {"name": "no certificate", "nodes": nodes, "authorityFile": authority},
-                   {"name": "no key", "nodes": nodes, "certificateFile": authority})
+    both, authority = str(tmp_path / "both.pem"), str(tmp_path / "ca.pem")
 
     def said(profile):
         done = console("--profile", profile, "--readonly", "--page", "users", "--user", "admin", "--password-file", tmp_path / "password",
@@ -36,11 +14,15 @@ def test_a_profile_brings_its_nodes_its_authority_and_its_client_certificate(con
         assert done.returncode == (1 if done.stderr else 0)
         return done.stderr
 
-    with running(["haproxy", "-db", "-f", str(tmp_path / "haproxy.cfg")], tmp_path / "haproxy.log"):
-        wait_until(lambda: accepts(port), 10, "HAProxy listens")
+    with asking_balancer(node, tmp_path) as url:
+        write_profiles(tmp_path,
+                       {"name": "whole", "nodes": [f"https://127.0.0.1:{free_port()}", url], "authorityFile": authority, "certificateFile": both},
+                       {"name": "no authority", "nodes": [url], "certificateFile": both},
+                       {"name": "no certificate", "nodes": [url], "authorityFile": authority},
+                       {"name": "no key", "nodes": [url], "certificateFile": authority})
         assert said("whole") == ""
         assert "Nobody vouches" in said("no authority")
-        assert f"127.0.0.1:{port}" in said("no certificate")
+        assert url.removeprefix("https://") in said("no certificate")
         assert "ca.pem holds no private key" in said("no key")
 
 

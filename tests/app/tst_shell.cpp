@@ -1,18 +1,28 @@
 // The window around the pages, by keyboard, against real nodes; test_shell.py starts them.
 #include "client/wholefile.h"
+#include "keyboardreach.h"
+#include "models/orders.h"
 #include "shell/clusterswindow.h"
+#include "shell/connectpanel.h"
+#include "shell/spokenlanguage.h"
+#include "widgets/banner.h"
 #include "widgets/columnchoice.h"
 #include "windowkit.h"
 
 #include <QClipboard>
+#include <QDesktopServices>
+#include <QDockWidget>
 #include <QHeaderView>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QMenu>
+#include <QNetworkReply>
 #include <QPushButton>
 #include <QTabBar>
+#include <QTabWidget>
 #include <QTextEdit>
 #include <QTreeWidget>
+#include <QUrlQuery>
 
 using namespace mdash;
 using namespace mdash::console;
@@ -69,7 +79,62 @@ MainWindow &restart(std::optional<Desk> &desk, const QTemporaryDir &folder, Comm
     return cluster->window();
 }
 
+/// With the last row of each table selected, so that what belongs to a row is there, and in each tab.
+QStringList keyboardFaultsOf(const Page &page, QWidget &first)
+{
+    QStringList faults;
+    const auto look = [&] {
+        for (RowsView *view : page.findChildren<RowsView *>()) {
+            if (view->isVisible() && !view->selectionModel()->hasSelection())
+                view->setCurrentIndex(view->rows().index(view->rows().rowCount() - 1, 0));
+        }
+        faults += keyboardFaultsFrom(first);
+    };
+    look();
+    for (QTabWidget *tabs : page.findChildren<QTabWidget *>()) {
+        for (int tab = 1; tabs->isVisible() && tab < tabs->count(); ++tab) {
+            tabs->setCurrentIndex(tab);
+            look();
+        }
+    }
+    return faults;
+}
+
+/// The status with which the console answers a browser that comes back to @p page's port.
+int comeBack(const QUrl &page, const QString &query)
+{
+    QNetworkAccessManager browser;
+    const QNetworkReply *reply =
+        browser.get(QNetworkRequest(u"http://127.0.0.1:%1/?%2"_s.arg(QUrlQuery(page).queryItemValue(u"port"_s), query)));
+    return QTest::qWaitFor([reply] { return reply->isFinished(); }, patienceMs)
+               ? reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt()
+               : -1;
+}
+
+struct MadeUpPage final : Page
+{
+    explicit MadeUpPage(const QString &id) : Page({id, id, {}, {}}) { body().addWidget(question); }
+    void refresh() override { ++refreshes; }
+    using Page::setFailed;
+    Banner *question = new Banner(this);
+    int refreshes = 0;
+};
+
 } // namespace
+
+/// Stands in for the desktop's.
+class TestBrowser : public QObject
+{
+    Q_OBJECT
+
+public:
+    TestBrowser() { QDesktopServices::setUrlHandler(u"http"_s, this, "open"); }
+    ~TestBrowser() override { QDesktopServices::unsetUrlHandler(u"http"_s); }
+    QUrl page;
+
+public Q_SLOTS:
+    void open(const QUrl &url) { page = url; }
+};
 
 class tst_Shell : public QObject
 {
@@ -320,6 +385,250 @@ private Q_SLOTS:
         lab.hide();
         QCOMPARE(shown<MainWindow>().address(), (PageAddress{u"Prod"_s, u"audit"_s}));
         desk->signOut();
+    }
+
+    void theKeyboardReachesEverything_data()
+    {
+        QTest::addColumn<QString>("tag");
+        for (const char *tag : {"en", "de"})
+            QTest::newRow(tag) << QString::fromLatin1(tag);
+    }
+
+    void theKeyboardReachesEverything()
+    {
+        QFETCH(QString, tag);
+        const SpokenLanguage language(tag);
+        const Started console({.name = u"lab"_s, .environment = Environment::Production, .nodes = {nodeUrl()}}, {}, {});
+        MainWindow &window = console.cluster->window();
+        QWidget &navigation =
+            part<QTreeWidget>(window, [](const QTreeWidget &each) { return each.inherits("mdash::console::Navigation"); });
+        QVERIFY(QTest::qWaitForWindowActive(&window));
+        QStringList faults = keyboardFaultsFrom(navigation);
+        enter(window.connectPanel(), u"secret"_s, password);
+        for (const Page *page : window.shelf().pages()) {
+            window.go(page->place().id);
+            QTRY_VERIFY2_WITH_TIMEOUT(page->progress() != Page::Progress::Loading, qPrintable(page->place().id), patienceMs);
+            faults += keyboardFaultsOf(*page, navigation);
+        }
+        for (QDockWidget *dock : window.findChildren<QDockWidget *>())
+            dock->show();
+        console.cluster->guard().ask();
+        faults += keyboardFaultsFrom(navigation) + namelessIn(window);
+
+        Q_EMIT window.clustersWanted();
+        auto &list = shown<ClustersWindow>();
+        QVERIFY(QTest::qWaitForWindowActive(&list));
+        faults += keyboardFaultsFrom(part<QLineEdit>(list, u"name"_s)) + namelessIn(list);
+        faults.removeDuplicates();
+        for (const QString &fault : faults)
+            qWarning("%s", qPrintable(fault));
+        QCOMPARE(faults.size(), 0);
+    }
+
+    void productionDestroysOnlyWhatIsNamed()
+    {
+        const QTemporaryDir folder;
+        Preferences preferences(folder.path());
+        ClusterClient client;
+        ClusterNews news(client);
+        WriteGuard guard(client, WriteGuard::Policy::Free);
+        Jobs jobs;
+        for (const Environment environment : {Environment::Test, Environment::Production}) {
+            MainWindow window({.environment = environment}, client, guard, news, jobs, preferences,
+                              {{u"a"_s}, [](const QString &id) { return new MadeUpPage(id); }, {}});
+            Banner &banner = *static_cast<MadeUpPage *>(window.page(u"a"_s))->question;
+            int acts = 0;
+            connect(&banner, &Banner::acted, this, [&acts] { ++acts; });
+            const auto ask = [&banner](const QString &name) { banner.askToDestroy(u"Delete?"_s, u"2 use it."_s, u"Delete"_s, name); };
+            auto &act = part<QPushButton>(banner, [](const QPushButton &) { return true; });
+
+            ask(marked);
+            act.click();
+            QCOMPARE(acts, environment == Environment::Production ? 0 : 1);
+            if (environment != Environment::Production)
+                continue;
+            const QString field = u"The name of what is deleted"_s;
+            enter(banner, field, marked.left(5));
+            ask(marked); // as by a refresh
+            QCOMPARE(std::pair(part<QLineEdit>(banner, field).text(), acts), std::pair(marked.left(5), 0));
+            enter(banner, field, marked);
+            QCOMPARE(acts, 1);
+            banner.clear();
+            ask(marked);
+            QVERIFY(!act.isEnabled());
+            part<QLineEdit>(banner, field).setText(marked);
+            ask(u"another"_s);
+            QVERIFY(!act.isEnabled());
+            banner.say(State::Info, {}, u"Deleted."_s, u"Undo"_s);
+            QVERIFY(act.isEnabled() && part<QLineEdit>(banner, field).isHidden());
+        }
+    }
+
+    void anErrorSaysWhereAndWhen_andTheBundleHasNoSecret()
+    {
+        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"teams"_s);
+        MainWindow &window = console.cluster->window();
+        ClusterClient &client = console.cluster->client();
+        WAIT_TO_SEE(window, u"1 of 1 up"_s);
+        run(window, u">log of this"_s);
+        const QAbstractItemModelTester tester(shownTable(window, u"Log of this window"_s).model());
+        std::optional<Error> error;
+        client.send({.path = u"/api/users/lookup?loginOrEmail=in-the-query"_s}, this,
+                    [&error](const Result<ApiAnswer> &answer) { error = answer.error(); });
+        QTRY_VERIFY_WITH_TIMEOUT(error, patienceMs);
+        const QString id = requestOf(*error).value_or(RequestNote()).id;
+        QCOMPARE(id.size(), 32);
+        WAIT_TO_SEE(window, u"|node-a · GET /api/users/lookup · 404 · request %1|"_s.arg(id));
+
+        MadeUpPage page(u"a"_s);
+        page.show();
+        page.setFailed(*error);
+        QVERIFY2(seenIn(page).contains(u"node-a · GET /api/users/lookup · 404 · request "_s + id), qPrintable(seenIn(page)));
+        press(page, u"Copy details"_s);
+        QVERIFY(QApplication::clipboard()->text().contains(
+            u"Node: node-a\nEndpoint: GET /api/users/lookup\nHTTP status: 404\nRequest id: "_s + id));
+        press(page, u"Retry"_s);
+        QCOMPARE(page.refreshes, 1);
+        page.resize(900, 90);
+        savePictures(page, u"error"_s);
+        page.hide();
+        savePictures(window, u"log"_s);
+
+        Jobs &jobs = console.cluster->jobs();
+        const Order rename{.about = marked,
+                           .call = ApiCall::order("PUT", u"/api/folders/late"_s, R"({"title":"New","overwrite":true})"),
+                           .twice = Order::Twice::Harmless};
+        const Order create{u"late"_s, ApiCall::order("POST", u"/api/folders"_s, R"({"uid":"late","title":"in-the-body"})")};
+        runOrders(client, jobs, this, u"Rename at https://kim:in-the-address@example.org"_s, {create, create, rename}, {});
+        QTRY_COMPARE_WITH_TIMEOUT(jobs.running(), 0, patienceMs);
+        QVERIFY(jobs.all().back().state == State::Down && !jobs.all().back().retry); // nobody knows what a second "create" does
+        const Order remove{u"late"_s, ApiCall::order("DELETE", u"/api/folders/late"_s)};
+        runOrders(client, jobs, this, u"Rename"_s, {remove, rename, create}, {});
+        WAIT_TO_SEE(window, u"|node-a · PUT /api/folders/late|"_s);
+        savePictures(window, u"jobs"_s);
+        press(window, u"Copy details"_s);
+        QVERIFY(QApplication::clipboard()->text().startsWith(u"Rename\n"_s + marked));
+        press(window, u"Retry the job"_s); // "remove" and "create" are not done again
+        WAIT_TO_SEE(window, u"|Rename|Done|"_s);
+        QVERIFY(std::ranges::none_of(jobs.all(), [](const Jobs::Job &job) { return bool(job.retry); }));
+
+        const QString file = console.folder.filePath(u"bundle.json"_s);
+        window.saveSupportBundle(file);
+        const QByteArray bytes = readSmall(file).value_or(QByteArray());
+        const QJsonDocument bundle = QJsonDocument::fromJson(bytes);
+        QCOMPARE(bundle[u"cluster"][u"nodes"][0][u"name"].toString(), u"node-a"_s);
+        QCOMPARE(bundle[u"jobs"].toArray().size(), 3);
+        QCOMPARE(bytes.count("DELETE /api/folders/late"), 1);
+        QVERIFY(bytes.contains(id.toUtf8()));
+        const QByteArray session = client.socketRequest({}).rawHeader("Authorization").mid(7);
+        for (const QByteArray &secret : {password.toUtf8(), session, "in-the-"_ba})
+            QVERIFY2(!bytes.contains(secret), bytes.constData());
+    }
+
+    void aBadgeLeadsToWhatItCounts_andAllClustersAreListed()
+    {
+        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, u"service-accounts"_s);
+        MainWindow &window = console.cluster->window();
+        WAIT_TO_SEE(window, u"lasting|"_s);
+        window.go(u"teams"_s);
+        const auto &navigation = part<QTreeWidget>(window, u"Pages"_s);
+        const QModelIndex name = navigation.indexFromItem(navigation.findItems(u"Service accounts"_s, Qt::MatchExactly).value(0));
+
+        QTest::mouseClick(navigation.viewport(), Qt::LeftButton, {}, navigation.visualRect(name.siblingAtColumn(1)).center());
+        QCOMPARE(window.address().page, u"service-accounts"_s);
+        QVERIFY2(seenIn(window).contains(u"expiring|"_s) && !seenIn(window).contains(u"lasting|"_s), qPrintable(seenIn(window)));
+
+        Q_EMIT window.page(u"dashboards"_s)->badgeChanged({.drafts = 2});
+        QVERIFY(seenIn(window).contains(u"Unsaved drafts: 2"_s));
+        Q_EMIT window.page(u"dashboards"_s)->badgeChanged({});
+        QVERIFY(!seenIn(window).contains(u"Unsaved"_s));
+
+        keys(window, "Ctrl+O");
+        const QRegularExpression row(uR"(lab\|\|1 of 1 up\|%1\|\d+ ms\|)"_s.arg(QApplication::applicationVersion()));
+        QTRY_VERIFY2_WITH_TIMEOUT(seenIn(shown<ClustersWindow>()).contains(row), qPrintable(seenIn(shown<ClustersWindow>())), patienceMs);
+        savePictures(shown<ClustersWindow>(), u"all-clusters"_s);
+    }
+
+    void theBrowserBringsACode()
+    {
+        TestBrowser browser;
+        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}}, {}, {});
+        MainWindow &window = console.cluster->window();
+        const auto begin = [&] {
+            press(window, u"Open the browser"_s);
+            return u"state="_s + QUrlQuery(browser.page).queryItemValue(u"state"_s);
+        };
+        part<QComboBox>(window.connectPanel(), u"kind"_s).setCurrentText(u"Browser"_s);
+        const QString code = u"&code="_s + qEnvironmentVariable("MDASH_CODE"), first = begin();
+        QCOMPARE(browser.page.toString(QUrl::RemoveQuery), nodeUrl() + u"/user/console"_s);
+        savePictures(window, u"browser"_s);
+        QCOMPARE(comeBack(browser.page, first + u"&error=denied"_s), 200);
+        WAIT_TO_SEE(window, u"refused in the browser"_s);
+
+        const QString second = begin();
+        QCOMPARE(comeBack(browser.page, first + code), 400);
+        QCOMPARE(comeBack(browser.page, code), 400);
+        QCOMPARE(comeBack(browser.page, second + code), 200);
+        QTRY_COMPARE_WITH_TIMEOUT(console.cluster->client().state().phase, Phase::Online, patienceMs);
+        QCOMPARE(console.cluster->client().state().user, u"kim"_s);
+
+        BrowserSignIn late;
+        std::optional<ErrorCode> why;
+        connect(&late, &BrowserSignIn::failed, this, [&why](const Error &error) { why = error.code; });
+        QVERIFY(late.start(QUrl(nodeUrl()), std::chrono::milliseconds(1)));
+        QTRY_VERIFY(why == ErrorCode::Timeout && !late.isWaiting());
+    }
+
+    void aKeyAsksForItsPassphrase()
+    {
+        const QTemporaryDir folder;
+        const QString files = qEnvironmentVariable("MDASH_FILES");
+        QVERIFY(ProfileStore(folder.path())
+                    .put({.name = u"lab"_s,
+                          .nodes = {nodeUrl()},
+                          .user = u"admin"_s,
+                          .authorityFile = files + u"/ca.pem"_s,
+                          .certificateFile = files + u"/server.pem"_s,
+                          .keyFile = files + u"/locked.key"_s}));
+        Desk desk({.profile = u"lab"_s}, folder.path());
+        QVERIFY(desk.start() == nullptr);
+        auto &list = shown<ClustersWindow>();
+        WAIT_TO_SEE(list, u"locked.key has a passphrase"_s);
+        enter(list, u"passphrase"_s, u"wrong"_s);
+        WAIT_TO_SEE(list, u"does not open"_s);
+        enter(list, u"key"_s, files + u"/huge.key"_s);
+        WAIT_TO_SEE(list, u"huge.key is too long"_s);
+        part<QLineEdit>(list, u"key"_s).setText(files + u"/locked.key"_s);
+        part<QLineEdit>(list, u"secret"_s).setText(password);
+
+        enter(list, u"passphrase"_s, u"open sesame"_s);
+
+        WAIT_TO_SEE(shown<MainWindow>(), u"1 of 1 up"_s);
+        desk.signOut();
+        QVERIFY(!readSmall(folder.filePath(u"profiles.json"_s)).value_or("sesame").contains("sesame"));
+    }
+
+    void aKeychainWithoutThePasswordLetsTheWindowAsk()
+    {
+        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}, .keepsSecret = true}, {}, {});
+        MainWindow &window = console.cluster->window();
+        QTRY_COMPARE_WITH_TIMEOUT(console.cluster->client().state().phase, Phase::SignInNeeded, patienceMs);
+        enter(window.connectPanel(), u"secret"_s, password);
+        WAIT_TO_SEE(window, u"1 of 1 up"_s);
+    }
+
+    /// Its node knows signing in and /api/cluster; of the rest it has nothing, or something else.
+    void anotherReleaseIsSaid_andNoPageHangs()
+    {
+        const Started console({.name = u"lab"_s, .nodes = {nodeUrl()}});
+        MainWindow &window = console.cluster->window();
+        WAIT_TO_SEE(window, u"node-a runs 99.0.0, and this program is"_s);
+        for (const Page *page : window.shelf().pages()) {
+            window.go(page->place().id);
+            QTRY_VERIFY2_WITH_TIMEOUT(page->progress() != Page::Progress::Loading, qPrintable(page->place().id), patienceMs);
+        }
+        QVERIFY(window.page(u"teams"_s)->error().detail.contains(u"older version"_s));
+        QCOMPARE(requestOf(window.page(u"data-sources"_s)->error()).value_or(RequestNote()).status, 200);
     }
 
     void settingsAreComparedBetweenNodes()

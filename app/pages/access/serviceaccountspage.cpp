@@ -62,7 +62,7 @@ Badge ServiceAccountsPage::badgeOf(const std::vector<Row> &rows) const
         const auto account = row.value.value<ServiceAccountReport>();
         return !account.isDisabled && tokenExpiryCell(account.firstTokenExpiration).state != State::None;
     });
-    return expiring > 0 ? Badge{QString::number(expiring), State::Warning} : AccessPage::badgeOf(rows);
+    return expiring > 0 ? Badge{QString::number(expiring), State::Warning, u"expiry:!"_s} : AccessPage::badgeOf(rows);
 }
 
 void ServiceAccountsPage::offerAdding()

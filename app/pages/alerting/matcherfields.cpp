@@ -53,7 +53,12 @@ void MatcherFields::setMatchers(const std::vector<ListedMatcher> &matchers)
         removeLine(m_lines.back().frame);
     for (const ListedMatcher &matcher : matchers.empty() ? std::vector<ListedMatcher>(1) : matchers)
         addLine(matcher);
-    setFocusProxy(m_lines.front().name);
+}
+
+/// With a focus proxy, Tab would pass over the button.
+void MatcherFields::focusInEvent(QFocusEvent *)
+{
+    (m_lines.empty() ? m_add : m_lines.front().name)->setFocus();
 }
 
 void MatcherFields::addLine(const ListedMatcher &matcher)
@@ -81,6 +86,7 @@ void MatcherFields::addLine(const ListedMatcher &matcher)
     m_layout->insertWidget(static_cast<int>(m_lines.size()), frame);
     for (QWidget *field : std::initializer_list<QWidget *>{line.name, line.sign, line.value, remove})
         setTabOrder(m_add->previousInFocusChain(), field);
+    setTabOrder(remove, m_add);
     frame->show();
     m_lines.push_back(line);
     connect(line.name, &QLineEdit::textChanged, this, &MatcherFields::edited);

@@ -17,7 +17,7 @@ AuditFilterForm::AuditFilterForm(QWidget *parent) : QWidget(parent)
     row->setContentsMargins({});
     m_actor = addField(u"actor"_s, tr("&Who"), tr("Login"));
     m_kind = addField(u"kind"_s, tr("&Kind"), u"dashboard"_s);
-    m_object = addField(u"object"_s, tr("O&bject"), tr("Uid, id or name"));
+    m_object = addField(u"object"_s, tr("Ob&ject"), tr("Uid, id or name"));
     m_from = addField(u"from"_s, tr("Fro&m"), u"2026-12-24"_s);
     m_to = addField(u"to"_s, tr("&To"), u"2026-12-24 18:00"_s);
     m_result = new QComboBox(this);

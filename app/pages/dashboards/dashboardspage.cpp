@@ -176,7 +176,7 @@ void DashboardsPage::showTree()
     if (m_view->selectedKeys() != selected)
         onSelection();
     const QString count = QString::number(std::ssize(m_hits) - std::ranges::count_if(m_hits, isFolderHit));
-    Q_EMIT badgeChanged(drafted.isEmpty() ? Badge{count} : Badge{QString::number(drafted.size()), State::Info});
+    Q_EMIT badgeChanged(drafted.isEmpty() ? Badge{count} : Badge{QString::number(drafted.size()), State::Info, {}, int(drafted.size())});
 }
 
 void DashboardsPage::showObject(const QString &object)

@@ -81,7 +81,7 @@ DatabasePage::DatabasePage(ClusterClient &client, QWidget *parent)
 QWidget *DatabasePage::makeForm()
 {
     auto *form = new QWidget(this);
-    auto *label = new QLabel(tr("New data&base"), form);
+    auto *label = new QLabel(tr("&New database"), form);
     label->setBuddy(m_url);
     m_url->setObjectName(u"url"_s);
     m_url->setPlaceholderText(tr("postgres://user:password@host/name"));

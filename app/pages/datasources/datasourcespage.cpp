@@ -132,7 +132,8 @@ void DataSourcesPage::showSources()
     if (!wanted.isEmpty())
         showObject(wanted);
     showSelected();
-    Q_EMIT badgeChanged(troubled > 0 ? Badge{QString::number(troubled), State::Warning} : Badge{QString::number(rows.size())});
+    Q_EMIT badgeChanged(troubled > 0 ? Badge{QString::number(troubled), State::Warning, u"health:!"_s}
+                                     : Badge{QString::number(rows.size())});
     if (!isVisible())
         return;
     if (const QString first = selected().uid; !first.isEmpty())

@@ -34,7 +34,7 @@ LicenceInstallForm::LicenceInstallForm(ClusterClient &client, Jobs &jobs, QWidge
     m_token->setAcceptDrops(false); // it would take a file's name for the token
     m_changesView->setAccessibleName(tr("What the licence changes"));
     m_changesView->setWideColumn(2);
-    auto *file = new QPushButton(tr("From a &file…"), this);
+    auto *file = new QPushButton(tr("From a fi&le…"), this);
     m_install = changesCluster(new QPushButton(tr("&Install"), this));
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(file);

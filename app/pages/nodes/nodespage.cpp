@@ -35,7 +35,7 @@ qsizetype countInState(const ClusterReport &cluster, const QString &state)
 Badge nodesBadge(const ClusterReport &cluster)
 {
     const qsizetype resting = countInState(cluster, u"draining"_s) + countInState(cluster, u"starting"_s);
-    return resting > 0 ? Badge{QString::number(resting), State::Degraded} : Badge();
+    return resting > 0 ? Badge{QString::number(resting), State::Degraded, u"state:!"_s} : Badge();
 }
 
 } // namespace

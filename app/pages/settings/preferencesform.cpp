@@ -28,7 +28,7 @@ void PreferencesForm::addPreference(QFormLayout &form, Preferences &preferences,
     box->setMinimumContentsLength(24);
     for (const Preference::Choice &choice : preference.choices)
         box->addItem(bareTitle(choice.title), choice.value);
-    form.addRow(preference.title, box);
+    form.addRow(bareTitle(preference.title), box); // the mnemonics are those of a menu
     const auto follow = [box, &preferences] { box->setCurrentIndex(std::max(0, box->findData(preferences.value(box->objectName())))); };
     connect(&preferences, &Preferences::changed, this, follow);
     connect(box, &QComboBox::activated, this,

@@ -53,7 +53,7 @@ void SettingsPage::followNews()
     if (m_news.cluster()) {
         const auto amiss =
             std::ranges::count_if(m_news.cluster()->findings, [](const FindingReport &each) { return each.key.has_value(); });
-        Q_EMIT badgeChanged(amiss > 0 ? Badge{QString::number(amiss), State::Warning} : Badge{});
+        Q_EMIT badgeChanged(amiss > 0 ? Badge{QString::number(amiss), State::Warning, u"others:!"_s} : Badge{});
     }
     if (!std::exchange(m_waitsForNews, false))
         return;
@@ -88,6 +88,12 @@ void SettingsPage::list(const NodeSettingsReport &compared, const QString &sente
     if (!m_wanted.isEmpty())
         m_view->selectKey(std::exchange(m_wanted, {}));
     setReady();
+}
+
+void SettingsPage::showFiltered(const QString &filter)
+{
+    m_tabs->setCurrentIndex(0);
+    Page::showFiltered(filter);
 }
 
 void SettingsPage::showObject(const QString &object)

@@ -23,6 +23,7 @@ public:
 
     void refresh() override;
     void showObject(const QString &object) override;
+    void showFiltered(const QString &filter) override;
 
 private:
     [[nodiscard]] QWidget *makeTable();

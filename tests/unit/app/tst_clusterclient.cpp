@@ -136,8 +136,16 @@ private Q_SLOTS:
         QCOMPARE(second.count("/api/thing", "Bearer session-1"), 1); // nobody signs in again
     }
 
+    void watch_leavesANodeThatFellSilent_data()
+    {
+        QTest::addColumn<bool>("isInBackground");
+        QTest::newRow("in use") << false;
+        QTest::newRow("in the background") << true;
+    }
+
     void watch_leavesANodeThatFellSilent()
     {
+        QFETCH(bool, isInBackground);
         std::mutex mutex;
         Node first("node-a");
         std::unique_lock frozen(mutex, std::defer_lock); // let go before the node ends, which waits for its threads
@@ -152,6 +160,7 @@ private Q_SLOTS:
         QTRY_COMPARE(client.state().phase, Phase::Online);
         client.learn({QString::fromStdString(second.url())});
 
+        client.setInBackground(isInBackground);
         frozen.lock();
         Heard heard;
         client.send({.path = u"/api/thing"_s}, this, heard.take());
@@ -159,6 +168,13 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(heard.answer, 3000);
         QCOMPARE((*heard.answer)->nodeName, u"node-b"_s);
         frozen.unlock();
+    }
+
+    void notes_holdNoSecret()
+    {
+        QCOMPARE(endpointOf("PATCH", u"/api/org/invites/abc/revoke?x=1"_s), u"PATCH /api/org/invites/…/revoke"_s);
+        QCOMPARE(withoutSecrets(u"mysql://ana:p@ss@db/x?password=1&a=2 glsa_a_b Bearer 0123456789abcdef, ana@example.org"_s),
+                 u"mysql://…@db/x?password=…&a=2 glsa_… Bearer …, ana@example.org"_s);
     }
 
     void order_isRefusedWithItsReason()

@@ -1,0 +1,96 @@
+#include "client/browsersignin.h"
+
+#include <QRandomGenerator>
+#include <QTcpSocket>
+#include <QUrlQuery>
+
+using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace mdash::console {
+namespace {
+
+constexpr qint64 longestBrowserHead = 64 << 10; // it brings the cookies of all that ever ran on 127.0.0.1
+
+QString randomState()
+{
+    std::array<quint32, 4> bits{};
+    QRandomGenerator::system()->generate(bits.begin(), bits.end());
+    return QString::fromLatin1(QByteArray(reinterpret_cast<const char *>(bits.data()), sizeof bits).toHex());
+}
+
+void answerBrowser(QTcpSocket &browser, const QByteArray &status, const QString &sentence)
+{
+    const QByteArray body = sentence.toUtf8();
+    browser.write("HTTP/1.1 " + status + "\r\nContent-Type: text/plain; charset=utf-8\r\nCache-Control: no-store\r\n" +
+                  "Connection: close\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body);
+    browser.disconnectFromHost();
+}
+
+} // namespace
+
+BrowserSignIn::BrowserSignIn(QObject *parent) : QObject(parent)
+{
+    m_limit.setSingleShot(true);
+    connect(&m_limit, &QTimer::timeout, this, [this] {
+        end(fail(ErrorCode::Timeout, tr("No answer came from the browser. Try again; nodes of older releases have no such page.")));
+    });
+    connect(&m_server, &QTcpServer::newConnection, this, &BrowserSignIn::accept);
+}
+
+Result<QUrl> BrowserSignIn::start(const QUrl &node, std::chrono::milliseconds limit)
+{
+    stop();
+    if (!m_server.listen(QHostAddress::LocalHost))
+        return fail(ErrorCode::Internal, tr("No port of this machine is free for the browser's answer: %1").arg(m_server.errorString()));
+    m_state = randomState();
+    m_limit.start(limit);
+    QUrl page = node;
+    page.setPath(node.path() + u"/user/console"_s);
+    page.setQuery(u"port=%1&state=%2"_s.arg(m_server.serverPort()).arg(m_state));
+    return page;
+}
+
+void BrowserSignIn::stop()
+{
+    m_server.close();
+    m_limit.stop();
+}
+
+void BrowserSignIn::end(const Result<Secret> &code)
+{
+    stop();
+    if (code)
+        Q_EMIT allowed(*code);
+    else
+        Q_EMIT failed(code.error());
+}
+
+void BrowserSignIn::accept()
+{
+    while (QTcpSocket *browser = m_server.nextPendingConnection()) {
+        browser->setReadBufferSize(longestBrowserHead);
+        connect(browser, &QTcpSocket::readyRead, this, [this, browser] { read(*browser); });
+        connect(browser, &QTcpSocket::disconnected, browser, &QObject::deleteLater);
+        QTimer::singleShot(10s, browser, &QObject::deleteLater); // browsers open connections ahead, and may never use them
+    }
+}
+
+void BrowserSignIn::read(QTcpSocket &browser)
+{
+    if (!browser.peek(longestBrowserHead).contains("\r\n\r\n"))
+        return;
+    const QString line = QString::fromLatin1(browser.readAll()).section(u'\r', 0, 0);
+    const QUrlQuery query(line.section(u' ', 1, 1).section(u'?', 1));
+    if (!isWaiting() || !line.startsWith("GET /?"_L1) || query.queryItemValue(u"state"_s) != m_state)
+        return answerBrowser(browser, "400 Bad Request", tr("The console does not wait for this answer. Begin again there."));
+    const Secret code(query.queryItemValue(u"code"_s).toLatin1());
+    answerBrowser(browser, "200 OK", tr("The console has your answer. You can close this page."));
+    if (code.isEmpty())
+        return end(fail(ErrorCode::Forbidden, tr("Signing in was refused in the browser.")));
+    end(code);
+}
+
+} // namespace mdash::console
+
+#include "moc_browsersignin.cpp"

@@ -1,0 +1,45 @@
+#include "client/nodeerror.h"
+
+#include "client/clusterclient.h"
+#include "client/servertext.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+Error errorIn(const NodeOutcome &outcome)
+{
+    const auto document = JsonDocument::parse(std::string_view(outcome.body.constData(), static_cast<std::size_t>(outcome.body.size())));
+    const JsonValue body = document ? document->root() : JsonValue();
+    const QString message = body["message"].text(), reason = body["error"].text();
+    const QString text = message.isEmpty() || reason.isEmpty() ? message : message + u": "_s + reason;
+    const ErrorCode code = [&] {
+        switch (outcome.status) {
+        case 400: return ErrorCode::InvalidInput;
+        case 401: return ErrorCode::Unauthenticated;
+        case 403: return ErrorCode::Forbidden;
+        case 404: return ErrorCode::NotFound;
+        case 409: return ErrorCode::Conflict;
+        case 412: return ErrorCode::PreconditionFailed;
+        case 413: return ErrorCode::TooLarge;
+        case 422: return ErrorCode::Unprocessable;
+        case 429: return ErrorCode::TooManyRequests;
+        case 501: return ErrorCode::NotImplemented;
+        case 503: return ErrorCode::Unavailable;
+        case 504: return ErrorCode::Timeout;
+        default: return outcome.status >= 500 ? ErrorCode::Internal : ErrorCode::BadGateway;
+        }
+    }();
+    return {code,
+            text.isEmpty() ? ClusterClient::tr("%1 answered with status %2.").arg(outcome.nodeName).arg(outcome.status) : serverText(text),
+            body["messageId"].text(),
+            {}};
+}
+
+QString requestIdIn(const NodeOutcome &outcome)
+{
+    const auto document = JsonDocument::parse(outcome.status >= 400 ? outcome.body.toStdString() : std::string());
+    return document ? document->root()["traceID"].text().left(64) : QString();
+}
+
+} // namespace mdash::console
