@@ -59,7 +59,7 @@ Badge ServiceAccountsPage::badgeOf(const std::vector<Row> &rows) const
 {
     const auto expiring = std::ranges::count_if(
         rows, [](const Row &row) { return row.cells.back().state != State::None && !row.value.value<ServiceAccountReport>().isDisabled; });
-    return expiring > 0 ? Badge{QString::number(expiring), State::Warning} : AccessPage::badgeOf(rows);
+    return expiring > 0 ? Badge{QString::number(expiring), State::Warning, u"expiry:!"_s} : AccessPage::badgeOf(rows);
 }
 
 void ServiceAccountsPage::offerAdding()
