@@ -4,11 +4,11 @@
 #include "pages/access/sessionspage.h"
 #include "pages/access/teamspage.h"
 #include "pages/access/userspage.h"
-#include "pages/alerting/alertrulespage.h"
-#include "pages/alerting/contactpointspage.h"
-#include "pages/alerting/hapage.h"
-#include "pages/alerting/policiespage.h"
-#include "pages/alerting/silencespage.h"
+#include "pages/alerting/contactpoints/contactpointspage.h"
+#include "pages/alerting/ha/hapage.h"
+#include "pages/alerting/policies/policiespage.h"
+#include "pages/alerting/rules/alertrulespage.h"
+#include "pages/alerting/silences/silencespage.h"
 #include "pages/audit/auditlogpage.h"
 #include "pages/dashboards/dashboardspage.h"
 #include "pages/database/databasepage.h"
@@ -38,7 +38,7 @@ const std::vector<PageKind> &pageKinds()
         {u"alerting/rules"_s, [](const PageNeeds &of) -> Page * { return new AlertRulesPage(of.client, of.jobs); }},
         {u"alerting/silences"_s, [](const PageNeeds &of) -> Page * { return new SilencesPage(of.client, of.jobs); }},
         {u"alerting/contact-points"_s, [](const PageNeeds &of) -> Page * { return new ContactPointsPage(of.client, of.jobs); }},
-        {u"alerting/policies"_s, [](const PageNeeds &of) -> Page * { return new PoliciesPage(of.client); }},
+        {u"alerting/policies"_s, [](const PageNeeds &of) -> Page * { return new PoliciesPage(of.client, of.jobs); }},
         {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.news, of.jobs); }},
         {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
         {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client); }},

@@ -76,12 +76,13 @@ struct ListedRuleState
     double pendingSeconds = 0;
     std::vector<ListedInstance> alerts;
     std::map<QString, qint64> totals; // instances by state
+    QStringList sources; // uids
 };
 template<>
 inline constexpr auto members<ListedRuleState> =
     std::tuple{member("uid", &ListedRuleState::uid), member("lastEvaluation", &ListedRuleState::lastEvaluation),
                sparse("duration", &ListedRuleState::pendingSeconds), sparse("alerts", &ListedRuleState::alerts),
-               sparse("totals", &ListedRuleState::totals)};
+               sparse("totals", &ListedRuleState::totals), sparse("queriedDatasourceUIDs", &ListedRuleState::sources)};
 
 /// GET /api/prometheus/grafana/api/v1/rules
 struct ListedRuleStates
@@ -107,11 +108,13 @@ struct ListedIntegration
 {
     QString uid, type, provenance;
     RawJson settings; // without secrets
+    RawJson secureFields, secureSettings; // which secrets are stored; new ones, for a test
 };
 template<>
 inline constexpr auto members<ListedIntegration> =
     std::tuple{member("uid", &ListedIntegration::uid), member("type", &ListedIntegration::type),
-               sparse("provenance", &ListedIntegration::provenance), member("settings", &ListedIntegration::settings)};
+               sparse("provenance", &ListedIntegration::provenance), member("settings", &ListedIntegration::settings),
+               sparse("secureFields", &ListedIntegration::secureFields), sparse("secureSettings", &ListedIntegration::secureSettings)};
 
 struct ListedContactPoint
 {

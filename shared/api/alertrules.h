@@ -22,6 +22,7 @@ struct RuleListEntry
     QString dashboardUid;
     qint64 panelId = 0;
     QStringList receivers; // that the rule names itself
+    std::optional<qint64> tookMs = {}; // its newest evaluation on the node that answers
 };
 template<>
 inline constexpr auto members<RuleListEntry> = std::tuple{member("uid", &RuleListEntry::uid),
@@ -38,7 +39,8 @@ inline constexpr auto members<RuleListEntry> = std::tuple{member("uid", &RuleLis
                                                           sparse("provenance", &RuleListEntry::provenance),
                                                           sparse("dashboardUid", &RuleListEntry::dashboardUid),
                                                           sparse("panelId", &RuleListEntry::panelId),
-                                                          member("receivers", &RuleListEntry::receivers)};
+                                                          member("receivers", &RuleListEntry::receivers),
+                                                          member("tookMs", &RuleListEntry::tookMs)};
 
 struct RuleListPage
 {

@@ -35,8 +35,8 @@ def scene(cluster, tmp_path_factory):
         yield made
 
 
-def run(step, node, home):
-    finish(begin_step("alerting", step, node, home, MDASH_INCIDENT=str(home / "incident.json")))
+def run(step, node, home, **more):
+    finish(begin_step("alerting", step, node, home, MDASH_INCIDENT=str(home / "incident.json"), **more))
 
 
 def test_rules_are_found_paused_deleted_and_edited(scene, tmp_path):
@@ -63,6 +63,30 @@ def test_ha_explains_simulates_tests_and_exports(cluster, scene, tmp_path):
     incident = json.loads((tmp_path / "incident.json").read_text())
     assert incident["message"]["notification"] in incident["messagesOfGroup"]["notifications"]
     assert len(incident["cluster"]["nodes"]) == 3 and incident["alerting"]["alerts"] and all(incident.values())
+
+
+def test_contact_points_templates_policies_and_timings_are_edited(scene, tmp_path):
+    def stored():
+        return scene.call("GET", f"{ALERTMANAGER}/config/api/v1/alerts")
+
+    scene.call("PUT", "/api/v1/provisioning/templates/of a tool", {"template": '{{ define "tool" }}{{ end }}'})
+    run("aContactPointIsMadeAndChanged", scene.node, tmp_path, MDASH_RECEIVER=scene.receiver.url)
+    points = {each["name"]: each["grafana_managed_receiver_configs"][0] for each in stored()["alertmanager_config"]["receivers"]}
+    assert {name: each["disableResolveMessage"] for name, each in points.items()} == {"ops": True, "on call": True, "<b>chat</b>": False}
+    assert points["<b>chat</b>"]["secureFields"] == {"authorization_credentials": True}
+    assert sum("Bearer kept-secret" in repr(each) for each in scene.receiver.requests()) == 1
+
+    run("aTemplateIsMadeAndDeleted", scene.node, tmp_path)
+    before = stored()
+    assert set(before["template_files"]) == {"mine", "of a tool"}
+
+    run("policiesAndTimingsAreChanged", scene.node, tmp_path)
+    after = stored()
+    made, old = after["alertmanager_config"]["route"]["routes"]
+    assert made == {"receiver": "<b>chat</b>", "object_matchers": [["team", "=", "web"]], "group_by": ["team", "host"], "group_wait": "1m",
+                    "mute_time_intervals": ["late"]}
+    assert (old["routes"][0]["receiver"], old["routes"][0]["mute_time_intervals"]) == ("on call", ["late"])
+    assert after["version"] == before["version"] + 4  # two by the other writer; the last save found nothing to do
 
 
 def test_a_node_is_lost_under_a_save_and_the_simulation_comes_true(cluster, scene, tmp_path):

@@ -2,6 +2,7 @@
 #include "windowkit.h"
 
 #include <QFileDialog>
+#include <QListWidget>
 #include <QPlainTextEdit>
 #include <QTabWidget>
 #include <QTextBlock>
@@ -69,6 +70,32 @@ void retype(QPlainTextEdit &editor, const QString &before, const QString &after)
     editor.insertPlainText(after);
 }
 
+QAction &action(const QWidget &page, const QString &text)
+{
+    return part<QAction>(page, [&text](const QAction &each) { return each.text() == text; });
+}
+
+void fill(const QWidget &page, const QString &name, const QString &text)
+{
+    part<QLineEdit>(page, name).setText(text);
+}
+
+/// Another writer replaces a text in the routing document. False if that was not stored.
+bool changeMeanwhile(const Opened &console, const QByteArray &before, const QByteArray &after)
+{
+    const QString path = u"/api/alertmanager/grafana/config/api/v1/alerts"_s;
+    ClusterClient &client = console.cluster->client();
+    std::optional<bool> isStored;
+    QObject context;
+    client.send({.path = path}, &context, [&](const Result<ApiAnswer> &read) {
+        const std::string body = read.value_or(ApiAnswer()).body.replace(before, after).toStdString();
+        client.send(ApiCall::order("POST", path, body), &context, [&](const Result<ApiAnswer> &answer) { isStored = answer.has_value(); });
+    });
+    return QTest::qWaitFor([&] { return isStored.has_value(); }, 15'000) && *isStored;
+}
+
+#define WAIT_UNTIL(condition) QTRY_VERIFY2_WITH_TIMEOUT(condition, qPrintable(seenIn(page)), 15'000)
+
 } // namespace
 
 class tst_Alerting : public QObject
@@ -95,6 +122,19 @@ private Q_SLOTS:
         showTab(page, u"History"_s);
         WAIT_TO_SEE(page, u"|Normal|Firing|"_s);
         WAIT_TO_SEE(page, u"B=9, C=1|"_s);
+        const auto &timeline = part<QWidget>(page, [](const QWidget &each) { return each.inherits("mdash::console::StateTimeline"); });
+        QVERIFY(timeline.isVisible() && timeline.accessibleDescription().startsWith("Instances: 1. Changes of state: 1."_L1));
+        WAIT_UNTIL(seenIn(page).contains(QRegularExpression(uR"(\|\d+ ms\|1/1\|–\|in [\d.]+ s\|)"_s)));
+        auto &grouping = part<QComboBox>(page, u"Grouping"_s);
+        for (const auto &[choice, group] :
+             {std::pair(u"By data source"_s, u"Firing|PROM (100)|"_s), std::pair(u"By state"_s, u"|Firing (2)|"_s),
+              std::pair(u"By folder and group"_s, u" › cpu (1)|"_s)}) {
+            grouping.setCurrentText(choice);
+            WAIT_TO_SEE(page, group);
+            QCOMPARE(part<RowsView>(page, u"Alert rules"_s).selectedKeys(), QStringList{u"cpu"_s});
+        }
+        savePictures(console.window, u"alert-history"_s);
+        grouping.setCurrentIndex(0);
         showTab(page, u"Who was told"_s);
         WAIT_TO_SEE(page, u"ops|"_s);
         showTab(page, u"Query"_s);
@@ -106,7 +146,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"101–104 of 104"_s);
         page.showObject(u"tool007"_s);
         WAIT_TO_SEE(page, u"A tool defines this rule"_s);
-        QVERIFY(!part<QAction>(page, [](const QAction &each) { return each.text() == "Edit"_L1; }).isEnabled());
+        QVERIFY(!action(page, u"Edit"_s).isEnabled());
         enter(page, u"Search"_s, u"team=db mem"_s);
         QTRY_VERIFY_WITH_TIMEOUT(choose(page, u"Alert rules"_s, u"Memory"_s), 15'000);
         press(page, u"Delete…"_s);
@@ -158,7 +198,7 @@ private Q_SLOTS:
             return part<RowsView>(page, u"Silences"_s).model()->index(0, 4).data(KeyedModel::OrderRole).toLongLong();
         };
         const qint64 before = end();
-        part<QAction>(page, [](const QAction &each) { return each.text() == "Extend by a day"_L1; }).trigger();
+        action(page, u"Extend by a day"_s).trigger();
         QTRY_COMPARE_WITH_TIMEOUT(end(), before + 86'400'000, 15'000);
         press(page, u"Expire…"_s);
         WAIT_TO_SEE(page, u"keeps them quiet: 1."_s);
@@ -189,6 +229,132 @@ private Q_SLOTS:
         const QAbstractItemModel &tree = *part<RowsView>(policies, u"Policies"_s).model();
         QCOMPARE(tree.index(0, 1, tree.index(0, 0, tree.index(0, 0))).data().toString(), u"Takes it"_s);
         savePictures(console.window, u"alert-policies"_s);
+    }
+
+    void aContactPointIsMadeAndChanged()
+    {
+        const Opened console(u"alerting/contact-points"_s);
+        Page &page = console.page(u"contact-points"_s);
+        WAIT_TO_SEE(page, u"pager|webhook|"_s);
+        action(page, u"New contact point"_s).trigger();
+        fill(page, u"Name"_s, u"ops"_s);
+        part<QComboBox>(page, u"Type"_s).setCurrentText(u"Slack"_s);
+        QCOMPARE(part<QLineEdit>(page, u"Token"_s).echoMode(), QLineEdit::Password);
+        console.window.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&console.window));
+        part<QLineEdit>(page, u"Name"_s).setFocus();
+        QTest::keySequence(page.focusWidget(), QKeySequence::Undo);
+        QCOMPARE(page.focusWidget(), &field(page, u"Name"_s, u"ops"_s));
+        fill(page, u"URL (required)"_s, qEnvironmentVariable("MDASH_RECEIVER"));
+        fill(page, u"Authorization credentials"_s, u"kept-secret"_s);
+        fill(page, u"Signing secret"_s, u"removed-secret"_s);
+        press(page, u"Send a test"_s);
+        WAIT_TO_SEE(page, u"Test messages that arrived: 1 of 1."_s);
+        press(page, u"Save"_s);
+        WAIT_TO_SEE(page, u"The name ops is taken."_s);
+        fill(page, u"Name"_s, u"<b>chat</b>"_s);
+        press(page, u"Save"_s);
+        WAIT_TO_SEE(page, u"<b>chat</b>|webhook|No|"_s);
+
+        action(page, u"Edit the contact point"_s).trigger();
+        QCOMPARE(field(page, u"Authorization credentials"_s).placeholderText(), u"Stored, and not shown"_s);
+        press(page, u"Remove the stored value: Signing secret"_s);
+        fill(page, u"Title"_s, u"{{ template \"my.title\" . }}"_s);
+        QVERIFY(changeMeanwhile(console, R"("disableResolveMessage":false)", R"("disableResolveMessage":true)"));
+        press(page, u"Save"_s);
+        WAIT_TO_SEE(page, u"admin saved meanwhile"_s);
+        WAIT_TO_SEE(page, u"integrations[0].disableResolveMessage: false → true"_s);
+        savePictures(console.window, u"alert-contact-point"_s);
+        press(page, u"Save over it"_s);
+        WAIT_UNTIL(!seenIn(page).contains("Integration 1"_L1));
+
+        WAIT_UNTIL(choose(page, u"Contact points"_s, u"pager"_s));
+        action(page, u"Delete the contact point…"_s).trigger();
+        WAIT_TO_SEE(page, u"Change first what uses it: the policy severity = high."_s);
+        action(page, u"Edit the contact point"_s).trigger();
+        fill(page, u"Name"_s, u"on call"_s);
+        press(page, u"Save"_s);
+        WAIT_TO_SEE(page, u"on call|webhook|Yes|"_s);
+    }
+
+    void aTemplateIsMadeAndDeleted()
+    {
+        const Opened console(u"alerting/contact-points"_s);
+        Page &page = console.page(u"contact-points"_s);
+        WAIT_UNTIL(choose(page, u"Templates"_s, u"of a tool"_s));
+        WAIT_TO_SEE(page, u"so it is read-only here"_s);
+        QVERIFY(!action(page, u"Edit the template"_s).isEnabled() && !action(page, u"Delete the template…"_s).isEnabled());
+        action(page, u"New template"_s).trigger();
+        fill(page, u"Name"_s, u"mine"_s);
+        retype(part<QPlainTextEdit>(page, u"Text"_s), u"{{ end }}"_s, u"{{ end"_s);
+        press(page, u"Save"_s);
+        WAIT_TO_SEE(page, u"template_files.mine"_s);
+        press(page, u"Undo"_s);
+        WAIT_TO_SEE(page, u"firing: TestAlert"_s);
+        savePictures(console.window, u"alert-template"_s);
+        press(page, u"Save"_s);
+        WAIT_TO_SEE(page, u"mine|{{ define"_s);
+
+        markProduction(console.window);
+        action(page, u"Delete the template…"_s).trigger();
+        WAIT_TO_SEE(page, u"It is used by: the contact point &lt;b&gt;chat&lt;/b&gt;. This is production: type mine"_s);
+        enter(page, u"The name of what is deleted"_s, u"mine"_s);
+        WAIT_UNTIL(seenIn(page).contains("Deleted: mine."_L1) && !seenIn(page).contains("mine|"_L1));
+        press(page, u"Undo"_s);
+        WAIT_TO_SEE(page, u"mine|{{ define"_s);
+    }
+
+    void policiesAndTimingsAreChanged()
+    {
+        const Opened console(u"alerting/policies"_s);
+        Page &page = console.page(u"policies"_s);
+        WAIT_UNTIL(choose(page, u"Timings"_s, u"nights"_s));
+        action(page, u"Delete the timing…"_s).trigger();
+        WAIT_TO_SEE(page, u"Change first what uses it: the policy severity = high."_s);
+        action(page, u"Edit the timing"_s).trigger();
+        fill(page, u"Name"_s, u"late"_s);
+        fill(page, u"Times of day"_s, u"0:00-6:00, 22:00-25:00"_s);
+        press(page, u"Save"_s);
+        WAIT_TO_SEE(page, u"expected start_time before end_time"_s);
+        savePictures(console.window, u"alert-timing"_s);
+        fill(page, u"Times of day"_s, u"0:00-6:00"_s);
+        press(page, u"Save"_s);
+        WAIT_TO_SEE(page, u"late|00:00–06:00 · monday:friday|"_s);
+
+        auto &tree = part<RowsView>(page, u"Policies"_s);
+        const auto titleAt = [&tree](int place) { return tree.model()->index(place, 0, tree.model()->index(0, 0)).data().toString(); };
+        field(page, u"Label"_s).setText(u"team"_s);
+        field(page, u"Value"_s).setText(u"web"_s);
+        action(page, u"New policy below the selected one"_s).trigger();
+        QCOMPARE(page.focusWidget(), &field(page, u"Label"_s));
+        QTest::keyClicks(page.focusWidget(), u"team"_s);
+        field(page, u"Value"_s).setText(u"web"_s);
+        part<QComboBox>(page, u"Contact point"_s).setCurrentText(u"<b>chat</b>"_s);
+        fill(page, u"Group by"_s, u"team, host"_s);
+        fill(page, u"Wait before the first message"_s, u"60s"_s);
+        part<QListWidget>(page, u"Muted during"_s).item(0)->setCheckState(Qt::Checked);
+        press(page, u"Up"_s);
+        WAIT_TO_SEE(page, u"<b>chat</b>|team=web|1m|2s|4h|muted: late|"_s); // by the draft
+        savePictures(console.window, u"alert-policy"_s);
+        QVERIFY(tree.selectKey(u"/1/"_s));
+        action(page, u"Delete the policy…"_s).trigger();
+        WAIT_TO_SEE(page, u"or else to ops. Policies below it that go with it: 1."_s);
+        press(page, u"Delete"_s);
+        QCOMPARE(titleAt(1), QString());
+        press(page, u"Undo"_s);
+        press(page, u"Undo"_s);
+        QCOMPARE(titleAt(1), u"team = web"_s);
+        press(page, u"Redo"_s);
+        QCOMPARE(titleAt(1), u"team =~ db|web"_s);
+        QVERIFY(changeMeanwhile(console, "monday:friday", "monday:thursday")); // another part, so no conflict
+        press(page, u"Save"_s);
+        WAIT_UNTIL(!seenIn(page).contains("This is a draft"_L1) && seenIn(page).contains("monday:thursday"_L1));
+
+        action(page, u"Edit the timing"_s).trigger();
+        fill(page, u"Days of the week"_s, u"sunday"_s);
+        QVERIFY(changeMeanwhile(console, "monday:thursday", "sunday")); // as after a save whose answer was lost
+        press(page, u"Save"_s);
+        WAIT_UNTIL(!seenIn(page).contains("Period 1"_L1));
     }
 
     void ha()

@@ -14,8 +14,9 @@ std::vector<PeriodicJob> RuleEditorNode::jobs(NodeBase &)
 
 struct RuleEditorWorker::Rooms
 {
-    Rooms(Database &database, RuleCatalogue &catalogue, AlertingWorker &alerting, DataSourceRegistry &sources)
-        : tallies(database), versionsStore(database), list(catalogue, alerting.rulesStore, tallies, alerting.folders),
+    Rooms(Database &database, RuleCatalogue &catalogue, EvaluationNode &evaluation, AlertingWorker &alerting, DataSourceRegistry &sources)
+        : tallies(database), versionsStore(database),
+          list(catalogue, alerting.rulesStore, tallies, alerting.folders, [&evaluation](OrgId org) { return evaluation.durations(org); }),
           versions(versionsStore, alerting.rules, alerting.folders), routes(list, alerting.rules, versions, alerting.folders, sources)
     {}
 
@@ -27,8 +28,8 @@ struct RuleEditorWorker::Rooms
 };
 
 RuleEditorWorker::RuleEditorWorker(WorkerBase &worker, Needs needs)
-    : m_rooms(std::make_unique<Rooms>(worker.database, needs.get<RuleEditorNode>().catalogue, needs.get<AlertingWorker>(),
-                                      needs.get<DataSourcesWorker>().service))
+    : m_rooms(std::make_unique<Rooms>(worker.database, needs.get<RuleEditorNode>().catalogue, needs.get<EvaluationNode>(),
+                                      needs.get<AlertingWorker>(), needs.get<DataSourcesWorker>().service))
 {}
 
 RuleEditorWorker::~RuleEditorWorker() = default;

@@ -2,6 +2,7 @@
 
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/editing/rulecatalogue.h"
+#include "features/alerting/evaluation/evaluationfeature.h"
 #include "features/datasources/datasourcesfeature.h"
 #include "platform/cluster/jobs.h"
 
@@ -20,7 +21,7 @@ struct RuleEditorNode
 class RuleEditorWorker
 {
 public:
-    using Needs = Uses<RuleEditorNode, DataSourcesWorker, AlertingWorker>;
+    using Needs = Uses<RuleEditorNode, EvaluationNode, DataSourcesWorker, AlertingWorker>;
     RuleEditorWorker(WorkerBase &worker, Needs needs);
     ~RuleEditorWorker();
     void declare(Router &router);

@@ -85,6 +85,11 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
         if (found.total++ >= search.offset && std::ssize(found.rules) < search.limit)
             found.rules.push_back(listEntryOf(*each, tally));
     }
+    const auto durations = found.rules.empty() ? QHash<QString, qint64>() : m_durations(caller.orgId);
+    for (RuleListEntry &entry : found.rules) {
+        if (durations.contains(entry.uid))
+            entry.tookMs = durations.value(entry.uid);
+    }
     return found;
 }
 

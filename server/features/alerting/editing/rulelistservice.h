@@ -22,8 +22,10 @@ struct RuleSearch
 class RuleListService
 {
 public:
-    RuleListService(RuleCatalogue &catalogue, AlertRulesStore &store, RuleTalliesStore &tallies, RuleFolders &folders)
-        : m_catalogue(catalogue), m_store(store), m_tallies(tallies), m_folders(folders)
+    /// How long the newest evaluations took on this node, in ms by uid.
+    using Durations = std::function<QHash<QString, qint64>(OrgId)>;
+    RuleListService(RuleCatalogue &catalogue, AlertRulesStore &store, RuleTalliesStore &tallies, RuleFolders &folders, Durations durations)
+        : m_catalogue(catalogue), m_store(store), m_tallies(tallies), m_folders(folders), m_durations(std::move(durations))
     {}
 
     /// Fails with InvalidInput for a state that there is not.
@@ -34,6 +36,7 @@ private:
     AlertRulesStore &m_store;
     RuleTalliesStore &m_tallies;
     RuleFolders &m_folders;
+    const Durations m_durations;
 };
 
 } // namespace mdash

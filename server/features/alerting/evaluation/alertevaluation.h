@@ -48,6 +48,7 @@ public:
     void forget();
 
     [[nodiscard]] int shardsHeld() const { return m_shards.heldCount(); }
+    [[nodiscard]] std::shared_ptr<const AlertBook::Rules> rules() const { return m_book.rules(); }
 
 private:
     void post(std::function<void(EvaluationGraph &)> job);

@@ -57,7 +57,10 @@ void AlertScheduler::begin(qint64 tick, qint64 dueAt, std::vector<EvaluationRun:
         const auto to = rules.begin() + static_cast<std::ptrdiff_t>(std::min(rules.size(), first + mostRulesOfRun));
         const auto run = std::make_shared<EvaluationRun>(
             tick, std::vector(std::make_move_iterator(from), std::make_move_iterator(to)), m_limits, m_clock,
-            [this](const EvaluationRun::Rule &rule, qint64 at, QueryResults results) { judgeSoon(rule, at, std::move(results)); });
+            [this, begunAt = m_clock.now()](const EvaluationRun::Rule &rule, qint64 at, QueryResults results) {
+                rule.tracked->setTook(m_clock.now() - begunAt);
+                judgeSoon(rule, at, std::move(results));
+            });
         m_runs.push_back(run);
         m_post([this, run, dueAt](EvaluationGraph &graph) {
             m_knowledge.metrics.setBehind(static_cast<double>(m_knowledge.time.now().value_or(dueAt) - dueAt) / 1'000);

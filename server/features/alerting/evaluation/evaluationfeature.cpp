@@ -60,6 +60,19 @@ void EvaluationNode::withEvaluation(const std::function<void(AlertEvaluation &)>
         job(*m_evaluation);
 }
 
+QHash<QString, qint64> EvaluationNode::durations(OrgId orgId)
+{
+    auto rules = std::make_shared<const AlertBook::Rules>();
+    withEvaluation([&rules](AlertEvaluation &running) { rules = running.rules(); });
+    QHash<QString, qint64> all;
+    for (const std::shared_ptr<TrackedRule> &tracked : *rules) {
+        const PreparedRulePtr prepared = tracked->rule();
+        if (prepared->rule.orgId == orgId && !prepared->rule.isPaused && tracked->tookMs() >= 0)
+            all.insert(prepared->rule.uid, tracked->tookMs());
+    }
+    return all;
+}
+
 void EvaluationNode::follow(EventBus &bus)
 {
     bus.subscribe(u"node"_s, [this](const ReceivedEvent &) { withEvaluation([](AlertEvaluation &running) { running.wake(); }); });

@@ -31,6 +31,8 @@ public:
     void tick();
     /// Before start().
     void onRecorded(AlertRecorder::Listener listener) { m_recorded = std::move(listener); }
+    /// TrackedRule::tookMs() by uid, of the rules that this node has evaluated. Any thread.
+    [[nodiscard]] QHash<QString, qint64> durations(OrgId orgId);
 
 private:
     /// Calls @p job with the evaluation while it runs.

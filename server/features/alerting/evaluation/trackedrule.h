@@ -27,6 +27,9 @@ public:
     [[nodiscard]] Begin begin(qint64 tick);
     void add(const PreparedRulePtr &rule, AlertOutcome outcome);
     void drop();
+    /// How long the newest evaluation waited for its data, ms; negative before the first one.
+    [[nodiscard]] qint64 tookMs() const { return m_tookMs; }
+    void setTook(Millis took) { m_tookMs = took.count(); }
 
     // While this node holds the shard:
     [[nodiscard]] bool isHeld() const { return m_isHeld; }
@@ -80,6 +83,7 @@ private:
     std::optional<Held> m_held;
     std::atomic<bool> m_isHeld{false};
     std::atomic<qint64> m_appliedTo{0};
+    std::atomic<qint64> m_tookMs{-1};
     std::atomic<int> m_meansSameSince; // version since which only texts and receivers were edited: timers go on
 };
 

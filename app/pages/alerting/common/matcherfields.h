@@ -1,0 +1,54 @@
+#pragma once
+
+#include "api/alertmanageranswers.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QLineEdit;
+class QVBoxLayout;
+
+namespace mdash::console {
+
+/// `=`, `!=`, `=~` or `!~`.
+[[nodiscard]] QString matcherSignOf(const ListedMatcher &matcher);
+[[nodiscard]] ListedMatcher listedMatcherOf(const QString &name, const QString &sign, const QString &value);
+/// `team=~"db|web"`, for people and for the `filter` of a request.
+[[nodiscard]] QString listedMatcherText(const ListedMatcher &matcher);
+
+/// A line of fields for each matcher, or for each label.
+class MatcherFields final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    enum class Kind { Matchers, Labels };
+    MatcherFields(Kind kind, QWidget *parent);
+
+    /// Without any there is one empty line.
+    void setMatchers(const std::vector<ListedMatcher> &matchers);
+    /// Lines without a label do not count.
+    [[nodiscard]] std::vector<ListedMatcher> matchers() const;
+
+Q_SIGNALS:
+    void edited();
+
+private:
+    struct Line
+    {
+        QWidget *frame;
+        QLineEdit *name;
+        QComboBox *sign;
+        QLineEdit *value;
+    };
+
+    void addLine(const ListedMatcher &matcher);
+    void removeLine(QWidget *frame);
+
+    const Kind m_kind;
+    QVBoxLayout *m_layout;
+    QWidget *m_add;
+    std::vector<Line> m_lines;
+};
+
+} // namespace mdash::console

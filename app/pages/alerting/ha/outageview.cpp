@@ -1,0 +1,141 @@
+#include "pages/alerting/ha/outageview.h"
+
+#include "models/alertingrows.h"
+#include "models/texts.h"
+#include "pages/alerting/common/alertingpaths.h"
+#include "pages/alerting/common/alertingwidgets.h"
+#include "widgets/banner.h"
+
+#include <QCheckBox>
+#include <QLabel>
+#include <QVBoxLayout>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+OutageView::OutageView(ClusterClient &client, QWidget *parent)
+    : QWidget(parent), m_client(client),
+      m_nodes(
+          {{u"node"_s, tr("Node")}, {u"part"_s, tr("Then")}, {u"shards"_s, tr("Shards written"), true}, {u"rules"_s, tr("Rules"), true}}),
+      m_groups({{u"group"_s, tr("Group of rules")}, {u"rules"_s, tr("Rules"), true}, {u"from"_s, tr("Now")}, {u"to"_s, tr("Then")}}),
+      m_choices(new QHBoxLayout), m_summary(new Banner(this))
+{
+    auto *question = new QHBoxLayout;
+    question->addWidget(new QLabel(tr("Suppose these nodes are down:"), this));
+    question->addLayout(m_choices);
+    question->addStretch();
+    auto *tables = new QHBoxLayout;
+    tables->addWidget(alertingTable(m_nodes, tr("Nodes in the simulation"), 1, {}, this));
+    tables->addWidget(alertingTable(m_groups, tr("Groups that move"), 0, tr("No group of rules moves."), this));
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 10, 0, 0);
+    layout->addLayout(question);
+    layout->addWidget(m_summary);
+    layout->addLayout(tables, 1);
+}
+
+void OutageView::setCluster(const ClusterReport &cluster)
+{
+    QStringList live;
+    for (const MemberReport &node : cluster.nodes) {
+        if (node.state != "gone"_L1)
+            live.append(node.name);
+    }
+    for (auto box = m_boxes.begin(); box != m_boxes.end();) {
+        if (live.contains(box->first)) {
+            ++box;
+            continue;
+        }
+        delete box->second;
+        box = m_boxes.erase(box);
+    }
+    for (const QString &name : std::as_const(live)) {
+        if (m_boxes.contains(name))
+            continue;
+        auto *box = new QCheckBox(QString(name).replace(u'&', u"&&"_s), this);
+        const auto place = m_boxes.emplace(name, box).first;
+        m_choices->insertWidget(static_cast<int>(std::distance(m_boxes.begin(), place)), box);
+        connect(box, &QCheckBox::toggled, this, &OutageView::refresh);
+    }
+}
+
+QString OutageView::query() const
+{
+    QString text;
+    for (const auto &[name, box] : m_boxes) {
+        if (box->isChecked())
+            text += (text.isEmpty() ? u"?down="_s : u"&down="_s) + inAlertingPath(name);
+    }
+    return text;
+}
+
+void OutageView::refresh()
+{
+    m_client.ask<AlertOutage>(
+        {.path = u"/api/alerting/simulate"_s + query()}, this, [this, asked = query()](const Result<AlertOutage> &outage) {
+            if (asked != query())
+                return;
+            showOutage(outage.value_or(AlertOutage()));
+            if (outage)
+                showSummary(*outage);
+            else if (outage.error().code == ErrorCode::NotFound)
+                m_summary->say(State::Warning, {}, tr("This node cannot simulate. It may run an older version than this program."));
+            else
+                m_summary->say(State::Warning, {}, outage.error().detail);
+        });
+}
+
+void OutageView::showOutage(const AlertOutage &outage)
+{
+    const auto change = [](qint64 before, qint64 after) {
+        return Cell{before == after ? QString::number(after) : u"%1 → %2"_s.arg(before).arg(after), after};
+    };
+    std::vector<Row> nodes, groups;
+    for (const NodeInOutage &node : outage.nodes) {
+        const Cell part = node.isDown            ? Cell{tr("Down"), {}, State::Down}
+                          : !node.sends          ? Cell{tr("Not ready"), {}, State::Warning}
+                          : node.shardsAfter > 0 ? Cell{tr("Evaluates and sends"), {}, State::Ok}
+                                                 : Cell{tr("Sends"), {}, State::Ok};
+        nodes.push_back(
+            {node.name, {{node.name, {}}, part, change(node.shardsBefore, node.shardsAfter), change(node.rulesBefore, node.rulesAfter)}});
+    }
+    for (const GroupInOutage &group : outage.groups) {
+        groups.push_back({u"%1/%2/%3"_s.arg(QString::number(group.orgId), group.folderUid, group.group),
+                          {{group.group, {}},
+                           alertCountCell(group.rules),
+                           {group.from.isEmpty() ? u"–"_s : group.from, {}},
+                           group.to.isEmpty() ? Cell{tr("nobody"), {}, State::Down} : Cell{group.to, {}}}});
+    }
+    m_nodes.setRows(nodes);
+    m_groups.setRows(groups);
+}
+
+void OutageView::showSummary(const AlertOutage &outage)
+{
+    if (std::ranges::none_of(outage.nodes, &NodeInOutage::isDown))
+        return m_summary->say(State::Info, {}, tr("Tick a node to see who would take its part. Nothing is changed."));
+    QStringList senders;
+    qint64 shards = 0, moved = 0;
+    for (const NodeInOutage &node : outage.nodes) {
+        if (node.sends)
+            senders.append(node.name);
+        shards += node.shardsAfter;
+        moved += node.isDown ? node.rulesBefore : 0;
+    }
+    if (senders.isEmpty())
+        return m_summary->say(State::Down, tr("Nobody evaluates, and nobody sends."),
+                              tr("Messages that were decided wait in the database."));
+    const QString sending = tr("Each message is sent by the first of these that takes it: %1.").arg(senders.join(u", "_s));
+    if (shards == 0)
+        return m_summary->say(State::Down, tr("Nobody evaluates."), sending);
+    QStringList sentences{tr("Rules that get another node: %1, within %2.").arg(moved).arg(durationText(outage.takeOverMs))};
+    if (moved > 0)
+        sentences.append(outage.mode == "all"_L1 ? tr("No evaluation is lost: the others have evaluated them all along.")
+                                                 : tr("Their evaluations of that time are lost."));
+    m_summary->say(senders.size() > 1 ? State::Ok : State::Degraded, tr("Alerting goes on."), (sentences << sending).join(u' '));
+}
+
+} // namespace mdash::console
+
+#include "moc_outageview.cpp"

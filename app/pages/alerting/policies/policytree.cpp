@@ -1,0 +1,188 @@
+#include "pages/alerting/policies/policytree.h"
+
+#include "pages/alerting/common/alertingnotice.h"
+#include "pages/alerting/common/alertingwidgets.h"
+#include "pages/alerting/policies/policyrows.h"
+#include "widgets/banner.h"
+#include "widgets/icons.h"
+#include "widgets/page.h"
+
+#include <QHeaderView>
+#include <QLabel>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+qint64 policiesBelow(const JsonTree &policy)
+{
+    qint64 count = 0;
+    for (const JsonTree &child : policy["routes"].elements())
+        count += 1 + policiesBelow(child);
+    return count;
+}
+
+PolicyPath pathAbove(const PolicyPath &path)
+{
+    return path.empty() ? path : PolicyPath(path.begin(), path.end() - 1);
+}
+
+} // namespace
+
+PolicyTree::PolicyTree(const JsonTree &document, RoutingEditor &editor, QWidget *page)
+    : QWidget(page), m_document(document), m_editor(editor), m_rows(policyColumns()), m_note(new Banner(this)),
+      m_notice(new AlertingNotice(this)), m_view(alertingTable(m_rows, tr("Policies"), -1, {}, this))
+{
+    m_view->setRootIsDecorated(true);
+    m_view->setSortingEnabled(false); // their order decides
+    m_view->setExpandsOnDoubleClick(false);
+    m_view->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_view->header()->setStretchLastSection(true);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->addLayout(makeActs(*page));
+    layout->addWidget(m_note);
+    layout->addWidget(m_notice);
+    layout->addWidget(m_view, 1);
+    connect(&m_view->rows(), &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &above, int first, int last) {
+        m_view->expand(above);
+        for (int row = first; row <= last; ++row)
+            m_view->expandRecursively(m_view->rows().index(row, 0, above));
+        for (int column = 0; column < m_rows.columnCount(); ++column) // the view has measured only what was open
+            m_view->resizeColumnToContents(column);
+    });
+    connect(m_view, &RowsView::activated, m_edit, &QAction::trigger);
+    connect(m_view, &RowsView::selectionMoved, this, [this] {
+        m_notice->hide();
+        enableActs();
+        if (m_editor.edits(RoutingKind::Policies))
+            m_editor.refill();
+    });
+    enableActs();
+}
+
+QLayout *PolicyTree::makeActs(QWidget &page)
+{
+    const auto act = [&](const QString &iconName, const QString &text, const QString &shortText, const std::function<void()> &run) {
+        QAction *action = page.addAction(iconName.isEmpty() ? QIcon() : icon(iconName), text, this, run);
+        action->setIconText(shortText);
+        return action;
+    };
+    m_add = changesCluster(act(u"plus"_s, tr("New policy below the selected one"), tr("New"), [this] { add(); }));
+    m_edit = changesCluster(act(u"pencil"_s, tr("Edit the policy"), tr("Edit"), [this] { begin() ? m_editor.focusForm() : void(); }));
+    m_up = changesCluster(act({}, tr("Move the policy up"), tr("Up"), [this] { shift(-1); }));
+    m_down = changesCluster(act({}, tr("Move the policy down"), tr("Down"), [this] { shift(1); }));
+    m_delete = changesCluster(act(u"trash-2"_s, tr("Delete the policy…"), tr("Delete…"), [this] { askToDelete(); }));
+    m_up->setShortcut(Qt::ALT | Qt::Key_Up);
+    m_down->setShortcut(Qt::ALT | Qt::Key_Down);
+    QAction *point = act(u"mail"_s, tr("Show the contact point"), tr("Contact point"),
+                         [this] { Q_EMIT contactPointWanted(m_view->selectedValues().value(0).toString()); });
+    auto *row = new QHBoxLayout;
+    row->addWidget(alertingHeading(tr("Policies"), this), 1);
+    addAlertingButtons(*row, {m_add, m_edit, m_up, m_down, m_delete, point});
+    return row;
+}
+
+JsonTree PolicyTree::tree() const
+{
+    return m_editor.edits(RoutingKind::Policies) ? m_editor.draft() : routingPart(m_document, RoutingKind::Policies);
+}
+
+void PolicyTree::showTree(const RoutePreview &taken)
+{
+    const JsonTree root = tree();
+    if (const auto listed = readAnswer<ListedPolicy>(root.json()); listed && !root.isNull())
+        m_rows.setRows(policyRows(*listed, taken));
+    const QString note =
+        m_editor.edits(RoutingKind::Policies) ? tr("This is a draft. Alerts follow it once it is saved.") : whyRoutingPartIsFixed(root);
+    note.isEmpty() ? m_note->clear() : m_note->say(State::Info, {}, note);
+    enableActs();
+}
+
+PolicyPath PolicyTree::selected() const
+{
+    return policyPathOf(m_view->selectedKeys().value(0));
+}
+
+void PolicyTree::enableActs()
+{
+    JsonTree root = tree();
+    const PolicyPath path = selected();
+    const bool mayChange = !root.isNull() && whyRoutingPartIsFixed(root).isEmpty() && !m_editor.isSaving();
+    const bool isMovable = mayChange && !path.empty();
+    m_add->setEnabled(mayChange);
+    m_edit->setEnabled(mayChange);
+    m_delete->setEnabled(isMovable);
+    m_up->setEnabled(isMovable && path.back() > 0);
+    m_down->setEnabled(isMovable && path.back() + 1 < std::ssize(policyAt(root, pathAbove(path))["routes"].elements()));
+}
+
+bool PolicyTree::begin()
+{
+    if (m_editor.edits(RoutingKind::Policies))
+        return true;
+    if (m_view->selectedKeys().isEmpty())
+        m_view->selectKey(policyKeyOf({}));
+    const auto fill = [this](RoutingForm &form, const JsonTree &draft) { fillPolicy(form, draft, selected(), m_document); };
+    return m_editor.open(tr("Edit the policies"), {RoutingKind::Policies, tree(), tree()}, fill);
+}
+
+void PolicyTree::changeBelow(const PolicyPath &above, const std::function<void(JsonTree::Array &)> &change, const PolicyPath &next)
+{
+    if (!begin())
+        return;
+    m_editor.reshape([&](JsonTree &root) {
+        JsonTree &policy = policyAt(root, above);
+        JsonTree routes = policy["routes"];
+        change(routes.writableElements());
+        setOrLeaveOut(policy, "routes", routes);
+    });
+    m_view->selectKey(policyKeyOf(next));
+    m_view->setFocus();
+}
+
+void PolicyTree::add()
+{
+    JsonTree root = tree();
+    PolicyPath made = selected();
+    made.push_back(std::ssize(policyAt(root, made)["routes"].elements()));
+    changeBelow(
+        selected(), [](JsonTree::Array &routes) { routes.push_back(JsonTree::object()); }, made);
+    m_editor.focusForm();
+}
+
+void PolicyTree::shift(int by)
+{
+    const PolicyPath from = selected();
+    if (from.empty())
+        return;
+    PolicyPath to = pathAbove(from);
+    to.push_back(from.back() + by);
+    const auto swap = [&](JsonTree::Array &routes) { std::iter_swap(routes.begin() + from.back(), routes.begin() + to.back()); };
+    changeBelow(pathAbove(from), swap, to);
+}
+
+void PolicyTree::askToDelete()
+{
+    JsonTree root = tree();
+    const PolicyPath path = selected(), above = pathAbove(path);
+    if (path.empty())
+        return;
+    const JsonTree policy = policyAt(root, path);
+    const QString title = policyTitle(policy, false);
+    QStringList impact{tr("Its alerts go to another policy that fits, or else to %1.")
+                           .arg(m_rows.find(policyKeyOf(above)).data(KeyedModel::ValueRole).toString())};
+    if (const qint64 count = policiesBelow(policy); count > 0)
+        impact.append(tr("Policies below it that go with it: %1.").arg(count));
+    m_notice->askToDestroy(tr("Delete the policy %1?").arg(title), impact.join(u' '), tr("Delete"), title, [this, path, above, policy] {
+        if (JsonTree now = tree(); policyAt(now, path) != policy) // a place means another policy now
+            return m_notice->tell(State::Warning, tr("The tree has changed meanwhile, so nothing was deleted."));
+        changeBelow(
+            above, [&path](JsonTree::Array &routes) { routes.erase(routes.begin() + path.back()); }, above);
+    });
+}
+
+} // namespace mdash::console
+
+#include "moc_policytree.cpp"

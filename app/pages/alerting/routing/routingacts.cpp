@@ -1,0 +1,132 @@
+#include "pages/alerting/routing/routingacts.h"
+
+#include "api/alertrules.h"
+#include "pages/alerting/common/alertingnotice.h"
+#include "pages/alerting/common/alertingpaths.h"
+#include "pages/alerting/common/alertingtexts.h"
+#include "pages/alerting/common/alertingwidgets.h"
+#include "widgets/banner.h"
+#include "widgets/icons.h"
+#include "widgets/page.h"
+
+#include <QLabel>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+bool losesSecrets(const RoutingChange &deletion)
+{
+    return std::ranges::any_of(deletion.before[integrationsKey].elements(),
+                               [](const JsonTree &each) { return !each["secureFields"].members().empty(); });
+}
+
+} // namespace
+
+RoutingActs::RoutingActs(Kind kind, ClusterClient &client, Jobs &jobs, const JsonTree &document, RoutingEditor &editor, QWidget *page)
+    : QWidget(page), m_kind(std::move(kind)), m_client(client), m_jobs(jobs), m_document(document), m_note(new Banner(this)),
+      m_notice(new AlertingNotice(this)), m_make(changesCluster(page->addAction(icon(u"plus"_s), m_kind.make))),
+      m_edit(changesCluster(page->addAction(icon(u"pencil"_s), m_kind.edit))),
+      m_delete(changesCluster(page->addAction(icon(u"trash-2"_s), m_kind.remove)))
+{
+    m_make->setIconText(tr("New"));
+    m_edit->setIconText(tr("Edit"));
+    m_delete->setIconText(tr("Delete…"));
+    auto *row = new QHBoxLayout;
+    row->addWidget(alertingHeading(m_kind.heading, this), 1);
+    addAlertingButtons(*row, {m_make, m_edit, m_delete});
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->addLayout(row);
+    layout->addWidget(m_note);
+    layout->addWidget(m_notice);
+    connect(m_make, &QAction::triggered, &editor, [this, &editor] {
+        editor.open(m_kind.make, {m_kind.kind, {}, m_kind.blank()}, m_kind.fill);
+    });
+    connect(m_edit, &QAction::triggered, &editor, [this, &editor] {
+        const JsonTree part = routingPart(m_document, m_kind.kind, m_selected.value(0));
+        editor.open(m_kind.edit, {m_kind.kind, part, part}, m_kind.fill);
+    });
+    connect(m_delete, &QAction::triggered, this, [this] { askForRules(m_selected, 0, {}); });
+    setSelected({});
+}
+
+void RoutingActs::setSelected(const QStringList &names)
+{
+    m_selected.clear();
+    QString fixedName, why;
+    for (const QString &name : names) {
+        const JsonTree part = routingPart(m_document, m_kind.kind, name);
+        if (!part.isNull())
+            m_selected.append(name);
+        if (const QString fixed = whyRoutingPartIsFixed(part); !fixed.isEmpty())
+            std::tie(fixedName, why) = std::pair(name, fixed);
+    }
+    why.isEmpty() ? m_note->clear() : m_note->say(State::Info, fixedName + u':', why);
+    m_make->setEnabled(!m_document.isNull());
+    m_edit->setEnabled(m_selected.size() == 1 && why.isEmpty());
+    m_delete->setEnabled(!m_selected.isEmpty() && why.isEmpty());
+}
+
+/// Rules may name contact points themselves. Those that this misses, and those that name a timing, are named by the node's refusal.
+void RoutingActs::askForRules(const QStringList &names, qsizetype next, const QStringList &users)
+{
+    if (m_kind.kind != RoutingKind::ContactPoint || next == names.size())
+        return askToDelete(names, users);
+    const ApiCall call{.path = u"/api/alerting/rules?limit=10&receiver="_s + inAlertingPath(names.at(next))};
+    m_client.ask<RuleListPage>(call, this, [this, names, next, users](const Result<RuleListPage> &page) {
+        QStringList all = users;
+        const RuleListPage found = page.value_or(RuleListPage());
+        for (const RuleListEntry &rule : found.rules)
+            all.append(tr("the rule %1").arg(rule.title));
+        askForRules(names, next + 1, all);
+    });
+}
+
+void RoutingActs::askToDelete(const QStringList &names, const QStringList &users)
+{
+    std::vector<RoutingChange> changes;
+    JsonTree after = m_document; // what goes with it does not count as using it
+    for (const QString &name : names)
+        applyRoutingChange(after, changes.emplace_back(RoutingChange{m_kind.kind, routingPart(m_document, m_kind.kind, name), {}}));
+    const bool isTemplate = m_kind.kind == RoutingKind::Template;
+    QStringList all;
+    for (const QString &name : names)
+        all += routingUsers(isTemplate ? m_document : after, m_kind.kind, name);
+    all += users;
+    all.removeDuplicates();
+    if (!all.isEmpty() && !isTemplate)
+        return m_notice->tell(State::Warning,
+                              tr("%1 cannot be deleted. Change first what uses it: %2.").arg(firstOfAll(names), firstOfAll(all, u"; "_s)));
+    QString impact = all.isEmpty() ? tr("Nothing was found that uses it.")
+                                   : tr("Texts that call it will fail. It is used by: %1.").arg(firstOfAll(all, u"; "_s));
+    if (std::ranges::any_of(changes, losesSecrets))
+        impact += u' ' + tr("Its secrets are lost, so this cannot be undone here.");
+    m_notice->askToDestroy(tr("Delete %1?").arg(firstOfAll(names)), impact, tr("Delete"), nameToConfirm(names),
+                           [this, names, changes] { remove(names, changes); });
+}
+
+void RoutingActs::remove(const QStringList &names, const std::vector<RoutingChange> &changes)
+{
+    store(tr("Delete %1").arg(firstOfAll(names)), changes, [this, names, changes] {
+        std::vector<RoutingChange> back = changes;
+        for (RoutingChange &change : back)
+            std::swap(change.before, change.after);
+        const QString undo = std::ranges::any_of(changes, losesSecrets) ? QString() : tr("Undo");
+        m_notice->tell(State::Info, tr("Deleted: %1.").arg(firstOfAll(names)), undo,
+                       [this, names, back] { store(tr("Restore %1").arg(firstOfAll(names)), back, [] {}); });
+    });
+}
+
+void RoutingActs::store(const QString &title, const std::vector<RoutingChange> &changes, const std::function<void()> &then)
+{
+    saveRouting(m_client, m_jobs, this, title, changes, [this, then](const Result<void> &result, const auto &) {
+        result ? then() : m_notice->tell(State::Down, result.error().detail);
+        Q_EMIT changed();
+    });
+}
+
+} // namespace mdash::console
+
+#include "moc_routingacts.cpp"

@@ -1,0 +1,235 @@
+#include "pages/alerting/routing/routingeditor.h"
+
+#include "pages/alerting/common/alertingnotice.h"
+#include "pages/alerting/common/alertingwidgets.h"
+#include "widgets/icons.h"
+#include "widgets/page.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QShortcut>
+#include <QToolButton>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+/// Undoing and redoing are the same: the draft and the other one change places.
+class DraftStep final : public QUndoCommand
+{
+public:
+    DraftStep(JsonTree &draft, JsonTree next, const QWidget *typedIn) : m_draft(draft), m_other(std::move(next)), m_typedIn(typedIn) {}
+
+    void undo() override { std::swap(m_draft, m_other); }
+    void redo() override { std::swap(m_draft, m_other); }
+    [[nodiscard]] int id() const override { return 1; }
+    bool mergeWith(const QUndoCommand *next) override { return m_typedIn && m_typedIn == static_cast<const DraftStep *>(next)->m_typedIn; }
+
+private:
+    JsonTree &m_draft;
+    JsonTree m_other;
+    QPointer<const QWidget> m_typedIn;
+};
+
+} // namespace
+
+RoutingEditor::RoutingEditor(ClusterClient &client, Jobs &jobs, QWidget *parent)
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_title(alertingHeading({}, this)), m_notice(new AlertingNotice(this)),
+      m_area(new QScrollArea(this))
+{
+    m_steps.setUndoLimit(200);
+    m_area->setWidgetResizable(true);
+    m_area->setFrameShape(QFrame::NoFrame);
+    m_area->setFocusPolicy(Qt::NoFocus);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(8, 0, 0, 0);
+    layout->addLayout(makeHead());
+    layout->addWidget(m_notice);
+    layout->addWidget(m_area, 1);
+    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *now) {
+        if (now && isAncestorOf(now))
+            now->installEventFilter(this);
+    });
+    hide();
+}
+
+QLayout *RoutingEditor::makeHead()
+{
+    auto *head = new QHBoxLayout;
+    head->addWidget(m_title, 1);
+    for (const bool isUndo : {true, false}) {
+        QAction *action = addAction(icon(isUndo ? u"undo-2"_s : u"redo-2"_s), isUndo ? tr("Undo") : tr("Redo"), this,
+                                    [this, isUndo] { step(isUndo ? &QUndoStack::undo : &QUndoStack::redo); });
+        action->setShortcuts(isUndo ? QKeySequence::Undo : QKeySequence::Redo);
+        action->setEnabled(false);
+        connect(&m_steps, isUndo ? &QUndoStack::canUndoChanged : &QUndoStack::canRedoChanged, action, &QAction::setEnabled);
+        auto *button = new QToolButton(this);
+        button->setDefaultAction(action);
+        head->addWidget(button);
+    }
+    auto *store = changesCluster(new QPushButton(icon(u"save"_s), tr("Save"), this));
+    auto *discard = new QPushButton(tr("Discard"), this);
+    head->addWidget(store);
+    head->addWidget(discard);
+    connect(store, &QPushButton::clicked, this, &RoutingEditor::save);
+    connect(discard, &QPushButton::clicked, this, &RoutingEditor::leave);
+    new QShortcut(QKeySequence::Save, this, store, &QPushButton::click);
+    new QShortcut(Qt::Key_Escape, this, this, &RoutingEditor::leave, Qt::WidgetWithChildrenShortcut);
+    return head;
+}
+
+/// A field would take these keys for an undo of its own.
+bool RoutingEditor::eventFilter(QObject *, QEvent *event)
+{
+    const auto *key = event->type() == QEvent::ShortcutOverride ? static_cast<const QKeyEvent *>(event) : nullptr;
+    return key && (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo));
+}
+
+bool RoutingEditor::open(const QString &title, const RoutingChange &change, Fill fill)
+{
+    if (m_isSaving || !m_steps.isClean()) {
+        m_notice->tell(State::Info, tr("Save or discard this draft first."));
+        return false;
+    }
+    if (isHidden())
+        m_cameFrom = window()->focusWidget();
+    m_steps.clear();
+    m_change = change;
+    m_fill = std::move(fill);
+    m_title->setText(title);
+    m_notice->hide();
+    show();
+    refill();
+    m_area->verticalScrollBar()->setValue(0);
+    focusForm();
+    Q_EMIT draftChanged();
+    return true;
+}
+
+QList<QWidget *> RoutingEditor::fields() const
+{
+    QList<QWidget *> all = m_area->viewport()->findChildren<QWidget *>();
+    all.removeIf(
+        [this](const QWidget *each) { return !(each->focusPolicy() & Qt::TabFocus) || each->focusProxy() || !each->isVisibleTo(this); });
+    return all;
+}
+
+void RoutingEditor::focusForm()
+{
+    if (QWidget *first = fields().value(0))
+        first->setFocus();
+}
+
+void RoutingEditor::refill()
+{
+    const qsizetype focused = fields().indexOf(window()->focusWidget());
+    const int scrolled = m_area->verticalScrollBar()->value();
+    if (QWidget *former = m_area->takeWidget())
+        former->deleteLater(); // one of its fields may be what called
+    auto *form = new RoutingForm;
+    m_fill(*form, draft());
+    connect(form, &RoutingForm::edited, this, &RoutingEditor::record);
+    connect(form, &RoutingForm::reshaped, this, &RoutingEditor::reshape);
+    m_area->setWidget(form);
+    m_area->verticalScrollBar()->setValue(scrolled);
+    const QList<QWidget *> all = fields();
+    QWidget *before = findChildren<QPushButton *>(Qt::FindDirectChildrenOnly).value(1);
+    for (QWidget *field : all)
+        setTabOrder(std::exchange(before, field), field);
+    if (QWidget *field = all.value(std::min(focused, all.size() - 1)))
+        field->setFocus();
+}
+
+void RoutingEditor::record(const RoutingForm::Edit &edit, const QWidget *typedIn)
+{
+    JsonTree next = draft();
+    edit(next);
+    if (m_isSaving || next == draft())
+        return;
+    m_steps.push(new DraftStep(m_change.after, std::move(next), typedIn));
+    Q_EMIT draftChanged();
+}
+
+void RoutingEditor::reshape(const RoutingForm::Edit &edit)
+{
+    record(edit, nullptr);
+    refill();
+}
+
+void RoutingEditor::step(void (QUndoStack::*how)())
+{
+    if (m_isSaving)
+        return;
+    (m_steps.*how)();
+    Q_EMIT draftChanged();
+    refill();
+}
+
+void RoutingEditor::setSaving(bool isSaving)
+{
+    m_isSaving = isSaving;
+    m_area->setEnabled(!isSaving); // what is typed now would be lost when the save succeeds
+    Q_EMIT draftChanged();
+}
+
+void RoutingEditor::save()
+{
+    if (m_isSaving)
+        return;
+    const QString name = routingNameOf(draft());
+    if (m_change.kind != RoutingKind::Policies && name.isEmpty()) {
+        focusForm();
+        return m_notice->tell(State::Down, tr("Expected a name."));
+    }
+    m_notice->tell(State::Info, tr("Saving"));
+    setSaving(true);
+    const QString title = name.isEmpty() ? tr("Save the policies") : tr("Save %1").arg(name);
+    saveRouting(m_client, m_jobs, this, title, {m_change}, [this, name](const Result<void> &result, const auto &conflict) {
+        setSaving(false);
+        if (result) {
+            end();
+            Q_EMIT saved(m_change.kind, name);
+        } else if (!conflict) {
+            m_notice->tell(State::Down, result.error().detail);
+        } else if (const QString fixed = whyRoutingPartIsFixed(conflict->stored); !fixed.isEmpty()) {
+            m_notice->tell(State::Down, conflict->sentence + u' ' + fixed);
+        } else {
+            m_notice->ask(conflict->sentence, tr("Save over it"), [this, stored = conflict->stored] {
+                m_change.before = stored;
+                save();
+            });
+        }
+    });
+}
+
+void RoutingEditor::leave()
+{
+    if (m_isSaving)
+        return;
+    if (m_steps.isClean())
+        return end();
+    m_notice->ask(tr("What you changed is not saved."), tr("Discard the changes"), [this] { end(); });
+}
+
+/// Secrets that were typed are in the steps, the draft and the form.
+void RoutingEditor::end()
+{
+    m_steps.clear();
+    m_change.before = m_change.after = {};
+    if (QWidget *form = m_area->takeWidget())
+        form->deleteLater();
+    hide();
+    if (m_cameFrom)
+        m_cameFrom->setFocus();
+    Q_EMIT draftChanged();
+}
+
+} // namespace mdash::console
+
+#include "moc_routingeditor.cpp"

@@ -1,0 +1,62 @@
+#pragma once
+
+#include "client/clusterclient.h"
+#include "models/alertingrows.h"
+#include "pages/alerting/rules/alertrulerows.h"
+
+#include <QWidget>
+
+class QLabel;
+class QPlainTextEdit;
+class QTabWidget;
+
+namespace mdash::console {
+
+class AlertRuleHistory;
+class Banner;
+class RowsView;
+
+/// One rule: its instances, their history, who was told, its queries and its YAML. Asks only for the tab that is shown.
+class AlertRuleDetail final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    AlertRuleDetail(ClusterClient &client, QWidget *parent);
+
+    /// Asks anew; an empty uid shows none. @p quiet: the alerts that are silenced or inhibited.
+    void showRule(const RuleListEntry &rule, const std::vector<ListedAlert> &quiet);
+    /// The labels of the selected instance; without one, the whole rule.
+    [[nodiscard]] std::vector<ListedMatcher> matchers() const;
+    /// Those of the selected instance, else the rule's own.
+    [[nodiscard]] AlertLabels labels() const;
+
+Q_SIGNALS:
+    void messageWanted(const QString &nkey);
+
+private:
+    enum Tab { Instances, History, Reasons, Query, Yaml };
+
+    /// Null unless one is selected, and seen.
+    [[nodiscard]] const ListedInstance *instance() const;
+    void load();
+    void loadYaml();
+    /// Gives @p take the answer unless another rule is shown by then.
+    template<class Type>
+    void ask(const QString &path, std::function<void(const Type &)> take);
+    void showNote(const QString &failure);
+
+    ClusterClient &m_client;
+    RuleListEntry m_rule;
+    std::vector<ListedAlert> m_quiet;
+    std::vector<ListedInstance> m_listed;
+    KeyedModel m_instances, m_reasons, m_queries;
+    QLabel *m_title;
+    Banner *m_note;
+    QTabWidget *m_tabs;
+    RowsView *m_instancesView;
+    AlertRuleHistory *m_history;
+    QPlainTextEdit *m_yaml;
+};
+
+} // namespace mdash::console

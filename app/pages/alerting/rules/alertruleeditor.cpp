@@ -1,0 +1,165 @@
+#include "pages/alerting/rules/alertruleeditor.h"
+
+#include "models/dashboardtext.h"
+#include "models/orders.h"
+#include "models/texts.h"
+#include "pages/alerting/common/alertingnotice.h"
+#include "pages/alerting/common/alertingpaths.h"
+#include "pages/alerting/common/alertingtexts.h"
+#include "pages/alerting/common/alertingwidgets.h"
+#include "widgets/icons.h"
+#include "widgets/page.h"
+
+#include <QFontDatabase>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QShortcut>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+bool isSameRule(const std::string &one, const std::string &other)
+{
+    const auto definition = [](const std::string &text) {
+        QJsonObject rule = QJsonDocument::fromJson(QByteArray::fromStdString(text)).object();
+        rule.remove("updated"_L1);
+        return rule;
+    };
+    return definition(one) == definition(other);
+}
+
+QString changesSince(const RuleVersionList &list, int version)
+{
+    constexpr qsizetype longest = 80;
+    QStringList changes;
+    for (const RuleVersion &each : list.versions) {
+        for (std::size_t i = 0; each.version > version && i < each.changes.size(); ++i) {
+            const RuleChange &change = each.changes[i];
+            changes.append(u"%1: %2 → %3"_s.arg(QString::fromStdString(change.path),
+                                                QString::fromStdString(change.before.text).left(longest),
+                                                QString::fromStdString(change.after.text).left(longest)));
+        }
+    }
+    return firstOfAll(changes, u"; "_s);
+}
+
+} // namespace
+
+AlertRuleEditor::AlertRuleEditor(ClusterClient &client, Jobs &jobs, QWidget *parent)
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_title(alertingHeading({}, this)), m_notice(new AlertingNotice(this)),
+      m_text(new QPlainTextEdit(this))
+{
+    auto *store = changesCluster(new QPushButton(icon(u"save"_s), tr("Save"), this));
+    auto *discard = new QPushButton(tr("Discard"), this);
+    m_text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    m_text->setTabChangesFocus(true);
+    m_text->setAccessibleName(tr("Definition"));
+    auto *head = new QHBoxLayout;
+    head->addWidget(m_title, 1);
+    head->addWidget(store);
+    head->addWidget(discard);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 6, 0, 0);
+    layout->addLayout(head);
+    layout->addWidget(m_notice);
+    layout->addWidget(m_text, 1);
+    connect(store, &QPushButton::clicked, this, &AlertRuleEditor::save);
+    connect(discard, &QPushButton::clicked, this, &AlertRuleEditor::leave);
+    new QShortcut(QKeySequence::Save, this, store, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
+}
+
+void AlertRuleEditor::open(const RuleListEntry &rule, const RuleForm &form)
+{
+    m_rule = rule;
+    m_version = form.version;
+    m_title->setText(tr("Editing version %1 of %2").arg(form.version).arg(rule.title));
+    m_notice->hide();
+    m_text->setPlainText(QString::fromStdString(withLines(form.rule.text)));
+    m_text->setFocus();
+}
+
+void AlertRuleEditor::leave()
+{
+    if (m_job != 0)
+        return;
+    if (m_text->document()->isModified())
+        m_notice->ask(tr("What you changed is not saved."), tr("Discard the changes"), [this] { Q_EMIT closed(); });
+    else
+        Q_EMIT closed();
+}
+
+void AlertRuleEditor::save()
+{
+    if (m_job != 0)
+        return;
+    const QByteArray typed = textAsTyped(*m_text).toUtf8();
+    QJsonParseError problem;
+    if (QJsonDocument::fromJson(typed, &problem).isNull()) {
+        QTextCursor cursor = m_text->textCursor();
+        cursor.setPosition(static_cast<int>(QString::fromUtf8(typed.left(std::max(0, problem.offset - 1))).size()));
+        m_text->setTextCursor(cursor);
+        m_text->setFocus();
+        return m_notice->tell(State::Down, tr("Line %1 is no JSON: %2").arg(cursor.blockNumber() + 1).arg(problem.errorString()));
+    }
+    m_notice->hide();
+    m_text->setReadOnly(true); // what is typed now would be lost when the save succeeds
+    m_job = m_jobs.start(tr("Save the rule %1").arg(m_rule.title));
+    send(typed.toStdString());
+}
+
+void AlertRuleEditor::send(const std::string &rule)
+{
+    std::string body;
+    JsonWriter(body).beginObject().member("version", m_version).rawMember("rule", rule).endObject();
+    const auto isStored = [rule, base = m_version](const ApiAnswer &answer) {
+        const auto list = readAnswer<RuleVersionList>(answer.body.toStdString());
+        return list && std::ranges::any_of(list->versions, [&](const RuleVersion &each) {
+                   return each.version > base && isSameRule(each.rule.text, rule);
+               });
+    };
+    const Order order{.call = ApiCall::order("PUT", alertRulePath(m_rule.uid), body),
+                      .proof = OrderProof{alertRulePath(m_rule.uid) + u"/versions"_s, isStored, OrderProof::Before::Impossible}};
+    giveOnce(m_client, this, order, [this](const Result<void> &result) {
+        !result &&result.error().messageId == "alerting.versionMismatch"_L1 ? explainConflict(result.error()) : end(result);
+    });
+}
+
+void AlertRuleEditor::explainConflict(const Error &conflict)
+{
+    const ApiCall call{.path = alertRulePath(m_rule.uid) + u"/versions"_s};
+    m_client.ask<RuleVersionList>(call, this, [this, conflict](const Result<RuleVersionList> &list) {
+        end(tl::unexpected(conflict));
+        if (!list || list->versions.empty())
+            return;
+        const RuleVersion &newest = list->versions.front();
+        const QString sentence =
+            tr("%1 saved version %2 at %3. It changed %4.")
+                .arg(newest.updatedBy, QString::number(newest.version), timeText(newest.updatedAt), changesSince(*list, m_version));
+        m_notice->ask(sentence, tr("Save over it"), [this, version = newest.version] {
+            m_version = version;
+            save();
+        });
+    });
+}
+
+void AlertRuleEditor::end(const Result<void> &result)
+{
+    const Jobs::Number job = std::exchange(m_job, 0);
+    m_text->setReadOnly(false);
+    if (result) {
+        m_jobs.finish(job);
+        Q_EMIT closed();
+    } else {
+        m_jobs.fail(job, result.error());
+        m_notice->tell(State::Down, result.error().detail);
+    }
+}
+
+} // namespace mdash::console
+
+#include "moc_alertruleeditor.cpp"

@@ -1,0 +1,109 @@
+#include "pages/alerting/rules/alertrulesearch.h"
+
+#include "models/alertingrows.h"
+#include "pages/alerting/common/alertingpaths.h"
+#include "widgets/icons.h"
+
+#include <QComboBox>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <QShortcut>
+#include <QToolButton>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+constexpr qint64 rulesOnAPage = 100;
+
+} // namespace
+
+AlertRuleSearch::AlertRuleSearch(QWidget *parent)
+    : QWidget(parent), m_words(new QLineEdit(this)), m_state(new QComboBox(this)), m_grouping(new QComboBox(this)),
+      m_place(new QLabel(this)), m_previous(new QToolButton(this)), m_next(new QToolButton(this))
+{
+    m_words->setPlaceholderText(tr("Search titles, groups, folders and labels, such as disk team=db"));
+    m_words->setAccessibleName(tr("Search"));
+    m_words->setClearButtonEnabled(true);
+    m_words->addAction(icon(u"search"_s), QLineEdit::LeadingPosition);
+    m_state->setAccessibleName(tr("State"));
+    m_state->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_state->addItem(tr("Any state"), QString());
+    for (const QString &state : {u"firing"_s, u"pending"_s, u"error"_s, u"nodata"_s, u"normal"_s, u"paused"_s, u"recording"_s})
+        m_state->addItem(alertStateCell(state).text, state);
+    m_grouping->setAccessibleName(tr("Grouping"));
+    m_grouping->addItems({tr("Not grouped"), tr("By folder and group"), tr("By state"), tr("By data source")}); // as RuleGrouping
+    m_previous->setText(tr("Previous"));
+    m_next->setText(tr("Next"));
+    auto *layout = new QHBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->addWidget(m_words, 1);
+    for (QWidget *each : std::initializer_list<QWidget *>{m_state, m_grouping, m_place, m_previous, m_next})
+        layout->addWidget(each);
+    m_typing.setSingleShot(true);
+    m_typing.setInterval(200);
+    connect(m_words, &QLineEdit::textChanged, &m_typing, qOverload<>(&QTimer::start));
+    connect(&m_typing, &QTimer::timeout, this, [this] { turnTo(0); });
+    connect(m_state, &QComboBox::currentIndexChanged, this, [this] { turnTo(0); });
+    connect(m_grouping, &QComboBox::currentIndexChanged, this, &AlertRuleSearch::changed);
+    connect(m_previous, &QToolButton::clicked, this, [this] { turnTo(m_offset - rulesOnAPage); });
+    connect(m_next, &QToolButton::clicked, this, [this] { turnTo(m_offset + rulesOnAPage); });
+    new QShortcut(QKeySequence::Find, parent, m_words, qOverload<>(&QWidget::setFocus), Qt::WidgetWithChildrenShortcut);
+    new QShortcut(Qt::Key_Escape, m_words, m_words, &QLineEdit::clear, Qt::WidgetShortcut);
+    showCounts({});
+}
+
+QString AlertRuleSearch::query() const
+{
+    static const QRegularExpression matcher(u"\\A\\w+(=|!=|!~)"_s);
+    QString text = u"?limit=%1&offset=%2&state=%3"_s.arg(rulesOnAPage).arg(m_offset).arg(m_state->currentData().toString());
+    QStringList words;
+    for (const QString &word : m_words->text().split(u' ', Qt::SkipEmptyParts)) {
+        if (word.contains(matcher))
+            text += u"&matcher="_s + inAlertingPath(word);
+        else
+            words.append(word);
+    }
+    return text + u"&query="_s + inAlertingPath(words.join(u' '));
+}
+
+RuleGrouping AlertRuleSearch::grouping() const
+{
+    return static_cast<RuleGrouping>(m_grouping->currentIndex());
+}
+
+void AlertRuleSearch::showCounts(const RuleListPage &page)
+{
+    if (m_offset > 0 && m_offset >= page.total) // the rules of this page are gone
+        return turnTo(std::max<qint64>(0, page.total - 1) / rulesOnAPage * rulesOnAPage);
+    const qint64 last = m_offset + std::ssize(page.rules);
+    m_place->setText(last == 0 ? u"0"_s : tr("%1–%2 of %3").arg(m_offset + 1).arg(last).arg(page.total));
+    m_previous->setEnabled(m_offset > 0);
+    m_next->setEnabled(last < page.total);
+    for (int i = 1; i < m_state->count(); ++i) {
+        const QString state = m_state->itemData(i).toString();
+        const auto count = page.totals.find(state);
+        m_state->setItemText(i, u"%1 (%2)"_s.arg(alertStateCell(state).text).arg(count == page.totals.end() ? 0 : count->second));
+    }
+}
+
+void AlertRuleSearch::lookFor(const QString &words)
+{
+    const QSignalBlocker wordsQuiet(m_words), stateQuiet(m_state);
+    m_words->setText(words);
+    m_state->setCurrentIndex(0);
+    turnTo(0);
+}
+
+void AlertRuleSearch::turnTo(qint64 offset)
+{
+    m_offset = std::max<qint64>(0, offset);
+    Q_EMIT changed();
+}
+
+} // namespace mdash::console
+
+#include "moc_alertrulesearch.cpp"

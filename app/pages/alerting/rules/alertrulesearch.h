@@ -1,0 +1,44 @@
+#pragma once
+
+#include "pages/alerting/rules/alertrulelist.h"
+
+#include <QTimer>
+#include <QWidget>
+
+class QComboBox;
+class QLabel;
+class QLineEdit;
+class QToolButton;
+
+namespace mdash::console {
+
+/// Which page of which rules the node is asked for: words, labels, a state, and the place; and how they are grouped.
+class AlertRuleSearch final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit AlertRuleSearch(QWidget *parent);
+
+    /// For GET /api/alerting/rules, with its question mark.
+    [[nodiscard]] QString query() const;
+    [[nodiscard]] RuleGrouping grouping() const;
+    void showCounts(const RuleListPage &page);
+    /// From the first page, in any state.
+    void lookFor(const QString &words);
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    void turnTo(qint64 offset);
+
+    QLineEdit *m_words;
+    QComboBox *m_state, *m_grouping;
+    QLabel *m_place;
+    QToolButton *m_previous, *m_next;
+    QTimer m_typing;
+    qint64 m_offset = 0;
+};
+
+} // namespace mdash::console

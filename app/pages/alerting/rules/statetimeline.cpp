@@ -1,0 +1,166 @@
+#include "pages/alerting/rules/statetimeline.h"
+
+#include "models/texts.h"
+#include "widgets/colours.h"
+#include "widgets/icons.h"
+
+#include <QHelpEvent>
+#include <QPainter>
+#include <QToolTip>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+
+StateTimeline::StateTimeline(QWidget *parent) : QWidget(parent)
+{
+    setAccessibleName(tr("Timeline of states"));
+    setBackgroundRole(QPalette::Base);
+}
+
+void StateTimeline::setChanges(const std::vector<StateChange> &changes, bool isCut, qint64 now, qint64 spanMs)
+{
+    constexpr qint64 shortest = 60'000;
+    const qint64 oldest = changes.empty() ? now : changes.back().at;
+    m_to = changes.empty() ? now : std::max(now, changes.front().at + 1'000); // this clock may be behind
+    m_from = m_to - (spanMs > 0 ? spanMs : std::max(shortest, (m_to - oldest) * 11 / 10));
+    std::map<std::string, Lane> lanes;
+    for (const StateChange &change : changes) {
+        Lane &lane = lanes[change.fingerprint];
+        if (lane.bands.empty())
+            lane = {change.labels, {}, {{0, m_to, {}}}};
+        lane.bands.back().from = change.at;
+        lane.bands.back().state = alertStateCell(change.to);
+        lane.bands.push_back({isCut ? oldest : std::min(m_from, oldest), change.at, alertStateCell(change.from)});
+    }
+    m_lanes.clear();
+    for (auto &[fingerprint, lane] : lanes)
+        m_lanes.push_back(std::move(lane));
+    nameLanes();
+    setAccessibleDescription(
+        tr("Instances: %1. Changes of state: %2. The table History lists them.").arg(m_lanes.size()).arg(changes.size()));
+    setMinimumHeight(laneRect(m_lanes.size()).top() + 4);
+    update();
+}
+
+/// By the labels that tell them apart.
+void StateTimeline::nameLanes()
+{
+    AlertLabels common = m_lanes.size() > 1 ? m_lanes.front().labels : AlertLabels();
+    for (const Lane &lane : m_lanes)
+        std::erase_if(common, [&lane](const auto &label) { return std::ranges::find(lane.labels, label) == lane.labels.end(); });
+    for (Lane &lane : m_lanes) {
+        AlertLabels own = lane.labels;
+        std::erase_if(own, [&common](const auto &label) { return common.contains(label.first); });
+        lane.name = alertLabelsText(own.empty() ? lane.labels : own);
+    }
+    std::ranges::stable_sort(m_lanes, {}, &Lane::name);
+}
+
+void StateTimeline::mark(qint64 epochMs)
+{
+    m_marked = epochMs;
+    update();
+}
+
+int StateTimeline::laneHeight() const
+{
+    return fontMetrics().height() + 10;
+}
+
+/// Without its name; the axis stands above the first one.
+QRect StateTimeline::laneRect(std::size_t lane) const
+{
+    const int left = width() / 4;
+    return {left, static_cast<int>(lane + 1) * laneHeight(), width() - left - 8, laneHeight() - 3};
+}
+
+int StateTimeline::xOf(qint64 epochMs) const
+{
+    const QRect lane = laneRect(0);
+    return lane.left() + static_cast<int>((std::clamp(epochMs, m_from, m_to) - m_from) * lane.width() / (m_to - m_from));
+}
+
+/// Empty if it is not in the span; else wide enough to be seen.
+QRect StateTimeline::bandRect(std::size_t lane, const Band &band) const
+{
+    if (band.to <= m_from || band.to <= band.from)
+        return {};
+    return {xOf(band.from), laneRect(lane).top(), std::max(3, xOf(band.to) - xOf(band.from)), laneRect(lane).height()};
+}
+
+void StateTimeline::drawAxis(QPainter &painter) const
+{
+    const int room = fontMetrics().horizontalAdvance(timeText(m_from)) + 40;
+    const int ticks = std::clamp(laneRect(0).width() / room, 1, 6);
+    for (int tick = 0; tick < ticks; ++tick) {
+        const qint64 at = m_from + (m_to - m_from) * tick / ticks;
+        painter.setPen(colour(palette(), u"border"_s));
+        painter.drawLine(xOf(at), 4, xOf(at), laneRect(m_lanes.size()).top());
+        painter.setPen(colour(palette(), u"text2"_s));
+        painter.drawText(QRect(xOf(at) + 4, 0, room, laneHeight()), Qt::AlignVCenter, timeText(at));
+    }
+}
+
+void StateTimeline::drawBand(QPainter &painter, const QRect &place, const Cell &state) const
+{
+    constexpr int glyph = 12, gap = 5;
+    const StateColours colours = stateColours(palette(), state.state);
+    const bool hasGlyph = place.width() >= glyph + 2 * gap;
+    painter.fillRect(place, hasGlyph ? colours.ground : colours.text);
+    painter.fillRect(place.adjusted(0, place.height() - 3, 0, 0), colours.text);
+    if (hasGlyph)
+        drawState(painter, QRectF(place.left() + gap, place.center().y() - glyph / 2.0, glyph, glyph), state.state, palette());
+    const QRect words = place.adjusted(glyph + 2 * gap, 0, -gap, -2);
+    painter.setPen(colours.text);
+    if (words.width() >= fontMetrics().horizontalAdvance(state.text))
+        painter.drawText(words, Qt::AlignVCenter, state.text);
+}
+
+void StateTimeline::paintEvent(QPaintEvent *event)
+{
+    QPainter painter(this);
+    if (m_lanes.empty())
+        return;
+    drawAxis(painter);
+    for (std::size_t lane = 0; lane < m_lanes.size(); ++lane) {
+        const QRect place = laneRect(lane), name(8, place.top(), place.left() - 16, place.height());
+        if (!event->rect().intersects(place.united(name)))
+            continue;
+        painter.setPen(palette().color(QPalette::Text));
+        painter.drawText(name, Qt::AlignVCenter, fontMetrics().elidedText(m_lanes[lane].name.simplified(), Qt::ElideRight, name.width()));
+        for (const Band &band : m_lanes[lane].bands) { // an older one last, so that a short one is not covered
+            if (const QRect area = bandRect(lane, band); !area.isEmpty())
+                drawBand(painter, area, band.state);
+        }
+    }
+    if (m_marked >= m_from)
+        painter.fillRect(xOf(m_marked) - 1, laneHeight() - 4, 2, height(), colour(palette(), u"accent"_s));
+}
+
+QString StateTimeline::tipAt(const QPoint &point) const
+{
+    const auto lane = static_cast<std::size_t>(point.y() / laneHeight() - 1);
+    if (lane >= m_lanes.size())
+        return {};
+    QString state;
+    for (const Band &band : m_lanes[lane].bands) {
+        if (bandRect(lane, band).contains(point))
+            state = u"%1: %2 – %3\n"_s.arg(band.state.text, &band == &m_lanes[lane].bands.back() ? u"…"_s : timeText(band.from),
+                                           timeText(band.to));
+    }
+    return plainTip(state + alertLabelsText(m_lanes[lane].labels));
+}
+
+bool StateTimeline::event(QEvent *event)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QWidget::event(event);
+    const auto *help = static_cast<QHelpEvent *>(event);
+    QToolTip::showText(help->globalPos(), tipAt(help->pos()), this);
+    return true;
+}
+
+} // namespace mdash::console
+
+#include "moc_statetimeline.cpp"

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "api/described.h"
+
+#include <QString>
+
+#include <optional>
+
+// GET /api/alert-notifiers: the kinds of integrations, and their settings.
+namespace mdash {
+
+struct NotifierChoice
+{
+    QString value;
+};
+template<>
+inline constexpr auto members<NotifierChoice> = std::tuple{member("value", &NotifierChoice::value)};
+
+struct NotifierOption
+{
+    std::string name; // `a.b` is the member b of the setting a
+    QString element; // input, textarea, checkbox or select
+    QString label, description, standard;
+    std::optional<std::vector<NotifierChoice>> choices;
+    bool isRequired = false, isSecret = false;
+};
+template<>
+inline constexpr auto members<NotifierOption> =
+    std::tuple{member("propertyName", &NotifierOption::name),    member("element", &NotifierOption::element),
+               member("label", &NotifierOption::label),          sparse("description", &NotifierOption::description),
+               sparse("placeholder", &NotifierOption::standard), nullable("selectOptions", &NotifierOption::choices),
+               sparse("required", &NotifierOption::isRequired),  sparse("secure", &NotifierOption::isSecret)};
+
+struct Notifier
+{
+    QString type, name, description;
+    std::vector<NotifierOption> options;
+};
+template<>
+inline constexpr auto members<Notifier> = std::tuple{member("type", &Notifier::type), member("name", &Notifier::name),
+                                                     sparse("description", &Notifier::description), member("options", &Notifier::options)};
+
+} // namespace mdash
