@@ -1,6 +1,7 @@
 // The pages of alerting, used as a person does. test_alerting.py sets the scene, and looks at what the nodes stored.
 #include "windowkit.h"
 
+#include <QDateTime>
 #include <QFileDialog>
 #include <QListWidget>
 #include <QPlainTextEdit>
@@ -41,7 +42,7 @@ bool choose(const QWidget &page, const QString &table, const QString &text)
     for (int column = 0; column < view.model()->columnCount(); ++column) {
         const QModelIndexList found = view.model()->match(view.model()->index(0, column), Qt::DisplayRole, text, 1, Qt::MatchExactly);
         if (!found.isEmpty()) {
-            view.setCurrentIndex(found.first());
+            view.selectionModel()->setCurrentIndex(found.first(), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
             return true;
         }
     }
@@ -254,7 +255,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"The name ops is taken."_s);
         fill(page, u"Name"_s, u"<b>chat</b>"_s);
         press(page, u"Save"_s);
-        WAIT_TO_SEE(page, u"<b>chat</b>|webhook|No|"_s);
+        WAIT_UNTIL(seenIn(page).contains("<b>chat</b>|webhook|No|"_L1) && action(page, u"Edit the contact point"_s).isEnabled());
 
         action(page, u"Edit the contact point"_s).trigger();
         QCOMPARE(field(page, u"Authorization credentials"_s).placeholderText(), u"Stored, and not shown"_s);
@@ -268,7 +269,8 @@ private Q_SLOTS:
         press(page, u"Save over it"_s);
         WAIT_UNTIL(!seenIn(page).contains("Integration 1"_L1));
 
-        WAIT_UNTIL(choose(page, u"Contact points"_s, u"pager"_s));
+        const qint64 savedAt = QDateTime::currentMSecsSinceEpoch(); // the other writer changed pager, too
+        WAIT_UNTIL(page.answeredAt() > savedAt && choose(page, u"Contact points"_s, u"pager"_s));
         action(page, u"Delete the contact point…"_s).trigger();
         WAIT_TO_SEE(page, u"Change first what uses it: the policy severity = high."_s);
         action(page, u"Edit the contact point"_s).trigger();
@@ -293,7 +295,7 @@ private Q_SLOTS:
         WAIT_TO_SEE(page, u"firing: TestAlert"_s);
         savePictures(console.window, u"alert-template"_s);
         press(page, u"Save"_s);
-        WAIT_TO_SEE(page, u"mine|{{ define"_s);
+        WAIT_UNTIL(part<RowsView>(page, u"Templates"_s).selectedKeys() == QStringList{u"mine"_s});
 
         markProduction(console.window);
         action(page, u"Delete the template…"_s).trigger();
@@ -319,7 +321,7 @@ private Q_SLOTS:
         savePictures(console.window, u"alert-timing"_s);
         fill(page, u"Times of day"_s, u"0:00-6:00"_s);
         press(page, u"Save"_s);
-        WAIT_TO_SEE(page, u"late|00:00–06:00 · monday:friday|"_s);
+        WAIT_UNTIL(seenIn(page).contains(u"late|00:00–06:00 · monday:friday|"_s) && action(page, u"Edit the timing"_s).isEnabled());
 
         auto &tree = part<RowsView>(page, u"Policies"_s);
         const auto titleAt = [&tree](int place) { return tree.model()->index(place, 0, tree.model()->index(0, 0)).data().toString(); };
@@ -406,9 +408,18 @@ private Q_SLOTS:
         press(page, u"Edit"_s);
         WAIT_TO_SEE(page, u"Editing version 1"_s);
         retype(part<QPlainTextEdit>(page, u"Definition"_s), u"\"Lag\""_s, u"\"Lag, saved once\""_s);
+        Page &policies = console.page(u"policies"_s);
+        policies.refresh();
+        WAIT_UNTIL(action(policies, u"New timing"_s).isEnabled());
+        action(policies, u"New timing"_s).trigger();
+        fill(policies, u"Name"_s, u"survivor"_s);
         const int node = qEnvironmentVariableIntValue("MDASH_NODE_PID");
         QVERIFY(node > 1 && ::kill(node, SIGSTOP) == 0); // it takes the request, and never answers
         press(page, u"Save"_s);
+        console.window.go(u"alerting/policies"_s);
+        press(policies, u"Save"_s);
+        WAIT_TO_SEE(policies, u"survivor|always|"_s);
+        console.window.go(u"alerting/rules"_s);
         WAIT_TO_SEE(page, u"|Lag, saved once|"_s);
 
         console.window.go(u"alerting/ha"_s);

@@ -81,6 +81,11 @@ def statuses(messages):
     return [each["status"] for each in messages]
 
 
+def test_the_list_says_how_long_an_evaluation_took(scene):
+    took = {each["uid"]: each.get("tookMs") for each in scene.call("GET", "/api/alerting/rules")["rules"]}
+    assert all(0 <= took[name] <= 30_000 for name in FIRING), took
+
+
 @pytest.mark.parametrize("rule, reason, words", [
     ("plain", "told", "unchanged"), ("silenced", "silenced", "night shift"), ("muted", "muted", "always"), ("effect", "inhibited", "cause"),
     ("pending", "pending", "still pending"), ("calmed", "acknowledged", "admin")])

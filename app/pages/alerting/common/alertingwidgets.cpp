@@ -61,6 +61,13 @@ void addAlertingButtons(QBoxLayout &row, const QList<QAction *> &actions)
     }
 }
 
+void showRowsAndWanted(KeyedModel &model, const std::vector<Row> &rows, RowsView &view, QString &wanted)
+{
+    const QString key = wanted; // new rows move the selection, upon which its owner may clear it
+    model.setRows(rows);
+    wanted = view.selectKey(key) ? QString() : key;
+}
+
 QString textAsTyped(const QPlainTextEdit &field)
 {
     return field.document()->toRawText().replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');

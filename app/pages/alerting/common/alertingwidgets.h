@@ -18,6 +18,8 @@ namespace mdash::console {
 [[nodiscard]] QTabWidget *alertingTabs(QWidget *parent);
 /// Adds a button for each of @p actions.
 void addAlertingButtons(QBoxLayout &row, const QList<QAction *> &actions);
+/// Selects the row with the key @p wanted, and clears that, if it is among @p rows.
+void showRowsAndWanted(KeyedModel &model, const std::vector<Row> &rows, RowsView &view, QString &wanted);
 /// The text of @p field; toPlainText() would make other characters of some spaces.
 [[nodiscard]] QString textAsTyped(const QPlainTextEdit &field);
 /// Fills @p body with @p editor at the right; what else the page has goes into the layout that is given back.

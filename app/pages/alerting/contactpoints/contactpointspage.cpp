@@ -91,7 +91,11 @@ void ContactPointsPage::connectParts()
 {
     connect(m_view, &RowsView::selectionMoved, this, &ContactPointsPage::onSelection);
     connect(m_view, &RowsView::activated, m_pointActs, &RoutingActs::editSelected);
-    connect(m_templatesView, &RowsView::selectionMoved, this, [this] { m_templateActs->setSelected(m_templatesView->selectedKeys()); });
+    connect(m_templatesView, &RowsView::selectionMoved, this, [this] {
+        if (m_templatesView->selectionModel()->hasSelection())
+            m_wantedTemplate.clear();
+        m_templateActs->setSelected(m_templatesView->selectedKeys());
+    });
     connect(m_templatesView, &RowsView::activated, m_templateActs, &RoutingActs::editSelected);
     connect(m_test, &ReceiverTestView::ended, this, &ContactPointsPage::refresh);
     for (const RoutingActs *acts : {m_pointActs, m_templateActs})
@@ -142,9 +146,7 @@ void ContactPointsPage::showTemplates()
                          {text.simplified().left(200), {}, State::None, text},
                          {alertingOriginText(routingText(part["provenance"])), {}, State::None, whyRoutingPartIsFixed(part)}}});
     }
-    m_templates.setRows(rows);
-    if (m_templatesView->selectKey(m_wantedTemplate))
-        m_wantedTemplate.clear();
+    showRowsAndWanted(m_templates, rows, *m_templatesView, m_wantedTemplate);
     m_templateActs->setSelected(m_templatesView->selectedKeys());
 }
 
@@ -181,9 +183,10 @@ void ContactPointsPage::showPoints(const std::vector<ListedDeliveries> &deliveri
                              result}});
         }
     }
+    const QString wanted = m_wanted; // new rows move the selection, which gives it up
     m_rows.setRows(rows);
-    if (!m_wanted.isEmpty())
-        showObject(m_wanted);
+    if (!wanted.isEmpty())
+        showObject(wanted);
     enableActs();
 }
 
@@ -222,6 +225,8 @@ void ContactPointsPage::onSelection()
 {
     enableActs();
     const auto points = selected();
+    if (!points.empty())
+        m_wanted.clear();
     const QString name = points.size() == 1 ? points.front().name : QString();
     Q_EMIT objectChanged(name, name);
 }

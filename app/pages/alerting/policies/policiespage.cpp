@@ -45,14 +45,20 @@ void PoliciesPage::connectParts()
     connect(&m_typing, &QTimer::timeout, this, &PoliciesPage::findRoutes);
     connect(m_tree, &PolicyTree::contactPointWanted, this,
             [this](const QString &name) { Q_EMIT pageWanted(u"alerting/contact-points"_s, name); });
-    connect(m_timingsView, &RowsView::selectionMoved, this, [this] { m_timingActs->setSelected(m_timingsView->selectedKeys()); });
+    connect(m_timingsView, &RowsView::selectionMoved, this, [this] {
+        if (m_timingsView->selectionModel()->hasSelection())
+            m_wantedTiming.clear();
+        m_timingActs->setSelected(m_timingsView->selectedKeys());
+    });
     connect(m_timingsView, &RowsView::activated, m_timingActs, &RoutingActs::editSelected);
     connect(m_timingActs, &RoutingActs::changed, this, &PoliciesPage::refresh);
     connect(m_editor, &RoutingEditor::draftChanged, this, [this] {
         m_tree->showTree(m_taken);
         m_typing.start();
     });
-    connect(m_editor, &RoutingEditor::saved, this, [this](RoutingKind, const QString &name) {
+    connect(m_editor, &RoutingEditor::saved, this, [this](RoutingKind kind, const QString &name) {
+        if (kind == RoutingKind::Policies) // else the old tree would be shown until the node answers
+            applyRoutingChange(m_document, {kind, {}, m_editor->draft()});
         m_wantedTiming = name;
         refresh();
     });
@@ -64,9 +70,7 @@ void PoliciesPage::refresh()
         if (!document)
             return setFailed(document.error());
         m_document = document->whole;
-        m_timings.setRows(muteTimingRows(document->listed.timings));
-        if (m_timingsView->selectKey(m_wantedTiming))
-            m_wantedTiming.clear();
+        showRowsAndWanted(m_timings, muteTimingRows(document->listed.timings), *m_timingsView, m_wantedTiming);
         m_timingActs->setSelected(m_timingsView->selectedKeys());
         showRoutes(m_taken);
         findRoutes();

@@ -193,8 +193,8 @@ void RoutingEditor::save()
     saveRouting(m_client, m_jobs, this, title, {m_change}, [this, name](const Result<void> &result, const auto &conflict) {
         setSaving(false);
         if (result) {
-            end();
             Q_EMIT saved(m_change.kind, name);
+            end();
         } else if (!conflict) {
             m_notice->tell(State::Down, result.error().detail);
         } else if (const QString fixed = whyRoutingPartIsFixed(conflict->stored); !fixed.isEmpty()) {

@@ -36,6 +36,7 @@ public:
 Q_SIGNALS:
     /// Also when it is opened and closed.
     void draftChanged();
+    /// Just before it is closed.
     void saved(mdash::console::RoutingKind kind, const QString &name);
 
 protected:

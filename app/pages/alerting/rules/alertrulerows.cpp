@@ -49,12 +49,13 @@ Cell nextEvaluationCell(const RuleListEntry &rule, qint64 last)
 {
     constexpr qint64 patience = 60'000;
     const qint64 now = QDateTime::currentMSecsSinceEpoch(), interval = rule.intervalSeconds * 1'000;
+    const QString every = RuleTexts::tr("Every %1").arg(durationText(interval));
     if (last == 0 || interval <= 0 || rule.state == "paused"_L1)
-        return {u"–"_s, std::numeric_limits<qint64>::max()};
+        return {u"–"_s, std::numeric_limits<qint64>::max(), State::None, every};
     if (now - last > interval + patience)
-        return {RuleTexts::tr("Overdue"), last, State::Warning};
+        return {RuleTexts::tr("Overdue"), last, State::Warning, every};
     const qint64 next = last + (std::max<qint64>(0, now - last) / interval + 1) * interval;
-    return {RuleTexts::tr("in %1").arg(durationText(next - now)), next, State::None, timeText(next)};
+    return {RuleTexts::tr("in %1").arg(durationText(next - now)), next, State::None, every};
 }
 
 /// An expression as one line: the members that say what it does.
@@ -103,8 +104,7 @@ std::vector<Column> alertRuleColumns()
     return {{u"state"_s, RuleTexts::tr("State")},
             {u"rule"_s, RuleTexts::tr("Rule")},
             {u"group"_s, RuleTexts::tr("Group")},
-            {u"every"_s, RuleTexts::tr("Interval"), true},
-            {u"for"_s, RuleTexts::tr("Pending for"), true},
+            {u"for"_s, RuleTexts::tr("For"), true},
             {u"evaluated"_s, RuleTexts::tr("Evaluated")},
             {u"node"_s, RuleTexts::tr("By")},
             {u"took"_s, RuleTexts::tr("Took"), true},
@@ -133,7 +133,6 @@ std::vector<Row> alertRuleRows(const std::vector<RuleListEntry> &rules, const Al
                         {standing,
                          wholeText(rule.title),
                          {rule.folderTitle + u" › "_s + rule.group, {}},
-                         span(rule.intervalSeconds * 1000),
                          span(qRound64(state.pendingSeconds * 1000)),
                          alertTimeCell(alertingTimeOf(state.lastEvaluation)),
                          {holder == facts.holders.end() || holder->node.isEmpty() ? u"–"_s : holder->node, {}},

@@ -51,7 +51,9 @@ void StateTimeline::nameLanes()
         std::erase_if(common, [&lane](const auto &label) { return std::ranges::find(lane.labels, label) == lane.labels.end(); });
     for (Lane &lane : m_lanes) {
         AlertLabels own = lane.labels;
-        std::erase_if(own, [&common](const auto &label) { return common.contains(label.first); });
+        std::erase_if(own, [&common](const auto &label) {
+            return common.contains(label.first) || label.first == "alertname" || label.first == "grafana_folder";
+        });
         lane.name = alertLabelsText(own.empty() ? lane.labels : own);
     }
     std::ranges::stable_sort(m_lanes, {}, &Lane::name);
