@@ -37,6 +37,20 @@ private:
     QPointer<const QWidget> m_typedIn;
 };
 
+/// What takes the keyboard in @p part, as its layouts have it.
+QList<QWidget *> fieldsInOrder(QWidget &part)
+{
+    const QLayout *layout = part.layout();
+    if (!layout)
+        return part.focusPolicy() & Qt::TabFocus ? QList<QWidget *>{&part} : QList<QWidget *>();
+    QList<QWidget *> all;
+    for (int i = 0; const QLayoutItem *item = layout->itemAt(i); ++i) {
+        if (QWidget *each = item->widget(); each && each->isVisibleTo(&part))
+            all += fieldsInOrder(*each);
+    }
+    return all;
+}
+
 } // namespace
 
 RoutingEditor::RoutingEditor(ClusterClient &client, Jobs &jobs, QWidget *parent)
@@ -114,10 +128,8 @@ bool RoutingEditor::open(const QString &title, const RoutingChange &change, Fill
 
 QList<QWidget *> RoutingEditor::fields() const
 {
-    QList<QWidget *> all = m_area->viewport()->findChildren<QWidget *>();
-    all.removeIf(
-        [this](const QWidget *each) { return !(each->focusPolicy() & Qt::TabFocus) || each->focusProxy() || !each->isVisibleTo(this); });
-    return all;
+    QWidget *form = m_area->widget();
+    return form ? fieldsInOrder(*form) : QList<QWidget *>();
 }
 
 void RoutingEditor::focusForm()
@@ -225,8 +237,8 @@ void RoutingEditor::end()
     if (QWidget *form = m_area->takeWidget())
         form->deleteLater();
     hide();
-    if (m_cameFrom)
-        m_cameFrom->setFocus();
+    if (QWidget *former = m_cameFrom.data())
+        former->setFocus();
     Q_EMIT draftChanged();
 }
 
