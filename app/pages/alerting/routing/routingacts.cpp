@@ -48,6 +48,8 @@ RoutingActs::RoutingActs(Kind kind, ClusterClient &client, Jobs &jobs, const Jso
         const JsonTree part = routingPart(m_document, m_kind.kind, m_selected.value(0));
         editor.open(m_kind.edit, {m_kind.kind, part, part}, m_kind.fill);
     });
+    for (const QAction *action : {m_make, m_edit})
+        connect(action, &QAction::triggered, m_notice, &QWidget::hide);
     connect(m_delete, &QAction::triggered, this, [this] { askForRules(m_selected, 0, {}); });
     setSelected({});
 }

@@ -178,6 +178,7 @@ void RoutingEditor::step(void (QUndoStack::*how)())
 {
     if (m_isSaving)
         return;
+    m_notice->hide();
     (m_steps.*how)();
     Q_EMIT draftChanged();
     refill();
