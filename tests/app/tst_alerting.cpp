@@ -416,11 +416,10 @@ private Q_SLOTS:
         const int node = qEnvironmentVariableIntValue("MDASH_NODE_PID");
         QVERIFY(node > 1 && ::kill(node, SIGSTOP) == 0); // it takes the request, and never answers
         press(page, u"Save"_s);
+        WAIT_TO_SEE(page, u"|Lag, saved once|"_s);
         console.window.go(u"alerting/policies"_s);
         press(policies, u"Save"_s);
         WAIT_TO_SEE(policies, u"survivor|always|"_s);
-        console.window.go(u"alerting/rules"_s);
-        WAIT_TO_SEE(page, u"|Lag, saved once|"_s);
 
         console.window.go(u"alerting/ha"_s);
         QTRY_VERIFY_WITH_TIMEOUT(seenIn(console.page(u"ha"_s)).contains("Gone: node-"_L1), 60'000);
