@@ -236,6 +236,7 @@ QT_TRANSLATE_NOOP("Server", "it writes more than %1 bytes"),
 QT_TRANSLATE_NOOP("Server", "The receiver"),
 QT_TRANSLATE_NOOP("Server", "expected 1 to %1 integrations, got none"),
 QT_TRANSLATE_NOOP("Server", "expected 1 to %1 integrations, got more"),
+QT_TRANSLATE_NOOP("Server", "the integration would send no message"),
 QT_TRANSLATE_NOOP("Server", "an object of texts"),
 QT_TRANSLATE_NOOP("Server", "a time such as 2024-05-15T10:20:30Z"),
 QT_TRANSLATE_NOOP("Server", "expected a value, got none"),
@@ -713,6 +714,8 @@ QT_TRANSLATE_NOOP("Server", "the move to %1 has to end first: start a node"),
 QT_TRANSLATE_NOOP("Server", "the database is of another release than this program; upgrade all nodes first"),
 QT_TRANSLATE_NOOP("Server", "[security] secret_key is not the cluster's; expected the settings of a node"),
 QT_TRANSLATE_NOOP("Server", "the clocks of the two databases differ by %1 s; expected at most 5, since sessions and alerts are timed by them"),
+QT_TRANSLATE_NOOP("Server", "url is empty, expected postgres://… or mysql://…"),
+QT_TRANSLATE_NOOP("Server", "url has no known scheme, expected postgres://… or mysql://…"),
 QT_TRANSLATE_NOOP("Server", "url names an SQLite file, expected postgres://… or mysql://…"),
 QT_TRANSLATE_NOOP("Server", "somebody else has just begun a move"),
 QT_TRANSLATE_NOOP("Server", "the database %1 was left for %2, under another secret key than this node has; set [database] url to the new one"),
@@ -732,6 +735,7 @@ QT_TRANSLATE_NOOP("Server", "another move has taken the new database"),
 // server/features/nodes
 QT_TRANSLATE_NOOP("Server", "level is \"%1\", expected debug, info, warn or error"),
 QT_TRANSLATE_NOOP("Server", "%1 did not answer: it is busy, cut off, or of an older release."),
+QT_TRANSLATE_NOOP("Server", "query is \"%1\", expected the id of one that still runs on this node"),
 QT_TRANSLATE_NOOP("Server", "%1 started again (%2); it had ended without a word."),
 QT_TRANSLATE_NOOP("Server", "%1 has not been heard of for 15 s."),
 QT_TRANSLATE_NOOP("Server", "%1 is back after a silence."),
@@ -753,6 +757,7 @@ QT_TRANSLATE_NOOP("Server", "%1 is %2; expected a node that is ready or draining
 QT_TRANSLATE_NOOP("Server", "Job \"%1\" not found"),
 QT_TRANSLATE_NOOP("Server", "Job \"%1\" is running on %2"),
 QT_TRANSLATE_NOOP("Server", "%1 is \"%2\", expected a number from %3 to %4"),
+QT_TRANSLATE_NOOP("Server", "The node did not answer: it is busy, cut off, or of an older release."),
 
 // server/features/organisations
 QT_TRANSLATE_NOOP("Server", "server administrator"),
@@ -874,6 +879,7 @@ QT_TRANSLATE_NOOP("Server", "No queries found"),
 QT_TRANSLATE_NOOP("Server", "%1 queries: at most %2 are accepted"),
 QT_TRANSLATE_NOOP("Server", "Data sources of type \"%1\" cannot be queried by this server"),
 QT_TRANSLATE_NOOP("Server", "%1 queries in one request: at most %2 are accepted"),
+QT_TRANSLATE_NOOP("Server", "An administrator cancelled the query"),
 QT_TRANSLATE_NOOP("Server", "Only the first 1,000 columns and 2,000,000 cells are shown."),
 
 // server/features/queries/elastic
@@ -1060,6 +1066,7 @@ QT_TRANSLATE_NOOP("Server", "Failed to retrieve service account"),
 QT_TRANSLATE_NOOP("Server", "Failed to create service account: service account already exists"),
 
 // server/features/sessions
+QT_TRANSLATE_NOOP("Server", "Too many unknown tokens: try again in 10 seconds"),
 QT_TRANSLATE_NOOP("Server", "Invalid username or password"),
 QT_TRANSLATE_NOOP("Server", "bad login data"),
 QT_TRANSLATE_NOOP("Server", "Invalid or expired sign-in code"),
@@ -1090,9 +1097,6 @@ QT_TRANSLATE_NOOP("Server", "Snapshot not found"),
 QT_TRANSLATE_NOOP("Server", "Dashboard Snapshots are disabled"),
 QT_TRANSLATE_NOOP("Server", "A snapshot with this key or deleteKey already exists"),
 QT_TRANSLATE_NOOP("Server", "Access denied to this snapshot"),
-
-// server/features/sourcereports
-QT_TRANSLATE_NOOP("Server", "The node did not answer: it is busy, cut off, or of an older release."),
 
 // server/features/stars
 QT_TRANSLATE_NOOP("Server", "Invalid dashboard ID"),
@@ -1125,6 +1129,7 @@ QT_TRANSLATE_NOOP("Server", "cannot delete last server administrator"),
 // server/features/whatif
 QT_TRANSLATE_NOOP("Server", "the integration was deleted"),
 QT_TRANSLATE_NOOP("Server", "no contact point has an integration with uid \"%1\""),
+QT_TRANSLATE_NOOP("Server", "the integration's type is email, expected one that is reached by HTTP"),
 
 // server/features/yaml
 QT_TRANSLATE_NOOP("Server", "%L1; the file begins with the ``` of Markdown"),

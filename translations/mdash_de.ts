@@ -10083,6 +10083,26 @@
         <source>Whoever saves later merges the changes.</source>
         <translation>Wer später speichert, führt die Änderungen zusammen.</translation>
     </message>
+    <message id="console.title">
+        <source>Sign in the desktop console</source>
+        <translation>Desktop-Konsole anmelden</translation>
+    </message>
+    <message id="console.question">
+        <source>A program on this machine asks to act as %1, with all of your rights. Allow it only if you have just asked for this in the console.</source>
+        <translation>Ein Programm auf diesem Rechner möchte als %1 handeln, mit all Ihren Rechten. Erlauben Sie das nur, wenn Sie es gerade in der Konsole angefordert haben.</translation>
+    </message>
+    <message id="console.allow">
+        <source>Allow</source>
+        <translation>Erlauben</translation>
+    </message>
+    <message id="console.deny">
+        <source>Refuse</source>
+        <translation>Ablehnen</translation>
+    </message>
+    <message id="console.badLink">
+        <source>This link was not made by a console, or is cut off. Begin again in the console.</source>
+        <translation>Dieser Link stammt nicht von einer Konsole oder ist abgeschnitten. Beginnen Sie in der Konsole neu.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -10457,6 +10477,30 @@
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
+    <message>
+        <source>Holds for</source>
+        <translation>Gilt für</translation>
+    </message>
+    <message>
+        <source>The folder and all that is in it</source>
+        <translation>Den Ordner und alles darin</translation>
+    </message>
+    <message>
+        <source>This dashboard</source>
+        <translation>Dieses Dashboard</translation>
+    </message>
+    <message>
+        <source>%1 was changed meanwhile from “%2” to “%3”.</source>
+        <translation>%1 wurde inzwischen von „%2“ in „%3“ geändert.</translation>
+    </message>
+    <message>
+        <source>Try again to overwrite that.</source>
+        <translation>Ein weiterer Versuch überschreibt das.</translation>
+    </message>
+    <message>
+        <source>E-mail: %1 → %2</source>
+        <translation>E-Mail: %1 → %2</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -10544,20 +10588,8 @@
         <translation>Gruppe</translation>
     </message>
     <message>
-        <source>Interval</source>
-        <translation>Intervall</translation>
-    </message>
-    <message>
-        <source>Pending for</source>
-        <translation>Wartezeit</translation>
-    </message>
-    <message>
         <source>Evaluated</source>
         <translation>Ausgewertet</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
     </message>
     <message>
         <source>Instances</source>
@@ -10638,6 +10670,42 @@
     <message>
         <source>Expression</source>
         <translation>Ausdruck</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>How long its queries took on the node that answers</source>
+        <translation>Wie lange ihre Abfragen auf dem antwortenden Knoten gedauert haben</translation>
+    </message>
+    <message>
+        <source>Every %1</source>
+        <translation>Alle %1</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>Überfällig</translation>
+    </message>
+    <message>
+        <source>in %1</source>
+        <translation>in %1</translation>
+    </message>
+    <message>
+        <source>For</source>
+        <translation>Für</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>Took</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Nächste</translation>
     </message>
 </context>
 <context>
@@ -10964,6 +11032,21 @@
         <source>After</source>
         <translation>Nachher</translation>
     </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
+    </message>
+</context>
+<context>
+    <name>Bin</name>
+    <message>
+        <source>Bring back %1</source>
+        <translation>%1 zurückholen</translation>
+    </message>
+    <message>
+        <source>%1 is not in the bin.</source>
+        <translation>%1 ist nicht im Papierkorb.</translation>
+    </message>
 </context>
 <context>
     <name>Canvas</name>
@@ -10982,6 +11065,18 @@
     <message>
         <source>%1 of %2 rows</source>
         <translation>%1 von %2 Zeilen</translation>
+    </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>Seite %1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 to %2 (%3)</source>
+        <translation>%1 bis %2 (%3)</translation>
+    </message>
+    <message>
+        <source>Left out: the dashboard has too many panels for one picture.</source>
+        <translation>Ausgelassen: Das Dashboard hat zu viele Panels für ein Bild.</translation>
     </message>
 </context>
 <context>
@@ -11328,6 +11423,61 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Inspect the row</source>
         <translation>Zeile im Inspektor zeigen</translation>
     </message>
+    <message>
+        <source>Log of this &amp;window</source>
+        <translation>P&amp;rotokoll dieses Fensters</translation>
+    </message>
+    <message>
+        <source>Create a &amp;support bundle…</source>
+        <translation>&amp;Support-Paket erstellen…</translation>
+    </message>
+</context>
+<context>
+    <name>ContactPointForm</name>
+    <message>
+        <source>Stored, and not shown</source>
+        <translation>Gespeichert, wird nicht angezeigt</translation>
+    </message>
+    <message>
+        <source>Remove the stored value: %1</source>
+        <translation>Gespeicherten Wert entfernen: %1</translation>
+    </message>
+    <message>
+        <source>%1 (required)</source>
+        <translation>%1 (erforderlich)</translation>
+    </message>
+    <message>
+        <source>The next integration</source>
+        <translation>Die nächste Integration</translation>
+    </message>
+    <message>
+        <source>Default (%1)</source>
+        <translation>Standard (%1)</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>Integration %1</source>
+        <translation>Integration %1</translation>
+    </message>
+    <message>
+        <source>Tell when alerts resolve</source>
+        <translation>Melden, wenn Alarme behoben sind</translation>
+    </message>
+    <message>
+        <source>Send a test</source>
+        <translation>Test senden</translation>
+    </message>
+    <message>
+        <source>Remove integration %1</source>
+        <translation>Integration %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Add integration</source>
+        <translation>Integration hinzufügen</translation>
+    </message>
 </context>
 <context>
     <name>DashboardChanges</name>
@@ -11358,6 +11508,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>place or size</source>
         <translation>Ort oder Größe</translation>
+    </message>
+    <message>
+        <source>The two cannot be merged, since one of them went to another schema.</source>
+        <translation>Die beiden lassen sich nicht zusammenführen, weil eines das Schema gewechselt hat.</translation>
     </message>
 </context>
 <context>
@@ -11425,6 +11579,13 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>uid is %1, expected %2. Importing a file makes another dashboard.</source>
         <translation>uid ist %1, erwartet wird %2. Ein weiteres Dashboard entsteht durch den Import einer Datei.</translation>
+    </message>
+</context>
+<context>
+    <name>DashboardSharing</name>
+    <message>
+        <source>Export %1 to %2</source>
+        <translation>%1 nach %2 exportieren</translation>
     </message>
 </context>
 <context>
@@ -11559,6 +11720,73 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>perhaps more</source>
         <translation>vielleicht mehr</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>p95</source>
+        <translation>p95</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Of the queries in the 15 minutes before %1.</source>
+        <translation>Von den Abfragen in den 15 Minuten vor %1.</translation>
+    </message>
+    <message>
+        <source>At the slowest node, %1.</source>
+        <translation>Am langsamsten Knoten, %1.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>Queries in 15 min</source>
+        <translation>Abfragen in 15 min</translation>
+    </message>
+</context>
+<context>
+    <name>ErrorTexts</name>
+    <message>
+        <source>request %1</source>
+        <translation>Anfrage %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>Endpunkt</translation>
+    </message>
+    <message>
+        <source>HTTP status</source>
+        <translation>HTTP-Status</translation>
+    </message>
+    <message>
+        <source>Request id</source>
+        <translation>Anfrage-ID</translation>
+    </message>
+    <message>
+        <source>Message id</source>
+        <translation>Meldungs-ID</translation>
+    </message>
+    <message>
+        <source>Version of the console</source>
+        <translation>Version der Konsole</translation>
     </message>
 </context>
 <context>
@@ -11930,6 +12158,42 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Connection</source>
         <translation>Verbindung</translation>
     </message>
+    <message>
+        <source>%1 of organisation %2</source>
+        <translation>%1 der Organisation %2</translation>
+    </message>
+    <message>
+        <source>Shown to administrators of that organisation only.</source>
+        <translation>Nur für Administratoren dieser Organisation sichtbar.</translation>
+    </message>
+    <message>
+        <source>Cancelled after %1</source>
+        <translation>Nach %1 abgebrochen</translation>
+    </message>
+    <message>
+        <source>Given up after %1</source>
+        <translation>Nach %1 aufgegeben</translation>
+    </message>
+    <message>
+        <source>Failed after %1</source>
+        <translation>Nach %1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Took %1</source>
+        <translation>Dauerte %1</translation>
+    </message>
+    <message>
+        <source>Running for</source>
+        <translation>Läuft seit</translation>
+    </message>
+    <message>
+        <source>Data source</source>
+        <translation>Datenquelle</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>Abfrage</translation>
+    </message>
 </context>
 <context>
     <name>Mail</name>
@@ -11993,12 +12257,501 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>The link works once, for 20 minutes, and signs out all browsers. If it was not you who asked, there is nothing to do: the old password stays.</source>
         <translation>Der Link funktioniert einmal, 20 Minuten lang, und meldet alle Browser ab. Wenn die Anfrage nicht von Ihnen kam, ist nichts zu tun: Das alte Passwort bleibt gültig.</translation>
     </message>
+    <message>
+        <source>%1 on %2</source>
+        <extracomment>%1: a browser, %2: an operating system</extracomment>
+        <translation>%1 unter %2</translation>
+    </message>
+    <message>
+        <source>d MMMM yyyy, HH:mm</source>
+        <extracomment>a date and time, in the notation of QDateTime::toString()</extracomment>
+        <translation>d. MMMM yyyy, HH:mm</translation>
+    </message>
+    <message>
+        <source>an old key of a session of yours was used at %1. This happens when somebody has copied the session from a browser, so it was ended: whoever used it has to sign in again.</source>
+        <translation>bei %1 wurde ein alter Schlüssel einer Ihrer Sitzungen verwendet. Das geschieht, wenn jemand die Sitzung aus einem Browser kopiert hat. Deshalb wurde sie beendet: Wer sie genutzt hat, muss sich neu anmelden.</translation>
+    </message>
+    <message>
+        <source>When: %1 UTC
+Address: %2
+Browser: %3</source>
+        <translation>Zeit: %1 UTC
+Adresse: %2
+Browser: %3</translation>
+    </message>
+    <message>
+        <source>Your session was ended</source>
+        <translation>Ihre Sitzung wurde beendet</translation>
+    </message>
+    <message>
+        <source>What to do: change your password, which signs out all other browsers</source>
+        <translation>Was zu tun ist: Ändern Sie Ihr Passwort; das meldet alle anderen Browser ab</translation>
+    </message>
+    <message>
+        <source>Then look at who is signed in as you</source>
+        <translation>Sehen Sie dann nach, wer unter Ihrem Namen angemeldet ist</translation>
+    </message>
 </context>
 <context>
     <name>NodeAddress</name>
     <message>
         <source>The address is &quot;%1&quot;, expected one like https://node-a:3000</source>
         <translation>Die Adresse ist „%1“, erwartet wird etwa https://node-a:3000</translation>
+    </message>
+</context>
+<context>
+    <name>Notifiers</name>
+    <message>
+        <source>0 means all.</source>
+        <translation>0 bedeutet alle.</translation>
+    </message>
+    <message>
+        <source>A channel or a member, by name or ID.</source>
+        <translation>Ein Kanal oder ein Mitglied, mit Name oder ID.</translation>
+    </message>
+    <message>
+        <source>A contact point that is told instead of the next integration.</source>
+        <translation>Ein Kontaktpunkt, der statt der nächsten Integration benachrichtigt wird.</translation>
+    </message>
+    <message>
+        <source>API URL</source>
+        <translation>API-URL</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <translation>API-Schlüssel</translation>
+    </message>
+    <message>
+        <source>API token</source>
+        <translation>API-Token</translation>
+    </message>
+    <message>
+        <source>Accept any certificate</source>
+        <translation>Jedes Zertifikat akzeptieren</translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation>Adressen</translation>
+    </message>
+    <message>
+        <source>Authorization credentials</source>
+        <translation>Zugangsdaten für Authorization</translation>
+    </message>
+    <message>
+        <source>Authorization scheme</source>
+        <translation>Schema für Authorization</translation>
+    </message>
+    <message>
+        <source>Avatar URL</source>
+        <translation>Avatar-URL</translation>
+    </message>
+    <message>
+        <source>Bot token</source>
+        <translation>Bot-Token</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>CA-Zertifikat</translation>
+    </message>
+    <message>
+        <source>CRITICAL, WARNING or INFO.</source>
+        <translation>CRITICAL, WARNING oder INFO.</translation>
+    </message>
+    <message>
+        <source>Chat ID</source>
+        <translation>Chat-ID</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>Klasse</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Client URL</source>
+        <translation>Client-URL</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>Client-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>Client-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Close the alert when it resolves</source>
+        <translation>Den Alarm schließen, wenn er behoben ist</translation>
+    </message>
+    <message>
+        <source>Colour</source>
+        <translation>Farbe</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <translation>Komponente</translation>
+    </message>
+    <message>
+        <source>Custom payload</source>
+        <translation>Eigener Inhalt</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <translation>Zustellung</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Devices</source>
+        <translation>Geräte</translation>
+    </message>
+    <message>
+        <source>Edit the message when the group changes</source>
+        <translation>Die Nachricht ändern, wenn sich die Gruppe ändert</translation>
+    </message>
+    <message>
+        <source>Either this, or a token and a recipient.</source>
+        <translation>Entweder diese, oder ein Token und ein Empfänger.</translation>
+    </message>
+    <message>
+        <source>Extra headers</source>
+        <translation>Zusätzliche Header</translation>
+    </message>
+    <message>
+        <source>Fall back after</source>
+        <translation>Fallback nach</translation>
+    </message>
+    <message>
+        <source>Fall back to</source>
+        <translation>Fallback auf</translation>
+    </message>
+    <message>
+        <source>From -2 to 2, which repeats until somebody confirms.</source>
+        <translation>Von -2 bis 2; bei 2 wird wiederholt, bis jemand bestätigt.</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>HTTP method</source>
+        <translation>HTTP-Methode</translation>
+    </message>
+    <message>
+        <source>Hands alerts to an Alertmanager</source>
+        <translation>Übergibt Alarme an einen Alertmanager</translation>
+    </message>
+    <message>
+        <source>IDs, separated by commas.</source>
+        <translation>IDs, durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>Icon URL</source>
+        <translation>Symbol-URL</translation>
+    </message>
+    <message>
+        <source>Icon emoji</source>
+        <translation>Symbol-Emoji</translation>
+    </message>
+    <message>
+        <source>If set, the time is sent in it and signed with the body.</source>
+        <translation>Wenn gesetzt, wird die Zeit darin gesendet und mit dem Inhalt signiert.</translation>
+    </message>
+    <message>
+        <source>Integration key</source>
+        <translation>Integrationsschlüssel</translation>
+    </message>
+    <message>
+        <source>Is stored and exported, but sends nothing</source>
+        <translation>Wird gespeichert und exportiert, sendet aber nichts</translation>
+    </message>
+    <message>
+        <source>Markup</source>
+        <translation>Auszeichnung</translation>
+    </message>
+    <message>
+        <source>Mention groups</source>
+        <translation>Gruppen erwähnen</translation>
+    </message>
+    <message>
+        <source>Mention members</source>
+        <translation>Mitglieder erwähnen</translation>
+    </message>
+    <message>
+        <source>Mention the channel</source>
+        <translation>Den Kanal erwähnen</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Message type</source>
+        <translation>Nachrichtentyp</translation>
+    </message>
+    <message>
+        <source>Most alerts in a message</source>
+        <translation>Höchstzahl der Alarme je Nachricht</translation>
+    </message>
+    <message>
+        <source>Needs a token.</source>
+        <translation>Braucht ein Token.</translation>
+    </message>
+    <message>
+        <source>No forwarding or saving</source>
+        <translation>Kein Weiterleiten oder Speichern</translation>
+    </message>
+    <message>
+        <source>No previews of links</source>
+        <translation>Keine Vorschau von Links</translation>
+    </message>
+    <message>
+        <source>No sound</source>
+        <translation>Kein Ton</translation>
+    </message>
+    <message>
+        <source>One a line, such as team: ops. Kinds are team, user, escalation and schedule.</source>
+        <translation>Einer je Zeile, etwa team: ops. Arten sind team, user, escalation und schedule.</translation>
+    </message>
+    <message>
+        <source>One e-mail for all addresses</source>
+        <translation>Eine E-Mail für alle Adressen</translation>
+    </message>
+    <message>
+        <source>One name: value a line.</source>
+        <translation>Ein Name: Wert je Zeile.</translation>
+    </message>
+    <message>
+        <source>One name: value a line; the template reads .Vars.name.</source>
+        <translation>Ein Name: Wert je Zeile; die Vorlage liest .Vars.name.</translation>
+    </message>
+    <message>
+        <source>Opens and closes alerts of OpsGenie</source>
+        <translation>Öffnet und schließt Alarme in OpsGenie</translation>
+    </message>
+    <message>
+        <source>Opens and resolves incidents of PagerDuty</source>
+        <translation>Öffnet und schließt Vorfälle in PagerDuty</translation>
+    </message>
+    <message>
+        <source>P1 to P5.</source>
+        <translation>P1 bis P5.</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Payload variables</source>
+        <translation>Variablen des Inhalts</translation>
+    </message>
+    <message>
+        <source>Posts messages to an address as JSON</source>
+        <translation>Sendet Nachrichten als JSON an eine Adresse</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Priorität</translation>
+    </message>
+    <message>
+        <source>Priority when resolved</source>
+        <translation>Priorität bei Entwarnung</translation>
+    </message>
+    <message>
+        <source>Priority while firing</source>
+        <translation>Priorität bei Alarm</translation>
+    </message>
+    <message>
+        <source>REST endpoint URL</source>
+        <translation>URL des REST-Endpunkts</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <translation>Empfänger</translation>
+    </message>
+    <message>
+        <source>Replaces the HTML part. Inserted values are escaped.</source>
+        <translation>Ersetzt den HTML-Teil. Eingesetzte Werte werden maskiert.</translation>
+    </message>
+    <message>
+        <source>Replaces the whole body.</source>
+        <translation>Ersetzt den ganzen Inhalt.</translation>
+    </message>
+    <message>
+        <source>Responders</source>
+        <translation>Zuständige</translation>
+    </message>
+    <message>
+        <source>Seconds between repeats</source>
+        <translation>Sekunden zwischen Wiederholungen</translation>
+    </message>
+    <message>
+        <source>Seconds until repeats end</source>
+        <translation>Sekunden bis zum Ende der Wiederholungen</translation>
+    </message>
+    <message>
+        <source>Section title</source>
+        <translation>Abschnittstitel</translation>
+    </message>
+    <message>
+        <source>Send labels as</source>
+        <translation>Labels senden als</translation>
+    </message>
+    <message>
+        <source>Sends alerts to VictorOps</source>
+        <translation>Sendet Alarme an VictorOps</translation>
+    </message>
+    <message>
+        <source>Sends messages by Pushover</source>
+        <translation>Sendet Nachrichten über Pushover</translation>
+    </message>
+    <message>
+        <source>Sends messages by the SMTP server of the node</source>
+        <translation>Sendet Nachrichten über den SMTP-Server des Knotens</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Discord channel</source>
+        <translation>Sendet Nachrichten an einen Discord-Kanal</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Google Chat room</source>
+        <translation>Sendet Nachrichten an einen Raum in Google Chat</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Slack channel</source>
+        <translation>Sendet Nachrichten an einen Slack-Kanal</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Telegram chat</source>
+        <translation>Sendet Nachrichten an einen Telegram-Chat</translation>
+    </message>
+    <message>
+        <source>Sends messages to a channel of Microsoft Teams</source>
+        <translation>Sendet Nachrichten an einen Kanal in Microsoft Teams</translation>
+    </message>
+    <message>
+        <source>Separate the members of a cluster with commas.</source>
+        <translation>Die Mitglieder eines Clusters durch Kommas trennen.</translation>
+    </message>
+    <message>
+        <source>Separated by commas, semicolons or lines.</source>
+        <translation>Durch Kommas, Semikolons oder Zeilen getrennt.</translation>
+    </message>
+    <message>
+        <source>Separated by commas.</source>
+        <translation>Durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>Schweregrad</translation>
+    </message>
+    <message>
+        <source>Signature header</source>
+        <translation>Header der Signatur</translation>
+    </message>
+    <message>
+        <source>Signing secret</source>
+        <translation>Geheimnis zum Signieren</translation>
+    </message>
+    <message>
+        <source>Signs the body with HMAC-SHA256.</source>
+        <translation>Signiert den Inhalt mit HMAC-SHA256.</translation>
+    </message>
+    <message>
+        <source>Sound when resolved</source>
+        <translation>Ton bei Entwarnung</translation>
+    </message>
+    <message>
+        <source>Sound while firing</source>
+        <translation>Ton bei Alarm</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Betreff</translation>
+    </message>
+    <message>
+        <source>Such as 5m. The next integration stands by, and is told only of what this one has not accepted by then.</source>
+        <translation>Etwa 5m. Die nächste Integration steht bereit und erfährt nur, was diese bis dahin nicht angenommen hat.</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Take the priority from the label og_priority</source>
+        <translation>Die Priorität aus dem Label og_priority nehmen</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Thread ID</source>
+        <translation>Thread-ID</translation>
+    </message>
+    <message>
+        <source>Timestamp header</source>
+        <translation>Header des Zeitstempels</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Titel</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Use the name that the webhook has in Discord</source>
+        <translation>Den Namen verwenden, den der Webhook in Discord hat</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>User key</source>
+        <translation>Benutzerschlüssel</translation>
+    </message>
+    <message>
+        <source>User name</source>
+        <translation>Benutzername</translation>
+    </message>
+    <message>
+        <source>Webhook URL</source>
+        <translation>Webhook-URL</translation>
+    </message>
+    <message>
+        <source>Whether a message is sent again when nobody knows if it arrived.</source>
+        <translation>Ob eine Nachricht erneut gesendet wird, wenn unklar ist, ob sie ankam.</translation>
+    </message>
+    <message>
+        <source>With its API key and routing key.</source>
+        <translation>Mit API-Schlüssel und Routing-Schlüssel.</translation>
+    </message>
+    <message>
+        <source>With priority 2; at least 30.</source>
+        <translation>Bei Priorität 2; mindestens 30.</translation>
+    </message>
+    <message>
+        <source>With priority 2; at most 10800.</source>
+        <translation>Bei Priorität 2; höchstens 10800.</translation>
+    </message>
+    <message>
+        <source>critical, error, warning or info.</source>
+        <translation>critical, error, warning oder info.</translation>
     </message>
 </context>
 <context>
@@ -12074,6 +12827,14 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Active</source>
         <translation>Aktiv</translation>
     </message>
+    <message>
+        <source>Teams</source>
+        <translation>Teams</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>Sitzungen</translation>
+    </message>
 </context>
 <context>
     <name>Policies</name>
@@ -12084,14 +12845,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>only: %1</source>
         <translation>nur: %1</translation>
-    </message>
-    <message>
-        <source>Default policy</source>
-        <translation>Standardrichtlinie</translation>
-    </message>
-    <message>
-        <source>Every alert</source>
-        <translation>Jeder Alarm</translation>
     </message>
     <message>
         <source>Takes it</source>
@@ -12168,6 +12921,65 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>never</source>
         <translation>nie</translation>
+    </message>
+</context>
+<context>
+    <name>PolicyForm</name>
+    <message>
+        <source>Takes alerts with these labels; without any, every alert</source>
+        <translation>Nimmt Alarme mit diesen Labels; ohne Labels jeden</translation>
+    </message>
+    <message>
+        <source>The node&apos;s default</source>
+        <translation>Standard des Knotens</translation>
+    </message>
+    <message>
+        <source>As the policy above</source>
+        <translation>Wie die übergeordnete Richtlinie</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation>Gruppieren nach</translation>
+    </message>
+    <message>
+        <source>Labels, separated by commas. Three dots stand for all labels.</source>
+        <translation>Labels, durch Kommas getrennt. Drei Punkte stehen für alle Labels.</translation>
+    </message>
+    <message>
+        <source>Wait before the first message</source>
+        <translation>Wartezeit vor der ersten Nachricht</translation>
+    </message>
+    <message>
+        <source>Interval between messages about changes</source>
+        <translation>Abstand zwischen Nachrichten über Änderungen</translation>
+    </message>
+    <message>
+        <source>Repeat what has not changed after</source>
+        <translation>Unverändertes wiederholen nach</translation>
+    </message>
+    <message>
+        <source>Durations such as 30s, 5m or 4h.</source>
+        <translation>Zeitspannen wie 30s, 5m oder 4h.</translation>
+    </message>
+    <message>
+        <source>These fields are of the policy that is selected in the tree. Save stores the whole tree.</source>
+        <translation>Diese Felder gehören zur im Baum gewählten Richtlinie. „Speichern“ speichert den ganzen Baum.</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>Go on to the following policies</source>
+        <translation>Auch die folgenden Richtlinien prüfen</translation>
+    </message>
+    <message>
+        <source>Muted during</source>
+        <translation>Stumm während</translation>
+    </message>
+    <message>
+        <source>Active only during</source>
+        <translation>Nur aktiv während</translation>
     </message>
 </context>
 <context>
@@ -12262,6 +13074,30 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Problem</source>
         <translation>Problem</translation>
     </message>
+    <message>
+        <source>%1 of %2 up</source>
+        <translation>%1 von %2 in Betrieb</translation>
+    </message>
+    <message>
+        <source>Not signed in</source>
+        <translation>Nicht angemeldet</translation>
+    </message>
+    <message>
+        <source>Not connected</source>
+        <translation>Nicht verbunden</translation>
+    </message>
+    <message>
+        <source>Connected</source>
+        <translation>Verbunden</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Round trip</source>
+        <translation>Antwortzeit</translation>
+    </message>
 </context>
 <context>
     <name>ProfileTexts</name>
@@ -12278,10 +13114,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>%1 enthält kein Zertifikat, erwartet wird eines als PEM.</translation>
     </message>
     <message>
-        <source>%1 holds no private key, expected an RSA or EC key as PEM, without a passphrase.</source>
-        <translation>%1 enthält keinen privaten Schlüssel, erwartet wird ein RSA- oder EC-Schlüssel als PEM, ohne Passphrase.</translation>
-    </message>
-    <message>
         <source>The name is &quot;%1&quot;, expected 1 to 80 characters.</source>
         <translation>Der Name ist „%1“, erwartet werden 1 bis 80 Zeichen.</translation>
     </message>
@@ -12292,6 +13124,18 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>The key is %1, expected its client certificate, too.</source>
         <translation>Der Schlüssel ist %1, erwartet wird auch sein Client-Zertifikat.</translation>
+    </message>
+    <message>
+        <source>The key in %1 has a passphrase. Type it in the list of clusters.</source>
+        <translation>Der Schlüssel in %1 hat eine Passphrase. Geben Sie sie in der Liste der Cluster ein.</translation>
+    </message>
+    <message>
+        <source>The passphrase does not open an RSA or EC key in %1.</source>
+        <translation>Die Passphrase öffnet keinen RSA- oder EC-Schlüssel in %1.</translation>
+    </message>
+    <message>
+        <source>%1 holds no private key, expected an RSA or EC key as PEM.</source>
+        <translation>%1 enthält keinen privaten Schlüssel, erwartet wird ein RSA- oder EC-Schlüssel als PEM.</translation>
     </message>
 </context>
 <context>
@@ -12311,6 +13155,211 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Last %1 days</source>
         <translation>Letzte %1 Tage</translation>
+    </message>
+</context>
+<context>
+    <name>ReversalTexts</name>
+    <message>
+        <source>It has changed since: %1 is “%2”, expected “%3”.</source>
+        <translation>Das Objekt wurde seither geändert: %1 ist „%2“, erwartet wird „%3“.</translation>
+    </message>
+    <message>
+        <source>Revert</source>
+        <translation>Zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Version %1 becomes the newest. The dashboard stays in its folder.</source>
+        <translation>Version %1 wird die neueste. Das Dashboard bleibt in seinem Ordner.</translation>
+    </message>
+    <message>
+        <source>%1 goes back from “%2” to “%3”.</source>
+        <translation>%1 wird von „%2“ auf „%3“ zurückgesetzt.</translation>
+    </message>
+</context>
+<context>
+    <name>Routing</name>
+    <message>
+        <source>the default policy</source>
+        <translation>die Standardrichtlinie</translation>
+    </message>
+    <message>
+        <source>the policy %1</source>
+        <translation>die Richtlinie %1</translation>
+    </message>
+    <message>
+        <source>the contact point %1</source>
+        <translation>der Kontaktpunkt %1</translation>
+    </message>
+    <message>
+        <source>the template %1</source>
+        <translation>die Vorlage %1</translation>
+    </message>
+    <message>
+        <source>A provisioning file defines this, so it is read-only here. Change it in the file.</source>
+        <translation>Eine Provisionierungsdatei legt dies fest, daher ist es hier schreibgeschützt. Ändern Sie es in der Datei.</translation>
+    </message>
+    <message>
+        <source>A tool defines this through the provisioning API, so it is read-only here.</source>
+        <translation>Ein Werkzeug legt dies über die Provisionierungs-API fest, daher ist es hier schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Default policy</source>
+        <translation>Standardrichtlinie</translation>
+    </message>
+    <message>
+        <source>Every alert</source>
+        <translation>Jeder Alarm</translation>
+    </message>
+    <message>
+        <source>Somebody saved meanwhile.</source>
+        <translation>Jemand hat inzwischen gespeichert.</translation>
+    </message>
+    <message>
+        <source>%1 saved meanwhile, at %2.</source>
+        <translation>%1 hat inzwischen gespeichert, um %2.</translation>
+    </message>
+    <message>
+        <source>%1 was deleted or renamed.</source>
+        <translation>%1 wurde gelöscht oder umbenannt.</translation>
+    </message>
+    <message>
+        <source>That changed %1.</source>
+        <translation>Geändert wurde: %1.</translation>
+    </message>
+    <message>
+        <source>The name %1 is taken. Choose another one.</source>
+        <translation>Der Name %1 ist vergeben. Wählen Sie einen anderen.</translation>
+    </message>
+</context>
+<context>
+    <name>SchemaHints</name>
+    <message>
+        <source>The name of the dashboard.</source>
+        <translation>Der Name des Dashboards.</translation>
+    </message>
+    <message>
+        <source>Names the dashboard in addresses. It cannot be changed here.</source>
+        <translation>Benennt das Dashboard in Adressen. Hier nicht änderbar.</translation>
+    </message>
+    <message>
+        <source>A list of words to find it by.</source>
+        <translation>Eine Liste von Wörtern, unter denen man es findet.</translation>
+    </message>
+    <message>
+        <source>How often it asks anew, such as 30s; empty for never.</source>
+        <translation>Wie oft es neu abfragt, etwa 30s; leer für nie.</translation>
+    </message>
+    <message>
+        <source>The zone that times are shown in: browser, utc, or one such as Europe/Berlin.</source>
+        <translation>Die Zeitzone der Anzeige: browser, utc oder eine wie Europe/Berlin.</translation>
+    </message>
+    <message>
+        <source>What panels share of the pointer: 0 nothing, 1 the crosshair, 2 the tool tip.</source>
+        <translation>Was Panels vom Zeiger teilen: 0 nichts, 1 das Fadenkreuz, 2 den Tooltip.</translation>
+    </message>
+    <message>
+        <source>The age of this JSON. Older forms are upgraded when they are shown.</source>
+        <translation>Der Stand dieses JSON. Ältere Formen werden beim Anzeigen umgewandelt.</translation>
+    </message>
+    <message>
+        <source>The time range that it opens with.</source>
+        <translation>Der Zeitraum, mit dem es sich öffnet.</translation>
+    </message>
+    <message>
+        <source>The panels and rows.</source>
+        <translation>Die Panels und Zeilen.</translation>
+    </message>
+    <message>
+        <source>The panels by name. The layout says where each stands.</source>
+        <translation>Die Panels nach Namen. Das Layout sagt, wo jedes steht.</translation>
+    </message>
+    <message>
+        <source>The variables, which queries and titles name as $name.</source>
+        <translation>Die Variablen, die Abfragen und Titel als $name nennen.</translation>
+    </message>
+    <message>
+        <source>A time such as now-6h, or a date.</source>
+        <translation>Eine Zeit wie now-6h oder ein Datum.</translation>
+    </message>
+    <message>
+        <source>A number that no other panel of the dashboard has.</source>
+        <translation>Eine Nummer, die kein anderes Panel des Dashboards hat.</translation>
+    </message>
+    <message>
+        <source>Stands above the panel; may name variables.</source>
+        <translation>Steht über dem Panel; darf Variablen nennen.</translation>
+    </message>
+    <message>
+        <source>How the panel draws its data.</source>
+        <translation>Wie das Panel seine Daten zeichnet.</translation>
+    </message>
+    <message>
+        <source>Place and size, in a grid of 24 columns.</source>
+        <translation>Ort und Größe, in einem Raster von 24 Spalten.</translation>
+    </message>
+    <message>
+        <source>The type and uid of the data source; without it, the default one.</source>
+        <translation>Typ und UID der Datenquelle; ohne Angabe die Standardquelle.</translation>
+    </message>
+    <message>
+        <source>The queries.</source>
+        <translation>Die Abfragen.</translation>
+    </message>
+    <message>
+        <source>Units, limits, colours and thresholds: defaults for all fields, overrides for some.</source>
+        <translation>Einheiten, Grenzen, Farben und Schwellenwerte: defaults für alle Felder, overrides für einzelne.</translation>
+    </message>
+    <message>
+        <source>Settings of this kind of panel.</source>
+        <translation>Einstellungen dieser Art von Panel.</translation>
+    </message>
+    <message>
+        <source>Steps that change the data before it is drawn, in this order.</source>
+        <translation>Schritte, die die Daten vor dem Zeichnen ändern, in dieser Reihenfolge.</translation>
+    </message>
+    <message>
+        <source>The name of a variable: the panel is shown once for each of its values.</source>
+        <translation>Der Name einer Variablen: Das Panel erscheint einmal für jeden ihrer Werte.</translation>
+    </message>
+    <message>
+        <source>The least distance of points, such as 1m.</source>
+        <translation>Der kleinste Abstand der Punkte, etwa 1m.</translation>
+    </message>
+    <message>
+        <source>The first column, 0 to 23.</source>
+        <translation>Die erste Spalte, 0 bis 23.</translation>
+    </message>
+    <message>
+        <source>The distance from the top, in rows of the grid.</source>
+        <translation>Der Abstand von oben, in Zeilen des Rasters.</translation>
+    </message>
+    <message>
+        <source>The width, 1 to 24 columns.</source>
+        <translation>Die Breite, 1 bis 24 Spalten.</translation>
+    </message>
+    <message>
+        <source>The height, in rows of the grid.</source>
+        <translation>Die Höhe, in Zeilen des Rasters.</translation>
+    </message>
+    <message>
+        <source>The uid of a data source, or a variable such as ${source}.</source>
+        <translation>Die UID einer Datenquelle oder eine Variable wie ${source}.</translation>
+    </message>
+    <message>
+        <source>Names the query within its panel: A, B and so on.</source>
+        <translation>Benennt die Abfrage in ihrem Panel: A, B und so weiter.</translation>
+    </message>
+    <message>
+        <source>How values are written.</source>
+        <translation>Wie Werte geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>Colours by value: each step holds from its value upwards.</source>
+        <translation>Farben nach Wert: Jede Stufe gilt von ihrem Wert an aufwärts.</translation>
+    </message>
+    <message>
+        <source>Queries and titles name the variable as $name.</source>
+        <translation>Abfragen und Titel nennen die Variable als $name.</translation>
     </message>
 </context>
 <context>
@@ -12399,11 +13448,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 removed the licence.</source>
         <translation>%1 hat die Lizenz entfernt.</translation>
-    </message>
-    <message>
-        <source>No longer: %1</source>
-        <extracomment>%1: a finding</extracomment>
-        <translation>Behoben: %1</translation>
     </message>
     <message>
         <source>The clock of %1 differs from the database&apos;s by up to %2 ms.</source>
@@ -12501,10 +13545,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Bringen Sie den Ordner [paths] provisioning auf allen Knoten auf denselben Stand.</translation>
     </message>
     <message>
-        <source>The licence of [enterprise] %1 is not used: %2</source>
-        <translation>Die Lizenz aus [enterprise] %1 wird nicht verwendet: %2</translation>
-    </message>
-    <message>
         <source>Put the licence there that the vendor sent for this address, or take the setting away; what holds goes on.</source>
         <translation>Hinterlegen Sie dort die Lizenz, die der Hersteller für diese Adresse geschickt hat, oder entfernen Sie die Einstellung; was gilt, gilt weiter.</translation>
     </message>
@@ -12573,10 +13613,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Von der Ebene vom Typ %1 werden nur die Orte gezeichnet.</translation>
     </message>
     <message>
-        <source>Some of the data is not on the map: %1.</source>
-        <translation>Ein Teil der Daten fehlt auf der Karte: %1.</translation>
-    </message>
-    <message>
         <source>Rows without a known place are left out: %1.</source>
         <translation>Zeilen ohne bekannten Ort werden ausgelassen: %1.</translation>
     </message>
@@ -12610,10 +13646,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Von Zeilen mit demselben x wird die letzte angezeigt. Ein XY-Diagramm zeigt alle.</translation>
     </message>
     <message>
-        <source>An override is left out: %1</source>
-        <translation>Eine Überschreibung wird ausgelassen: %1</translation>
-    </message>
-    <message>
         <source>The dashboard has or repeats to more than %1 panels; the rest is left out</source>
         <translation>Das Dashboard hat, Wiederholungen eingerechnet, mehr als %1 Panels; der Rest wird ausgelassen</translation>
     </message>
@@ -12644,11 +13676,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>The answer is partial: some of the data source&apos;s storage nodes did not answer.</source>
         <translation>Die Antwort ist unvollständig: Einige Speicherknoten der Datenquelle haben nicht geantwortet.</translation>
-    </message>
-    <message>
-        <source>%1; the data is shown as a table.</source>
-        <extracomment>%1: one of the reasons that follow</extracomment>
-        <translation>%1; die Daten werden als Tabelle angezeigt.</translation>
     </message>
     <message>
         <source>Bars need a number, and a text or time to stand along</source>
@@ -12907,58 +13934,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Ein Alarm wurde ausgelöst, von dem der Empfänger nichts wusste.</translation>
     </message>
     <message>
-        <source>%1 alerts fired, and the receiver did not know of all of them.</source>
-        <translation>%1 Alarme waren ausgelöst, und der Empfänger kannte nicht alle.</translation>
-    </message>
-    <message>
-        <source>1 alert that the receiver knew as firing had resolved.</source>
-        <translation>Ein Alarm, den der Empfänger als ausgelöst kannte, war behoben.</translation>
-    </message>
-    <message>
-        <source>%1 alerts that the receiver knew as firing had resolved.</source>
-        <translation>%1 Alarme, die der Empfänger als ausgelöst kannte, waren behoben.</translation>
-    </message>
-    <message>
-        <source>The repeat interval was over, with 1 alert still firing.</source>
-        <translation>Das Wiederholungsintervall war um, und ein Alarm war noch ausgelöst.</translation>
-    </message>
-    <message>
-        <source>The repeat interval was over, with %1 alerts still firing.</source>
-        <translation>Das Wiederholungsintervall war um, und %1 Alarme waren noch ausgelöst.</translation>
-    </message>
-    <message>
-        <source>Node %1 decided it. %2</source>
-        <translation>Knoten %1 hat sie beschlossen. %2</translation>
-    </message>
-    <message>
-        <source>Node %1 delivered it with attempt %2.</source>
-        <translation>Knoten %1 hat sie mit Versuch %2 zugestellt.</translation>
-    </message>
-    <message>
-        <source>It has arrived.</source>
-        <translation>Sie ist angekommen.</translation>
-    </message>
-    <message>
-        <source>A newer message that says all of it took its place before it was delivered.</source>
-        <translation>Eine neuere Nachricht, die all das sagt, trat vor der Zustellung an ihre Stelle.</translation>
-    </message>
-    <message>
-        <source>Nobody knows whether it arrived, and this receiver must not get a message twice.</source>
-        <translation>Niemand weiß, ob sie ankam, und dieser Empfänger darf keine Nachricht doppelt erhalten.</translation>
-    </message>
-    <message>
-        <source>It was not delivered: %1.</source>
-        <translation>Sie wurde nicht zugestellt: %1.</translation>
-    </message>
-    <message>
-        <source>It is on its way.</source>
-        <translation>Sie ist unterwegs.</translation>
-    </message>
-    <message>
-        <source>It is tried again: %1.</source>
-        <translation>Es wird erneut versucht: %1.</translation>
-    </message>
-    <message>
         <source>The other nodes did not send it: the database gives a message to one node at a time.</source>
         <translation>Die anderen Knoten haben sie nicht gesendet: Die Datenbank gibt eine Nachricht immer nur einem Knoten.</translation>
     </message>
@@ -12967,12 +13942,4777 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Knoten %1 hat sie von Knoten %2 übernommen, der nicht rechtzeitig fertig war.</translation>
     </message>
     <message>
-        <source>It may have arrived more than once, with the same key, since nobody knows how attempt %1 of node %2 ended: %3.</source>
-        <translation>Sie kann mehrmals mit demselben Schlüssel angekommen sein, da niemand weiß, wie Versuch %1 von Knoten %2 endete: %3.</translation>
-    </message>
-    <message>
         <source>%1 did not answer: it is busy, cut off, or of an older release.</source>
         <translation>%1 hat nicht geantwortet: Er ist ausgelastet, abgeschnitten oder von einer älteren Version.</translation>
+    </message>
+    <message>
+        <source>builtin role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>failed to set %L1 permission: expected %L2 or nothing, got &quot;%3&quot;</source>
+        <translation>Berechtigung (%L1) nicht gesetzt: Erwartet wird %L2 oder nichts; erhalten: „%3“</translation>
+    </message>
+    <message>
+        <source>failed to set builtin role permission: expected the role Viewer, Editor or Admin, got &quot;%1&quot;</source>
+        <translation>Berechtigung der Rolle nicht gesetzt: Erwartet wird die Rolle Viewer, Editor oder Admin; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>Not found</source>
+        <translation>Nicht gefunden</translation>
+    </message>
+    <message>
+        <source>a permission on a service account needs a userId or a teamId</source>
+        <translation>eine Berechtigung für ein Dienstkonto braucht eine userId oder eine teamId</translation>
+    </message>
+    <message>
+        <source>a permission on a team needs a userId</source>
+        <translation>eine Berechtigung für ein Team braucht eine userId</translation>
+    </message>
+    <message>
+        <source>Viewer, Editor or Admin</source>
+        <translation>Viewer, Editor oder Admin</translation>
+    </message>
+    <message>
+        <source>items[%1] names a user, a team or a role: expected exactly one of them</source>
+        <translation>items[%1] nennt einen Benutzer, ein Team oder eine Rolle: Erwartet wird genau eines davon</translation>
+    </message>
+    <message>
+        <source>signed in</source>
+        <translation>angemeldet</translation>
+    </message>
+    <message>
+        <source>a person</source>
+        <translation>eine Person</translation>
+    </message>
+    <message>
+        <source>server administrators</source>
+        <translation>Serveradministratoren</translation>
+    </message>
+    <message>
+        <source>%L1 or %L2</source>
+        <translation>%L1 oder %L2</translation>
+    </message>
+    <message>
+        <source>expected one of %1, got &quot;%2&quot;</source>
+        <translation>erwartet wird eines von %1; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>expected dashboard_uid with it</source>
+        <translation>dazu wird dashboard_uid erwartet</translation>
+    </message>
+    <message>
+        <source>a time such as 2030-01-31T12:00:00Z</source>
+        <translation>eine Zeit wie 2030-01-31T12:00:00Z</translation>
+    </message>
+    <message>
+        <source>at most 190 characters</source>
+        <translation>ein Text mit höchstens 190 Zeichen</translation>
+    </message>
+    <message>
+        <source>silence failed validation: %L1</source>
+        <translation>die Stummschaltung ist ungültig: %L1</translation>
+    </message>
+    <message>
+        <source>silence not found</source>
+        <translation>Stummschaltung nicht gefunden</translation>
+    </message>
+    <message>
+        <source>expected at least one</source>
+        <translation>erwartet wird mindestens ein Eintrag</translation>
+    </message>
+    <message>
+        <source>expected one that an alert without labels does not match, else everything would be silenced</source>
+        <translation>erwartet wird eine Bedingung, auf die ein Alarm ohne Labels nicht passt, sonst wäre alles stummgeschaltet</translation>
+    </message>
+    <message>
+        <source>expected a time after startsAt</source>
+        <translation>erwartet wird eine Zeit nach startsAt</translation>
+    </message>
+    <message>
+        <source>expected a time in the future</source>
+        <translation>erwartet wird eine Zeit in der Zukunft</translation>
+    </message>
+    <message>
+        <source>the database cannot be reached</source>
+        <translation>die Datenbank ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>the receiver was removed from its contact point</source>
+        <translation>der Empfänger wurde aus seinem Kontaktpunkt entfernt</translation>
+    </message>
+    <message>
+        <source>%1 alerts</source>
+        <translation>%1 Alarme</translation>
+    </message>
+    <message>
+        <source>The repeat interval was over, with %L1 still firing.</source>
+        <translation>Das Wiederholungsintervall war um; noch ausgelöst: %L1.</translation>
+    </message>
+    <message>
+        <source>%L1 that the receiver knew as firing had resolved.</source>
+        <translation>Behoben, dem Empfänger aber noch als ausgelöst bekannt: %L1.</translation>
+    </message>
+    <message>
+        <source>%L1 fired, and the receiver did not know of all of them.</source>
+        <translation>Ausgelöst: %L1; der Empfänger kannte nicht alle.</translation>
+    </message>
+    <message>
+        <source>%L1 fired and %2 had resolved, which the receiver did not know.</source>
+        <translation>Ausgelöst: %L1, behoben: %2; das wusste der Empfänger nicht.</translation>
+    </message>
+    <message>
+        <source>Node %1 decided it.</source>
+        <translation>Knoten %1 hat sie beschlossen.</translation>
+    </message>
+    <message>
+        <source>%L1 Node %2 delivered it with attempt %3.</source>
+        <translation>%L1 Knoten %2 hat sie mit Versuch %3 zugestellt.</translation>
+    </message>
+    <message>
+        <source>%L1 It has arrived.</source>
+        <translation>%L1 Sie ist angekommen.</translation>
+    </message>
+    <message>
+        <source>%L1 It was withheld, since the contact point is on trial.</source>
+        <translation>%L1 Sie wurde zurückgehalten, da der Kontaktpunkt im Probebetrieb ist.</translation>
+    </message>
+    <message>
+        <source>%L1 It was withheld, since %L2.</source>
+        <translation>%L1 Sie wurde zurückgehalten: %L2.</translation>
+    </message>
+    <message>
+        <source>%L1 A newer message that says all of it took its place before it was delivered.</source>
+        <translation>%L1 Vor der Zustellung trat eine neuere Nachricht an ihre Stelle, die alles davon enthält.</translation>
+    </message>
+    <message>
+        <source>%L1 Nobody knows whether it arrived, and this receiver must not get a message twice.</source>
+        <translation>%L1 Niemand weiß, ob sie angekommen ist, und dieser Empfänger darf keine Nachricht zweimal erhalten.</translation>
+    </message>
+    <message>
+        <source>%L1 It was not delivered: the receiver refused it.</source>
+        <translation>%L1 Sie wurde nicht zugestellt: Der Empfänger hat sie abgelehnt.</translation>
+    </message>
+    <message>
+        <source>%L1 It was not delivered: %L2.</source>
+        <translation>%L1 Sie wurde nicht zugestellt: %L2.</translation>
+    </message>
+    <message>
+        <source>%L1 It is on its way.</source>
+        <translation>%L1 Sie ist unterwegs.</translation>
+    </message>
+    <message>
+        <source>%L1 It is tried again: %L2.</source>
+        <translation>%L1 Es wird erneut versucht: %L2.</translation>
+    </message>
+    <message>
+        <source>It may have arrived more than once, with the same key, since nobody knows how attempt %1 of node %2 ended: %L3.</source>
+        <translation>Sie kann mehrmals angekommen sein, mit demselben Schlüssel, denn niemand weiß, wie Versuch %1 von Knoten %2 ausging: %L3.</translation>
+    </message>
+    <message>
+        <source>A message was written: something fires that the receiver did not know of.</source>
+        <translation>Eine Nachricht wurde geschrieben: Etwas ist ausgelöst, wovon der Empfänger nichts wusste.</translation>
+    </message>
+    <message>
+        <source>A message was written: something has resolved.</source>
+        <translation>Eine Nachricht wurde geschrieben: Etwas ist behoben.</translation>
+    </message>
+    <message>
+        <source>A message was written: alerts still fire and the repeat interval is over.</source>
+        <translation>Eine Nachricht wurde geschrieben: Alarme sind weiter ausgelöst, und das Wiederholungsintervall ist um.</translation>
+    </message>
+    <message>
+        <source>A message was written that takes the alerts back: the policies send them to another receiver now.</source>
+        <translation>Eine Nachricht wurde geschrieben, die die Alarme zurücknimmt: Die Richtlinien senden sie jetzt an einen anderen Empfänger.</translation>
+    </message>
+    <message>
+        <source>Nothing was written: the last message is still under way, or will be tried again.</source>
+        <translation>Nichts wurde geschrieben: Die letzte Nachricht ist noch unterwegs oder wird erneut versucht.</translation>
+    </message>
+    <message>
+        <source>Nothing was written: the mute timing &quot;%1&quot; holds.</source>
+        <translation>Nichts wurde geschrieben: Der stummschaltende Zeitplan „%1“ gilt.</translation>
+    </message>
+    <message>
+        <source>Nothing was written: it is outside of the active timing &quot;%1&quot;.</source>
+        <translation>Nichts wurde geschrieben: Die Zeit liegt außerhalb des aktiven Zeitplans „%1“.</translation>
+    </message>
+    <message>
+        <source>Nothing was written: what is new is silenced or inhibited (%1).</source>
+        <translation>Nichts wurde geschrieben: Was neu ist, ist stummgeschaltet oder unterdrückt (%1).</translation>
+    </message>
+    <message>
+        <source>Nothing was written: this is a fallback, and the integration before it does not fail.</source>
+        <translation>Nichts wurde geschrieben: Dies ist ein Fallback, und die Integration davor funktioniert.</translation>
+    </message>
+    <message>
+        <source>Nothing was written: something has resolved, and the receiver does not want to hear of that.</source>
+        <translation>Nichts wurde geschrieben: Etwas ist behoben, und davon will der Empfänger nichts hören.</translation>
+    </message>
+    <message>
+        <source>Nothing was written: the receiver knows how things stand.</source>
+        <translation>Nichts wurde geschrieben: Der Empfänger kennt den Stand.</translation>
+    </message>
+    <message>
+        <source>%1 said that it arrived</source>
+        <translation>%1 hat bestätigt, dass sie angekommen ist</translation>
+    </message>
+    <message>
+        <source>%1 had it sent again</source>
+        <translation>%1 hat sie erneut senden lassen</translation>
+    </message>
+    <message>
+        <source>cursor is &quot;%1&quot;, expected what a page before called &quot;next&quot;</source>
+        <translation>cursor ist „%1“; erwartet wird der Wert „next“ einer vorigen Seite</translation>
+    </message>
+    <message>
+        <source>there is no such message</source>
+        <translation>diese Nachricht gibt es nicht</translation>
+    </message>
+    <message>
+        <source>the message is &quot;%1&quot;: only one that is &quot;unknown&quot; can be settled</source>
+        <translation>die Nachricht ist „%1“: Klären lässt sich nur eine, die „unknown“ ist</translation>
+    </message>
+    <message>
+        <source>it had arrived before</source>
+        <translation>sie war schon vorher angekommen</translation>
+    </message>
+    <message>
+        <source>the database is away</source>
+        <translation>die Datenbank ist nicht da</translation>
+    </message>
+    <message>
+        <source>by its settings there was nothing to send</source>
+        <translation>nach den Einstellungen war nichts zu senden</translation>
+    </message>
+    <message>
+        <source>expected 0 to %1, got %2</source>
+        <translation>erwartet wird 0 bis %1; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected 0 or more, got %1</source>
+        <translation>erwartet wird 0 oder mehr; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>there is no data source with uid &quot;%1&quot;</source>
+        <translation>es gibt keine Datenquelle mit der uid „%1“</translation>
+    </message>
+    <message>
+        <source>the number of a version</source>
+        <translation>die Nummer einer Version</translation>
+    </message>
+    <message>
+        <source>the rule has no version %1</source>
+        <translation>die Regel hat keine Version %1</translation>
+    </message>
+    <message>
+        <source>the bin has no rule with uid &quot;%1&quot;</source>
+        <translation>im Papierkorb liegt keine Regel mit der uid „%1“</translation>
+    </message>
+    <message>
+        <source>%1 series: a rule may watch %2 at most</source>
+        <translation>%1 Serien: Eine Regel darf höchstens %2 beobachten</translation>
+    </message>
+    <message>
+        <source>query %1 gave %L2</source>
+        <translation>Abfrage %1 ergab %L2</translation>
+    </message>
+    <message>
+        <source>query %1: %L2</source>
+        <translation>Abfrage %1: %L2</translation>
+    </message>
+    <message>
+        <source>expression %1: %L2</source>
+        <translation>Ausdruck %1: %L2</translation>
+    </message>
+    <message>
+        <source>condition %1 gave two series with the labels %2</source>
+        <translation>Bedingung %1 ergab zwei Serien mit den Labels %2</translation>
+    </message>
+    <message>
+        <source>the condition is none of the rule&apos;s queries and expressions</source>
+        <translation>die Bedingung ist keine der Abfragen und keiner der Ausdrücke der Regel</translation>
+    </message>
+    <message>
+        <source>condition %1 gave %L2</source>
+        <translation>Bedingung %1 ergab %L2</translation>
+    </message>
+    <message>
+        <source>another node has gone on with the rule</source>
+        <translation>ein anderer Knoten hat die Regel weitergeführt</translation>
+    </message>
+    <message>
+        <source>writing to %1: %L2</source>
+        <translation>Schreiben nach %1: %L2</translation>
+    </message>
+    <message>
+        <source>the data source did not answer within %1 s</source>
+        <translation>die Datenquelle hat nicht innerhalb von %1 s geantwortet</translation>
+    </message>
+    <message>
+        <source>%1 %2: %3 cannot be read, so it stays as it is</source>
+        <translation>%1 %2: %3 ist nicht lesbar und bleibt daher, wie es ist</translation>
+    </message>
+    <message>
+        <source>target_datasource_uid names one of type %1, expected a Prometheus</source>
+        <translation>target_datasource_uid nennt eine Datenquelle vom Typ %1; erwartet wird ein Prometheus</translation>
+    </message>
+    <message>
+        <source>the data source has allowAsRecordingRulesTarget switched off</source>
+        <translation>bei der Datenquelle ist allowAsRecordingRulesTarget ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>the data source answered %1: %2</source>
+        <translation>die Datenquelle antwortete mit %1: %2</translation>
+    </message>
+    <message>
+        <source>a mapping</source>
+        <translation>eine Zuordnung</translation>
+    </message>
+    <message>
+        <source>a duration such as 1m</source>
+        <translation>eine Dauer wie 1m</translation>
+    </message>
+    <message>
+        <source>text by which the rule is known</source>
+        <translation>ein Text, der die Regel kennzeichnet</translation>
+    </message>
+    <message>
+        <source>%1 was not applied: an earlier rule has its uid %2</source>
+        <translation>%1 wurde nicht angewendet: Eine frühere Regel hat dieselbe uid %2</translation>
+    </message>
+    <message>
+        <source>%L1 was not applied: %L2</source>
+        <translation>%L1 wurde nicht angewendet: %L2</translation>
+    </message>
+    <message>
+        <source>rule group %1</source>
+        <translation>Regelgruppe %1</translation>
+    </message>
+    <message>
+        <source>the release of rules that no file has any more</source>
+        <translation>die Freigabe von Regeln, die in keiner Datei mehr stehen</translation>
+    </message>
+    <message>
+        <source>expected json, yaml or hcl, got &quot;%1&quot;</source>
+        <translation>erwartet wird json, yaml oder hcl; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>there is no such alert rule</source>
+        <translation>diese Alarmregel gibt es nicht</translation>
+    </message>
+    <message>
+        <source>there is no mute timing &quot;%1&quot;</source>
+        <translation>es gibt keinen Zeitplan „%1“</translation>
+    </message>
+    <message>
+        <source>mute timing %1</source>
+        <translation>Zeitplan %1</translation>
+    </message>
+    <message>
+        <source>template %1</source>
+        <translation>Vorlage %1</translation>
+    </message>
+    <message>
+        <source>contact point %1</source>
+        <translation>Kontaktpunkt %1</translation>
+    </message>
+    <message>
+        <source>the matchers of the root are left out, since it takes every alert</source>
+        <translation>die Bedingungen der Wurzel entfallen, da sie jeden Alarm annimmt</translation>
+    </message>
+    <message>
+        <source>the release of what no file has any more</source>
+        <translation>die Freigabe dessen, was in keiner Datei mehr steht</translation>
+    </message>
+    <message>
+        <source>worseByPercent is %1, expected 0 or more</source>
+        <translation>worseByPercent ist %1; erwartet wird 0 oder mehr</translation>
+    </message>
+    <message>
+        <source>idleMinutes is %1, expected 0 to %2</source>
+        <translation>idleMinutes ist %1; erwartet wird 0 bis %2</translation>
+    </message>
+    <message>
+        <source>no alert of rule &quot;%1&quot; fires with the fingerprint &quot;%2&quot;</source>
+        <translation>kein Alarm der Regel „%1“ mit dem Fingerabdruck „%2“ ist ausgelöst</translation>
+    </message>
+    <message>
+        <source>%L1 in place of %2</source>
+        <translation>%L1 anstelle von %2</translation>
+    </message>
+    <message>
+        <source>Told %L1 at %2 by node %3</source>
+        <translation>%L1 gesendet am %2 von Knoten %3</translation>
+    </message>
+    <message>
+        <source>Would have been told %L1 at %2, but the contact point was on trial</source>
+        <translation>%L1 wäre am %2 gesendet worden, aber der Kontaktpunkt war im Probebetrieb</translation>
+    </message>
+    <message>
+        <source>Would have been told %L1 at %2, but %L3</source>
+        <translation>%L1 wäre am %2 gesendet worden, aber: %L3</translation>
+    </message>
+    <message>
+        <source>Perhaps told %L1: nobody knows whether the message of %2 arrived</source>
+        <translation>%L1 vielleicht zugestellt: Niemand weiß, ob die Nachricht vom %2 angekommen ist</translation>
+    </message>
+    <message>
+        <source>Not told %L1, since the message of %2 could not be delivered: %L3</source>
+        <translation>%L1 nicht zugestellt, da die Nachricht vom %2 scheiterte: %L3</translation>
+    </message>
+    <message>
+        <source>Not told yet %L1: the message of %2 waits (for its turn)</source>
+        <translation>%L1 noch nicht zugestellt: Die Nachricht vom %2 wartet, bis sie an der Reihe ist</translation>
+    </message>
+    <message>
+        <source>Not told yet %L1: the message of %2 waits (%L3)</source>
+        <translation>%L1 noch nicht zugestellt: Die Nachricht vom %2 wartet (%L3)</translation>
+    </message>
+    <message>
+        <source>Not told yet %L1: the message of %2 is claimed by node %3</source>
+        <translation>%L1 noch nicht zugestellt: Die Nachricht vom %2 ist bei Knoten %3 in Arbeit</translation>
+    </message>
+    <message>
+        <source>Not told yet: its group waits for its next message (group wait %1, group interval %2)</source>
+        <translation>Noch nicht gemeldet: Seine Gruppe wartet auf ihre nächste Nachricht (Gruppenwartezeit %1, Gruppenintervall %2)</translation>
+    </message>
+    <message>
+        <source>Not told by itself: the data source does not answer, and one alert says so for all its rules.</source>
+        <translation>Nicht einzeln gemeldet: Die Datenquelle antwortet nicht, und ein einziger Alarm sagt das für alle ihre Regeln.</translation>
+    </message>
+    <message>
+        <source>Not told: the rule names no contact point.</source>
+        <translation>Nicht gemeldet: Die Regel nennt keinen Kontaktpunkt.</translation>
+    </message>
+    <message>
+        <source>Not told: contact point %1 has no integration.</source>
+        <translation>Nicht gemeldet: Der Kontaktpunkt %1 hat keine Integration.</translation>
+    </message>
+    <message>
+        <source>Not told: no route takes it to %1; it goes to %2.</source>
+        <translation>Nicht gemeldet: Keine Route führt ihn zu %1; er geht an %2.</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1 at %2</source>
+        <translation>quittiert von %1 am %2</translation>
+    </message>
+    <message>
+        <source>silenced by %1 until %2</source>
+        <translation>stummgeschaltet von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>inhibited by %1</source>
+        <translation>unterdrückt durch %1</translation>
+    </message>
+    <message>
+        <source>inhibited by another alert</source>
+        <translation>unterdrückt durch einen anderen Alarm</translation>
+    </message>
+    <message>
+        <source>muted by the timing &quot;%1&quot;</source>
+        <translation>stumm durch den Zeitplan „%1“</translation>
+    </message>
+    <message>
+        <source>outside of the active timing &quot;%1&quot;</source>
+        <translation>außerhalb des aktiven Zeitplans „%1“</translation>
+    </message>
+    <message>
+        <source>that it fires</source>
+        <translation>Meldung „ausgelöst“</translation>
+    </message>
+    <message>
+        <source>%L1, and not again while it is %L2</source>
+        <translation>%L1; keine weitere, solange gilt: %L2</translation>
+    </message>
+    <message>
+        <source>%L1, and unchanged since</source>
+        <translation>%L1, seitdem unverändert</translation>
+    </message>
+    <message>
+        <source>Not told: it is %L1</source>
+        <translation>Nicht gemeldet: Er ist %L1</translation>
+    </message>
+    <message>
+        <source>Not told: this is a fallback, and the integration before it has not failed</source>
+        <translation>Nicht gemeldet: Dies ist ein Fallback, und die Integration davor ist nicht gescheitert</translation>
+    </message>
+    <message>
+        <source>over before a message of it had arrived here</source>
+        <translation>vorbei, bevor eine Nachricht dazu hier ankam</translation>
+    </message>
+    <message>
+        <source>Not told: it was %L1, and resolved at %2</source>
+        <translation>Nicht gemeldet: Er war %L1 und wurde am %2 behoben</translation>
+    </message>
+    <message>
+        <source>Told that it fired, but not that it resolved: the integration has these messages switched off</source>
+        <translation>Gemeldet, dass er ausgelöst, aber nicht, dass er behoben ist: Bei der Integration sind diese Nachrichten ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>that it resolved</source>
+        <translation>Meldung „behoben“</translation>
+    </message>
+    <message>
+        <source>Not told yet that it resolved: the timing &quot;%1&quot; forbids messages</source>
+        <translation>Noch nicht gemeldet, dass er behoben ist: Der Zeitplan „%1“ verbietet Nachrichten</translation>
+    </message>
+    <message>
+        <source>Not told: it is still pending, since %1</source>
+        <translation>Nicht gemeldet: Er ist noch ausstehend, seit %1</translation>
+    </message>
+    <message>
+        <source>Not told: it was only pending, until %1</source>
+        <translation>Nicht gemeldet: Er war nur ausstehend, bis %1</translation>
+    </message>
+    <message>
+        <source>at is %1, expected an instant of the last 30 days</source>
+        <translation>at ist %1; erwartet wird ein Zeitpunkt der letzten 30 Tage</translation>
+    </message>
+    <message>
+        <source>expected the uid of an alert rule, or &quot;(received)&quot;, got none</source>
+        <translation>erwartet wird die uid einer Alarmregel oder „(received)“; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>expected at most %1 each of receivers, integrations, timings, templates and inhibit rules, got %2</source>
+        <translation>erwartet werden höchstens je %1 Empfänger, Integrationen, Zeitpläne, Vorlagen und Unterdrückungsregeln; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>not read: %L1</source>
+        <translation>nicht gelesen: %L1</translation>
+    </message>
+    <message>
+        <source>a trial needs the old system&apos;s routes: expected alertmanager.yml or exported policies. %1</source>
+        <translation>ein Probebetrieb braucht die Routen des alten Systems: Erwartet werden alertmanager.yml oder exportierte Richtlinien. %1</translation>
+    </message>
+    <message>
+        <source>somebody changed contact points or policies meanwhile: import again</source>
+        <translation>jemand hat inzwischen Kontaktpunkte oder Richtlinien geändert: Importieren Sie erneut</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1, got %2</source>
+        <translation>erwartet wird 1 bis %1; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>there is a trial already: import into it, or end it first</source>
+        <translation>es gibt schon einen Probebetrieb: Importieren Sie in ihn, oder beenden Sie ihn zuerst</translation>
+    </message>
+    <message>
+        <source>alerts that are posted to the Alertmanager API are told as before: the trial has those that come to its own address</source>
+        <translation>Alarme, die an die Alertmanager-API gehen, werden wie bisher gemeldet: Zum Probebetrieb gehören die, die an seine eigene Adresse kommen</translation>
+    </message>
+    <message>
+        <source>a trial is running: all of this import joins it, and sends nothing until it is made real</source>
+        <translation>ein Probebetrieb läuft: Der ganze Import kommt dazu und sendet nichts, bis er produktiv geschaltet wird</translation>
+    </message>
+    <message>
+        <source>would be taken over: rules %1, recording rules %2, contact points %3, policies %4, timings %5, templates %6, inhibit rules %7</source>
+        <translation>würde übernommen: Regeln %1, Aufzeichnungsregeln %2, Kontaktpunkte %3, Richtlinien %4, Zeitpläne %5, Vorlagen %6, Unterdrückungsregeln %7</translation>
+    </message>
+    <message>
+        <source>taken over: rules %1, recording rules %2, contact points %3, policies %4, timings %5, templates %6, inhibit rules %7</source>
+        <translation>übernommen: Regeln %1, Aufzeichnungsregeln %2, Kontaktpunkte %3, Richtlinien %4, Zeitpläne %5, Vorlagen %6, Unterdrückungsregeln %7</translation>
+    </message>
+    <message>
+        <source>would make a storm of messages, and is 1s here</source>
+        <translation>ergäbe eine Flut von Nachrichten und ist hier 1s</translation>
+    </message>
+    <message>
+        <source>the export hides the secret %1: export with decrypt=true, or enter it here</source>
+        <translation>der Export verbirgt das Geheimnis %1: Exportieren Sie mit decrypt=true, oder geben Sie es hier ein</translation>
+    </message>
+    <message>
+        <source>an import has one tree, that of %1</source>
+        <translation>ein Import hat nur einen Baum, den von %1</translation>
+    </message>
+    <message>
+        <source>expected the name of one at the root, got none</source>
+        <translation>an der Wurzel wird ein Name erwartet; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>the root takes every alert</source>
+        <translation>die Wurzel nimmt jeden Alarm an</translation>
+    </message>
+    <message>
+        <source>e-mail leaves as the section [smtp] of the settings says</source>
+        <translation>E-Mails werden gesendet, wie der Abschnitt [smtp] der Einstellungen es sagt</translation>
+    </message>
+    <message>
+        <source>files of the old machine are not read: expected the value itself in %1</source>
+        <translation>Dateien des alten Rechners werden nicht gelesen: Erwartet wird der Wert selbst in %1</translation>
+    </message>
+    <message>
+        <source>there is no such setting here</source>
+        <translation>diese Einstellung gibt es hier nicht</translation>
+    </message>
+    <message>
+        <source>expected an api_key and a routing_key that is no template</source>
+        <translation>erwartet werden ein api_key und ein routing_key, der keine Vorlage ist</translation>
+    </message>
+    <message>
+        <source>expected at most 16 KiB</source>
+        <translation>erwartet werden höchstens 16 KiB</translation>
+    </message>
+    <message>
+        <source>there is no integration for %1 here</source>
+        <translation>für %1 gibt es hier keine Integration</translation>
+    </message>
+    <message>
+        <source>expected at most %1 integrations</source>
+        <translation>erwartet werden höchstens %1 Integrationen</translation>
+    </message>
+    <message>
+        <source>expected the values themselves in settings</source>
+        <translation>erwartet werden die Werte selbst in settings</translation>
+    </message>
+    <message>
+        <source>an import adds groups, contactPoints, policies, muteTimes and templates, and deletes nothing</source>
+        <translation>ein Import fügt groups, contactPoints, policies, muteTimes und templates hinzu und löscht nichts</translation>
+    </message>
+    <message>
+        <source>there is more to say than these %1 notes</source>
+        <translation>es gibt mehr zu sagen als diese %1 Hinweise</translation>
+    </message>
+    <message>
+        <source>names a variable, which an import does not fill in: expected its value</source>
+        <translation>nennt eine Variable, die ein Import nicht einsetzt: Erwartet wird ihr Wert</translation>
+    </message>
+    <message>
+        <source>expected base64, got other characters</source>
+        <translation>erwartet wird Base64; erhalten: andere Zeichen</translation>
+    </message>
+    <message>
+        <source>expected a list of things about alerting, got none of them</source>
+        <translation>erwartet wird eine Liste von Dingen der Alarmierung; erhalten: nichts davon</translation>
+    </message>
+    <message>
+        <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or an export of Grafana, got none of them</source>
+        <translation>erwartet werden Prometheus-Regeln (groups), eine Alertmanager-Konfiguration (route), Vorlagen oder ein Export von Grafana; erhalten: nichts davon</translation>
+    </message>
+    <message>
+        <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or an export of Grafana, got a resource of kind %1</source>
+        <translation>erwartet werden Prometheus-Regeln (groups), eine Alertmanager-Konfiguration (route), Vorlagen oder ein Export von Grafana; erhalten: eine Ressource der Art %1</translation>
+    </message>
+    <message>
+        <source>expected a document about alerting, got none</source>
+        <translation>erwartet wird ein Dokument zur Alarmierung; erhalten: keines</translation>
+    </message>
+    <message>
+        <source>the file has %1 bytes: at most 8 MiB are accepted</source>
+        <translation>die Datei hat %1 Bytes: Erlaubt sind höchstens 8 MiB</translation>
+    </message>
+    <message>
+        <source>expected the files %1 among those of the import</source>
+        <translation>die Dateien %1 werden unter denen des Imports erwartet</translation>
+    </message>
+    <message>
+        <source>it was changed here since it was imported</source>
+        <translation>es wurde seit dem Import hier geändert</translation>
+    </message>
+    <message>
+        <source>contact point</source>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 characters that the files give to no other, got &quot;%2&quot;</source>
+        <translation>erwartet wird ein Name mit 1 bis %1 Zeichen, den die Dateien nicht noch einmal vergeben; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>is called &quot;%1&quot; here, since its name is taken</source>
+        <translation>heißt hier „%1“, da der Name vergeben ist</translation>
+    </message>
+    <message>
+        <source>integrations of type %1 are stored, but send nothing</source>
+        <translation>Integrationen vom Typ %1 werden gespeichert, senden aber nichts</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is defined by the template &quot;%2&quot; already</source>
+        <translation>„%1“ wird schon von der Vorlage „%2“ definiert</translation>
+    </message>
+    <message>
+        <source>it would change the messages of all contact points: import it again when the trial is real</source>
+        <translation>es würde die Nachrichten aller Kontaktpunkte ändern: Importieren Sie es erneut, wenn der Probebetrieb produktiv geschaltet ist</translation>
+    </message>
+    <message>
+        <source>it is set to %1 here</source>
+        <translation>es ist hier auf %1 gesetzt</translation>
+    </message>
+    <message>
+        <source>the files have no receiver &quot;%1&quot;: it tells nobody until it is imported or filled in</source>
+        <translation>die Dateien haben keinen Empfänger „%1“: Er benachrichtigt niemanden, bis er importiert oder ausgefüllt ist</translation>
+    </message>
+    <message>
+        <source>the use of the timing &quot;%1&quot;, which is neither here nor in the files</source>
+        <translation>die Verwendung des Zeitplans „%1“, den es weder hier noch in den Dateien gibt</translation>
+    </message>
+    <message>
+        <source>replaces the tree of an earlier import</source>
+        <translation>ersetzt den Baum eines früheren Imports</translation>
+    </message>
+    <message>
+        <source>stands beside the policies that were made here, and takes imported and received alerts</source>
+        <translation>steht neben den hier angelegten Richtlinien und nimmt importierte und empfangene Alarme an</translation>
+    </message>
+    <message>
+        <source>a tool writes the policies by the provisioning API: it has to keep the route with %1</source>
+        <translation>ein Werkzeug schreibt die Richtlinien über die Provisionierungs-API: Es muss die Route mit %1 beibehalten</translation>
+    </message>
+    <message>
+        <source>an entry without a name</source>
+        <translation>ein Eintrag ohne Namen</translation>
+    </message>
+    <message>
+        <source>expected either alert or record, got both</source>
+        <translation>erwartet wird entweder alert oder record; erhalten: beides</translation>
+    </message>
+    <message>
+        <source>expected either alert or record, got neither</source>
+        <translation>erwartet wird entweder alert oder record; erhalten: keines von beiden</translation>
+    </message>
+    <message>
+        <source>expected the name of the group, got none</source>
+        <translation>erwartet wird der Name der Gruppe; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>expected at most 100, of 16 KiB together</source>
+        <translation>erwartet werden höchstens 100 mit zusammen 16 KiB</translation>
+    </message>
+    <message>
+        <source>alerts are not relabelled here, so external_labels are left out too</source>
+        <translation>Alarme werden hier nicht umgelabelt, daher entfallen auch external_labels</translation>
+    </message>
+    <message>
+        <source>expected at most 1 KiB</source>
+        <translation>erwartet wird höchstens 1 KiB</translation>
+    </message>
+    <message>
+        <source>$externalLabels stay empty: expected the prometheus.yml that has them among the files</source>
+        <translation>$externalLabels bleiben leer: Unter den Dateien wird die prometheus.yml erwartet, die sie enthält</translation>
+    </message>
+    <message>
+        <source>stays as it is written: %1</source>
+        <translation>bleibt, wie es geschrieben ist: %1</translation>
+    </message>
+    <message>
+        <source>the function query finds nothing here: templates ask no data source</source>
+        <translation>die Funktion query findet hier nichts: Vorlagen fragen keine Datenquelle ab</translation>
+    </message>
+    <message>
+        <source>expected the data source that the rules ask (of type prometheus: none yet), got &quot;%1&quot;</source>
+        <translation>erwartet wird die Datenquelle, die die Regeln abfragen (vom Typ prometheus: noch keine); erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>expected the data source that the rules ask (of type prometheus: %1), got &quot;%2&quot;</source>
+        <translation>erwartet wird die Datenquelle, die die Regeln abfragen (vom Typ prometheus: %1); erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>expected a folder that exists, got &quot;%1&quot;</source>
+        <translation>erwartet wird ein Ordner, den es gibt; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>is evaluated each %1 instead of %2: intervals are multiples of 10s, from min_interval on</source>
+        <translation>wird alle %1 statt alle %2 ausgewertet: Intervalle sind Vielfache von 10s, ab min_interval</translation>
+    </message>
+    <message>
+        <source>ask &quot;%1&quot; instead</source>
+        <translation>fragen stattdessen „%1“ ab</translation>
+    </message>
+    <message>
+        <source>fail until there is</source>
+        <translation>scheitern, bis es sie gibt</translation>
+    </message>
+    <message>
+        <source>recording rules are paused: resume them when the old system has ceased to record</source>
+        <translation>Aufzeichnungsregeln sind pausiert: Setzen Sie sie fort, wenn das alte System nicht mehr aufzeichnet</translation>
+    </message>
+    <message>
+        <source>the rule &quot;%1&quot; was made or changed here</source>
+        <translation>die Regel „%1“ wurde hier angelegt oder geändert</translation>
+    </message>
+    <message>
+        <source>the import itself will need the data source that these rules ask</source>
+        <translation>der eigentliche Import braucht die Datenquelle, die diese Regeln abfragen</translation>
+    </message>
+    <message>
+        <source>the mail server is slow: the other addresses follow</source>
+        <translation>der Mailserver ist langsam: Die übrigen Adressen folgen</translation>
+    </message>
+    <message>
+        <source>the contact point still has its placeholder address: set a real one</source>
+        <translation>der Kontaktpunkt hat noch seine Platzhalter-Adresse: Tragen Sie eine echte ein</translation>
+    </message>
+    <message>
+        <source>no e-mail can be sent: set up [smtp] in the configuration</source>
+        <translation>es kann keine E-Mail gesendet werden: Richten Sie [smtp] in der Konfiguration ein</translation>
+    </message>
+    <message>
+        <source>expected at least one e-mail address</source>
+        <translation>erwartet wird mindestens eine E-Mail-Adresse</translation>
+    </message>
+    <message>
+        <source>no admin configuration available</source>
+        <translation>keine Administrationskonfiguration vorhanden</translation>
+    </message>
+    <message>
+        <source>a data source of the type alertmanager with handleGrafanaManagedAlerts</source>
+        <translation>eine Datenquelle vom Typ alertmanager mit handleGrafanaManagedAlerts</translation>
+    </message>
+    <message>
+        <source>all, internal or external</source>
+        <translation>all, internal oder external</translation>
+    </message>
+    <message>
+        <source>expected none here: make each %L1</source>
+        <translation>hier werden keine erwartet: Legen Sie für jeden %L1 an</translation>
+    </message>
+    <message>
+        <source>&quot;external&quot; needs %L1</source>
+        <translation>„external“ braucht %L1</translation>
+    </message>
+    <message>
+        <source>alerts go to external Alertmanagers only</source>
+        <translation>Alarme gehen nur an externe Alertmanager</translation>
+    </message>
+    <message>
+        <source>it writes more than %1 bytes</source>
+        <translation>sie schreibt mehr als %1 Bytes</translation>
+    </message>
+    <message>
+        <source>The receiver</source>
+        <translation>Der Empfänger</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 integrations, got none</source>
+        <translation>erwartet werden 1 bis %1 Integrationen; erhalten: keine</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 integrations, got more</source>
+        <translation>erwartet werden 1 bis %1 Integrationen; erhalten: mehr</translation>
+    </message>
+    <message>
+        <source>the integration would send no message</source>
+        <translation>die Integration würde keine Nachricht senden</translation>
+    </message>
+    <message>
+        <source>an object of texts</source>
+        <translation>ein Objekt mit Texten</translation>
+    </message>
+    <message>
+        <source>a time such as 2024-05-15T10:20:30Z</source>
+        <translation>eine Zeit wie 2024-05-15T10:20:30Z</translation>
+    </message>
+    <message>
+        <source>expected a value, got none</source>
+        <translation>erwartet wird ein Wert; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>expected POST or PUT, not %1</source>
+        <translation>erwartet wird POST oder PUT, nicht %1</translation>
+    </message>
+    <message>
+        <source>expected an address that begins with http:// or https://</source>
+        <translation>erwartet wird eine Adresse, die mit http:// oder https:// beginnt</translation>
+    </message>
+    <message>
+        <source>messages of the type &quot;%1&quot; cannot be sent by this version</source>
+        <translation>Nachrichten vom Typ „%1“ kann diese Version nicht senden</translation>
+    </message>
+    <message>
+        <source>expected the url of a Slack webhook, or a token and a recipient</source>
+        <translation>erwartet wird die url eines Slack-Webhooks oder ein Token mit einem Empfänger</translation>
+    </message>
+    <message>
+        <source>the receiver answered %1</source>
+        <translation>der Empfänger antwortete mit %1</translation>
+    </message>
+    <message>
+        <source>the receiver answered %1: %2</source>
+        <translation>der Empfänger antwortete mit %1: %2</translation>
+    </message>
+    <message>
+        <source>expected at most %1, got %2</source>
+        <translation>erwartet werden höchstens %1; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>the text of a template</source>
+        <translation>der Text einer Vorlage</translation>
+    </message>
+    <message>
+        <source>Alert notification not found</source>
+        <translation>Benachrichtigungskanal nicht gefunden</translation>
+    </message>
+    <message>
+        <source>expected &quot;%1&quot;, by which dashboards know the channel, got &quot;%2&quot;</source>
+        <translation>erwartet wird „%1“, worunter Dashboards den Kanal kennen; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>an alert notification or contact point &quot;%1&quot; exists already</source>
+        <translation>einen Benachrichtigungskanal oder Kontaktpunkt „%1“ gibt es schon</translation>
+    </message>
+    <message>
+        <source>Alert not found</source>
+        <translation>Alarm nicht gefunden</translation>
+    </message>
+    <message>
+        <source>there is no dashboard &quot;%1&quot;</source>
+        <translation>es gibt kein Dashboard „%1“</translation>
+    </message>
+    <message>
+        <source>Access denied to the rules of this dashboard&apos;s folder</source>
+        <translation>Kein Zugriff auf die Regeln im Ordner dieses Dashboards</translation>
+    </message>
+    <message>
+        <source>expected a duration such as 5m, got &quot;%1&quot;</source>
+        <translation>erwartet wird eine Dauer wie 5m; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>%1 is a variable, which an alert cannot have</source>
+        <translation>%1 ist eine Variable, die ein Alarm nicht haben kann</translation>
+    </message>
+    <message>
+        <source>there is no data source &quot;%1&quot;</source>
+        <translation>es gibt keine Datenquelle „%1“</translation>
+    </message>
+    <message>
+        <source>the panel has no query &quot;%1&quot;</source>
+        <translation>das Panel hat keine Abfrage „%1“</translation>
+    </message>
+    <message>
+        <source>expected a range that begins before it ends</source>
+        <translation>erwartet wird ein Zeitraum, der vor seinem Ende beginnt</translation>
+    </message>
+    <message>
+        <source>expected at most %1 bytes of queries</source>
+        <translation>erwartet werden höchstens %1 Bytes an Abfragen</translation>
+    </message>
+    <message>
+        <source>expected at most %1 bytes, got %2</source>
+        <translation>erwartet werden höchstens %1 Bytes; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>the dashboard has no panel %1 with an alert</source>
+        <translation>das Dashboard hat kein Panel %1 mit einem Alarm</translation>
+    </message>
+    <message>
+        <source>the node ended, stood still or lost the database while it sent</source>
+        <translation>der Knoten endete, stand still oder verlor die Datenbank, während er sendete</translation>
+    </message>
+    <message>
+        <source>nobody knows whether it arrived, and it must not arrive twice</source>
+        <translation>niemand weiß, ob sie angekommen ist, und sie darf nicht zweimal ankommen</translation>
+    </message>
+    <message>
+        <source>delivered late: another node had taken the message over</source>
+        <translation>verspätet zugestellt: Ein anderer Knoten hatte die Nachricht übernommen</translation>
+    </message>
+    <message>
+        <source>no such picture: those of alerts are shown for 7 days</source>
+        <translation>dieses Bild gibt es nicht: Bilder von Alarmen werden 7 Tage lang gezeigt</translation>
+    </message>
+    <message>
+        <source>this node is too busy for pictures</source>
+        <translation>dieser Knoten ist für Bilder zu beschäftigt</translation>
+    </message>
+    <message>
+        <source>expected at most %1 KiB, got %2 bytes</source>
+        <translation>erwartet werden höchstens %1 KiB; erhalten: %2 Bytes</translation>
+    </message>
+    <message>
+        <source>at least one label</source>
+        <translation>mindestens ein Label</translation>
+    </message>
+    <message>
+        <source>texts without NUL</source>
+        <translation>Text ohne NUL</translation>
+    </message>
+    <message>
+        <source>a time that is not before startsAt</source>
+        <translation>eine Zeit, die nicht vor startsAt liegt</translation>
+    </message>
+    <message>
+        <source>expected a list of at most %1 alerts, got %2</source>
+        <translation>erwartet wird eine Liste mit höchstens %1 Alarmen; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected a list of at most %1 alerts, got no list</source>
+        <translation>erwartet wird eine Liste mit höchstens %1 Alarmen; erhalten: keine Liste</translation>
+    </message>
+    <message>
+        <source>%L1 (alerts received: %2)</source>
+        <translation>%L1 (empfangene Alarme: %2)</translation>
+    </message>
+    <message>
+        <source>the trial has ended</source>
+        <translation>der Probebetrieb ist beendet</translation>
+    </message>
+    <message>
+        <source>%1 new alerts are refused: %2 are firing already</source>
+        <translation>%1 neue Alarme werden abgelehnt: %2 sind schon ausgelöst</translation>
+    </message>
+    <message>
+        <source>query %1 gives no times, so it is asked for each evaluation: choose a shorter time</source>
+        <translation>Abfrage %1 liefert keine Zeiten und wird daher für jede Auswertung gestellt: Wählen Sie einen kürzeren Zeitraum</translation>
+    </message>
+    <message>
+        <source>the rehearsal needs %1 queries, at most %2 are asked: choose a shorter time or fewer rules</source>
+        <translation>die Simulation braucht %1 Abfragen, gestellt werden höchstens %2: Wählen Sie einen kürzeren Zeitraum oder weniger Regeln</translation>
+    </message>
+    <message>
+        <source>The data source was asked for long stretches: a query that sums up its whole range may differ.</source>
+        <translation>Die Datenquelle wurde in langen Abschnitten abgefragt: Eine Abfrage, die ihren ganzen Zeitraum zusammenfasst, kann abweichen.</translation>
+    </message>
+    <message>
+        <source>rules cannot ask data sources of type &quot;%1&quot;</source>
+        <translation>Regeln können Datenquellen vom Typ „%1“ nicht abfragen</translation>
+    </message>
+    <message>
+        <source>the rule has too many series for %1 queries: choose a shorter time</source>
+        <translation>die Regel hat zu viele Serien für %1 Abfragen: Wählen Sie einen kürzeren Zeitraum</translation>
+    </message>
+    <message>
+        <source>alerts change more than %1 times: choose a shorter time</source>
+        <translation>Alarme ändern sich öfter als %1-mal: Wählen Sie einen kürzeren Zeitraum</translation>
+    </message>
+    <message>
+        <source>The first %1 messages are listed; all are counted.</source>
+        <translation>Die ersten %1 Nachrichten sind aufgeführt; gezählt sind alle.</translation>
+    </message>
+    <message>
+        <source>Policies or contact points have changed since this time began: &quot;before&quot; is by those of today.</source>
+        <translation>Richtlinien oder Kontaktpunkte haben sich seit Beginn dieses Zeitraums geändert: „vorher“ gilt nach den heutigen.</translation>
+    </message>
+    <message>
+        <source>%1 rehearsals run on this node: try again in a moment</source>
+        <translation>auf diesem Knoten laufen %1 Simulationen: Versuchen Sie es gleich noch einmal</translation>
+    </message>
+    <message>
+        <source>the rehearsal was broken off</source>
+        <translation>die Simulation wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>the rehearsal was not over in %1 s: choose a shorter time</source>
+        <translation>die Simulation war nach %1 s nicht fertig: Wählen Sie einen kürzeren Zeitraum</translation>
+    </message>
+    <message>
+        <source>from is %1 and to is %2: expected a past time of at most 7 days</source>
+        <translation>from ist %1 und to ist %2: erwartet wird ein vergangener Zeitraum von höchstens 7 Tagen</translation>
+    </message>
+    <message>
+        <source>alerts changed more than %1 times: choose a shorter time</source>
+        <translation>Alarme haben sich öfter als %1-mal geändert: Wählen Sie einen kürzeren Zeitraum</translation>
+    </message>
+    <message>
+        <source>intervalSeconds is %1, expected a multiple of 10 up to a week</source>
+        <translation>intervalSeconds ist %1; erwartet wird ein Vielfaches von 10 bis zu einer Woche</translation>
+    </message>
+    <message>
+        <source>query %1 asks &quot;%2&quot;: %L3</source>
+        <translation>Abfrage %1 fragt „%2“ ab: %L3</translation>
+    </message>
+    <message>
+        <source>expected what is edited as rule, policies or bulk, got none of them</source>
+        <translation>erwartet wird das Bearbeitete als rule, policies oder bulk; erhalten: nichts davon</translation>
+    </message>
+    <message>
+        <source>invalid configuration: %L1</source>
+        <translation>ungültige Konfiguration: %L1</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %L1</source>
+        <translation>ungültige Angaben: %L1</translation>
+    </message>
+    <message>
+        <source>the configuration has no version %1</source>
+        <translation>die Konfiguration hat keine Version %1</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %1 integration: %L2</source>
+        <translation>ungültige Angaben: Integration %1: %L2</translation>
+    </message>
+    <message>
+        <source>no such type is known</source>
+        <translation>dieser Typ ist unbekannt</translation>
+    </message>
+    <message>
+        <source>expected a token, since a webhook cannot edit its messages</source>
+        <translation>erwartet wird ein Token, da ein Webhook seine Nachrichten nicht bearbeiten kann</translation>
+    </message>
+    <message>
+        <source>expected an address such as https://example.org/hook, got &quot;%1&quot;</source>
+        <translation>erwartet wird eine Adresse wie https://example.org/hook; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>one of %1</source>
+        <translation>eines von %1</translation>
+    </message>
+    <message>
+        <source>expected it anew, since the address has changed</source>
+        <translation>muss neu eingegeben werden, da sich die Adresse geändert hat</translation>
+    </message>
+    <message>
+        <source>expected a name such as X-Team and a value of one line</source>
+        <translation>erwartet werden ein Name wie X-Team und ein einzeiliger Wert</translation>
+    </message>
+    <message>
+        <source>a whole number from 0</source>
+        <translation>eine ganze Zahl ab 0</translation>
+    </message>
+    <message>
+        <source>a duration such as 5m</source>
+        <translation>eine Dauer wie 5m</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation>true oder false</translation>
+    </message>
+    <message>
+        <source>expected %L1, got &quot;%2&quot;</source>
+        <translation>erwartet wird %L1; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>Webhook URL</source>
+        <translation>Webhook-URL</translation>
+    </message>
+    <message>
+        <source>Whether a message is sent again when nobody knows if it arrived.</source>
+        <translation>Ob eine Nachricht erneut gesendet wird, wenn niemand weiß, ob sie angekommen ist.</translation>
+    </message>
+    <message>
+        <source>Fall back after</source>
+        <translation>Fallback nach</translation>
+    </message>
+    <message>
+        <source>Such as 5m. The next integration stands by, and is told only of what this one has not accepted by then.</source>
+        <translation>Etwa 5m. Die nächste Integration steht bereit und erfährt nur, was diese bis dahin nicht angenommen hat.</translation>
+    </message>
+    <message>
+        <source>Fall back to</source>
+        <translation>Fallback auf</translation>
+    </message>
+    <message>
+        <source>A contact point that is told instead of the next integration.</source>
+        <translation>Ein Kontaktpunkt, der anstelle der nächsten Integration benachrichtigt wird.</translation>
+    </message>
+    <message>
+        <source>Separate the members of a cluster with commas.</source>
+        <translation>Trennen Sie die Mitglieder eines Clusters mit Kommas.</translation>
+    </message>
+    <message>
+        <source>Avatar URL</source>
+        <translation>Avatar-URL</translation>
+    </message>
+    <message>
+        <source>Use the name that the webhook has in Discord</source>
+        <translation>Den Namen verwenden, den der Webhook in Discord hat</translation>
+    </message>
+    <message>
+        <source>Separated by commas, semicolons or lines.</source>
+        <translation>Getrennt durch Kommas, Semikolons oder Zeilen.</translation>
+    </message>
+    <message>
+        <source>One e-mail for all addresses</source>
+        <translation>Eine E-Mail für alle Adressen</translation>
+    </message>
+    <message>
+        <source>Replaces the HTML part. Inserted values are escaped.</source>
+        <translation>Ersetzt den HTML-Teil. Eingesetzte Werte werden maskiert.</translation>
+    </message>
+    <message>
+        <source>Close the alert when it resolves</source>
+        <translation>Den Alarm schließen, wenn er behoben ist</translation>
+    </message>
+    <message>
+        <source>P1 to P5.</source>
+        <translation>P1 bis P5.</translation>
+    </message>
+    <message>
+        <source>Take the priority from the label og_priority</source>
+        <translation>Die Priorität aus dem Label og_priority nehmen</translation>
+    </message>
+    <message>
+        <source>Send labels as</source>
+        <translation>Labels senden als</translation>
+    </message>
+    <message>
+        <source>One a line, such as team: ops. Kinds are team, user, escalation and schedule.</source>
+        <translation>Einer pro Zeile, etwa team: ops. Arten sind team, user, escalation und schedule.</translation>
+    </message>
+    <message>
+        <source>Integration key</source>
+        <translation>Integrationsschlüssel</translation>
+    </message>
+    <message>
+        <source>critical, error, warning or info.</source>
+        <translation>critical, error, warning oder info.</translation>
+    </message>
+    <message>
+        <source>Client URL</source>
+        <translation>Client-URL</translation>
+    </message>
+    <message>
+        <source>One name: value a line.</source>
+        <translation>Ein Name: Wert pro Zeile.</translation>
+    </message>
+    <message>
+        <source>User key</source>
+        <translation>Benutzerschlüssel</translation>
+    </message>
+    <message>
+        <source>Separated by commas.</source>
+        <translation>Durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>Priority while firing</source>
+        <translation>Priorität, solange ausgelöst</translation>
+    </message>
+    <message>
+        <source>From -2 to 2, which repeats until somebody confirms.</source>
+        <translation>Von -2 bis 2; bei 2 wird wiederholt, bis jemand bestätigt.</translation>
+    </message>
+    <message>
+        <source>Priority when resolved</source>
+        <translation>Priorität, wenn behoben</translation>
+    </message>
+    <message>
+        <source>Seconds between repeats</source>
+        <translation>Sekunden zwischen Wiederholungen</translation>
+    </message>
+    <message>
+        <source>With priority 2; at least 30.</source>
+        <translation>Bei Priorität 2; mindestens 30.</translation>
+    </message>
+    <message>
+        <source>Seconds until repeats end</source>
+        <translation>Sekunden bis zum Ende der Wiederholungen</translation>
+    </message>
+    <message>
+        <source>With priority 2; at most 10800.</source>
+        <translation>Bei Priorität 2; höchstens 10800.</translation>
+    </message>
+    <message>
+        <source>Sound while firing</source>
+        <translation>Ton, solange ausgelöst</translation>
+    </message>
+    <message>
+        <source>Sound when resolved</source>
+        <translation>Ton, wenn behoben</translation>
+    </message>
+    <message>
+        <source>Either this, or a token and a recipient.</source>
+        <translation>Entweder dies oder ein Token mit einem Empfänger.</translation>
+    </message>
+    <message>
+        <source>A channel or a member, by name or ID.</source>
+        <translation>Ein Kanal oder ein Mitglied, mit Name oder ID.</translation>
+    </message>
+    <message>
+        <source>Edit the message when the group changes</source>
+        <translation>Die Nachricht bearbeiten, wenn sich die Gruppe ändert</translation>
+    </message>
+    <message>
+        <source>Needs a token.</source>
+        <translation>Braucht ein Token.</translation>
+    </message>
+    <message>
+        <source>User name</source>
+        <translation>Benutzername</translation>
+    </message>
+    <message>
+        <source>Icon emoji</source>
+        <translation>Symbol-Emoji</translation>
+    </message>
+    <message>
+        <source>Icon URL</source>
+        <translation>Symbol-URL</translation>
+    </message>
+    <message>
+        <source>Mention members</source>
+        <translation>Mitglieder erwähnen</translation>
+    </message>
+    <message>
+        <source>IDs, separated by commas.</source>
+        <translation>IDs, durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>Mention groups</source>
+        <translation>Gruppen erwähnen</translation>
+    </message>
+    <message>
+        <source>Mention the channel</source>
+        <translation>Den Kanal erwähnen</translation>
+    </message>
+    <message>
+        <source>Section title</source>
+        <translation>Titel des Abschnitts</translation>
+    </message>
+    <message>
+        <source>Bot token</source>
+        <translation>Bot-Token</translation>
+    </message>
+    <message>
+        <source>Chat ID</source>
+        <translation>Chat-ID</translation>
+    </message>
+    <message>
+        <source>Thread ID</source>
+        <translation>Thread-ID</translation>
+    </message>
+    <message>
+        <source>No previews of links</source>
+        <translation>Keine Vorschau von Links</translation>
+    </message>
+    <message>
+        <source>No forwarding or saving</source>
+        <translation>Kein Weiterleiten oder Speichern</translation>
+    </message>
+    <message>
+        <source>No sound</source>
+        <translation>Kein Ton</translation>
+    </message>
+    <message>
+        <source>REST endpoint URL</source>
+        <translation>URL des REST-Endpunkts</translation>
+    </message>
+    <message>
+        <source>With its API key and routing key.</source>
+        <translation>Mit API-Schlüssel und Routing-Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Message type</source>
+        <translation>Nachrichtentyp</translation>
+    </message>
+    <message>
+        <source>CRITICAL, WARNING or INFO.</source>
+        <translation>CRITICAL, WARNING oder INFO.</translation>
+    </message>
+    <message>
+        <source>Authorization scheme</source>
+        <translation>Autorisierungsschema</translation>
+    </message>
+    <message>
+        <source>Authorization credentials</source>
+        <translation>Zugangsdaten der Autorisierung</translation>
+    </message>
+    <message>
+        <source>Extra headers</source>
+        <translation>Weitere Header</translation>
+    </message>
+    <message>
+        <source>Most alerts in a message</source>
+        <translation>Höchstzahl der Alarme in einer Nachricht</translation>
+    </message>
+    <message>
+        <source>0 means all.</source>
+        <translation>0 bedeutet alle.</translation>
+    </message>
+    <message>
+        <source>Custom payload</source>
+        <translation>Eigener Inhalt</translation>
+    </message>
+    <message>
+        <source>Replaces the whole body.</source>
+        <translation>Ersetzt den ganzen Inhalt der Anfrage.</translation>
+    </message>
+    <message>
+        <source>Payload variables</source>
+        <translation>Variablen des Inhalts</translation>
+    </message>
+    <message>
+        <source>One name: value a line; the template reads .Vars.name.</source>
+        <translation>Ein Name: Wert pro Zeile; die Vorlage liest .Vars.name.</translation>
+    </message>
+    <message>
+        <source>Signing secret</source>
+        <translation>Geheimnis zum Signieren</translation>
+    </message>
+    <message>
+        <source>Signs the body with HMAC-SHA256.</source>
+        <translation>Signiert den Inhalt mit HMAC-SHA256.</translation>
+    </message>
+    <message>
+        <source>Signature header</source>
+        <translation>Header der Signatur</translation>
+    </message>
+    <message>
+        <source>Timestamp header</source>
+        <translation>Header des Zeitstempels</translation>
+    </message>
+    <message>
+        <source>If set, the time is sent in it and signed with the body.</source>
+        <translation>Wenn gesetzt, wird die Zeit darin gesendet und mit dem Inhalt signiert.</translation>
+    </message>
+    <message>
+        <source>Accept any certificate</source>
+        <translation>Jedes Zertifikat annehmen</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>Client-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>Client-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Is stored and exported, but sends nothing</source>
+        <translation>Wird gespeichert und exportiert, sendet aber nichts</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Discord channel</source>
+        <translation>Sendet Nachrichten an einen Discord-Kanal</translation>
+    </message>
+    <message>
+        <source>Sends messages by the SMTP server of the node</source>
+        <translation>Sendet Nachrichten über den SMTP-Server des Knotens</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Google Chat room</source>
+        <translation>Sendet Nachrichten an einen Raum in Google Chat</translation>
+    </message>
+    <message>
+        <source>Opens and closes alerts of OpsGenie</source>
+        <translation>Öffnet und schließt Alarme in OpsGenie</translation>
+    </message>
+    <message>
+        <source>Opens and resolves incidents of PagerDuty</source>
+        <translation>Öffnet und behebt Vorfälle in PagerDuty</translation>
+    </message>
+    <message>
+        <source>Hands alerts to an Alertmanager</source>
+        <translation>Übergibt Alarme an einen Alertmanager</translation>
+    </message>
+    <message>
+        <source>Sends messages by Pushover</source>
+        <translation>Sendet Nachrichten über Pushover</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Slack channel</source>
+        <translation>Sendet Nachrichten an einen Slack-Kanal</translation>
+    </message>
+    <message>
+        <source>Sends messages to a channel of Microsoft Teams</source>
+        <translation>Sendet Nachrichten an einen Kanal in Microsoft Teams</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Telegram chat</source>
+        <translation>Sendet Nachrichten an einen Telegram-Chat</translation>
+    </message>
+    <message>
+        <source>Sends alerts to VictorOps</source>
+        <translation>Sendet Alarme an VictorOps</translation>
+    </message>
+    <message>
+        <source>Posts messages to an address as JSON</source>
+        <translation>Sendet Nachrichten als JSON an eine Adresse</translation>
+    </message>
+    <message>
+        <source>expected a label&apos;s name in each</source>
+        <translation>in jeder wird der Name eines Labels erwartet</translation>
+    </message>
+    <message>
+        <source>matcher of &quot;%1&quot;: %L2</source>
+        <translation>Bedingung für „%1“: %L2</translation>
+    </message>
+    <message>
+        <source>bad matcher &quot;%1&quot;: expected a label, one of = != =~ !~ and a value, such as severity=&quot;high&quot;</source>
+        <translation>ungültige Bedingung „%1“: Erwartet werden ein Label, eines von = != =~ !~ und ein Wert, etwa severity=&quot;high&quot;</translation>
+    </message>
+    <message>
+        <source>a matcher has no label: expected its name, such as severity</source>
+        <translation>eine Bedingung hat kein Label: Erwartet wird sein Name, etwa severity</translation>
+    </message>
+    <message>
+        <source>matcher of %1: &quot;%2&quot; is no regular expression: %L3</source>
+        <translation>Bedingung für %1: „%2“ ist kein regulärer Ausdruck: %L3</translation>
+    </message>
+    <message>
+        <source>there is no contact point &quot;%1&quot;</source>
+        <translation>es gibt keinen Kontaktpunkt „%1“</translation>
+    </message>
+    <message>
+        <source>expected each label once, got &quot;%1&quot; again or empty</source>
+        <translation>jedes Label wird nur einmal erwartet; „%1“ ist doppelt oder leer</translation>
+    </message>
+    <message>
+        <source>&quot;...&quot; means all labels and stands alone</source>
+        <translation>„...“ bedeutet alle Labels und steht allein</translation>
+    </message>
+    <message>
+        <source>%1there is no mute timing &quot;%2&quot;</source>
+        <translation>%1es gibt keinen Zeitplan „%2“</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot; has fallbackTo &quot;%2&quot;: expected another one that exists</source>
+        <translation>der Kontaktpunkt „%1“ hat fallbackTo „%2“: Erwartet wird ein anderer, den es gibt</translation>
+    </message>
+    <message>
+        <source>name of a %L1: expected 1 to %2 characters, got %3</source>
+        <translation>Name (%L1): Erwartet werden 1 bis %2 Zeichen; erhalten: %3</translation>
+    </message>
+    <message>
+        <source>a %L1 with this name already exists: &quot;%2&quot;</source>
+        <translation>%L1: Den Namen „%2“ gibt es schon</translation>
+    </message>
+    <message>
+        <source>a contact point with uid &quot;%1&quot; exists already</source>
+        <translation>einen Kontaktpunkt mit der uid „%1“ gibt es schon</translation>
+    </message>
+    <message>
+        <source>there are %1 integrations: at most %2 are accepted</source>
+        <translation>es sind %1 Integrationen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>the root policy needs a contact point</source>
+        <translation>die Wurzelrichtlinie braucht einen Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>the root policy takes every alert and has no matchers</source>
+        <translation>die Wurzelrichtlinie nimmt jeden Alarm an und hat keine Bedingungen</translation>
+    </message>
+    <message>
+        <source>mute timing</source>
+        <translation>Zeitplan</translation>
+    </message>
+    <message>
+        <source>expected %1, got &quot;%2&quot;: somebody has changed &quot;%3&quot; meanwhile</source>
+        <translation>erwartet wird %1; erhalten: „%2“: Jemand hat „%3“ inzwischen geändert</translation>
+    </message>
+    <message>
+        <source>there is nothing called &quot;%1&quot;</source>
+        <translation>es gibt nichts mit dem Namen „%1“</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot;</source>
+        <translation>Kontaktpunkt „%1“</translation>
+    </message>
+    <message>
+        <source>the tree of notification policies</source>
+        <translation>der Baum der Benachrichtigungsrichtlinien</translation>
+    </message>
+    <message>
+        <source>mute timing &quot;%1&quot;</source>
+        <translation>Zeitplan „%1“</translation>
+    </message>
+    <message>
+        <source>object not found: contact point with uid &apos;%1&apos; not found</source>
+        <translation>es gibt keinen Kontaktpunkt mit der uid „%1“</translation>
+    </message>
+    <message>
+        <source>%L1 is used by a notification policy: change that first</source>
+        <translation>%L1 wird von einer Benachrichtigungsrichtlinie verwendet: Ändern Sie diese zuerst</translation>
+    </message>
+    <message>
+        <source>invalid object specification: a mute timing with this name already exists: &quot;%1&quot;</source>
+        <translation>ungültige Angaben: Einen Zeitplan mit dem Namen „%1“ gibt es schon</translation>
+    </message>
+    <message>
+        <source>mute timing &quot;%1&quot; is used by a notification policy: change that first</source>
+        <translation>der Zeitplan „%1“ wird von einer Benachrichtigungsrichtlinie verwendet: Ändern Sie diese zuerst</translation>
+    </message>
+    <message>
+        <source>the configuration was changed by somebody else: this edit is of version %1, and it has version %2</source>
+        <translation>jemand anderes hat die Konfiguration geändert: Diese Bearbeitung beruht auf Version %1, aktuell ist Version %2</translation>
+    </message>
+    <message>
+        <source>expected [label, operator, value] with one of = != =~ !~, got %1</source>
+        <translation>erwartet wird [Label, Operator, Wert] mit einem von = != =~ !~; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>a duration above 0, such as 5m</source>
+        <translation>eine Dauer über 0, etwa 5m</translation>
+    </message>
+    <message>
+        <source>a duration such as 30s</source>
+        <translation>eine Dauer wie 30s</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %1group_interval is %2, which would make a storm of messages: expected at least 1s, usual is 5m</source>
+        <translation>ungültige Angaben: %1group_interval ist %2, was eine Flut von Nachrichten ergäbe: Erwartet wird mindestens 1s, üblich sind 5m</translation>
+    </message>
+    <message>
+        <source>%L1 follows a panel&apos;s alert: change it in the dashboard, or import it as a rule of its own</source>
+        <translation>%L1 folgt dem Alarm eines Panels: Ändern Sie ihn im Dashboard, oder importieren Sie ihn als eigene Regel</translation>
+    </message>
+    <message>
+        <source>%L1 was provisioned by the API and can only be changed there</source>
+        <translation>%L1 wurde über die API provisioniert und lässt sich nur dort ändern</translation>
+    </message>
+    <message>
+        <source>%L1 was provisioned by a file and can only be changed there</source>
+        <translation>%L1 wurde aus einer Datei provisioniert und lässt sich nur dort ändern</translation>
+    </message>
+    <message>
+        <source>expected %L1, not %2</source>
+        <translation>erwartet wird %L1, nicht %2</translation>
+    </message>
+    <message>
+        <source>&quot;sunday&quot; by itself, since weeks begin with it</source>
+        <translation>„sunday“ für sich allein, da die Woche damit beginnt</translation>
+    </message>
+    <message>
+        <source>a time zone such as &quot;Europe/Berlin&quot;</source>
+        <translation>eine Zeitzone wie „Europe/Berlin“</translation>
+    </message>
+    <message>
+        <source>start_time before end_time, both as &quot;HH:MM&quot;</source>
+        <translation>start_time vor end_time, beide als „HH:MM“</translation>
+    </message>
+    <message>
+        <source>one value or &quot;first:last&quot;</source>
+        <translation>ein Wert oder „erster:letzter“</translation>
+    </message>
+    <message>
+        <source>rulegroup not found</source>
+        <translation>Regelgruppe nicht gefunden</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: %L1</source>
+        <translation>ungültige Alarmregel: %L1</translation>
+    </message>
+    <message>
+        <source>expected text that is not empty</source>
+        <translation>erwartet wird ein Text, der nicht leer ist</translation>
+    </message>
+    <message>
+        <source>%1 has %2 characters: at most %3 are accepted</source>
+        <translation>%1 hat %2 Zeichen: Erlaubt sind höchstens %3</translation>
+    </message>
+    <message>
+        <source>expected text that begins with no control character</source>
+        <translation>erwartet wird ein Text, der nicht mit einem Steuerzeichen beginnt</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 queries and expressions, got %2</source>
+        <translation>erwartet werden 1 bis %1 Abfragen und Ausdrücke; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>condition %1 does not exist, expected one of %2</source>
+        <translation>die Bedingung %1 gibt es nicht; erwartet wird eine von %2</translation>
+    </message>
+    <message>
+        <source>two queries are called %1, expected a refId of its own for each</source>
+        <translation>zwei Abfragen heißen %1; jede braucht eine eigene refId</translation>
+    </message>
+    <message>
+        <source>expected a name of letters, digits, _ and : that begins with no digit, got &quot;%1&quot;</source>
+        <translation>erwartet wird ein Name aus Buchstaben, Ziffern, _ und :, der nicht mit einer Ziffer beginnt; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>expected the refId of one of the rule&apos;s queries, got &quot;%1&quot;</source>
+        <translation>erwartet wird die refId einer Abfrage der Regel; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>__dashboardUid__ has %1 characters: at most %2 are accepted</source>
+        <translation>__dashboardUid__ hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>it has %1 bytes: at most %2 are accepted</source>
+        <translation>sie hat %1 Bytes: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>expected a multiple of %1 seconds above 0, got %2</source>
+        <translation>erwartet wird ein Vielfaches von %1 Sekunden über 0; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected at most %1 seconds, got %2</source>
+        <translation>erwartet werden höchstens %1 Sekunden; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>name of the rule group</source>
+        <translation>Name der Regelgruppe</translation>
+    </message>
+    <message>
+        <source>the group has %1 rules: at most %2 are accepted</source>
+        <translation>die Gruppe hat %1 Regeln: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>uid %1 is in the group twice</source>
+        <translation>die uid %1 kommt in der Gruppe zweimal vor</translation>
+    </message>
+    <message>
+        <source>two rules of the group are called &quot;%1&quot;: a title is taken once in a folder</source>
+        <translation>zwei Regeln der Gruppe heißen „%1“: Ein Titel darf in einem Ordner nur einmal vorkommen</translation>
+    </message>
+    <message>
+        <source>expected seconds before the evaluation with from ≥ to ≥ 0, got %1</source>
+        <translation>erwartet werden Sekunden vor der Auswertung mit from ≥ to ≥ 0; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>one of NoData, Alerting, OK, KeepLast</source>
+        <translation>NoData, Alerting, OK oder KeepLast</translation>
+    </message>
+    <message>
+        <source>one of Error, Alerting, OK, KeepLast</source>
+        <translation>Error, Alerting, OK oder KeepLast</translation>
+    </message>
+    <message>
+        <source>names with texts</source>
+        <translation>eine Zuordnung von Namen zu Texten</translation>
+    </message>
+    <message>
+        <source>whole seconds</source>
+        <translation>eine ganze Zahl von Sekunden</translation>
+    </message>
+    <message>
+        <source>failed to update rule group: %L1</source>
+        <translation>die Regelgruppe wurde nicht geändert: %L1</translation>
+    </message>
+    <message>
+        <source>alert rule &quot;%1&quot;</source>
+        <translation>Alarmregel „%1“</translation>
+    </message>
+    <message>
+        <source>alert rule with uid &quot;%1&quot; not found</source>
+        <translation>es gibt keine Alarmregel mit der uid „%1“</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: folderUID: %L1</source>
+        <translation>ungültige Alarmregel: folderUID: %L1</translation>
+    </message>
+    <message>
+        <source>the interval is the group&apos;s, and its %L1</source>
+        <translation>das Intervall gilt für die ganze Gruppe, und deren %L1</translation>
+    </message>
+    <message>
+        <source>a rule with uid &quot;%1&quot; exists already</source>
+        <translation>eine Regel mit der uid „%1“ gibt es schon</translation>
+    </message>
+    <message>
+        <source>%L1 was changed by somebody else: this edit is of version %2, and it has version %3</source>
+        <translation>%L1 wurde von jemand anderem geändert: Diese Bearbeitung beruht auf Version %2, aktuell ist Version %3</translation>
+    </message>
+    <message>
+        <source>Access denied: %1 of the rules lie where you may not edit</source>
+        <translation>Kein Zugriff: %1 der Regeln liegen dort, wo Sie nicht bearbeiten dürfen</translation>
+    </message>
+    <message>
+        <source>a rule &quot;%1&quot; exists in this folder already: a title is taken once in a folder</source>
+        <translation>eine Regel „%1“ gibt es in diesem Ordner schon: Ein Titel darf in einem Ordner nur einmal vorkommen</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 uids of rules, got %2</source>
+        <translation>erwartet werden 1 bis %1 uids von Regeln; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>there is no folder &quot;%1&quot;</source>
+        <translation>es gibt keinen Ordner „%1“</translation>
+    </message>
+    <message>
+        <source>Access denied</source>
+        <translation>Kein Zugriff</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: &quot;%1&quot;: notification_settings.%L2</source>
+        <translation>ungültige Alarmregel: „%1“: notification_settings.%L2</translation>
+    </message>
+    <message>
+        <source>%1 not named here</source>
+        <translation>%1 hier nicht genannte</translation>
+    </message>
+    <message>
+        <source>%L1 is used by alert rules (%2): change them first</source>
+        <translation>%L1 wird von Alarmregeln verwendet (%2): Ändern Sie diese zuerst</translation>
+    </message>
+    <message>
+        <source>expected the name of a contact point, got none</source>
+        <translation>erwartet wird der Name eines Kontaktpunkts; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>a duration such as 1h30m</source>
+        <translation>eine Dauer wie 1h30m</translation>
+    </message>
+    <message>
+        <source>a time zone such as Europe/Berlin</source>
+        <translation>eine Zeitzone wie Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>two texts or two numbers</source>
+        <translation>ein Paar von Texten oder von Zahlen</translation>
+    </message>
+    <message>
+        <source>%L1 and %L2</source>
+        <translation>%L1 und %L2</translation>
+    </message>
+    <message>
+        <source>a text, a list or a map</source>
+        <translation>ein Text, eine Liste oder eine Map</translation>
+    </message>
+    <message>
+        <source>a position from %1 to below %2</source>
+        <translation>eine Position von %1 bis unter %2</translation>
+    </message>
+    <message>
+        <source>a text or a list</source>
+        <translation>ein Text oder eine Liste</translation>
+    </message>
+    <message>
+        <source>a map</source>
+        <translation>eine Map</translation>
+    </message>
+    <message>
+        <source>a function</source>
+        <translation>eine Funktion</translation>
+    </message>
+    <message>
+        <source>expected %L1, got %L2</source>
+        <translation>erwartet wird %L1; erhalten: %L2</translation>
+    </message>
+    <message>
+        <source>%1 arguments</source>
+        <translation>%1 Argumente</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <translation>eine Zahl</translation>
+    </message>
+    <message>
+        <source>a time</source>
+        <translation>eine Zeit</translation>
+    </message>
+    <message>
+        <source>a list or a map</source>
+        <translation>eine Liste oder eine Map</translation>
+    </message>
+    <message>
+        <source>\%1 is no escape: write \\ for a backslash</source>
+        <translation>\%1 ist keine Escape-Sequenz: Schreiben Sie \\ für einen Backslash</translation>
+    </message>
+    <message>
+        <source>expected */}} at the end of the comment</source>
+        <translation>am Ende des Kommentars wird */}} erwartet</translation>
+    </message>
+    <message>
+        <source>{{ is not closed: expected }}</source>
+        <translation>{{ ist nicht geschlossen: Erwartet wird }}</translation>
+    </message>
+    <message>
+        <source>a text is not closed: expected %1</source>
+        <translation>ein Text ist nicht geschlossen: Erwartet wird %1</translation>
+    </message>
+    <message>
+        <source>expected one character between &apos; and &apos;: texts stand between &quot; and &quot;</source>
+        <translation>zwischen &apos; und &apos; wird ein Zeichen erwartet: Texte stehen zwischen &quot; und &quot;</translation>
+    </message>
+    <message>
+        <source>expected a number, got %1</source>
+        <translation>erwartet wird eine Zahl; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>no arguments</source>
+        <translation>kein Argument</translation>
+    </message>
+    <message>
+        <source>there is no .%1 in %L2 at this place</source>
+        <translation>an dieser Stelle steht %L2; darin gibt es kein .%1</translation>
+    </message>
+    <message>
+        <source>%1 belongs to no if, with, range or define</source>
+        <translation>%1 gehört zu keinem if, with, range oder define</translation>
+    </message>
+    <message>
+        <source>it is nested more than %1 deep</source>
+        <translation>sie ist tiefer als %1 Ebenen verschachtelt</translation>
+    </message>
+    <message>
+        <source>%1 is not closed: expected {{ end }}</source>
+        <translation>%1 ist nicht geschlossen: Erwartet wird {{ end }}</translation>
+    </message>
+    <message>
+        <source>the name of a template in quotes</source>
+        <translation>der Name einer Vorlage in Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>%1 stands outside a range</source>
+        <translation>%1 steht außerhalb von range</translation>
+    </message>
+    <message>
+        <source>there is no variable %1</source>
+        <translation>es gibt keine Variable %1</translation>
+    </message>
+    <message>
+        <source>there are more than %1 variables</source>
+        <translation>es sind mehr als %1 Variablen</translation>
+    </message>
+    <message>
+        <source>expected a function after |</source>
+        <translation>nach | wird eine Funktion erwartet</translation>
+    </message>
+    <message>
+        <source>a value</source>
+        <translation>ein Wert</translation>
+    </message>
+    <message>
+        <source>there is no function &quot;%1&quot;</source>
+        <translation>es gibt keine Funktion „%1“</translation>
+    </message>
+    <message>
+        <source>expected at most 1 MiB, got %1 bytes</source>
+        <translation>erwartet wird höchstens 1 MiB; erhalten: %1 Bytes</translation>
+    </message>
+    <message>
+        <source>a regular expression</source>
+        <translation>ein regulärer Ausdruck</translation>
+    </message>
+    <message>
+        <source>a text of at most 64 KiB</source>
+        <translation>ein Text von höchstens 64 KiB</translation>
+    </message>
+    <message>
+        <source>%1 bytes</source>
+        <translation>%1 Bytes</translation>
+    </message>
+    <message>
+        <source>it makes a text of more than 4 MiB</source>
+        <translation>sie erzeugt einen Text von mehr als 4 MiB</translation>
+    </message>
+    <message>
+        <source>expected at least %1 arguments, got %2</source>
+        <translation>erwartet werden mindestens %1 Argumente; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected %1 arguments, got %2</source>
+        <translation>erwartet werden %1 Argumente; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>it takes more than %1 steps</source>
+        <translation>sie braucht mehr als %1 Schritte</translation>
+    </message>
+    <message>
+        <source>it takes too long</source>
+        <translation>sie dauert zu lange</translation>
+    </message>
+    <message>
+        <source>templates call each other more than %1 deep</source>
+        <translation>Vorlagen rufen einander tiefer als %1 Ebenen auf</translation>
+    </message>
+    <message>
+        <source>there is no template &quot;%1&quot;</source>
+        <translation>es gibt keine Vorlage „%1“</translation>
+    </message>
+    <message>
+        <source>expected a list, a map or a whole number, got %L1</source>
+        <translation>erwartet wird eine Liste, eine Map oder eine ganze Zahl; erhalten: %L1</translation>
+    </message>
+    <message>
+        <source>%1 makes a value of more than 4 MiB or 32 levels</source>
+        <translation>%1 erzeugt einen Wert von mehr als 4 MiB oder 32 Ebenen</translation>
+    </message>
+    <message>
+        <source>%1line %2: %L3</source>
+        <translation>%1Zeile %2: %L3</translation>
+    </message>
+    <message>
+        <source>%1, line %2: %L3</source>
+        <translation>%1, Zeile %2: %L3</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <translation>eine Liste</translation>
+    </message>
+    <message>
+        <source>a record</source>
+        <translation>ein Datensatz</translation>
+    </message>
+    <message>
+        <source>no value</source>
+        <translation>kein Wert</translation>
+    </message>
+    <message>
+        <source>a truth value</source>
+        <translation>ein Wahrheitswert</translation>
+    </message>
+    <message>
+        <source>a whole number</source>
+        <translation>eine ganze Zahl</translation>
+    </message>
+    <message>
+        <source>a text</source>
+        <translation>ein Text</translation>
+    </message>
+    <message>
+        <source>a duration</source>
+        <translation>eine Dauer</translation>
+    </message>
+    <message>
+        <source>somebody else has begun a trial meanwhile</source>
+        <translation>jemand anderes hat inzwischen einen Probebetrieb begonnen</translation>
+    </message>
+    <message>
+        <source>there is no trial</source>
+        <translation>es gibt keinen Probebetrieb</translation>
+    </message>
+    <message>
+        <source>somebody else has changed the trial meanwhile</source>
+        <translation>jemand anderes hat den Probebetrieb inzwischen geändert</translation>
+    </message>
+    <message>
+        <source>no trial has this address</source>
+        <translation>kein Probebetrieb hat diese Adresse</translation>
+    </message>
+    <message>
+        <source>seconds since 1970</source>
+        <translation>eine Zeit in Sekunden seit 1970</translation>
+    </message>
+    <message>
+        <source>Failed to save Graphite annotation</source>
+        <translation>Die Graphite-Annotation wurde nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>an id, or panelId with dashboardUID or dashboardId</source>
+        <translation>eine id oder panelId mit dashboardUID oder dashboardId</translation>
+    </message>
+    <message>
+        <source>Failed to save annotation</source>
+        <translation>Die Annotation wurde nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>expected text, got none</source>
+        <translation>erwartet wird ein Text; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>expected milliseconds since 1970, got %1</source>
+        <translation>erwartet werden Millisekunden seit 1970; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>expected at most %1 characters in each, got %2</source>
+        <translation>erwartet werden höchstens je %1 Zeichen; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>Invalid dashboard UID in annotation request</source>
+        <translation>Ungültige Dashboard-UID in der Annotation</translation>
+    </message>
+    <message>
+        <source>dashboardId %1: no such dashboard</source>
+        <translation>dashboardId %1: Dieses Dashboard gibt es nicht</translation>
+    </message>
+    <message>
+        <source>dashboardUID &quot;%1&quot;: no such dashboard</source>
+        <translation>dashboardUID „%1“: Dieses Dashboard gibt es nicht</translation>
+    </message>
+    <message>
+        <source>Access denied to this dashboard</source>
+        <translation>Kein Zugriff auf dieses Dashboard</translation>
+    </message>
+    <message>
+        <source>Annotation not found</source>
+        <translation>Annotation nicht gefunden</translation>
+    </message>
+    <message>
+        <source>expected a whole number from 0, got &quot;%1&quot;</source>
+        <translation>erwartet wird eine ganze Zahl ab 0; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>expected ok, failed or unknown, got &quot;%1&quot;</source>
+        <translation>erwartet wird ok, failed oder unknown; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>expected csv or json, got &quot;%1&quot;</source>
+        <translation>erwartet wird csv oder json; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>This session is read-only: open writing with a reason first</source>
+        <translation>Diese Sitzung darf nur lesen: Geben Sie zuerst das Schreiben mit einer Begründung frei</translation>
+    </message>
+    <message>
+        <source>only a session has a window for writing: expected its cookie or token, got a password</source>
+        <translation>nur eine Sitzung hat ein Zeitfenster zum Schreiben: Erwartet wird ihr Cookie oder Token; erhalten: ein Passwort</translation>
+    </message>
+    <message>
+        <source>expected 1 to %L1 characters, got %2</source>
+        <translation>erwartet werden 1 bis %L1 Zeichen; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>the organisation has no content number yet</source>
+        <translation>die Organisation hat noch keine Inhaltsnummer</translation>
+    </message>
+    <message>
+        <source>uid too long, max 40 characters</source>
+        <translation>die uid ist zu lang, erlaubt sind höchstens 40 Zeichen</translation>
+    </message>
+    <message>
+        <source>uid contains illegal characters</source>
+        <translation>die uid enthält unzulässige Zeichen</translation>
+    </message>
+    <message>
+        <source>query or external</source>
+        <translation>query oder external</translation>
+    </message>
+    <message>
+        <source>Correlation not found</source>
+        <translation>Korrelation nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Data source is read only</source>
+        <translation>Die Datenquelle ist schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>label has %1 characters: at most %2 are accepted</source>
+        <translation>label hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>Source data source not found</source>
+        <translation>Ausgangsdatenquelle nicht gefunden</translation>
+    </message>
+    <message>
+        <source>At least one of label, description or config is required</source>
+        <translation>Mindestens eines von label, description und config ist nötig</translation>
+    </message>
+    <message>
+        <source>expected classic, upgraded, v2 or stored, got &quot;%1&quot;</source>
+        <translation>erwartet wird classic, upgraded, v2 oder stored; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>Dashboard not found</source>
+        <translation>Dashboard nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Dashboard title cannot be empty</source>
+        <translation>Der Titel des Dashboards darf nicht leer sein</translation>
+    </message>
+    <message>
+        <source>Dashboard name cannot be the same as folder</source>
+        <translation>Das Dashboard darf nicht wie der Ordner heißen</translation>
+    </message>
+    <message>
+        <source>A dashboard with the same name in the folder already exists</source>
+        <translation>Ein Dashboard mit diesem Namen gibt es im Ordner schon</translation>
+    </message>
+    <message>
+        <source>The dashboard has been changed by someone else</source>
+        <translation>Jemand anderes hat das Dashboard geändert</translation>
+    </message>
+    <message>
+        <source>the input &quot;%1&quot; has no value: expected one in inputs</source>
+        <translation>die Eingabe „%1“ hat keinen Wert: Erwartet wird einer in inputs</translation>
+    </message>
+    <message>
+        <source>Failed to save dashboard: %L1</source>
+        <translation>Das Dashboard wurde nicht gespeichert: %L1</translation>
+    </message>
+    <message>
+        <source>expected an object</source>
+        <translation>erwartet wird ein Objekt</translation>
+    </message>
+    <message>
+        <source>dashboard title has %1 characters: at most %2 are accepted</source>
+        <translation>der Titel des Dashboards hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>A dashboard with the same uid already exists</source>
+        <translation>Ein Dashboard mit dieser uid gibt es schon</translation>
+    </message>
+    <message>
+        <source>Folder not found</source>
+        <translation>Ordner nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Access denied to save dashboard</source>
+        <translation>Sie dürfen das Dashboard nicht speichern</translation>
+    </message>
+    <message>
+        <source>Cannot save provisioned dashboard</source>
+        <translation>Ein provisioniertes Dashboard lässt sich nicht speichern</translation>
+    </message>
+    <message>
+        <source>Initial save</source>
+        <translation>Erstmals gespeichert</translation>
+    </message>
+    <message>
+        <source>Dashboard must be set</source>
+        <translation>Das Dashboard muss angegeben werden</translation>
+    </message>
+    <message>
+        <source>dashboard has %1 bytes of text: at most 1 MiB is read for viewers</source>
+        <translation>das Dashboard hat %1 Bytes Text: Für Betrachter wird höchstens 1 MiB gelesen</translation>
+    </message>
+    <message>
+        <source>provisioned dashboard cannot be deleted</source>
+        <translation>ein provisioniertes Dashboard lässt sich nicht löschen</translation>
+    </message>
+    <message>
+        <source>Dashboard version not found</source>
+        <translation>Version des Dashboards nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Restored from version %1</source>
+        <translation>Wiederhergestellt aus Version %1</translation>
+    </message>
+    <message>
+        <source>the YAML has %1 bytes: at most 8 MiB are accepted, or 16 MiB of JSON</source>
+        <translation>das YAML hat %1 Bytes: Erlaubt sind höchstens 8 MiB, bei JSON 16 MiB</translation>
+    </message>
+    <message>
+        <source>the YAML has %1 dashboards: expected one</source>
+        <translation>das YAML enthält %1 Dashboards: Erwartet wird eines</translation>
+    </message>
+    <message>
+        <source>a JSON object or a YAML mapping</source>
+        <translation>ein JSON-Objekt oder eine YAML-Zuordnung</translation>
+    </message>
+    <message>
+        <source>Datasource has already been updated by someone else. Please reload and try again</source>
+        <translation>Jemand anderes hat die Datenquelle inzwischen geändert. Laden Sie neu, und versuchen Sie es noch einmal</translation>
+    </message>
+    <message>
+        <source>data source with the same name already exists</source>
+        <translation>eine Datenquelle mit diesem Namen gibt es schon</translation>
+    </message>
+    <message>
+        <source>data source with the same uid already exists</source>
+        <translation>eine Datenquelle mit dieser uid gibt es schon</translation>
+    </message>
+    <message>
+        <source>Validation error, invalid URL</source>
+        <translation>Die URL ist ungültig</translation>
+    </message>
+    <message>
+        <source>expected an address such as http://prometheus:9090, got &quot;%1&quot;</source>
+        <translation>erwartet wird eine Adresse wie http://prometheus:9090; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>expected names of 1 to %1 characters</source>
+        <translation>erwartet werden Namen mit 1 bis %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>Cannot update read-only data source</source>
+        <translation>Eine schreibgeschützte Datenquelle lässt sich nicht ändern</translation>
+    </message>
+    <message>
+        <source>Cannot delete read-only data source</source>
+        <translation>Eine schreibgeschützte Datenquelle lässt sich nicht löschen</translation>
+    </message>
+    <message>
+        <source>folder not found</source>
+        <translation>Ordner nicht gefunden</translation>
+    </message>
+    <message>
+        <source>the folder has been changed by someone else</source>
+        <translation>jemand anderes hat den Ordner geändert</translation>
+    </message>
+    <message>
+        <source>a folder or dashboard in the general folder with the same name already exists</source>
+        <translation>einen Ordner oder ein Dashboard mit diesem Namen gibt es dort schon</translation>
+    </message>
+    <message>
+        <source>a folder/dashboard with the same uid already exists</source>
+        <translation>einen Ordner oder ein Dashboard mit dieser uid gibt es schon</translation>
+    </message>
+    <message>
+        <source>folder title cannot be empty</source>
+        <translation>der Titel des Ordners darf nicht leer sein</translation>
+    </message>
+    <message>
+        <source>folder title has %1 characters: at most %2 are accepted</source>
+        <translation>der Titel des Ordners hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>the uid &quot;general&quot; names the root: expected another</source>
+        <translation>die uid „general“ bezeichnet die oberste Ebene: Erwartet wird eine andere</translation>
+    </message>
+    <message>
+        <source>folders may lie in each other %1 levels deep, this would make %2</source>
+        <translation>Ordner dürfen %1 Ebenen tief ineinander liegen, dies ergäbe %2</translation>
+    </message>
+    <message>
+        <source>Plugin not found, no installed plugin with that id</source>
+        <translation>Es ist kein Plugin mit dieser id installiert</translation>
+    </message>
+    <message>
+        <source>Viewer, Editor, Admin or None</source>
+        <translation>Viewer, Editor, Admin oder None</translation>
+    </message>
+    <message>
+        <source>SMTP not configured, check [smtp] in the configuration, or pass the link on yourself</source>
+        <translation>SMTP ist nicht eingerichtet: Prüfen Sie [smtp] in der Konfiguration, oder geben Sie den Link selbst weiter</translation>
+    </message>
+    <message>
+        <source>The invitation is made, but not sent: %L1</source>
+        <translation>Die Einladung ist angelegt, aber nicht gesendet: %L1</translation>
+    </message>
+    <message>
+        <source>Password is missing or too short</source>
+        <translation>Das Passwort fehlt oder ist zu kurz</translation>
+    </message>
+    <message>
+        <source>Invite not found</source>
+        <translation>Einladung nicht gefunden</translation>
+    </message>
+    <message>
+        <source>expected a user, or an e-mail address of at most %1 characters</source>
+        <translation>erwartet wird ein Benutzer oder eine E-Mail-Adresse mit höchstens %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>name must have at most %1 characters</source>
+        <translation>der Name darf höchstens %1 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>1 for a panel or 2 for a variable</source>
+        <translation>1 für ein Panel oder 2 für eine Variable</translation>
+    </message>
+    <message>
+        <source>library element could not be found</source>
+        <translation>Bibliothekselement nicht gefunden</translation>
+    </message>
+    <message>
+        <source>library element with that name or UID already exists</source>
+        <translation>ein Bibliothekselement mit diesem Namen oder dieser UID gibt es schon</translation>
+    </message>
+    <message>
+        <source>at most %1 characters</source>
+        <translation>ein Text mit höchstens %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>folderUid &quot;%1&quot;</source>
+        <translation>folderUid „%1“</translation>
+    </message>
+    <message>
+        <source>failed to get folder</source>
+        <translation>der Ordner ließ sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>no such folder</source>
+        <translation>diesen Ordner gibt es nicht</translation>
+    </message>
+    <message>
+        <source>the library element has been changed by someone else</source>
+        <translation>jemand anderes hat das Bibliothekselement geändert</translation>
+    </message>
+    <message>
+        <source>the library element has connections</source>
+        <translation>das Bibliothekselement wird verwendet</translation>
+    </message>
+    <message>
+        <source>dashboards that show it: %1</source>
+        <translation>Dashboards, die es zeigen: %1</translation>
+    </message>
+    <message>
+        <source>Folder could not be deleted because it contains library elements in use</source>
+        <translation>Der Ordner wurde nicht gelöscht, da er Bibliothekselemente enthält, die verwendet werden</translation>
+    </message>
+    <message>
+        <source>dashboards show &quot;%1&quot;</source>
+        <translation>Dashboards zeigen „%1“</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be read: %2</source>
+        <translation>„%1“ ist nicht lesbar: %2</translation>
+    </message>
+    <message>
+        <source>The licence of [enterprise] %1 is not used: %L2</source>
+        <translation>Die Lizenz aus [enterprise] %1 wird nicht verwendet: %L2</translation>
+    </message>
+    <message>
+        <source>That is no request file: expected what the console saves, or GET /api/licensing/request.</source>
+        <translation>Das ist keine Anfragedatei: Erwartet wird, was die Konsole speichert oder GET /api/licensing/request liefert.</translation>
+    </message>
+    <message>
+        <source>&quot;for&quot; of the request is &quot;%1&quot;: expected an address such as https://metrics.example.org/</source>
+        <translation>„for“ der Anfrage ist „%1“: Erwartet wird eine Adresse wie https://metrics.example.org/</translation>
+    </message>
+    <message>
+        <source>The request was changed, or the licence that it names was not signed by this key.</source>
+        <translation>Die Anfrage wurde verändert, oder die Lizenz, die sie nennt, ist nicht mit diesem Schlüssel signiert.</translation>
+    </message>
+    <message>
+        <source>The history of active users needs a valid licence.</source>
+        <translation>Der Verlauf der aktiven Benutzer braucht eine gültige Lizenz.</translation>
+    </message>
+    <message>
+        <source>instance is &quot;%1&quot;: expected the address of this installation, %2</source>
+        <translation>instance ist „%1“: Erwartet wird die Adresse dieser Installation, %2</translation>
+    </message>
+    <message>
+        <source>No licence is installed</source>
+        <translation>Es ist keine Lizenz installiert</translation>
+    </message>
+    <message>
+        <source>That is no licence for this product.</source>
+        <translation>Das ist keine Lizenz für dieses Produkt.</translation>
+    </message>
+    <message>
+        <source>The licence lacks what this release needs: an id, an address, or one of its times.</source>
+        <translation>Der Lizenz fehlt, was dieses Release braucht: eine id, eine Adresse oder eine ihrer Zeitangaben.</translation>
+    </message>
+    <message>
+        <source>The licence cannot be read: it was changed, or is not complete.</source>
+        <translation>Die Lizenz ist nicht lesbar: Sie wurde verändert oder ist unvollständig.</translation>
+    </message>
+    <message>
+        <source>%1 is no public key: expected 43 characters as &quot;metrics-dashboard-licence make-key&quot; prints them</source>
+        <translation>%1 ist kein öffentlicher Schlüssel: Erwartet werden 43 Zeichen, wie „metrics-dashboard-licence make-key“ sie ausgibt</translation>
+    </message>
+    <message>
+        <source>invalid channel ID</source>
+        <translation>ungültige Kanal-ID</translation>
+    </message>
+    <message>
+        <source>the server is too busy</source>
+        <translation>der Server ist überlastet</translation>
+    </message>
+    <message>
+        <source>already subscribed</source>
+        <translation>schon abonniert</translation>
+    </message>
+    <message>
+        <source>too many subscriptions</source>
+        <translation>zu viele Abonnements</translation>
+    </message>
+    <message>
+        <source>permission denied</source>
+        <translation>keine Berechtigung</translation>
+    </message>
+    <message>
+        <source>member of the channel&apos;s organisation</source>
+        <translation>Mitglied der Organisation des Kanals</translation>
+    </message>
+    <message>
+        <source>expected a dashboard&apos;s channel</source>
+        <translation>erwartet wird der Kanal eines Dashboards</translation>
+    </message>
+    <message>
+        <source>the dashboard was made anew</source>
+        <translation>das Dashboard wurde neu angelegt</translation>
+    </message>
+    <message>
+        <source>the session has ended</source>
+        <translation>die Sitzung ist beendet</translation>
+    </message>
+    <message>
+        <source>the role has changed</source>
+        <translation>die Rolle hat sich geändert</translation>
+    </message>
+    <message>
+        <source>Live messages are off: [live] max_connections is 0</source>
+        <translation>Live-Nachrichten sind ausgeschaltet: [live] max_connections ist 0</translation>
+    </message>
+    <message>
+        <source>gf_live_frame_format is &quot;%1&quot;: expected labels_column or wide</source>
+        <translation>gf_live_frame_format ist „%1“: Erwartet wird labels_column oder wide</translation>
+    </message>
+    <message>
+        <source>Info is not supported for this channel</source>
+        <translation>Zu diesem Kanal gibt es keine Informationen</translation>
+    </message>
+    <message>
+        <source>expected a channel grafana/dashboard/uid/…, grafana/broadcast/… or stream/…</source>
+        <translation>erwartet wird ein Kanal grafana/dashboard/uid/…, grafana/broadcast/… oder stream/…</translation>
+    </message>
+    <message>
+        <source>bad request</source>
+        <translation>ungültige Anfrage</translation>
+    </message>
+    <message>
+        <source>administrator of the organisation</source>
+        <translation>Administrator der Organisation</translation>
+    </message>
+    <message>
+        <source>the connection to the old database was lost</source>
+        <translation>die Verbindung zur alten Datenbank ging verloren</translation>
+    </message>
+    <message>
+        <source>the move was cancelled</source>
+        <translation>der Umzug wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>triggers in the old database</source>
+        <translation>Trigger in der alten Datenbank</translation>
+    </message>
+    <message>
+        <source>for 10 minutes rows were written faster than the new database took them; move when it is quieter</source>
+        <translation>10 Minuten lang wurden Zeilen schneller geschrieben, als die neue Datenbank sie annahm; ziehen Sie um, wenn weniger los ist</translation>
+    </message>
+    <message>
+        <source>the node that copied was stopped</source>
+        <translation>der Knoten, der kopierte, wurde angehalten</translation>
+    </message>
+    <message>
+        <source>%1 is moving the database to %2; wait for the end, or a minute if that was interrupted</source>
+        <translation>%1 zieht die Datenbank nach %2 um; warten Sie das Ende ab, oder eine Minute, falls das unterbrochen wurde</translation>
+    </message>
+    <message>
+        <source>the move to %1 has to end first: start a node</source>
+        <translation>der Umzug nach %1 muss erst enden: Starten Sie einen Knoten</translation>
+    </message>
+    <message>
+        <source>the database is of another release than this program; upgrade all nodes first</source>
+        <translation>die Datenbank gehört zu einem anderen Release als dieses Programm; aktualisieren Sie zuerst alle Knoten</translation>
+    </message>
+    <message>
+        <source>[security] secret_key is not the cluster&apos;s; expected the settings of a node</source>
+        <translation>[security] secret_key ist nicht der des Clusters; erwartet werden die Einstellungen eines Knotens</translation>
+    </message>
+    <message>
+        <source>the clocks of the two databases differ by %1 s; expected at most 5, since sessions and alerts are timed by them</source>
+        <translation>die Uhren der beiden Datenbanken weichen um %1 s voneinander ab; erlaubt sind höchstens 5, da sich Sitzungen und Alarme nach ihnen richten</translation>
+    </message>
+    <message>
+        <source>url is empty, expected postgres://… or mysql://…</source>
+        <translation>url ist leer; erwartet wird postgres://… oder mysql://…</translation>
+    </message>
+    <message>
+        <source>url has no known scheme, expected postgres://… or mysql://…</source>
+        <translation>url hat kein bekanntes Schema; erwartet wird postgres://… oder mysql://…</translation>
+    </message>
+    <message>
+        <source>url names an SQLite file, expected postgres://… or mysql://…</source>
+        <translation>url nennt eine SQLite-Datei; erwartet wird postgres://… oder mysql://…</translation>
+    </message>
+    <message>
+        <source>somebody else has just begun a move</source>
+        <translation>jemand anderes hat gerade einen Umzug begonnen</translation>
+    </message>
+    <message>
+        <source>the database %1 was left for %2, under another secret key than this node has; set [database] url to the new one</source>
+        <translation>die Datenbank %1 wurde zugunsten von %2 verlassen, mit einem anderen geheimen Schlüssel als dem dieses Knotens; setzen Sie [database] url auf die neue</translation>
+    </message>
+    <message>
+        <source>[database] move_by_api is false; run metrics-dashboard-server move on a node&apos;s machine</source>
+        <translation>[database] move_by_api ist false; führen Sie metrics-dashboard-server move auf dem Rechner eines Knotens aus</translation>
+    </message>
+    <message>
+        <source>No move is under way</source>
+        <translation>Es läuft kein Umzug</translation>
+    </message>
+    <message>
+        <source>%1 cancelled it</source>
+        <translation>%1 hat ihn abgebrochen</translation>
+    </message>
+    <message>
+        <source>The move has just ended</source>
+        <translation>Der Umzug ist gerade zu Ende gegangen</translation>
+    </message>
+    <message>
+        <source>another move has just begun to fill the new database</source>
+        <translation>ein anderer Umzug hat gerade begonnen, die neue Datenbank zu füllen</translation>
+    </message>
+    <message>
+        <source>the new database holds data already; expected an empty one</source>
+        <translation>die neue Datenbank enthält schon Daten; erwartet wird eine leere</translation>
+    </message>
+    <message>
+        <source>the new database</source>
+        <translation>die neue Datenbank</translation>
+    </message>
+    <message>
+        <source>table %1 has no primary key, which a move needs</source>
+        <translation>die Tabelle %1 hat keinen Primärschlüssel, den ein Umzug braucht</translation>
+    </message>
+    <message>
+        <source>only one of the two databases has the column %1; expected the schema of this release, unchanged</source>
+        <translation>nur eine der beiden Datenbanken hat die Spalte %1; erwartet wird das unveränderte Schema dieses Releases</translation>
+    </message>
+    <message>
+        <source>table %1 differs in the new database: %2 rows with the checksum %3, expected %4 with %5</source>
+        <translation>die Tabelle %1 weicht in der neuen Datenbank ab: %2 Zeilen mit der Prüfsumme %3; erwartet werden %4 mit %5</translation>
+    </message>
+    <message>
+        <source>table %1 of the new database</source>
+        <translation>Tabelle %1 der neuen Datenbank</translation>
+    </message>
+    <message>
+        <source>another move has taken the new database</source>
+        <translation>ein anderer Umzug hat die neue Datenbank übernommen</translation>
+    </message>
+    <message>
+        <source>level is &quot;%1&quot;, expected debug, info, warn or error</source>
+        <translation>level ist „%1“; erwartet wird debug, info, warn oder error</translation>
+    </message>
+    <message>
+        <source>query is &quot;%1&quot;, expected the id of one that still runs on this node</source>
+        <translation>query ist „%1“; erwartet wird die id einer Abfrage, die auf diesem Knoten noch läuft</translation>
+    </message>
+    <message>
+        <source>step is &quot;%1&quot;, expected a duration of at least 1s that makes at most %2 points</source>
+        <translation>step ist „%1“; erwartet wird eine Dauer von mindestens 1s, die höchstens %2 Punkte ergibt</translation>
+    </message>
+    <message>
+        <source>names has %1 names, expected 1 to %2 of metrics such as md_up, separated by commas</source>
+        <translation>names hat %1 Namen; erwartet werden 1 bis %2 Metriken wie md_up, durch Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>names has &quot;%1&quot;, expected key figures of nodes such as md_up</source>
+        <translation>names enthält „%1“; erwartet werden Kennzahlen von Knoten wie md_up</translation>
+    </message>
+    <message>
+        <source>The node will drain.</source>
+        <translation>Der Knoten wird entlastet.</translation>
+    </message>
+    <message>
+        <source>The node will serve again.</source>
+        <translation>Der Knoten wird wieder bedienen.</translation>
+    </message>
+    <message>
+        <source>The job will run.</source>
+        <translation>Der Job wird ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Node &quot;%1&quot; not found</source>
+        <translation>Knoten „%1“ nicht gefunden</translation>
+    </message>
+    <message>
+        <source>%1 is %2; expected a node that is ready or draining</source>
+        <translation>%1 hat den Zustand %2; erwartet wird ein Knoten, der bereit ist oder entlastet wird</translation>
+    </message>
+    <message>
+        <source>Job &quot;%1&quot; not found</source>
+        <translation>Job „%1“ nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Job &quot;%1&quot; is running on %2</source>
+        <translation>Der Job „%1“ läuft auf %2</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a number from %3 to %4</source>
+        <translation>%1 ist „%2“; erwartet wird eine Zahl von %3 bis %4</translation>
+    </message>
+    <message>
+        <source>The node did not answer: it is busy, cut off, or of an older release.</source>
+        <translation>Der Knoten hat nicht geantwortet: Er ist beschäftigt, abgeschnitten oder von einem älteren Release.</translation>
+    </message>
+    <message>
+        <source>server administrator</source>
+        <translation>Serveradministrator</translation>
+    </message>
+    <message>
+        <source>name must have 1 to %1 characters</source>
+        <translation>der Name muss 1 bis %1 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>Organization not found</source>
+        <translation>Organisation nicht gefunden</translation>
+    </message>
+    <message>
+        <source>%1 must have at most %2 characters</source>
+        <translation>%1 darf höchstens %2 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>Can not delete org for current user</source>
+        <translation>Die Organisation, in der Sie gerade arbeiten, lässt sich nicht löschen</translation>
+    </message>
+    <message>
+        <source>Failed to delete organization. ID not found</source>
+        <translation>Die Organisation wurde nicht gelöscht: ID nicht gefunden</translation>
+    </message>
+    <message>
+        <source>dashboard is missing: expected the JSON of a dashboard</source>
+        <translation>dashboard fehlt: Erwartet wird das JSON eines Dashboards</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; for &quot;%2&quot; of type &quot;%3&quot;: expected a data source of that type for one that the dashboard lacks</source>
+        <translation>„%1“ für „%2“ vom Typ „%3“: Erwartet wird eine Datenquelle dieses Typs für eine, die dem Dashboard fehlt</translation>
+    </message>
+    <message>
+        <source>Variable not found</source>
+        <translation>Variable nicht gefunden</translation>
+    </message>
+    <message>
+        <source>today so far</source>
+        <translation>heute bisher</translation>
+    </message>
+    <message>
+        <source>this week so far</source>
+        <translation>diese Woche bisher</translation>
+    </message>
+    <message>
+        <source>this month so far</source>
+        <translation>dieser Monat bisher</translation>
+    </message>
+    <message>
+        <source>this year so far</source>
+        <translation>dieses Jahr bisher</translation>
+    </message>
+    <message>
+        <source>shifted by %1</source>
+        <translation>verschoben um %1</translation>
+    </message>
+    <message>
+        <source>%L1, shifted by %2</source>
+        <translation>%L1, verschoben um %2</translation>
+    </message>
+    <message>
+        <source>This node is shutting down: send the request again.</source>
+        <translation>Dieser Knoten fährt herunter: Senden Sie die Anfrage noch einmal.</translation>
+    </message>
+    <message>
+        <source>%1 is %2: expected %L3</source>
+        <translation>%1 ist %2: erwartet wird %L3</translation>
+    </message>
+    <message>
+        <source>the id of a panel</source>
+        <translation>die id eines Panels</translation>
+    </message>
+    <message>
+        <source>panels has %1 entries: at most %2 are accepted</source>
+        <translation>panels hat %1 Einträge: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <translation>ein Objekt</translation>
+    </message>
+    <message>
+        <source>milliseconds since 1970, before the year 2200</source>
+        <translation>eine Zeit in Millisekunden seit 1970, vor dem Jahr 2200</translation>
+    </message>
+    <message>
+        <source>timezone is %1: expected a name like Europe/Berlin</source>
+        <translation>timezone ist %1: erwartet wird ein Name wie Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>New password is too short</source>
+        <translation>Das neue Passwort ist zu kurz</translation>
+    </message>
+    <message>
+        <source>Invalid or expired reset password code</source>
+        <translation>Der Code für das neue Passwort ist ungültig oder abgelaufen</translation>
+    </message>
+    <message>
+        <source>SMTP not configured, check [smtp] in the configuration</source>
+        <translation>SMTP ist nicht eingerichtet: Prüfen Sie [smtp] in der Konfiguration</translation>
+    </message>
+    <message>
+        <source>Too many e-mails were asked for, try again in some minutes</source>
+        <translation>Es wurden zu viele E-Mails angefordert; versuchen Sie es in einigen Minuten noch einmal</translation>
+    </message>
+    <message>
+        <source>id is invalid</source>
+        <translation>die id ist ungültig</translation>
+    </message>
+    <message>
+        <source>a permission needs exactly one of userId, teamId and role</source>
+        <translation>eine Berechtigung braucht genau eines von userId, teamId und role</translation>
+    </message>
+    <message>
+        <source>the role Admin always has the permission Admin</source>
+        <translation>die Rolle Admin hat immer die Berechtigung Admin</translation>
+    </message>
+    <message>
+        <source>user %1 is no member of this organization</source>
+        <translation>Benutzer %1 ist kein Mitglied dieser Organisation</translation>
+    </message>
+    <message>
+        <source>team %1 does not exist</source>
+        <translation>das Team %1 gibt es nicht</translation>
+    </message>
+    <message>
+        <source>permission already exists</source>
+        <translation>diese Berechtigung gibt es schon</translation>
+    </message>
+    <message>
+        <source>expected a duration from 1s on, such as 5m, got &quot;%1&quot;</source>
+        <translation>erwartet wird eine Dauer ab 1s, etwa 5m; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>The playlist has been changed by someone else</source>
+        <translation>Jemand anderes hat die Playlist geändert</translation>
+    </message>
+    <message>
+        <source>Playlist not found</source>
+        <translation>Playlist nicht gefunden</translation>
+    </message>
+    <message>
+        <source>A playlist with the uid %1 already exists</source>
+        <translation>Eine Playlist mit der uid %1 gibt es schon</translation>
+    </message>
+    <message>
+        <source>Invalid theme</source>
+        <translation>Ungültiges Design</translation>
+    </message>
+    <message>
+        <source>Invalid timezone &quot;%1&quot;: expected utc, browser or a name such as Europe/Berlin</source>
+        <translation>Ungültige Zeitzone „%1“: Erwartet wird utc, browser oder ein Name wie Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>expected the key %1, got only %2</source>
+        <translation>erwartet wird der Schlüssel %1; erhalten: nur %2</translation>
+    </message>
+    <message>
+        <source>a file is left out: %L1</source>
+        <translation>eine Datei wird ausgelassen: %L1</translation>
+    </message>
+    <message>
+        <source>Another node is applying the provisioning files</source>
+        <translation>Ein anderer Knoten wendet gerade die Provisionierungsdateien an</translation>
+    </message>
+    <message>
+        <source>Most nodes have other provisioning files than this one</source>
+        <translation>Die meisten Knoten haben andere Provisionierungsdateien als dieser</translation>
+    </message>
+    <message>
+        <source>%1 is not made the default data source: %2 is it already</source>
+        <translation>%1 wird nicht zur Standard-Datenquelle: Das ist schon %2</translation>
+    </message>
+    <message>
+        <source>there is no organisation %1</source>
+        <translation>es gibt keine Organisation %1</translation>
+    </message>
+    <message>
+        <source>another provider is called so too, expected one of its own</source>
+        <translation>ein anderer Provider heißt ebenso; erwartet wird ein eigener Name</translation>
+    </message>
+    <message>
+        <source>dashboard provider %1</source>
+        <translation>Dashboard-Provider %1</translation>
+    </message>
+    <message>
+        <source>there is no folder %1</source>
+        <translation>es gibt keinen Ordner %1</translation>
+    </message>
+    <message>
+        <source>its path has %1 characters: at most %2 are accepted</source>
+        <translation>der Pfad hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>it cannot be read or is larger than 16 MiB</source>
+        <translation>die Datei ist nicht lesbar oder größer als 16 MiB</translation>
+    </message>
+    <message>
+        <source>%1 has the same title, and neither has a uid: expected one of its own</source>
+        <translation>%1 hat denselben Titel, und keines von beiden hat eine uid: Erwartet wird ein eigener</translation>
+    </message>
+    <message>
+        <source>%1 has the same uid: expected one of its own</source>
+        <translation>%1 hat dieselbe uid: Erwartet wird eine eigene</translation>
+    </message>
+    <message>
+        <source>Provisioned from a file</source>
+        <translation>Aus einer Datei provisioniert</translation>
+    </message>
+    <message>
+        <source>share is &quot;%1&quot;: expected public</source>
+        <translation>share ist „%1“: Erwartet wird public</translation>
+    </message>
+    <message>
+        <source>Public dashboard not found</source>
+        <translation>Öffentliches Dashboard nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Invalid access token: expected 32 hexadecimal digits</source>
+        <translation>Ungültiges Zugriffstoken: Erwartet werden 32 Hexadezimalziffern</translation>
+    </message>
+    <message>
+        <source>Public dashboard paused</source>
+        <translation>Das öffentliche Dashboard ist pausiert</translation>
+    </message>
+    <message>
+        <source>Public dashboards are switched off by [public_dashboards] enabled</source>
+        <translation>Öffentliche Dashboards sind durch [public_dashboards] enabled ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>Dashboard is already public</source>
+        <translation>Das Dashboard ist schon öffentlich</translation>
+    </message>
+    <message>
+        <source>Another public dashboard has this uid or accessToken</source>
+        <translation>Ein anderes öffentliches Dashboard hat diese uid oder dieses accessToken</translation>
+    </message>
+    <message>
+        <source>Invalid panel id</source>
+        <translation>Ungültige Panel-id</translation>
+    </message>
+    <message>
+        <source>a number from 0</source>
+        <translation>eine Zahl ab 0</translation>
+    </message>
+    <message>
+        <source>Public dashboard panel not found</source>
+        <translation>Panel des öffentlichen Dashboards nicht gefunden</translation>
+    </message>
+    <message>
+        <source>The answer is larger than the 64 MiB that are accepted</source>
+        <translation>Die Antwort ist größer als die erlaubten 64 MiB</translation>
+    </message>
+    <message>
+        <source>The answer is larger than 64 MiB, so only its beginning is shown: choose a shorter time range or fewer series.</source>
+        <translation>Die Antwort ist größer als 64 MiB, daher wird nur ihr Anfang gezeigt: Wählen Sie einen kürzeren Zeitraum oder weniger Serien.</translation>
+    </message>
+    <message>
+        <source>The answer has more than the %1 series that are accepted</source>
+        <translation>Die Antwort hat mehr als die erlaubten %1 Serien</translation>
+    </message>
+    <message>
+        <source>unknown query type &quot;%1&quot;: expected randomWalk or snapshot</source>
+        <translation>unbekannter Abfragetyp „%1“: Erwartet wird randomWalk oder snapshot</translation>
+    </message>
+    <message>
+        <source>The built-in data source has no values for variables</source>
+        <translation>Die eingebaute Datenquelle hat keine Werte für Variablen</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; has no URL: expected one like http://localhost:9090</source>
+        <translation>Die Datenquelle „%1“ hat keine URL: Erwartet wird eine wie http://localhost:9090</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;</source>
+        <translation>Die Datenquelle „%1“</translation>
+    </message>
+    <message>
+        <source>%1 refused our credentials (HTTP status %2)</source>
+        <translation>%1 hat unsere Zugangsdaten abgelehnt (HTTP-Status %2)</translation>
+    </message>
+    <message>
+        <source>%1 failed with HTTP status %2: its log may say why</source>
+        <translation>%1 ist mit HTTP-Status %2 gescheitert: Der Grund steht vielleicht im dortigen Log</translation>
+    </message>
+    <message>
+        <source>Unable to find datasource</source>
+        <translation>Datenquelle nicht gefunden</translation>
+    </message>
+    <message>
+        <source>expected a data source of type prometheus or loki, got one of type %1</source>
+        <translation>erwartet wird eine Datenquelle vom Typ prometheus oder loki; erhalten: eine vom Typ %1</translation>
+    </message>
+    <message>
+        <source>non allow-listed %1s not allowed on proxied %2 datasource</source>
+        <translation>%1-Anfragen, die nicht freigegeben sind, werden an eine Datenquelle vom Typ %2 nicht weitergeleitet</translation>
+    </message>
+    <message>
+        <source>expected one without . and .. parts</source>
+        <translation>erwartet wird ein Pfad ohne die Teile . und ..</translation>
+    </message>
+    <message>
+        <source>Calls that change a data source need the role Editor</source>
+        <translation>Aufrufe, die eine Datenquelle ändern, brauchen die Rolle Bearbeiter</translation>
+    </message>
+    <message>
+        <source>Query does not contain a valid data source identifier</source>
+        <translation>Die Abfrage nennt keine gültige Datenquelle</translation>
+    </message>
+    <message>
+        <source>No queries found</source>
+        <translation>Keine Abfragen gefunden</translation>
+    </message>
+    <message>
+        <source>%1 queries: at most %2 are accepted</source>
+        <translation>%1 Abfragen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>Data sources of type &quot;%1&quot; cannot be queried by this server</source>
+        <translation>Datenquellen vom Typ „%1“ kann dieser Server nicht abfragen</translation>
+    </message>
+    <message>
+        <source>%1 queries in one request: at most %2 are accepted</source>
+        <translation>%1 Abfragen in einer Anfrage: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>An administrator cancelled the query</source>
+        <translation>Ein Administrator hat die Abfrage abgebrochen</translation>
+    </message>
+    <message>
+        <source>Only the first 1,000 columns and 2,000,000 cells are shown.</source>
+        <translation>Nur die ersten 1.000 Spalten und 2.000.000 Zellen werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>%1 would make more buckets than its search.max_buckets: choose a longer interval or fewer terms</source>
+        <translation>%1 müsste mehr Buckets bilden, als search.max_buckets erlaubt: Wählen Sie ein längeres Intervall oder weniger Terme</translation>
+    </message>
+    <message>
+        <source>The answer is partial: some shards did not answer.</source>
+        <translation>Die Antwort ist unvollständig: Einige Shards haben nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>The answer is partial: %L1</source>
+        <translation>Die Antwort ist unvollständig: %L1</translation>
+    </message>
+    <message>
+        <source>%1 answers, but has no index %2</source>
+        <translation>%1 antwortet, hat aber keinen Index %2</translation>
+    </message>
+    <message>
+        <source>%1 data source is healthy.</source>
+        <translation>Die %1-Datenquelle funktioniert.</translation>
+    </message>
+    <message>
+        <source>The variable&apos;s query: expected {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} or {&quot;find&quot;: &quot;fields&quot;}</source>
+        <translation>Die Abfrage der Variablen: Erwartet wird {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} oder {&quot;find&quot;: &quot;fields&quot;}</translation>
+    </message>
+    <message>
+        <source>Only the first 2,000,000 points or 100,000 series are shown.</source>
+        <translation>Nur die ersten 2.000.000 Punkte oder 100.000 Serien werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>Query %1: PPL, ES|QL, raw DSL and traces are not supported: expected a Lucene query</source>
+        <translation>Abfrage %1: PPL, ES|QL, rohes DSL und Traces werden nicht unterstützt: Erwartet wird eine Lucene-Abfrage</translation>
+    </message>
+    <message>
+        <source>Query %1: expected at most %2 metrics and %3 bucketAggs</source>
+        <translation>Abfrage %1: erwartet werden höchstens %2 metrics und %3 bucketAggs</translation>
+    </message>
+    <message>
+        <source>Query %1: bucketAggs is empty: expected at least one, such as a date_histogram</source>
+        <translation>Abfrage %1: bucketAggs ist leer: Erwartet wird mindestens ein Eintrag, etwa ein date_histogram</translation>
+    </message>
+    <message>
+        <source>expected the name of a query</source>
+        <translation>erwartet wird der Name einer Abfrage</translation>
+    </message>
+    <message>
+        <source>reducer &apos;%1&apos; is not valid</source>
+        <translation>reducer „%1“ ist ungültig</translation>
+    </message>
+    <message>
+        <source>evaluator &apos;%1&apos; is not valid: expected gt, lt, within_range, outside_range or no_value</source>
+        <translation>evaluator „%1“ ist ungültig: Erwartet wird gt, lt, within_range, outside_range oder no_value</translation>
+    </message>
+    <message>
+        <source>evaluator &apos;%1&apos; needs %2 numbers in params</source>
+        <translation>evaluator „%1“ braucht %2 Zahlen in params</translation>
+    </message>
+    <message>
+        <source>no variable specified to reference</source>
+        <translation>es ist keine Variable angegeben, auf die verwiesen wird</translation>
+    </message>
+    <message>
+        <source>reducer &apos;%1&apos;: expected sum, mean, median, min, max, count or last</source>
+        <translation>reducer „%1“: Erwartet wird sum, mean, median, min, max, count oder last</translation>
+    </message>
+    <message>
+        <source>settings.mode &apos;%1&apos;: expected dropNN, replaceNN or nothing</source>
+        <translation>settings.mode „%1“: Erwartet wird dropNN, replaceNN oder nichts</translation>
+    </message>
+    <message>
+        <source>expected a number</source>
+        <translation>erwartet wird eine Zahl</translation>
+    </message>
+    <message>
+        <source>failed to parse duration &apos;%1&apos;: expected one like 10s</source>
+        <translation>die Dauer „%1“ ist nicht lesbar: Erwartet wird eine wie 10s</translation>
+    </message>
+    <message>
+        <source>downsampler &apos;%1&apos;: expected sum, mean, median, min, max or last</source>
+        <translation>downsampler „%1“: Erwartet wird sum, mean, median, min, max oder last</translation>
+    </message>
+    <message>
+        <source>upsampler &apos;%1&apos;: expected pad, backfilling or fillna</source>
+        <translation>upsampler „%1“: Erwartet wird pad, backfilling oder fillna</translation>
+    </message>
+    <message>
+        <source>threshold expression requires exactly one condition</source>
+        <translation>ein Schwellenwert-Ausdruck braucht genau eine Bedingung</translation>
+    </message>
+    <message>
+        <source>evaluator &apos;%1&apos; is not valid</source>
+        <translation>evaluator „%1“ ist ungültig</translation>
+    </message>
+    <message>
+        <source>invalid command type in expression &apos;%1&apos;: no expression command type in query for refId %2</source>
+        <translation>ungültiger Typ im Ausdruck „%1“: Die Abfrage mit der refId %2 nennt keinen Ausdruckstyp</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a recognized expression type</source>
+        <translation>„%1“ ist kein bekannter Ausdruckstyp</translation>
+    </message>
+    <message>
+        <source>failed to parse expression &apos;%1&apos;: %L2</source>
+        <translation>der Ausdruck „%1“ ist nicht lesbar: %L2</translation>
+    </message>
+    <message>
+        <source>unable to find dependent node &apos;%1&apos;</source>
+        <translation>die benötigte Abfrage „%1“ gibt es nicht</translation>
+    </message>
+    <message>
+        <source>expression &apos;%1&apos; cannot reference itself. Must be query or another expression</source>
+        <translation>der Ausdruck „%1“ darf nicht auf sich selbst verweisen, nur auf eine Abfrage oder einen anderen Ausdruck</translation>
+    </message>
+    <message>
+        <source>[sse.dependencyError] did not execute expression [%1] due to a failure of the dependent expression or query [%2]</source>
+        <translation>der Ausdruck [%1] wurde nicht ausgeführt, da [%2] gescheitert ist, wovon er abhängt</translation>
+    </message>
+    <message>
+        <source>an operator or the end</source>
+        <translation>ein Operator oder das Ende</translation>
+    </message>
+    <message>
+        <source>a number, a variable such as $A, a function or (</source>
+        <translation>eine Zahl, eine Variable wie $A, eine Funktion oder (</translation>
+    </message>
+    <message>
+        <source>the name of a query after $</source>
+        <translation>der Name einer Abfrage nach $</translation>
+    </message>
+    <message>
+        <source>a function that exists, not &quot;%1&quot;</source>
+        <translation>eine Funktion, die es gibt, nicht „%1“</translation>
+    </message>
+    <message>
+        <source>at character %1: expected %L2</source>
+        <translation>bei Zeichen %1: erwartet wird %L2</translation>
+    </message>
+    <message>
+        <source>at character %1: nested more than %2 levels deep</source>
+        <translation>bei Zeichen %1: tiefer als %2 Ebenen verschachtelt</translation>
+    </message>
+    <message>
+        <source>the expression has %1 characters: at most %2 are accepted</source>
+        <translation>der Ausdruck hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>The data of query %1 has no number column, so it cannot be used in an expression</source>
+        <translation>Die Daten der Abfrage %1 haben keine Zahlenspalte und lassen sich daher in keinem Ausdruck verwenden</translation>
+    </message>
+    <message>
+        <source>%1 and %2 series cannot be combined: at most %3 pairs are tried</source>
+        <translation>%1 und %2 Serien lassen sich nicht verknüpfen: Versucht werden höchstens %3 Paare</translation>
+    </message>
+    <message>
+        <source>the result has more than %1 points</source>
+        <translation>das Ergebnis hat mehr als %1 Punkte</translation>
+    </message>
+    <message>
+        <source>the series cannot be sampled further; the time range is shorter than the interval</source>
+        <translation>die Serie lässt sich nicht weiter abtasten; der Zeitraum ist kürzer als das Intervall</translation>
+    </message>
+    <message>
+        <source>a window of %1 ms gives more than %2 points</source>
+        <translation>ein Fenster von %1 ms ergibt mehr als %2 Punkte</translation>
+    </message>
+    <message>
+        <source>Reduce operation is not needed. Input query or expression %1 is already reduced data.</source>
+        <translation>Das Reduzieren ist unnötig: Die Daten von %1 sind schon reduziert.</translation>
+    </message>
+    <message>
+        <source>can only resample type series, got a number</source>
+        <translation>neu abtasten lassen sich nur Serien; erhalten: eine Zahl</translation>
+    </message>
+    <message>
+        <source>Only the first 100,000 series are shown.</source>
+        <translation>Nur die ersten 100.000 Serien werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>Query %1: target is empty: expected a path such as servers.*.load, or a function</source>
+        <translation>Abfrage %1: target ist leer: Erwartet wird ein Pfad wie servers.*.load oder eine Funktion</translation>
+    </message>
+    <message>
+        <source>Successfully connected to Graphite.</source>
+        <translation>Die Verbindung zu Graphite steht.</translation>
+    </message>
+    <message>
+        <source>InfluxDB refused our token (HTTP status %1)</source>
+        <translation>InfluxDB hat unser Token abgelehnt (HTTP-Status %1)</translation>
+    </message>
+    <message>
+        <source>InfluxDB refused our credentials (HTTP status %1)</source>
+        <translation>InfluxDB hat unsere Zugangsdaten abgelehnt (HTTP-Status %1)</translation>
+    </message>
+    <message>
+        <source>datasource is working. %1 %2 found</source>
+        <translation>Die Datenquelle funktioniert. Gefunden: %1 %2</translation>
+    </message>
+    <message>
+        <source>Query %1: expected query text, or a measurement and what to select</source>
+        <translation>Abfrage %1: erwartet wird ein Abfragetext oder ein Measurement mit einer Auswahl</translation>
+    </message>
+    <message>
+        <source>Query %1: expr is empty: expected a LogQL expression</source>
+        <translation>Abfrage %1: expr ist leer: Erwartet wird ein LogQL-Ausdruck</translation>
+    </message>
+    <message>
+        <source>The variable&apos;s query: expected label_names(), label_values(label) or label_values({…}, label)</source>
+        <translation>Die Abfrage der Variablen: Erwartet wird label_names(), label_values(label) oder label_values({…}, label)</translation>
+    </message>
+    <message>
+        <source>The answer has more than the %1 points that are accepted</source>
+        <translation>Die Antwort hat mehr als die erlaubten %1 Punkte</translation>
+    </message>
+    <message>
+        <source>Successfully queried the Prometheus API.</source>
+        <translation>Die Prometheus-API hat geantwortet.</translation>
+    </message>
+    <message>
+        <source>Only the first %1 rows are shown: choose a shorter time range or fewer series.</source>
+        <translation>Nur die ersten %1 Zeilen werden gezeigt: Wählen Sie einen kürzeren Zeitraum oder weniger Serien.</translation>
+    </message>
+    <message>
+        <source>Query %1: expr is empty: expected a PromQL expression</source>
+        <translation>Abfrage %1: expr ist leer: Erwartet wird ein PromQL-Ausdruck</translation>
+    </message>
+    <message>
+        <source>expected a label, or a selector and a label, got &quot;%1&quot;</source>
+        <translation>erwartet wird ein Label oder ein Selektor mit einem Label; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>The variable&apos;s query is empty: expected label_values(…), label_names(), metrics(…), query_result(…) or a selector</source>
+        <translation>Die Abfrage der Variablen ist leer: Erwartet wird label_values(…), label_names(), metrics(…), query_result(…) oder ein Selektor</translation>
+    </message>
+    <message>
+        <source>the client library does not start</source>
+        <translation>die Client-Bibliothek startet nicht</translation>
+    </message>
+    <message>
+        <source>the server offers no TLS</source>
+        <translation>der Server bietet kein TLS an</translation>
+    </message>
+    <message>
+        <source>COPY from or to the client is not possible</source>
+        <translation>COPY vom oder zum Client ist nicht möglich</translation>
+    </message>
+    <message>
+        <source>the connection was lost</source>
+        <translation>die Verbindung ging verloren</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; could not be reached</source>
+        <translation>Die Datenquelle „%1“ war nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: failed to connect: %2</source>
+        <translation>Datenquelle „%1“: Verbindung gescheitert: %2</translation>
+    </message>
+    <message>
+        <source>db query error: %1</source>
+        <translation>Fehler der Datenbankabfrage: %1</translation>
+    </message>
+    <message>
+        <source>db has no time column: no time column found; expected times in a column named time, or the format table</source>
+        <translation>keine Zeitspalte gefunden; erwartet werden Zeiten in einer Spalte namens time oder das Format Tabelle</translation>
+    </message>
+    <message>
+        <source>Only the first 10,000 series are shown: each combination of the text columns is one.</source>
+        <translation>Nur die ersten 10.000 Serien werden gezeigt: Jede Kombination der Textspalten ist eine.</translation>
+    </message>
+    <message>
+        <source>Gaps are not filled, since that would make more than 2,000,000 points: choose a longer interval.</source>
+        <translation>Lücken werden nicht gefüllt, da das mehr als 2.000.000 Punkte ergäbe: Wählen Sie ein längeres Intervall.</translation>
+    </message>
+    <message>
+        <source>interpolation failed: %L1</source>
+        <translation>das Einsetzen ist gescheitert: %L1</translation>
+    </message>
+    <message>
+        <source>macro __%1 stands within three others</source>
+        <translation>das Makro __%1 steht in drei anderen</translation>
+    </message>
+    <message>
+        <source>macro __%1 lacks its closing bracket</source>
+        <translation>dem Makro __%1 fehlt die schließende Klammer</translation>
+    </message>
+    <message>
+        <source>unknown macro &quot;__%1&quot;</source>
+        <translation>unbekanntes Makro „__%1“</translation>
+    </message>
+    <message>
+        <source>missing time column argument for macro __%1</source>
+        <translation>dem Makro __%1 fehlt die Zeitspalte als Argument</translation>
+    </message>
+    <message>
+        <source>macro __%1 needs time column and interval and optional fill value</source>
+        <translation>das Makro __%1 braucht Zeitspalte und Intervall, wahlweise einen Füllwert</translation>
+    </message>
+    <message>
+        <source>error parsing interval %1: expected one like 5m</source>
+        <translation>das Intervall %1 ist nicht lesbar: Erwartet wird eines wie 5m</translation>
+    </message>
+    <message>
+        <source>error parsing fill value %1: expected NULL, previous or a number</source>
+        <translation>der Füllwert %1 ist nicht lesbar: Erwartet wird NULL, previous oder eine Zahl</translation>
+    </message>
+    <message>
+        <source>The answer is larger than the %1 MiB that are accepted</source>
+        <translation>Die Antwort ist größer als die erlaubten %1 MiB</translation>
+    </message>
+    <message>
+        <source>The query was cancelled</source>
+        <translation>Die Abfrage wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; did not answer within %2 s</source>
+        <translation>Die Datenquelle „%1“ hat nicht innerhalb von %2 s geantwortet</translation>
+    </message>
+    <message>
+        <source>%1 queries wait for data source &quot;%2&quot; already</source>
+        <translation>%1 Abfragen warten schon auf die Datenquelle „%2“</translation>
+    </message>
+    <message>
+        <source>%L1 The transaction was rolled back.</source>
+        <translation>%L1 Die Transaktion wurde zurückgerollt.</translation>
+    </message>
+    <message>
+        <source>the SQL row limit</source>
+        <translation>die SQL-Zeilengrenze</translation>
+    </message>
+    <message>
+        <source>the limit of 64 MiB</source>
+        <translation>die Grenze von 64 MiB</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: %L2</source>
+        <translation>Datenquelle „%1“: %L2</translation>
+    </message>
+    <message>
+        <source>sslmode is &quot;%1&quot;: expected one of %2</source>
+        <translation>sslmode ist „%1“: Erwartet wird eines von %2</translation>
+    </message>
+    <message>
+        <source>%1 names a file of the server: expected its content in secureJsonData.%2</source>
+        <translation>%1 nennt eine Datei des Servers: Erwartet wird ihr Inhalt in secureJsonData.%2</translation>
+    </message>
+    <message>
+        <source>url has no host: expected host:port, and no socket of the server</source>
+        <translation>url hat keinen Host: Erwartet wird host:port, kein Socket des Servers</translation>
+    </message>
+    <message>
+        <source>user is empty: expected the name of an account of the database</source>
+        <translation>user ist leer: Erwartet wird der Name eines Kontos der Datenbank</translation>
+    </message>
+    <message>
+        <source>rawSql has the character U+0000: expected text</source>
+        <translation>rawSql enthält das Zeichen U+0000: Erwartet wird Text</translation>
+    </message>
+    <message>
+        <source>CSV row %1 has %2 cells: expected at most %3, as the first row has</source>
+        <translation>CSV-Zeile %1 hat %2 Zellen: Erwartet werden höchstens %3, wie in der ersten Zeile</translation>
+    </message>
+    <message>
+        <source>The CSV text has more than %1 rows</source>
+        <translation>Der CSV-Text hat mehr als %1 Zeilen</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number: expected numbers and null, separated by commas</source>
+        <translation>„%1“ ist keine Zahl: Erwartet werden Zahlen und null, durch Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>timeStep and the number of values must be above 0</source>
+        <translation>timeStep und die Zahl der Werte müssen über 0 liegen</translation>
+    </message>
+    <message>
+        <source>a list of queries</source>
+        <translation>eine Liste von Abfragen</translation>
+    </message>
+    <message>
+        <source>at most 40 characters</source>
+        <translation>ein Text mit höchstens 40 Zeichen</translation>
+    </message>
+    <message>
+        <source>Query in query history not found</source>
+        <translation>Abfrage im Verlauf nicht gefunden</translation>
+    </message>
+    <message>
+        <source>a whole number from 0, or -1 for no limit</source>
+        <translation>eine ganze Zahl ab 0 oder -1 für unbegrenzt</translation>
+    </message>
+    <message>
+        <source>Quotas not enabled</source>
+        <translation>Kontingente sind nicht eingeschaltet</translation>
+    </message>
+    <message>
+        <source>user not found</source>
+        <translation>Benutzer nicht gefunden</translation>
+    </message>
+    <message>
+        <source>quota target &quot;%1&quot; is not known: expected one of %2</source>
+        <translation>das Kontingent „%1“ ist unbekannt: Erwartet wird eines von %2</translation>
+    </message>
+    <message>
+        <source>%1 Quota reached</source>
+        <translation>Das Kontingent %1 ist ausgeschöpft</translation>
+    </message>
+    <message>
+        <source>the renderer could not be started: %1</source>
+        <translation>der Renderer ließ sich nicht starten: %1</translation>
+    </message>
+    <message>
+        <source>the renderer ended without a picture: see the node&apos;s standard error</source>
+        <translation>der Renderer endete ohne Bild: Sehen Sie in der Fehlerausgabe des Knotens nach</translation>
+    </message>
+    <message>
+        <source>the picture was broken off</source>
+        <translation>das Bild wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>the panels hold more than %1 MiB: draw fewer of them</source>
+        <translation>die Panels enthalten mehr als %1 MiB: Zeichnen Sie weniger davon</translation>
+    </message>
+    <message>
+        <source>this node draws %1 pictures already: try again in a moment</source>
+        <translation>dieser Knoten zeichnet schon %1 Bilder: Versuchen Sie es gleich noch einmal</translation>
+    </message>
+    <message>
+        <source>this node draws no pictures: expected metrics-dashboard-renderer beside its program</source>
+        <translation>dieser Knoten zeichnet keine Bilder: Neben seinem Programm wird metrics-dashboard-renderer erwartet</translation>
+    </message>
+    <message>
+        <source>the picture was not drawn</source>
+        <translation>das Bild wurde nicht gezeichnet</translation>
+    </message>
+    <message>
+        <source>the data sources have not answered</source>
+        <translation>die Datenquellen haben nicht geantwortet</translation>
+    </message>
+    <message>
+        <source>%L1 within the timeout of %2 s</source>
+        <translation>%L1 (Zeitlimit: %2 s)</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;: expected %L3</source>
+        <translation>%1 ist „%2“: Erwartet wird %L3</translation>
+    </message>
+    <message>
+        <source>a number from %1 to %2</source>
+        <translation>eine Zahl von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>the id of a panel, such as 2 or panel-2</source>
+        <translation>die id eines Panels, etwa 2 oder panel-2</translation>
+    </message>
+    <message>
+        <source>Limit is above maximum allowed (5000), use page parameter to access hits beyond limit</source>
+        <translation>limit liegt über dem Höchstwert (5000); weitere Treffer erreichen Sie mit dem Parameter page</translation>
+    </message>
+    <message>
+        <source>search supports UIDs or IDs, not both</source>
+        <translation>die Suche nimmt UIDs oder IDs, nicht beides</translation>
+    </message>
+    <message>
+        <source>Query %1, %L2</source>
+        <translation>Abfrage %1, %L2</translation>
+    </message>
+    <message>
+        <source>The nodes write their key figures every 15 s.</source>
+        <translation>Die Knoten schreiben ihre Kennzahlen alle 15 s.</translation>
+    </message>
+    <message>
+        <source>expected a selector such as md_up</source>
+        <translation>erwartet wird ein Selektor wie md_up</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 samples of nodes</source>
+        <translation>Der Zeitraum hat mehr als %1 Messwerte von Knoten</translation>
+    </message>
+    <message>
+        <source>a metric, a function, a number or (</source>
+        <translation>eine Metrik, eine Funktion, eine Zahl oder (</translation>
+    </message>
+    <message>
+        <source>a function of the self metrics (%1)</source>
+        <translation>eine Funktion der eigenen Metriken (%1)</translation>
+    </message>
+    <message>
+        <source>a selector without a window</source>
+        <translation>ein Selektor ohne Fenster</translation>
+    </message>
+    <message>
+        <source>a selector with a window such as x[5m]</source>
+        <translation>ein Selektor mit einem Fenster wie x[5m]</translation>
+    </message>
+    <message>
+        <source>a label or )</source>
+        <translation>ein Label oder )</translation>
+    </message>
+    <message>
+        <source>a metric or a matcher</source>
+        <translation>eine Metrik oder eine Bedingung</translation>
+    </message>
+    <message>
+        <source>a label or }</source>
+        <translation>ein Label oder }</translation>
+    </message>
+    <message>
+        <source>a duration such as 5m and ]</source>
+        <translation>eine Dauer wie 5m und ]</translation>
+    </message>
+    <message>
+        <source>a text in quotes</source>
+        <translation>ein Text in Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>the closing quote</source>
+        <translation>das schließende Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>%L1, not &quot;%2&quot;</source>
+        <translation>%L1, nicht „%2“</translation>
+    </message>
+    <message>
+        <source>at most %1 levels of nesting</source>
+        <translation>eine Verschachtelung von höchstens %1 Ebenen</translation>
+    </message>
+    <message>
+        <source>the query has %1 characters: at most %2 are accepted</source>
+        <translation>die Abfrage hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>%1 series at %2 times: at most %3 points are calculated</source>
+        <translation>%1 Serien zu %2 Zeiten: Berechnet werden höchstens %3 Punkte</translation>
+    </message>
+    <message>
+        <source>a selector with a window needs a function such as rate around it</source>
+        <translation>ein Selektor mit Fenster muss in einer Funktion wie rate stehen</translation>
+    </message>
+    <message>
+        <source>%1 needs series, not a number</source>
+        <translation>%1 braucht Serien, keine Zahl</translation>
+    </message>
+    <message>
+        <source>Invalid role specified</source>
+        <translation>Die angegebene Rolle ist ungültig</translation>
+    </message>
+    <message>
+        <source>Number of seconds before expiration should be set</source>
+        <translation>Die Gültigkeitsdauer in Sekunden muss angegeben werden</translation>
+    </message>
+    <message>
+        <source>Number of seconds before expiration is greater than the global limit</source>
+        <translation>Die Gültigkeitsdauer liegt über der allgemeinen Grenze</translation>
+    </message>
+    <message>
+        <source>invalid SecondsToLive value</source>
+        <translation>ungültiger Wert für SecondsToLive</translation>
+    </message>
+    <message>
+        <source>service account token with given name already exists in the organization</source>
+        <translation>ein Dienstkonto-Token mit diesem Namen gibt es in der Organisation schon</translation>
+    </message>
+    <message>
+        <source>negative value for SecondsToLive</source>
+        <translation>negativer Wert für SecondsToLive</translation>
+    </message>
+    <message>
+        <source>API key, organization ID and name must be unique</source>
+        <translation>Einen API-Schlüssel mit diesem Namen gibt es in der Organisation schon</translation>
+    </message>
+    <message>
+        <source>Failed to delete service account token</source>
+        <translation>Das Token des Dienstkontos wurde nicht gelöscht</translation>
+    </message>
+    <message>
+        <source>Failed to delete API key</source>
+        <translation>Der API-Schlüssel wurde nicht gelöscht</translation>
+    </message>
+    <message>
+        <source>invalid role specified</source>
+        <translation>die angegebene Rolle ist ungültig</translation>
+    </message>
+    <message>
+        <source>Failed to retrieve service account</source>
+        <translation>Dienstkonto nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Failed to create service account: service account already exists</source>
+        <translation>Das Dienstkonto wurde nicht angelegt: Es existiert schon</translation>
+    </message>
+    <message>
+        <source>Too many unknown tokens: try again in 10 seconds</source>
+        <translation>Zu viele unbekannte Tokens: Versuchen Sie es in 10 Sekunden noch einmal</translation>
+    </message>
+    <message>
+        <source>Invalid username or password</source>
+        <translation>Benutzername oder Passwort ist falsch</translation>
+    </message>
+    <message>
+        <source>bad login data</source>
+        <translation>ungültige Anmeldedaten</translation>
+    </message>
+    <message>
+        <source>Invalid or expired sign-in code</source>
+        <translation>Der Anmeldecode ist ungültig oder abgelaufen</translation>
+    </message>
+    <message>
+        <source>the counters of failed sign-ins are deleted as fast as they are made</source>
+        <translation>die Zähler gescheiterter Anmeldungen werden so schnell gelöscht, wie sie entstehen</translation>
+    </message>
+    <message>
+        <source>invalid API key</source>
+        <translation>ungültiger API-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Revoked token</source>
+        <translation>Das Token ist widerrufen</translation>
+    </message>
+    <message>
+        <source>Expired API key</source>
+        <translation>Der API-Schlüssel ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>Service account is disabled</source>
+        <translation>Das Dienstkonto ist deaktiviert</translation>
+    </message>
+    <message>
+        <source>Invalid Basic Auth Header</source>
+        <translation>Ungültiger Basic-Auth-Header</translation>
+    </message>
+    <message>
+        <source>You cannot logout yourself</source>
+        <translation>Sie können sich hier nicht selbst abmelden</translation>
+    </message>
+    <message>
+        <source>Cannot revoke active user auth token</source>
+        <translation>Die Sitzung, die Sie gerade nutzen, lässt sich nicht widerrufen</translation>
+    </message>
+    <message>
+        <source>Token revoked</source>
+        <translation>Das Token wurde widerrufen</translation>
+    </message>
+    <message>
+        <source>the new session is gone</source>
+        <translation>die neue Sitzung ist verschwunden</translation>
+    </message>
+    <message>
+        <source>User auth token not found</source>
+        <translation>Sitzung nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Path should be relative</source>
+        <translation>Der Pfad muss relativ sein</translation>
+    </message>
+    <message>
+        <source>Invalid short URL path</source>
+        <translation>Ungültiger Pfad für einen Kurzlink</translation>
+    </message>
+    <message>
+        <source>The snapshot would be larger than %1 MiB: take it of one panel, or choose fewer series.</source>
+        <translation>Der Snapshot wäre größer als %1 MiB: Nehmen Sie ihn von einem Panel auf, oder wählen Sie weniger Serien.</translation>
+    </message>
+    <message>
+        <source>External dashboard creation is disabled</source>
+        <translation>Externe Snapshots sind ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>seconds, or 0 for never</source>
+        <translation>eine Zahl von Sekunden oder 0 für nie</translation>
+    </message>
+    <message>
+        <source>expected at most %1 letters, digits, hyphens or underscores</source>
+        <translation>erwartet werden höchstens %1 Buchstaben, Ziffern, Bindestriche oder Unterstriche</translation>
+    </message>
+    <message>
+        <source>Snapshot not found</source>
+        <translation>Snapshot nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Dashboard Snapshots are disabled</source>
+        <translation>Snapshots von Dashboards sind ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>A snapshot with this key or deleteKey already exists</source>
+        <translation>Einen Snapshot mit diesem key oder deleteKey gibt es schon</translation>
+    </message>
+    <message>
+        <source>Access denied to this snapshot</source>
+        <translation>Kein Zugriff auf diesen Snapshot</translation>
+    </message>
+    <message>
+        <source>Invalid dashboard ID</source>
+        <translation>Ungültige Dashboard-ID</translation>
+    </message>
+    <message>
+        <source>Team not found</source>
+        <translation>Team nicht gefunden</translation>
+    </message>
+    <message>
+        <source>email must have at most %1 characters</source>
+        <translation>die E-Mail-Adresse darf höchstens %1 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>Team member not found.</source>
+        <translation>Teammitglied nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Failed to delete Team. ID not found</source>
+        <translation>Das Team wurde nicht gelöscht: ID nicht gefunden</translation>
+    </message>
+    <message>
+        <source>failed to set user permission: user %1 is no member of this organization</source>
+        <translation>Berechtigung nicht gesetzt: Benutzer %1 ist kein Mitglied dieser Organisation</translation>
+    </message>
+    <message>
+        <source>%1 is no member of this organization</source>
+        <translation>%1 ist kein Mitglied dieser Organisation</translation>
+    </message>
+    <message>
+        <source>New password too short</source>
+        <translation>Das neue Passwort ist zu kurz</translation>
+    </message>
+    <message>
+        <source>Invalid old password</source>
+        <translation>Das alte Passwort ist falsch</translation>
+    </message>
+    <message>
+        <source>Validation error, need to specify either username or email</source>
+        <translation>Benutzername oder E-Mail-Adresse muss angegeben werden</translation>
+    </message>
+    <message>
+        <source>the password has %1 bytes: at most %2 are accepted</source>
+        <translation>das Passwort hat %1 Bytes: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>expected at least %1 characters</source>
+        <translation>erwartet werden mindestens %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>there is an organization &quot;%1&quot; already, so the user cannot have one of that name</source>
+        <translation>eine Organisation „%1“ gibt es schon, daher kann der Benutzer keine mit diesem Namen bekommen</translation>
+    </message>
+    <message>
+        <source>organization not found</source>
+        <translation>Organisation nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Update would result in user login conflict</source>
+        <translation>Dieser Benutzername oder diese E-Mail-Adresse gehört schon jemand anderem</translation>
+    </message>
+    <message>
+        <source>Not a valid organization</source>
+        <translation>Keine gültige Organisation</translation>
+    </message>
+    <message>
+        <source>cannot remove last grafana admin</source>
+        <translation>der letzte Serveradministrator lässt sich nicht entfernen</translation>
+    </message>
+    <message>
+        <source>the integration was deleted</source>
+        <translation>die Integration wurde gelöscht</translation>
+    </message>
+    <message>
+        <source>no contact point has an integration with uid &quot;%1&quot;</source>
+        <translation>kein Kontaktpunkt hat eine Integration mit der uid „%1“</translation>
+    </message>
+    <message>
+        <source>the integration&apos;s type is email, expected one that is reached by HTTP</source>
+        <translation>die Integration ist vom Typ email; erwartet wird eine, die über HTTP erreicht wird</translation>
+    </message>
+    <message>
+        <source>%L1; the file begins with the ``` of Markdown</source>
+        <translation>%L1; die Datei beginnt mit dem ``` von Markdown</translation>
+    </message>
+    <message>
+        <source>%L1; lines are indented with tabs, expected spaces</source>
+        <translation>%L1; Zeilen sind mit Tabulatoren eingerückt, erwartet werden Leerzeichen</translation>
+    </message>
+    <message>
+        <source>%L1; the file has no-break spaces (U+00A0), expected plain ones</source>
+        <translation>%L1; die Datei enthält geschützte Leerzeichen (U+00A0), erwartet werden gewöhnliche</translation>
+    </message>
+    <message>
+        <source>expected at most 64 levels, and aliases that make the file at most ten times as large</source>
+        <translation>erwartet werden höchstens 64 Ebenen und Aliase, die die Datei höchstens verzehnfachen</translation>
+    </message>
+    <message>
+        <source>%1 line %2: %L3</source>
+        <translation>%1 Zeile %2: %L3</translation>
+    </message>
+    <message>
+        <source>%1the file: expected %L2, got %L3</source>
+        <translation>%1die Datei: Erwartet wird %L2; erhalten: %L3</translation>
+    </message>
+    <message>
+        <source>at most %1 MiB and 64 levels</source>
+        <translation>eine Datei mit höchstens %1 MiB und 64 Ebenen</translation>
+    </message>
+    <message>
+        <source>the start was given up</source>
+        <translation>der Start wurde aufgegeben</translation>
+    </message>
+    <message>
+        <source>the lease %1 has another holder by now</source>
+        <translation>die Lease %1 hat inzwischen einen anderen Inhaber</translation>
+    </message>
+    <message>
+        <source>the database does not answer</source>
+        <translation>die Datenbank antwortet nicht</translation>
+    </message>
+    <message>
+        <source>Too many sign-ins at once, please try again</source>
+        <translation>Zu viele Anmeldungen auf einmal; bitte versuchen Sie es noch einmal</translation>
+    </message>
+    <message>
+        <source>any of %1</source>
+        <translation>eines von %1</translation>
+    </message>
+    <message>
+        <source>origin not allowed</source>
+        <translation>diese Herkunft ist nicht erlaubt</translation>
+    </message>
+    <message>
+        <source>malformed request header</source>
+        <translation>fehlerhafter Header der Anfrage</translation>
+    </message>
+    <message>
+        <source>request line is too long</source>
+        <translation>die Anfragezeile ist zu lang</translation>
+    </message>
+    <message>
+        <source>request header is too large</source>
+        <translation>der Header der Anfrage ist zu groß</translation>
+    </message>
+    <message>
+        <source>request body is too large: at most %1 bytes are accepted here</source>
+        <translation>der Inhalt der Anfrage ist zu groß: Erlaubt sind hier höchstens %1 Bytes</translation>
+    </message>
+    <message>
+        <source>too many request bodies at once</source>
+        <translation>zu viele Anfragen mit Inhalt auf einmal</translation>
+    </message>
+    <message>
+        <source>malformed request body</source>
+        <translation>fehlerhafter Inhalt der Anfrage</translation>
+    </message>
+    <message>
+        <source>the request took too long</source>
+        <translation>die Anfrage hat zu lange gedauert</translation>
+    </message>
+    <message>
+        <source>the request did not come in time</source>
+        <translation>die Anfrage kam nicht rechtzeitig an</translation>
+    </message>
+    <message>
+        <source>the server is stopping</source>
+        <translation>der Server fährt herunter</translation>
+    </message>
+    <message>
+        <source>malformed request target</source>
+        <translation>fehlerhaftes Ziel der Anfrage</translation>
+    </message>
+    <message>
+        <source>the server is starting</source>
+        <translation>der Server startet</translation>
+    </message>
+    <message>
+        <source>request bodies must not be compressed</source>
+        <translation>der Inhalt einer Anfrage darf nicht komprimiert sein</translation>
+    </message>
+    <message>
+        <source>a WebSocket needs HTTP/1.1</source>
+        <translation>ein WebSocket braucht HTTP/1.1</translation>
+    </message>
+    <message>
+        <source>%1 is invalid</source>
+        <translation>%1 ist ungültig</translation>
+    </message>
+    <message>
+        <source>expected application/json, got nothing</source>
+        <translation>erwartet wird application/json; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>expected application/json, got %1</source>
+        <translation>erwartet wird application/json; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>the body: %L1</source>
+        <translation>der Inhalt der Anfrage: %L1</translation>
+    </message>
+    <message>
+        <source>Internal Server Error</source>
+        <translation>Interner Serverfehler</translation>
+    </message>
+    <message>
+        <source>Not Found</source>
+        <translation>Nicht gefunden</translation>
+    </message>
+    <message>
+        <source>expected a WebSocket of version 13</source>
+        <translation>erwartet wird ein WebSocket der Version 13</translation>
+    </message>
+    <message>
+        <source>The request could not be started</source>
+        <translation>Die Anfrage ließ sich nicht starten</translation>
+    </message>
+    <message>
+        <source>The request was cancelled</source>
+        <translation>Die Anfrage wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>The node is stopping</source>
+        <translation>Der Knoten fährt herunter</translation>
+    </message>
+    <message>
+        <source>The server</source>
+        <translation>Der Server</translation>
+    </message>
+    <message>
+        <source>too many e-mails wait for the mail server</source>
+        <translation>zu viele E-Mails warten auf den Mailserver</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;: expected an e-mail address such as ada@example.org</source>
+        <translation>„%1“: Erwartet wird eine E-Mail-Adresse wie ada@example.org</translation>
+    </message>
+    <message>
+        <source>the node is stopping</source>
+        <translation>der Knoten fährt herunter</translation>
+    </message>
+    <message>
+        <source>out of memory</source>
+        <translation>kein Speicher mehr frei</translation>
+    </message>
+    <message>
+        <source>the mail server cannot be reached</source>
+        <translation>der Mailserver ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>the mail server does not accept [smtp] user and password: %1</source>
+        <translation>der Mailserver nimmt [smtp] user und password nicht an: %1</translation>
+    </message>
+    <message>
+        <source>the mail server offers no encryption, which [smtp] startTLS_policy or a password demands</source>
+        <translation>der Mailserver bietet keine Verschlüsselung an, die [smtp] startTLS_policy oder ein Passwort verlangt</translation>
+    </message>
+    <message>
+        <source>no encrypted connection to the mail server: %1</source>
+        <translation>keine verschlüsselte Verbindung zum Mailserver: %1</translation>
+    </message>
+    <message>
+        <source>the mail server refused the message: %1</source>
+        <translation>der Mailserver hat die Nachricht abgelehnt: %1</translation>
+    </message>
+    <message>
+        <source>the mail server does not take the message now: %1</source>
+        <translation>der Mailserver nimmt die Nachricht gerade nicht an: %1</translation>
+    </message>
+    <message>
+        <source>the mail server did not say whether it took the message</source>
+        <translation>der Mailserver hat nicht gesagt, ob er die Nachricht angenommen hat</translation>
+    </message>
+    <message>
+        <source>the mail server does not answer</source>
+        <translation>der Mailserver antwortet nicht</translation>
+    </message>
+    <message>
+        <source>%L1 could not be reached</source>
+        <translation>%L1 war nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Out of memory</source>
+        <translation>Kein Speicher mehr frei</translation>
+    </message>
+    <message>
+        <source>header &quot;%1&quot;: expected a name without &apos;:&apos; and a value of one line</source>
+        <translation>Header „%1“: Erwartet werden ein Name ohne „:“ und ein einzeiliger Wert</translation>
+    </message>
+    <message>
+        <source>%L1 did not answer within %2 s</source>
+        <translation>%L1 hat nicht innerhalb von %2 s geantwortet</translation>
+    </message>
+    <message>
+        <source>%L1 gave an answer that is not valid HTTP</source>
+        <translation>%L1 gab eine Antwort, die kein gültiges HTTP ist</translation>
+    </message>
+    <message>
+        <source>The TLS certificates do not fit: check CA certificate, server name, client certificate and key</source>
+        <translation>Die TLS-Zertifikate passen nicht: Prüfen Sie CA-Zertifikat, Servernamen, Client-Zertifikat und Schlüssel</translation>
+    </message>
+    <message>
+        <source>%L1 broke off, or its answer is not valid HTTP</source>
+        <translation>%L1 hat abgebrochen, oder die Antwort ist kein gültiges HTTP</translation>
+    </message>
+    <message>
+        <source>there is no such file that the user who runs this may read</source>
+        <translation>es gibt keine solche Datei, die der ausführende Benutzer lesen darf</translation>
+    </message>
+    <message>
+        <source>%1 at %2 cannot be used: %L3</source>
+        <translation>%1 unter %2 ist nicht nutzbar: %L3</translation>
+    </message>
+    <message>
+        <source>no database host is configured</source>
+        <translation>es ist kein Datenbank-Host eingestellt</translation>
+    </message>
+    <message>
+        <source>text must not contain the character U+0000</source>
+        <translation>Text darf das Zeichen U+0000 nicht enthalten</translation>
+    </message>
+    <message>
+        <source>unknown parameter &quot;%1&quot;, expected sslmode, sslrootcert, sslcert, sslkey or host</source>
+        <translation>unbekannter Parameter „%1“; erwartet wird sslmode, sslrootcert, sslcert, sslkey oder host</translation>
+    </message>
+    <message>
+        <source>database type &quot;%1&quot; is unknown, expected sqlite3, postgres or mysql</source>
+        <translation>der Datenbanktyp „%1“ ist unbekannt; erwartet wird sqlite3, postgres oder mysql</translation>
+    </message>
+    <message>
+        <source>ssl_mode &quot;%1&quot; is unknown, expected disable, allow, prefer, require, verify-ca or verify-full</source>
+        <translation>ssl_mode „%1“ ist unbekannt; erwartet wird disable, allow, prefer, require, verify-ca oder verify-full</translation>
+    </message>
+    <message>
+        <source>expected postgres://…, mysql://… or sqlite3:///path</source>
+        <translation>erwartet wird postgres://…, mysql://… oder sqlite3:///pfad</translation>
+    </message>
+    <message>
+        <source>expected the path of a file after sqlite3://</source>
+        <translation>nach sqlite3:// wird der Pfad einer Datei erwartet</translation>
+    </message>
+    <message>
+        <source>expected the database&apos;s name after the host, as in …@host:port/name</source>
+        <translation>nach dem Host wird der Name der Datenbank erwartet, wie in …@host:port/name</translation>
+    </message>
+    <message>
+        <source>the database holds tables of another program, such as &quot;%1&quot;; expected an empty database</source>
+        <translation>die Datenbank enthält Tabellen eines anderen Programms, etwa „%1“; erwartet wird eine leere Datenbank</translation>
+    </message>
+    <message>
+        <source>%1 holds the migration lock of the database, and nothing moved for %2 s</source>
+        <translation>%1 hält die Migrationssperre der Datenbank, und seit %2 s geht nichts voran</translation>
+    </message>
+    <message>
+        <source>waits for %1, which migrates the database</source>
+        <translation>wartet auf %1, wo die Datenbank migriert wird</translation>
+    </message>
+    <message>
+        <source>%1 still runs; upgrade it to release %2, or stop it, before release %3 changes the schema</source>
+        <translation>%1 läuft noch; aktualisieren Sie den Knoten auf Release %2, oder halten Sie ihn an, bevor Release %3 das Schema ändert</translation>
+    </message>
+    <message>
+        <source>An entry with these values exists already</source>
+        <translation>Einen Eintrag mit diesen Werten gibt es schon</translation>
+    </message>
+    <message>
+        <source>The database is busy</source>
+        <translation>Die Datenbank ist beschäftigt</translation>
+    </message>
+    <message>
+        <source>The database does not answer</source>
+        <translation>Die Datenbank antwortet nicht</translation>
+    </message>
+    <message>
+        <source>The database accepts no writes at present</source>
+        <translation>Die Datenbank nimmt zurzeit keine Änderungen an</translation>
+    </message>
+    <message>
+        <source>The database did not finish a statement in time</source>
+        <translation>Die Datenbank hat eine Anweisung nicht rechtzeitig beendet</translation>
+    </message>
+    <message>
+        <source>The disk of the database is full or cannot be written; free some space there</source>
+        <translation>Die Platte der Datenbank ist voll oder nicht beschreibbar; schaffen Sie dort Platz</translation>
+    </message>
+    <message>
+        <source>The database does not confirm commits: its synchronous standby may be gone, or the disk of its log stalls. A change that was under way may still take effect</source>
+        <translation>Die Datenbank bestätigt keine Commits: Vielleicht fehlt ihr synchrones Standby, oder die Platte ihres Logs stockt. Eine laufende Änderung kann noch wirksam werden</translation>
+    </message>
+    <message>
+        <source>The tables of the database are gone, as if it was dropped and made anew. Restore a backup, or run &quot;metrics-dashboard-server migrate&quot; to begin with an empty database; the nodes then serve again by themselves</source>
+        <translation>Die Tabellen der Datenbank sind weg, als wäre sie gelöscht und neu angelegt worden. Spielen Sie eine Sicherung ein, oder beginnen Sie durch „metrics-dashboard-server migrate“ mit einer leeren Datenbank; die Knoten bedienen dann von selbst wieder</translation>
+    </message>
+    <message>
+        <source>The database has no connections or memory left</source>
+        <translation>Die Datenbank hat keine Verbindungen oder keinen Speicher mehr frei</translation>
+    </message>
+    <message>
+        <source>This is more than the database takes at once; raise its setting max_allowed_packet</source>
+        <translation>Das ist mehr, als die Datenbank auf einmal annimmt; erhöhen Sie ihre Einstellung max_allowed_packet</translation>
+    </message>
+    <message>
+        <source>The file of the database is damaged; stop the node and restore a backup</source>
+        <translation>Die Datei der Datenbank ist beschädigt; halten Sie den Knoten an, und spielen Sie eine Sicherung ein</translation>
+    </message>
+    <message>
+        <source>The file of the database was deleted or replaced while the node used it; stop the node, delete the files -wal and -shm beside it, and start the node again</source>
+        <translation>Die Datei der Datenbank wurde gelöscht oder ersetzt, während der Knoten sie nutzte; halten Sie ihn an, löschen Sie die Dateien -wal und -shm daneben, und starten Sie ihn wieder</translation>
+    </message>
+    <message>
+        <source>The database refuses access</source>
+        <translation>Die Datenbank verweigert den Zugriff</translation>
+    </message>
+    <message>
+        <source>The database has forgotten a prepared statement</source>
+        <translation>Die Datenbank hat eine vorbereitete Anweisung vergessen</translation>
+    </message>
+    <message>
+        <source>ssl_mode verify-full is not possible with MySQL, whose Qt driver cannot check the server&apos;s name; use verify-ca with the certificate of an authority of your own</source>
+        <translation>ssl_mode verify-full ist mit MySQL nicht möglich, da dessen Qt-Treiber den Namen des Servers nicht prüfen kann; nutzen Sie verify-ca mit dem Zertifikat einer eigenen Zertifizierungsstelle</translation>
+    </message>
+    <message>
+        <source>it is a Galera cluster (wsrep_on), whose nodes do not share locks; use one primary</source>
+        <translation>es ist ein Galera-Cluster (wsrep_on), dessen Knoten keine Sperren teilen; nutzen Sie einen einzigen Primärserver</translation>
+    </message>
+    <message>
+        <source>it is a multi-primary group (group_replication_single_primary_mode=OFF); use one primary</source>
+        <translation>es ist eine Gruppe mit mehreren Primärservern (group_replication_single_primary_mode=OFF); nutzen Sie einen einzigen</translation>
+    </message>
+    <message>
+        <source>its binlog_format is STATEMENT, which cannot log what nodes write; set binlog_format=ROW</source>
+        <translation>binlog_format ist STATEMENT, womit sich nicht protokollieren lässt, was Knoten schreiben; setzen Sie binlog_format=ROW</translation>
+    </message>
+    <message>
+        <source>it is a replica or read-only</source>
+        <translation>es ist ein Replikat oder schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>it runs with --sysdate-is-now, which makes SYSDATE() stand still; remove that option</source>
+        <translation>der Server läuft mit --sysdate-is-now, wodurch SYSDATE() stillsteht; entfernen Sie diese Option</translation>
+    </message>
+    <message>
+        <source>it offers no TLS, which ssl_mode %1 demands</source>
+        <translation>der Server bietet kein TLS an, das ssl_mode %1 verlangt</translation>
+    </message>
+    <message>
+        <source>the connection is closed</source>
+        <translation>die Verbindung ist geschlossen</translation>
+    </message>
+    <message>
+        <source>larger than max_allowed_packet</source>
+        <translation>größer als max_allowed_packet</translation>
+    </message>
+    <message>
+        <source>the encoding of the database %1 is %2, which cannot hold every character; expected one made with ENCODING &apos;UTF8&apos;</source>
+        <translation>die Kodierung der Datenbank %1 ist %2 und fasst nicht jedes Zeichen; erwartet wird eine, die mit ENCODING &apos;UTF8&apos; angelegt ist</translation>
+    </message>
+    <message>
+        <source>an earlier statement failed</source>
+        <translation>eine frühere Anweisung ist gescheitert</translation>
+    </message>
+    <message>
+        <source>the user that runs this may not read and write %1; make it that user&apos;s file</source>
+        <translation>der ausführende Benutzer darf %1 nicht lesen und schreiben; übereignen Sie ihm die Datei</translation>
+    </message>
+    <message>
+        <source>%L1; put a backup in its place, or move it away to begin with an empty database</source>
+        <translation>%L1; setzen Sie eine Sicherung an ihre Stelle, oder verschieben Sie sie, um mit einer leeren Datenbank zu beginnen</translation>
+    </message>
+    <message>
+        <source>%L1; free some space on its disk</source>
+        <translation>%L1; schaffen Sie Platz auf ihrer Platte</translation>
+    </message>
+    <message>
+        <source>width, height and scale make %1 × %2 pixels: expected at most %3 million, and %4 a side</source>
+        <translation>width, height und scale ergeben %1 × %2 Pixel: Erwartet werden höchstens %3 Millionen und %4 pro Seite</translation>
+    </message>
+    <message>
+        <source>the renderer is short of memory</source>
+        <translation>dem Renderer fehlt Speicher</translation>
+    </message>
+    <message>
+        <source>width %1 makes too many pages: expected at most %2</source>
+        <translation>width %1 ergibt zu viele Seiten: Erwartet werden höchstens %2</translation>
+    </message>
+    <message>
+        <source>panelId is %1: expected a panel that this dashboard shows</source>
+        <translation>panelId ist %1: erwartet wird ein Panel, das dieses Dashboard zeigt</translation>
+    </message>
+    <message>
+        <source>a node with the same identity is running elsewhere</source>
+        <translation>ein Knoten mit derselben Identität läuft anderswo</translation>
+    </message>
+    <message>
+        <source>the database %1 says that it was left for itself; set [database] url</source>
+        <translation>die Datenbank %1 gibt an, zu sich selbst umgezogen zu sein; setzen Sie [database] url</translation>
+    </message>
+    <message>
+        <source>the database was left for %1</source>
+        <translation>die Datenbank ist nach %1 umgezogen</translation>
+    </message>
+    <message>
+        <source>a move from %1 has not finished filling this database; start the node with that one</source>
+        <translation>ein Umzug von %1 hat diese Datenbank nicht fertig gefüllt; starten Sie den Knoten mit jener</translation>
+    </message>
+    <message>
+        <source>the program that copied has said nothing for a minute</source>
+        <translation>das Programm, das kopierte, hat sich eine Minute lang nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>[security] secret_key is not set, and the one that this node has made is not the cluster&apos;s</source>
+        <translation>[security] secret_key ist nicht gesetzt, und der, den dieser Knoten erzeugt hat, ist nicht der des Clusters</translation>
+    </message>
+    <message>
+        <source>[security] secret_key differs from the one that the cluster was made with</source>
+        <translation>[security] secret_key ist nicht der, mit dem der Cluster angelegt wurde</translation>
+    </message>
+    <message>
+        <source>something else</source>
+        <translation>etwas anderes</translation>
+    </message>
+    <message>
+        <source>the body: expected an object, got %L1</source>
+        <translation>der Inhalt der Anfrage: Erwartet wird ein Objekt; erhalten: %L1</translation>
+    </message>
+    <message>
+        <source>expected an object, got %L1</source>
+        <translation>erwartet wird ein Objekt; erhalten: %L1</translation>
+    </message>
+    <message>
+        <source>text without NUL characters</source>
+        <translation>ein Text ohne NUL-Zeichen</translation>
+    </message>
+    <message>
+        <source>text that is not empty</source>
+        <translation>ein Text, der nicht leer ist</translation>
+    </message>
+    <message>
+        <source>expected text</source>
+        <translation>erwartet wird ein Text</translation>
+    </message>
+    <message>
+        <source>a positive whole number</source>
+        <translation>eine positive ganze Zahl</translation>
+    </message>
+    <message>
+        <source>a whole number from 0 to %1</source>
+        <translation>eine ganze Zahl von 0 bis %1</translation>
+    </message>
+    <message>
+        <source>a list of texts</source>
+        <translation>eine Liste von Texten</translation>
+    </message>
+    <message>
+        <source>the body: expected %L1, got %L2</source>
+        <translation>der Inhalt der Anfrage: Erwartet wird %L1; erhalten: %L2</translation>
+    </message>
+    <message>
+        <source>a whole number from %1 to %2</source>
+        <translation>eine ganze Zahl von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>The answer is not as expected: %L1</source>
+        <translation>Die Antwort ist nicht wie erwartet: %L1</translation>
+    </message>
+    <message>
+        <source>another kind of value</source>
+        <translation>eine andere Art von Wert</translation>
+    </message>
+    <message>
+        <source>fields.type &quot;%1&quot;: expected time, number, string, boolean or other</source>
+        <translation>fields.type „%1“: Erwartet wird time, number, string, boolean oder other</translation>
+    </message>
+    <message>
+        <source>expected row numbers of a number field</source>
+        <translation>erwartet werden Zeilennummern eines Zahlenfelds</translation>
+    </message>
+    <message>
+        <source>data.values of field &quot;%1&quot;, row %2: expected a %3 or null</source>
+        <translation>data.values des Felds „%1“, Zeile %2: erwartet wird %3 oder null</translation>
+    </message>
+    <message>
+        <source>expected an object with the fields of a frame</source>
+        <translation>erwartet wird ein Objekt mit den Feldern eines Frames</translation>
+    </message>
+    <message>
+        <source>expected %1 columns, one for each field, got %2</source>
+        <translation>erwartet werden %1 Spalten, eine für jedes Feld; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected columns of equal length, got %1 and %2 rows</source>
+        <translation>erwartet werden gleich lange Spalten; erhalten: %1 und %2 Zeilen</translation>
+    </message>
+    <message>
+        <source>bad request data</source>
+        <translation>Ungültige Angaben</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a duration: expected a number with a unit, such as 30s, 5m or 1h30m</source>
+        <translation>„%1“ ist keine Dauer: Erwartet wird eine Zahl mit Einheit, etwa 30s, 5m oder 1h30m</translation>
+    </message>
+    <message>
+        <source>JSON of %1 bytes: at most %2 are accepted</source>
+        <translation>JSON mit %1 Bytes: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>not valid JSON: %1</source>
+        <translation>kein gültiges JSON: %1</translation>
+    </message>
+    <message>
+        <source>expected a JSON object</source>
+        <translation>erwartet wird ein JSON-Objekt</translation>
+    </message>
+    <message>
+        <source>regular expression: at most %1 bytes are accepted</source>
+        <translation>regulärer Ausdruck: Erlaubt sind höchstens %1 Bytes</translation>
+    </message>
+    <message>
+        <source>regular expression, at character %1: %2</source>
+        <translation>regulärer Ausdruck, bei Zeichen %1: %2</translation>
+    </message>
+    <message>
+        <source>the text begins as %1 and does not go on so: expected it saved as UTF-8</source>
+        <translation>der Text beginnt als %1 und geht nicht so weiter: Speichern Sie ihn als UTF-8</translation>
+    </message>
+    <message>
+        <source>line %1 is not in the encoding UTF-8 but in a code page such as Windows-1252, and does not tell in which: expected it saved as UTF-8</source>
+        <translation>Zeile %1 ist nicht in UTF-8 kodiert, sondern in einer Codepage wie Windows-1252, ohne zu sagen, in welcher: Speichern Sie die Datei als UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2</source>
+        <translation>%1 ist nicht lesbar: %2</translation>
+    </message>
+    <message>
+        <source>%1 is larger than %2 MiB</source>
+        <translation>%1 ist größer als %2 MiB</translation>
+    </message>
+    <message>
+        <source>Expected a time like now-6h, got &quot;%1&quot;</source>
+        <translation>Erwartet wird eine Zeit wie now-6h; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; does not tell day from month: expected %2</source>
+        <translation>bei „%1“ sind Tag und Monat nicht zu unterscheiden: Erwartet wird %2</translation>
+    </message>
+    <message>
+        <source>The range ends (%1) before it begins (%2)</source>
+        <translation>Der Zeitraum endet (%1), bevor er beginnt (%2)</translation>
+    </message>
+    <message>
+        <source>the gazetteer %1 is not built in, only countries.json and usa-states.json are</source>
+        <translation>das Ortsverzeichnis %1 ist nicht eingebaut, nur countries.json und usa-states.json</translation>
+    </message>
+    <message>
+        <source>no fields have latitude and longitude, a geohash or a place to look up</source>
+        <translation>kein Feld enthält Breite und Länge, einen Geohash oder einen Ort zum Nachschlagen</translation>
+    </message>
+    <message>
+        <source>it would give more than %1 cells</source>
+        <translation>sie ergäbe mehr als %1 Zellen</translation>
+    </message>
+    <message>
+        <source>Transformation %1 is left out: %L2.</source>
+        <translation>Die Transformation %1 wird ausgelassen: %L2.</translation>
+    </message>
+    <message>
+        <source>Only the first %1 transformations are carried out.</source>
+        <translation>Nur die ersten %1 Transformationen werden ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Transformation %1 is unknown and left out.</source>
+        <translation>Die Transformation %1 ist unbekannt und wird ausgelassen.</translation>
+    </message>
+    <message>
+        <source>it would give %1 rows of %2 columns; at most %3 cells are possible</source>
+        <translation>sie ergäbe %1 Zeilen mit %2 Spalten; möglich sind höchstens %3 Zellen</translation>
+    </message>
+    <message>
+        <source>%1 needs numbers at two different x or more</source>
+        <translation>%1 braucht Zahlen bei mindestens zwei verschiedenen x</translation>
+    </message>
+    <message>
+        <source>no frame has both xFieldName &quot;%1&quot; and yFieldName &quot;%2&quot;</source>
+        <translation>kein Frame hat sowohl xFieldName „%1“ als auch yFieldName „%2“</translation>
+    </message>
+    <message>
+        <source>it needs the name of the label whose values become columns</source>
+        <translation>sie braucht den Namen des Labels, dessen Werte zu Spalten werden</translation>
+    </message>
+    <message>
+        <source>%1 is not possible, only prepare, heading and distance are</source>
+        <translation>%1 ist nicht möglich, nur prepare, heading und distance</translation>
+    </message>
+    <message>
+        <source>You&apos;ll need additional permissions to perform this action. Permissions needed: %L1</source>
+        <translation>Dafür brauchen Sie weitere Berechtigungen. Nötig: %L1</translation>
+    </message>
+    <message>
+        <source>An override is left out: %L1</source>
+        <translation>Eine Überschreibung wird ausgelassen: %L1</translation>
+    </message>
+    <message>
+        <source>Tab &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <translation>Der Tab „%1“ wiederholt sich für %2 Werte; die ersten %3 werden gezeigt</translation>
+    </message>
+    <message>
+        <source>Row &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <translation>Die Zeile „%1“ wiederholt sich für %2 Werte; die ersten %3 werden gezeigt</translation>
+    </message>
+    <message>
+        <source>Panel &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <translation>Das Panel „%1“ wiederholt sich für %2 Werte; die ersten %3 werden gezeigt</translation>
+    </message>
+    <message>
+        <source>Data source not found: %1</source>
+        <translation>Datenquelle nicht gefunden: %1</translation>
+    </message>
+    <message>
+        <source>target refers to #%1: expected the refId of another query</source>
+        <translation>target verweist auf #%1: Erwartet wird die refId einer anderen Abfrage</translation>
+    </message>
+    <message>
+        <source>target refers to #%1 in a circle, or to more than 200 queries or 1 MiB</source>
+        <translation>target verweist im Kreis auf #%1 oder auf mehr als 200 Abfragen oder 1 MiB</translation>
+    </message>
+    <message>
+        <source>Filter: expected %L1, got &quot;%2&quot;</source>
+        <translation>Filter: Erwartet wird %L1; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>the name of a label</source>
+        <translation>der Name eines Labels</translation>
+    </message>
+    <message>
+        <source>one of = != =~ !~</source>
+        <translation>eines von = != =~ !~</translation>
+    </message>
+    <message>
+        <source>variable %1: expected one of its options, because it is used as it is</source>
+        <translation>Variable %1: erwartet wird eine ihrer Optionen, da sie unverändert eingesetzt wird</translation>
+    </message>
+    <message>
+        <source>The query is longer than 4 MiB with the values of its variables: choose fewer.</source>
+        <translation>Die Abfrage ist mit den Werten ihrer Variablen länger als 4 MiB: Wählen Sie weniger.</translation>
+    </message>
+    <message>
+        <source>The dashboard is stored in schema v2, and its rows and tabs cannot be rearranged in the classic view: read it with ?apiVersion=v2, change that and save it</source>
+        <translation>Das Dashboard ist in Schema v2 gespeichert, und seine Zeilen und Tabs lassen sich in der klassischen Ansicht nicht umordnen: Lesen Sie es mit ?apiVersion=v2, ändern Sie das, und speichern Sie es</translation>
+    </message>
+    <message>
+        <source>The legacy alert of panel &quot;%1&quot; is left out.</source>
+        <translation>Der alte Alarm des Panels „%1“ entfällt.</translation>
+    </message>
+    <message>
+        <source>The variable &quot;%1&quot; has a type that schema v2 lacks.</source>
+        <translation>Die Variable „%1“ hat einen Typ, den Schema v2 nicht kennt.</translation>
+    </message>
+    <message>
+        <source>Panels that the layout does not place are left out.</source>
+        <translation>Panels, die im Layout keinen Platz haben, entfallen.</translation>
+    </message>
+    <message>
+        <source>Variables of rows and tabs become those of the dashboard; of equal names the first counts.</source>
+        <translation>Variablen von Zeilen und Tabs werden zu denen des Dashboards; bei gleichen Namen zählt die erste.</translation>
+    </message>
+    <message>
+        <source>Rules that show or hide are left out.</source>
+        <translation>Regeln zum Ein- und Ausblenden entfallen.</translation>
+    </message>
+    <message>
+        <source>Tabs become rows.</source>
+        <translation>Tabs werden zu Zeilen.</translation>
+    </message>
+    <message>
+        <source>Rows and tabs within others stand one after another.</source>
+        <translation>Verschachtelte Zeilen und Tabs stehen nacheinander.</translation>
+    </message>
+    <message>
+        <source>Rows without a heading get one.</source>
+        <translation>Zeilen ohne Überschrift bekommen eine.</translation>
+    </message>
+    <message>
+        <source>Automatic grids become fixed ones.</source>
+        <translation>Automatische Raster werden zu festen.</translation>
+    </message>
+    <message>
+        <source>%L1 (line %2; JSON has no comments, and no comma before a closing bracket)</source>
+        <translation>%L1 (Zeile %2; JSON kennt keine Kommentare und kein Komma vor einer schließenden Klammer)</translation>
+    </message>
+    <message>
+        <source>apiVersion is &quot;%1&quot;: expected v0alpha1, v1beta1, v1, v2alpha1, v2beta1 or v2</source>
+        <translation>apiVersion ist „%1“: Erwartet wird v0alpha1, v1beta1, v1, v2alpha1, v2beta1 oder v2</translation>
+    </message>
+    <message>
+        <source>queries in one panel</source>
+        <translation>Abfragen in einem Panel</translation>
+    </message>
+    <message>
+        <source>conditions in one rule</source>
+        <translation>Bedingungen in einer Regel</translation>
+    </message>
+    <message>
+        <source>panels in one row</source>
+        <translation>Panels in einer Zeile</translation>
+    </message>
+    <message>
+        <source>quick ranges</source>
+        <translation>Schnellzeiträume</translation>
+    </message>
+    <message>
+        <source>annotation queries</source>
+        <translation>Annotationsabfragen</translation>
+    </message>
+    <message>
+        <source>The library panel &quot;%1&quot; was not found.</source>
+        <translation>Das Bibliothekspanel „%1“ wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>The library panel &quot;%1&quot; is left out: those of one dashboard have at most 16 MiB.</source>
+        <translation>Das Bibliothekspanel „%1“ wird ausgelassen: Die eines Dashboards haben zusammen höchstens 16 MiB.</translation>
+    </message>
+    <message>
+        <source>The variable refers to itself by way of others</source>
+        <translation>Die Variable verweist über andere auf sich selbst</translation>
+    </message>
+    <message>
+        <source>Variables of type %1 are not supported</source>
+        <translation>Variablen vom Typ %1 werden nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>label is &quot;%1&quot;: expected the name of a label</source>
+        <translation>label ist „%1“: Erwartet wird der Name eines Labels</translation>
+    </message>
+    <message>
+        <source>%L1; the data is shown as a table.</source>
+        <translation>%L1; die Daten werden als Tabelle gezeigt.</translation>
+    </message>
+    <message>
+        <source>No row has a place on the map: %L1</source>
+        <translation>Keine Zeile hat einen Ort auf der Karte: %L1</translation>
+    </message>
+    <message>
+        <source>Some of the data is not on the map: %L1.</source>
+        <translation>Ein Teil der Daten ist nicht auf der Karte: %L1.</translation>
+    </message>
+    <message>
+        <source>%L1: %L2</source>
+        <extracomment>%L1: the name of a field, or what failed; %L2: why</extracomment>
+        <translation>%L1: %L2</translation>
+    </message>
+    <message>
+        <source>%L1.</source>
+        <translation>%L1.</translation>
+    </message>
+    <message>
+        <source>expected %L1</source>
+        <translation>erwartet wird %L1</translation>
+    </message>
+    <message>
+        <source>text</source>
+        <translation>ein Text</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>nichts</translation>
+    </message>
+    <message>
+        <source>user</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>team</source>
+        <translation>Team</translation>
+    </message>
+    <message>
+        <source>No longer: %L1</source>
+        <translation>Behoben: %L1</translation>
+    </message>
+    <message>
+        <source>not taken over: %L1</source>
+        <translation>nicht übernommen: %L1</translation>
+    </message>
+    <message>
+        <source>there is no data source with the uid &quot;%1&quot;: its rules %L2</source>
+        <translation>es gibt keine Datenquelle mit der uid „%1“: Ihre Regeln %L2</translation>
+    </message>
+    <message>
+        <source>invalid alert: %L1</source>
+        <translation>ungültiger Alarm: %L1</translation>
+    </message>
+    <message>
+        <source>The template of &quot;%1&quot; failed, so the built-in text is used (%L2).</source>
+        <translation>Die Vorlage für „%1“ ist gescheitert, daher wird der eingebaute Text verwendet (%L2).</translation>
+    </message>
+    <message>
+        <source>Results have been limited to %1 rows because %L2 was reached.</source>
+        <translation>Das Ergebnis wurde auf %1 Zeilen begrenzt, da %L2 erreicht war.</translation>
+    </message>
+    <message>
+        <source>There are %1 %L2; the first %3 are read</source>
+        <translation>Es sind %1 %L2; die ersten %3 werden gelesen</translation>
+    </message>
+    <message>
+        <source>links</source>
+        <translation>Links</translation>
+    </message>
+    <message>
+        <source>panels</source>
+        <translation>Panels</translation>
+    </message>
+    <message>
+        <source>variables</source>
+        <translation>Variablen</translation>
+    </message>
+    <message>
+        <source>1 alert</source>
+        <translation>1 Alarm</translation>
+    </message>
+    <message>
+        <source>The data source answered HTTP status %1: %2</source>
+        <translation>Die Datenquelle antwortete mit HTTP-Status %1: %2</translation>
+    </message>
+    <message>
+        <source>The layout &quot;%1&quot; is not known; its panels are left out.</source>
+        <translation>Das Layout „%1“ ist unbekannt; seine Panels entfallen.</translation>
+    </message>
+    <message>
+        <source>The element &quot;%1&quot; has a place in the layout, but does not exist.</source>
+        <translation>Das Element „%1“ hat einen Platz im Layout, existiert aber nicht.</translation>
+    </message>
+    <message>
+        <source>The element &quot;%1&quot; is placed too often.</source>
+        <translation>Das Element „%1“ ist zu oft platziert.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 elements are shown.</source>
+        <translation>Die ersten %1 von %2 Elementen werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 connections are shown.</source>
+        <translation>Die ersten %1 von %2 Verbindungen werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 layers are shown.</source>
+        <translation>Die ersten %1 von %2 Ebenen werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 places are shown.</source>
+        <translation>Die ersten %1 von %2 Orten werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 nodes are shown.</source>
+        <translation>Die ersten %1 von %2 Knoten werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 edges are shown.</source>
+        <translation>Die ersten %1 von %2 Kanten werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 points are shown.</source>
+        <translation>Die ersten %1 von %2 Punkten werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>last second</source>
+        <translation>letzte Sekunde</translation>
+    </message>
+    <message>
+        <source>last minute</source>
+        <translation>letzte Minute</translation>
+    </message>
+    <message>
+        <source>last hour</source>
+        <translation>letzte Stunde</translation>
+    </message>
+    <message>
+        <source>last day</source>
+        <translation>letzter Tag</translation>
+    </message>
+    <message>
+        <source>last week</source>
+        <translation>letzte Woche</translation>
+    </message>
+    <message>
+        <source>last month</source>
+        <translation>letzter Monat</translation>
+    </message>
+    <message>
+        <source>last year</source>
+        <translation>letztes Jahr</translation>
+    </message>
+    <message>
+        <source>last %1 seconds</source>
+        <translation>letzte %1 Sekunden</translation>
+    </message>
+    <message>
+        <source>last %1 minutes</source>
+        <translation>letzte %1 Minuten</translation>
+    </message>
+    <message>
+        <source>last %1 hours</source>
+        <translation>letzte %1 Stunden</translation>
+    </message>
+    <message>
+        <source>last %1 days</source>
+        <translation>letzte %1 Tage</translation>
+    </message>
+    <message>
+        <source>last %1 weeks</source>
+        <translation>letzte %1 Wochen</translation>
+    </message>
+    <message>
+        <source>last %1 months</source>
+        <translation>letzte %1 Monate</translation>
+    </message>
+    <message>
+        <source>last %1 years</source>
+        <translation>letzte %1 Jahre</translation>
+    </message>
+    <message>
+        <source>since now%1</source>
+        <translation>seit now%1</translation>
+    </message>
+    <message>
+        <source>until now%1</source>
+        <translation>bis now%1</translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation>Adressen</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>Klasse</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Colour</source>
+        <translation>Farbe</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <translation>Komponente</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <translation>Zustellung</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Devices</source>
+        <translation>Geräte</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Markup</source>
+        <translation>Auszeichnung</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Priorität</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <translation>Empfänger</translation>
+    </message>
+    <message>
+        <source>Responders</source>
+        <translation>Zuständige</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>Schweregrad</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Betreff</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Titel</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>CA-Zertifikat</translation>
     </message>
 </context>
 <context>
@@ -13105,6 +18845,17 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>TemplateForm</name>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>With a sample alert</source>
+        <translation>Mit einem Beispielalarm</translation>
+    </message>
+</context>
+<context>
     <name>Texts</name>
     <message>
         <source>%1 s</source>
@@ -13121,6 +18872,1252 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 d %2 h</source>
         <translation>%1 d %2 h</translation>
+    </message>
+</context>
+<context>
+    <name>TimingForm</name>
+    <message>
+        <source>Times of day</source>
+        <translation>Uhrzeiten</translation>
+    </message>
+    <message>
+        <source>Any; or such as %1</source>
+        <translation>Beliebig; oder etwa %1</translation>
+    </message>
+    <message>
+        <source>Period %1</source>
+        <translation>Zeitraum %1</translation>
+    </message>
+    <message>
+        <source>Days of the week</source>
+        <translation>Wochentage</translation>
+    </message>
+    <message>
+        <source>Days of the month</source>
+        <translation>Tage des Monats</translation>
+    </message>
+    <message>
+        <source>Months</source>
+        <translation>Monate</translation>
+    </message>
+    <message>
+        <source>Years</source>
+        <translation>Jahre</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Zeitzone</translation>
+    </message>
+    <message>
+        <source>UTC; or such as %1</source>
+        <translation>UTC; oder etwa %1</translation>
+    </message>
+    <message>
+        <source>Remove period %1</source>
+        <translation>Zeitraum %1 entfernen</translation>
+    </message>
+    <message>
+        <source>A timing holds during each of its periods. A period holds while all its fields do; an empty one always.</source>
+        <translation>Ein Zeitplan gilt in jedem seiner Zeiträume. Ein Zeitraum gilt, solange alle seine Felder zutreffen; ein leerer immer.</translation>
+    </message>
+    <message>
+        <source>Add period</source>
+        <translation>Periode hinzufügen</translation>
+    </message>
+</context>
+<context>
+    <name>Unit</name>
+    <message>
+        <source>Misc</source>
+        <translation>Sonstige</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Zahl</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Short</source>
+        <translation>Kurz</translation>
+    </message>
+    <message>
+        <source>Short, SI prefixes</source>
+        <translation>Kurz, SI-Präfixe</translation>
+    </message>
+    <message>
+        <source>Percent (0–100)</source>
+        <translation>Prozent (0–100)</translation>
+    </message>
+    <message>
+        <source>Percent (0.0–1.0)</source>
+        <translation>Prozent (0.0–1.0)</translation>
+    </message>
+    <message>
+        <source>Humidity (%H)</source>
+        <translation>Luftfeuchte (%H)</translation>
+    </message>
+    <message>
+        <source>Decibel</source>
+        <translation>Dezibel</translation>
+    </message>
+    <message>
+        <source>Candela (cd)</source>
+        <translation>Candela (cd)</translation>
+    </message>
+    <message>
+        <source>Hexadecimal (0x)</source>
+        <translation>Hexadezimal (0x)</translation>
+    </message>
+    <message>
+        <source>Hexadecimal</source>
+        <translation>Hexadezimal</translation>
+    </message>
+    <message>
+        <source>Scientific</source>
+        <translation>Wissenschaftlich</translation>
+    </message>
+    <message>
+        <source>Grouped thousands</source>
+        <translation>Mit Tausendertrennung</translation>
+    </message>
+    <message>
+        <source>Pixels</source>
+        <translation>Pixel</translation>
+    </message>
+    <message>
+        <source>Acceleration</source>
+        <translation>Beschleunigung</translation>
+    </message>
+    <message>
+        <source>Metres/second²</source>
+        <translation>Meter/Sekunde²</translation>
+    </message>
+    <message>
+        <source>Feet/second²</source>
+        <translation>Fuß/Sekunde²</translation>
+    </message>
+    <message>
+        <source>G</source>
+        <translation>G</translation>
+    </message>
+    <message>
+        <source>Angle</source>
+        <translation>Winkel</translation>
+    </message>
+    <message>
+        <source>Degrees (°)</source>
+        <translation>Grad (°)</translation>
+    </message>
+    <message>
+        <source>Radians</source>
+        <translation>Radiant</translation>
+    </message>
+    <message>
+        <source>Gradian</source>
+        <translation>Gon</translation>
+    </message>
+    <message>
+        <source>Minutes of arc</source>
+        <translation>Bogenminuten</translation>
+    </message>
+    <message>
+        <source>Seconds of arc</source>
+        <translation>Bogensekunden</translation>
+    </message>
+    <message>
+        <source>Area</source>
+        <translation>Fläche</translation>
+    </message>
+    <message>
+        <source>Square metres (m²)</source>
+        <translation>Quadratmeter (m²)</translation>
+    </message>
+    <message>
+        <source>Square feet (ft²)</source>
+        <translation>Quadratfuß (ft²)</translation>
+    </message>
+    <message>
+        <source>Square miles (mi²)</source>
+        <translation>Quadratmeilen (mi²)</translation>
+    </message>
+    <message>
+        <source>Acres (ac)</source>
+        <translation>Acres (ac)</translation>
+    </message>
+    <message>
+        <source>Hectares (ha)</source>
+        <translation>Hektar (ha)</translation>
+    </message>
+    <message>
+        <source>Computation</source>
+        <translation>Rechenleistung</translation>
+    </message>
+    <message>
+        <source>FLOP/s</source>
+        <translation>FLOP/s</translation>
+    </message>
+    <message>
+        <source>MFLOP/s</source>
+        <translation>MFLOP/s</translation>
+    </message>
+    <message>
+        <source>GFLOP/s</source>
+        <translation>GFLOP/s</translation>
+    </message>
+    <message>
+        <source>TFLOP/s</source>
+        <translation>TFLOP/s</translation>
+    </message>
+    <message>
+        <source>PFLOP/s</source>
+        <translation>PFLOP/s</translation>
+    </message>
+    <message>
+        <source>EFLOP/s</source>
+        <translation>EFLOP/s</translation>
+    </message>
+    <message>
+        <source>ZFLOP/s</source>
+        <translation>ZFLOP/s</translation>
+    </message>
+    <message>
+        <source>YFLOP/s</source>
+        <translation>YFLOP/s</translation>
+    </message>
+    <message>
+        <source>Concentration</source>
+        <translation>Konzentration</translation>
+    </message>
+    <message>
+        <source>Parts per million (ppm)</source>
+        <translation>Teile pro Million (ppm)</translation>
+    </message>
+    <message>
+        <source>Parts per billion (ppb)</source>
+        <translation>Teile pro Milliarde (ppb)</translation>
+    </message>
+    <message>
+        <source>Nanogram/cubic metre (ng/m³)</source>
+        <translation>Nanogramm/Kubikmeter (ng/m³)</translation>
+    </message>
+    <message>
+        <source>Nanogram/normal cubic metre (ng/Nm³)</source>
+        <translation>Nanogramm/Normkubikmeter (ng/Nm³)</translation>
+    </message>
+    <message>
+        <source>Microgram/cubic metre (μg/m³)</source>
+        <translation>Mikrogramm/Kubikmeter (μg/m³)</translation>
+    </message>
+    <message>
+        <source>Microgram/normal cubic metre (μg/Nm³)</source>
+        <translation>Mikrogramm/Normkubikmeter (μg/Nm³)</translation>
+    </message>
+    <message>
+        <source>Milligram/cubic metre (mg/m³)</source>
+        <translation>Milligramm/Kubikmeter (mg/m³)</translation>
+    </message>
+    <message>
+        <source>Milligram/normal cubic metre (mg/Nm³)</source>
+        <translation>Milligramm/Normkubikmeter (mg/Nm³)</translation>
+    </message>
+    <message>
+        <source>Gram/cubic metre (g/m³)</source>
+        <translation>Gramm/Kubikmeter (g/m³)</translation>
+    </message>
+    <message>
+        <source>Gram/normal cubic metre (g/Nm³)</source>
+        <translation>Gramm/Normkubikmeter (g/Nm³)</translation>
+    </message>
+    <message>
+        <source>Milligram/decilitre (mg/dL)</source>
+        <translation>Milligramm/Deziliter (mg/dL)</translation>
+    </message>
+    <message>
+        <source>Millimole/litre (mmol/L)</source>
+        <translation>Millimol/Liter (mmol/L)</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>Währung</translation>
+    </message>
+    <message>
+        <source>Dollar ($)</source>
+        <translation>Dollar ($)</translation>
+    </message>
+    <message>
+        <source>Pound (£)</source>
+        <translation>Pfund (£)</translation>
+    </message>
+    <message>
+        <source>Euro (€)</source>
+        <translation>Euro (€)</translation>
+    </message>
+    <message>
+        <source>Yen (¥)</source>
+        <translation>Yen (¥)</translation>
+    </message>
+    <message>
+        <source>Rouble (₽)</source>
+        <translation>Rubel (₽)</translation>
+    </message>
+    <message>
+        <source>Hryvnia (₴)</source>
+        <translation>Hrywnja (₴)</translation>
+    </message>
+    <message>
+        <source>Real (R$)</source>
+        <translation>Real (R$)</translation>
+    </message>
+    <message>
+        <source>Danish krone (kr)</source>
+        <translation>Dänische Krone (kr)</translation>
+    </message>
+    <message>
+        <source>Icelandic króna (kr)</source>
+        <translation>Isländische Krone (kr)</translation>
+    </message>
+    <message>
+        <source>Norwegian krone (kr)</source>
+        <translation>Norwegische Krone (kr)</translation>
+    </message>
+    <message>
+        <source>Swedish krona (kr)</source>
+        <translation>Schwedische Krone (kr)</translation>
+    </message>
+    <message>
+        <source>Czech koruna (czk)</source>
+        <translation>Tschechische Krone (czk)</translation>
+    </message>
+    <message>
+        <source>Swiss franc (CHF)</source>
+        <translation>Schweizer Franken (CHF)</translation>
+    </message>
+    <message>
+        <source>Polish złoty (PLN)</source>
+        <translation>Polnischer Złoty (PLN)</translation>
+    </message>
+    <message>
+        <source>Bitcoin (฿)</source>
+        <translation>Bitcoin (฿)</translation>
+    </message>
+    <message>
+        <source>Milli-bitcoin (mBTC)</source>
+        <translation>Millibitcoin (mBTC)</translation>
+    </message>
+    <message>
+        <source>Micro-bitcoin (μBTC)</source>
+        <translation>Mikrobitcoin (μBTC)</translation>
+    </message>
+    <message>
+        <source>South African rand (R)</source>
+        <translation>Südafrikanischer Rand (R)</translation>
+    </message>
+    <message>
+        <source>Indian rupee (₹)</source>
+        <translation>Indische Rupie (₹)</translation>
+    </message>
+    <message>
+        <source>South Korean won (₩)</source>
+        <translation>Südkoreanischer Won (₩)</translation>
+    </message>
+    <message>
+        <source>Indonesian rupiah (Rp)</source>
+        <translation>Indonesische Rupiah (Rp)</translation>
+    </message>
+    <message>
+        <source>Philippine peso (PHP)</source>
+        <translation>Philippinischer Peso (PHP)</translation>
+    </message>
+    <message>
+        <source>Vietnamese đồng (đ)</source>
+        <translation>Vietnamesischer Đồng (đ)</translation>
+    </message>
+    <message>
+        <source>Turkish lira (₺)</source>
+        <translation>Türkische Lira (₺)</translation>
+    </message>
+    <message>
+        <source>Malaysian ringgit (RM)</source>
+        <translation>Malaysischer Ringgit (RM)</translation>
+    </message>
+    <message>
+        <source>CFP franc (XPF)</source>
+        <translation>CFP-Franc (XPF)</translation>
+    </message>
+    <message>
+        <source>Bulgarian lev (BGN)</source>
+        <translation>Bulgarischer Lew (BGN)</translation>
+    </message>
+    <message>
+        <source>Guaraní (₲)</source>
+        <translation>Guaraní (₲)</translation>
+    </message>
+    <message>
+        <source>Uruguayan peso (UYU)</source>
+        <translation>Uruguayischer Peso (UYU)</translation>
+    </message>
+    <message>
+        <source>New shekel (₪)</source>
+        <translation>Neuer Schekel (₪)</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>Daten</translation>
+    </message>
+    <message>
+        <source>Bytes (IEC)</source>
+        <translation>Byte (IEC)</translation>
+    </message>
+    <message>
+        <source>Bytes (SI)</source>
+        <translation>Byte (SI)</translation>
+    </message>
+    <message>
+        <source>Bits (IEC)</source>
+        <translation>Bit (IEC)</translation>
+    </message>
+    <message>
+        <source>Bits (SI)</source>
+        <translation>Bit (SI)</translation>
+    </message>
+    <message>
+        <source>Kibibytes</source>
+        <translation>Kibibyte</translation>
+    </message>
+    <message>
+        <source>Kilobytes</source>
+        <translation>Kilobyte</translation>
+    </message>
+    <message>
+        <source>Mebibytes</source>
+        <translation>Mebibyte</translation>
+    </message>
+    <message>
+        <source>Megabytes</source>
+        <translation>Megabyte</translation>
+    </message>
+    <message>
+        <source>Gibibytes</source>
+        <translation>Gibibyte</translation>
+    </message>
+    <message>
+        <source>Gigabytes</source>
+        <translation>Gigabyte</translation>
+    </message>
+    <message>
+        <source>Tebibytes</source>
+        <translation>Tebibyte</translation>
+    </message>
+    <message>
+        <source>Terabytes</source>
+        <translation>Terabyte</translation>
+    </message>
+    <message>
+        <source>Pebibytes</source>
+        <translation>Pebibyte</translation>
+    </message>
+    <message>
+        <source>Petabytes</source>
+        <translation>Petabyte</translation>
+    </message>
+    <message>
+        <source>Data rate</source>
+        <translation>Datenrate</translation>
+    </message>
+    <message>
+        <source>Packets/s</source>
+        <translation>Pakete/s</translation>
+    </message>
+    <message>
+        <source>Bytes/s (IEC)</source>
+        <translation>Byte/s (IEC)</translation>
+    </message>
+    <message>
+        <source>Bytes/s (SI)</source>
+        <translation>Byte/s (SI)</translation>
+    </message>
+    <message>
+        <source>Bits/s (IEC)</source>
+        <translation>Bit/s (IEC)</translation>
+    </message>
+    <message>
+        <source>Bits/s (SI)</source>
+        <translation>Bit/s (SI)</translation>
+    </message>
+    <message>
+        <source>Kibibytes/s</source>
+        <translation>Kibibyte/s</translation>
+    </message>
+    <message>
+        <source>Kibibits/s</source>
+        <translation>Kibibit/s</translation>
+    </message>
+    <message>
+        <source>Kilobytes/s</source>
+        <translation>Kilobyte/s</translation>
+    </message>
+    <message>
+        <source>Kilobits/s</source>
+        <translation>Kilobit/s</translation>
+    </message>
+    <message>
+        <source>Mebibytes/s</source>
+        <translation>Mebibyte/s</translation>
+    </message>
+    <message>
+        <source>Mebibits/s</source>
+        <translation>Mebibit/s</translation>
+    </message>
+    <message>
+        <source>Megabytes/s</source>
+        <translation>Megabyte/s</translation>
+    </message>
+    <message>
+        <source>Megabits/s</source>
+        <translation>Megabit/s</translation>
+    </message>
+    <message>
+        <source>Gibibytes/s</source>
+        <translation>Gibibyte/s</translation>
+    </message>
+    <message>
+        <source>Gibibits/s</source>
+        <translation>Gibibit/s</translation>
+    </message>
+    <message>
+        <source>Gigabytes/s</source>
+        <translation>Gigabyte/s</translation>
+    </message>
+    <message>
+        <source>Gigabits/s</source>
+        <translation>Gigabit/s</translation>
+    </message>
+    <message>
+        <source>Tebibytes/s</source>
+        <translation>Tebibyte/s</translation>
+    </message>
+    <message>
+        <source>Tebibits/s</source>
+        <translation>Tebibit/s</translation>
+    </message>
+    <message>
+        <source>Terabytes/s</source>
+        <translation>Terabyte/s</translation>
+    </message>
+    <message>
+        <source>Terabits/s</source>
+        <translation>Terabit/s</translation>
+    </message>
+    <message>
+        <source>Pebibytes/s</source>
+        <translation>Pebibyte/s</translation>
+    </message>
+    <message>
+        <source>Pebibits/s</source>
+        <translation>Pebibit/s</translation>
+    </message>
+    <message>
+        <source>Petabytes/s</source>
+        <translation>Petabyte/s</translation>
+    </message>
+    <message>
+        <source>Petabits/s</source>
+        <translation>Petabit/s</translation>
+    </message>
+    <message>
+        <source>Date and time</source>
+        <translation>Datum und Uhrzeit</translation>
+    </message>
+    <message>
+        <source>ISO</source>
+        <translation>ISO</translation>
+    </message>
+    <message>
+        <source>ISO, no date if today</source>
+        <translation>ISO, heute ohne Datum</translation>
+    </message>
+    <message>
+        <source>US</source>
+        <translation>USA</translation>
+    </message>
+    <message>
+        <source>US, no date if today</source>
+        <translation>USA, heute ohne Datum</translation>
+    </message>
+    <message>
+        <source>Local</source>
+        <translation>Lokal</translation>
+    </message>
+    <message>
+        <source>Local, no date if today</source>
+        <translation>Lokal, heute ohne Datum</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>From now</source>
+        <translation>Relativ zu jetzt</translation>
+    </message>
+    <message>
+        <source>Energy</source>
+        <translation>Energie</translation>
+    </message>
+    <message>
+        <source>Watt (W)</source>
+        <translation>Watt (W)</translation>
+    </message>
+    <message>
+        <source>Kilowatt (kW)</source>
+        <translation>Kilowatt (kW)</translation>
+    </message>
+    <message>
+        <source>Megawatt (MW)</source>
+        <translation>Megawatt (MW)</translation>
+    </message>
+    <message>
+        <source>Gigawatt (GW)</source>
+        <translation>Gigawatt (GW)</translation>
+    </message>
+    <message>
+        <source>Milliwatt (mW)</source>
+        <translation>Milliwatt (mW)</translation>
+    </message>
+    <message>
+        <source>Watt/square metre (W/m²)</source>
+        <translation>Watt/Quadratmeter (W/m²)</translation>
+    </message>
+    <message>
+        <source>Volt-ampere (VA)</source>
+        <translation>Voltampere (VA)</translation>
+    </message>
+    <message>
+        <source>Kilovolt-ampere (kVA)</source>
+        <translation>Kilovoltampere (kVA)</translation>
+    </message>
+    <message>
+        <source>Volt-ampere reactive (VAr)</source>
+        <translation>Voltampere reaktiv (VAr)</translation>
+    </message>
+    <message>
+        <source>Kilovolt-ampere reactive (kVAr)</source>
+        <translation>Kilovoltampere reaktiv (kVAr)</translation>
+    </message>
+    <message>
+        <source>Watt-hour (Wh)</source>
+        <translation>Wattstunde (Wh)</translation>
+    </message>
+    <message>
+        <source>Watt-hour/kilogram (Wh/kg)</source>
+        <translation>Wattstunde/Kilogramm (Wh/kg)</translation>
+    </message>
+    <message>
+        <source>Kilowatt-hour (kWh)</source>
+        <translation>Kilowattstunde (kWh)</translation>
+    </message>
+    <message>
+        <source>Kilowatt-minute (kW-Min)</source>
+        <translation>Kilowattminute (kW-Min)</translation>
+    </message>
+    <message>
+        <source>Megawatt-hour (MWh)</source>
+        <translation>Megawattstunde (MWh)</translation>
+    </message>
+    <message>
+        <source>Ampere-hour (Ah)</source>
+        <translation>Amperestunde (Ah)</translation>
+    </message>
+    <message>
+        <source>Kiloampere-hour (kAh)</source>
+        <translation>Kiloamperestunde (kAh)</translation>
+    </message>
+    <message>
+        <source>Milliampere-hour (mAh)</source>
+        <translation>Milliamperestunde (mAh)</translation>
+    </message>
+    <message>
+        <source>Joule (J)</source>
+        <translation>Joule (J)</translation>
+    </message>
+    <message>
+        <source>Electronvolt (eV)</source>
+        <translation>Elektronenvolt (eV)</translation>
+    </message>
+    <message>
+        <source>Ampere (A)</source>
+        <translation>Ampere (A)</translation>
+    </message>
+    <message>
+        <source>Kiloampere (kA)</source>
+        <translation>Kiloampere (kA)</translation>
+    </message>
+    <message>
+        <source>Milliampere (mA)</source>
+        <translation>Milliampere (mA)</translation>
+    </message>
+    <message>
+        <source>Volt (V)</source>
+        <translation>Volt (V)</translation>
+    </message>
+    <message>
+        <source>Kilovolt (kV)</source>
+        <translation>Kilovolt (kV)</translation>
+    </message>
+    <message>
+        <source>Millivolt (mV)</source>
+        <translation>Millivolt (mV)</translation>
+    </message>
+    <message>
+        <source>Decibel-milliwatt (dBm)</source>
+        <translation>Dezibel-Milliwatt (dBm)</translation>
+    </message>
+    <message>
+        <source>Milliohm (mΩ)</source>
+        <translation>Milliohm (mΩ)</translation>
+    </message>
+    <message>
+        <source>Ohm (Ω)</source>
+        <translation>Ohm (Ω)</translation>
+    </message>
+    <message>
+        <source>Kilohm (kΩ)</source>
+        <translation>Kiloohm (kΩ)</translation>
+    </message>
+    <message>
+        <source>Megohm (MΩ)</source>
+        <translation>Megaohm (MΩ)</translation>
+    </message>
+    <message>
+        <source>Farad (F)</source>
+        <translation>Farad (F)</translation>
+    </message>
+    <message>
+        <source>Microfarad (µF)</source>
+        <translation>Mikrofarad (µF)</translation>
+    </message>
+    <message>
+        <source>Nanofarad (nF)</source>
+        <translation>Nanofarad (nF)</translation>
+    </message>
+    <message>
+        <source>Picofarad (pF)</source>
+        <translation>Pikofarad (pF)</translation>
+    </message>
+    <message>
+        <source>Femtofarad (fF)</source>
+        <translation>Femtofarad (fF)</translation>
+    </message>
+    <message>
+        <source>Henry (H)</source>
+        <translation>Henry (H)</translation>
+    </message>
+    <message>
+        <source>Millihenry (mH)</source>
+        <translation>Millihenry (mH)</translation>
+    </message>
+    <message>
+        <source>Microhenry (µH)</source>
+        <translation>Mikrohenry (µH)</translation>
+    </message>
+    <message>
+        <source>Lumen (Lm)</source>
+        <translation>Lumen (Lm)</translation>
+    </message>
+    <message>
+        <source>Flow</source>
+        <translation>Durchfluss</translation>
+    </message>
+    <message>
+        <source>Gallons/minute (gpm)</source>
+        <translation>Gallonen/Minute (gpm)</translation>
+    </message>
+    <message>
+        <source>Cubic metres/second (cms)</source>
+        <translation>Kubikmeter/Sekunde (cms)</translation>
+    </message>
+    <message>
+        <source>Cubic feet/second (cfs)</source>
+        <translation>Kubikfuß/Sekunde (cfs)</translation>
+    </message>
+    <message>
+        <source>Cubic feet/minute (cfm)</source>
+        <translation>Kubikfuß/Minute (cfm)</translation>
+    </message>
+    <message>
+        <source>Litres/hour</source>
+        <translation>Liter/Stunde</translation>
+    </message>
+    <message>
+        <source>Litres/minute (L/min)</source>
+        <translation>Liter/Minute (L/min)</translation>
+    </message>
+    <message>
+        <source>Millilitres/minute (mL/min)</source>
+        <translation>Milliliter/Minute (mL/min)</translation>
+    </message>
+    <message>
+        <source>Lux (lx)</source>
+        <translation>Lux (lx)</translation>
+    </message>
+    <message>
+        <source>Force</source>
+        <translation>Kraft</translation>
+    </message>
+    <message>
+        <source>Newton-metres (Nm)</source>
+        <translation>Newtonmeter (Nm)</translation>
+    </message>
+    <message>
+        <source>Kilonewton-metres (kNm)</source>
+        <translation>Kilonewtonmeter (kNm)</translation>
+    </message>
+    <message>
+        <source>Newtons (N)</source>
+        <translation>Newton (N)</translation>
+    </message>
+    <message>
+        <source>Kilonewtons (kN)</source>
+        <translation>Kilonewton (kN)</translation>
+    </message>
+    <message>
+        <source>Hash rate</source>
+        <translation>Hashrate</translation>
+    </message>
+    <message>
+        <source>Hashes/s</source>
+        <translation>Hashes/s</translation>
+    </message>
+    <message>
+        <source>Kilohashes/s</source>
+        <translation>Kilohashes/s</translation>
+    </message>
+    <message>
+        <source>Megahashes/s</source>
+        <translation>Megahashes/s</translation>
+    </message>
+    <message>
+        <source>Gigahashes/s</source>
+        <translation>Gigahashes/s</translation>
+    </message>
+    <message>
+        <source>Terahashes/s</source>
+        <translation>Terahashes/s</translation>
+    </message>
+    <message>
+        <source>Petahashes/s</source>
+        <translation>Petahashes/s</translation>
+    </message>
+    <message>
+        <source>Exahashes/s</source>
+        <translation>Exahashes/s</translation>
+    </message>
+    <message>
+        <source>Mass</source>
+        <translation>Masse</translation>
+    </message>
+    <message>
+        <source>Milligram (mg)</source>
+        <translation>Milligramm (mg)</translation>
+    </message>
+    <message>
+        <source>Gram (g)</source>
+        <translation>Gramm (g)</translation>
+    </message>
+    <message>
+        <source>Pound (lb)</source>
+        <translation>Pfund (lb)</translation>
+    </message>
+    <message>
+        <source>Kilogram (kg)</source>
+        <translation>Kilogramm (kg)</translation>
+    </message>
+    <message>
+        <source>Tonne (t)</source>
+        <translation>Tonne (t)</translation>
+    </message>
+    <message>
+        <source>Length</source>
+        <translation>Länge</translation>
+    </message>
+    <message>
+        <source>Millimetre (mm)</source>
+        <translation>Millimeter (mm)</translation>
+    </message>
+    <message>
+        <source>Inch (in)</source>
+        <translation>Zoll (in)</translation>
+    </message>
+    <message>
+        <source>Foot (ft)</source>
+        <translation>Fuß (ft)</translation>
+    </message>
+    <message>
+        <source>Metre (m)</source>
+        <translation>Meter (m)</translation>
+    </message>
+    <message>
+        <source>Kilometre (km)</source>
+        <translation>Kilometer (km)</translation>
+    </message>
+    <message>
+        <source>Mile (mi)</source>
+        <translation>Meile (mi)</translation>
+    </message>
+    <message>
+        <source>Pressure</source>
+        <translation>Druck</translation>
+    </message>
+    <message>
+        <source>Millibar</source>
+        <translation>Millibar</translation>
+    </message>
+    <message>
+        <source>Bar</source>
+        <translation>Bar</translation>
+    </message>
+    <message>
+        <source>Kilobar</source>
+        <translation>Kilobar</translation>
+    </message>
+    <message>
+        <source>Pascal</source>
+        <translation>Pascal</translation>
+    </message>
+    <message>
+        <source>Hectopascal</source>
+        <translation>Hektopascal</translation>
+    </message>
+    <message>
+        <source>Kilopascal</source>
+        <translation>Kilopascal</translation>
+    </message>
+    <message>
+        <source>Inch of mercury</source>
+        <translation>Zoll Quecksilbersäule</translation>
+    </message>
+    <message>
+        <source>PSI</source>
+        <translation>PSI</translation>
+    </message>
+    <message>
+        <source>Radiation</source>
+        <translation>Strahlung</translation>
+    </message>
+    <message>
+        <source>Becquerel (Bq)</source>
+        <translation>Becquerel (Bq)</translation>
+    </message>
+    <message>
+        <source>Curie (Ci)</source>
+        <translation>Curie (Ci)</translation>
+    </message>
+    <message>
+        <source>Gray (Gy)</source>
+        <translation>Gray (Gy)</translation>
+    </message>
+    <message>
+        <source>Rad</source>
+        <translation>Rad</translation>
+    </message>
+    <message>
+        <source>Sievert (Sv)</source>
+        <translation>Sievert (Sv)</translation>
+    </message>
+    <message>
+        <source>Millisievert (mSv)</source>
+        <translation>Millisievert (mSv)</translation>
+    </message>
+    <message>
+        <source>Microsievert (µSv)</source>
+        <translation>Mikrosievert (µSv)</translation>
+    </message>
+    <message>
+        <source>Rem</source>
+        <translation>Rem</translation>
+    </message>
+    <message>
+        <source>Exposure (C/kg)</source>
+        <translation>Ionendosis (C/kg)</translation>
+    </message>
+    <message>
+        <source>Roentgen (R)</source>
+        <translation>Röntgen (R)</translation>
+    </message>
+    <message>
+        <source>Sievert/hour (Sv/h)</source>
+        <translation>Sievert/Stunde (Sv/h)</translation>
+    </message>
+    <message>
+        <source>Millisievert/hour (mSv/h)</source>
+        <translation>Millisievert/Stunde (mSv/h)</translation>
+    </message>
+    <message>
+        <source>Microsievert/hour (µSv/h)</source>
+        <translation>Mikrosievert/Stunde (µSv/h)</translation>
+    </message>
+    <message>
+        <source>Rotation</source>
+        <translation>Drehung</translation>
+    </message>
+    <message>
+        <source>Revolutions/minute (rpm)</source>
+        <translation>Umdrehungen/Minute (rpm)</translation>
+    </message>
+    <message>
+        <source>Hertz (Hz)</source>
+        <translation>Hertz (Hz)</translation>
+    </message>
+    <message>
+        <source>Kilohertz (kHz)</source>
+        <translation>Kilohertz (kHz)</translation>
+    </message>
+    <message>
+        <source>Megahertz (MHz)</source>
+        <translation>Megahertz (MHz)</translation>
+    </message>
+    <message>
+        <source>Gigahertz (GHz)</source>
+        <translation>Gigahertz (GHz)</translation>
+    </message>
+    <message>
+        <source>Radians/second (rad/s)</source>
+        <translation>Radiant/Sekunde (rad/s)</translation>
+    </message>
+    <message>
+        <source>Degrees/second (°/s)</source>
+        <translation>Grad/Sekunde (°/s)</translation>
+    </message>
+    <message>
+        <source>Temperature</source>
+        <translation>Temperatur</translation>
+    </message>
+    <message>
+        <source>Celsius (°C)</source>
+        <translation>Celsius (°C)</translation>
+    </message>
+    <message>
+        <source>Fahrenheit (°F)</source>
+        <translation>Fahrenheit (°F)</translation>
+    </message>
+    <message>
+        <source>Kelvin (K)</source>
+        <translation>Kelvin (K)</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Hertz (1/s)</source>
+        <translation>Hertz (1/s)</translation>
+    </message>
+    <message>
+        <source>Nanoseconds (ns)</source>
+        <translation>Nanosekunden (ns)</translation>
+    </message>
+    <message>
+        <source>Microseconds (µs)</source>
+        <translation>Mikrosekunden (µs)</translation>
+    </message>
+    <message>
+        <source>Microseconds (us)</source>
+        <translation>Mikrosekunden (us)</translation>
+    </message>
+    <message>
+        <source>Milliseconds (ms)</source>
+        <translation>Millisekunden (ms)</translation>
+    </message>
+    <message>
+        <source>Seconds (s)</source>
+        <translation>Sekunden (s)</translation>
+    </message>
+    <message>
+        <source>Minutes (m)</source>
+        <translation>Minuten (m)</translation>
+    </message>
+    <message>
+        <source>Hours (h)</source>
+        <translation>Stunden (h)</translation>
+    </message>
+    <message>
+        <source>Days (d)</source>
+        <translation>Tage (d)</translation>
+    </message>
+    <message>
+        <source>Duration (ms)</source>
+        <translation>Dauer (ms)</translation>
+    </message>
+    <message>
+        <source>Duration (s)</source>
+        <translation>Dauer (s)</translation>
+    </message>
+    <message>
+        <source>Duration (hh:mm:ss)</source>
+        <translation>Dauer (hh:mm:ss)</translation>
+    </message>
+    <message>
+        <source>Duration (d hh:mm:ss)</source>
+        <translation>Dauer (d hh:mm:ss)</translation>
+    </message>
+    <message>
+        <source>Timeticks (s/100)</source>
+        <translation>Timeticks (s/100)</translation>
+    </message>
+    <message>
+        <source>Clock (ms)</source>
+        <translation>Uhr (ms)</translation>
+    </message>
+    <message>
+        <source>Clock (s)</source>
+        <translation>Uhr (s)</translation>
+    </message>
+    <message>
+        <source>Throughput</source>
+        <translation>Durchsatz</translation>
+    </message>
+    <message>
+        <source>Counts/s</source>
+        <translation>Anzahl/s</translation>
+    </message>
+    <message>
+        <source>Operations/s</source>
+        <translation>Operationen/s</translation>
+    </message>
+    <message>
+        <source>Requests/s</source>
+        <translation>Anfragen/s</translation>
+    </message>
+    <message>
+        <source>Reads/s</source>
+        <translation>Lesevorgänge/s</translation>
+    </message>
+    <message>
+        <source>Writes/s</source>
+        <translation>Schreibvorgänge/s</translation>
+    </message>
+    <message>
+        <source>I/O operations/s</source>
+        <translation>E/A-Operationen/s</translation>
+    </message>
+    <message>
+        <source>Events/s</source>
+        <translation>Ereignisse/s</translation>
+    </message>
+    <message>
+        <source>Messages/s</source>
+        <translation>Nachrichten/s</translation>
+    </message>
+    <message>
+        <source>Records/s</source>
+        <translation>Datensätze/s</translation>
+    </message>
+    <message>
+        <source>Rows/s</source>
+        <translation>Zeilen/s</translation>
+    </message>
+    <message>
+        <source>Counts/min</source>
+        <translation>Anzahl/min</translation>
+    </message>
+    <message>
+        <source>Operations/min</source>
+        <translation>Operationen/min</translation>
+    </message>
+    <message>
+        <source>Requests/min</source>
+        <translation>Anfragen/min</translation>
+    </message>
+    <message>
+        <source>Reads/min</source>
+        <translation>Lesevorgänge/min</translation>
+    </message>
+    <message>
+        <source>Writes/min</source>
+        <translation>Schreibvorgänge/min</translation>
+    </message>
+    <message>
+        <source>Events/min</source>
+        <translation>Ereignisse/min</translation>
+    </message>
+    <message>
+        <source>Messages/min</source>
+        <translation>Nachrichten/min</translation>
+    </message>
+    <message>
+        <source>Records/min</source>
+        <translation>Datensätze/min</translation>
+    </message>
+    <message>
+        <source>Rows/min</source>
+        <translation>Zeilen/min</translation>
+    </message>
+    <message>
+        <source>Velocity</source>
+        <translation>Geschwindigkeit</translation>
+    </message>
+    <message>
+        <source>Metres/second (m/s)</source>
+        <translation>Meter/Sekunde (m/s)</translation>
+    </message>
+    <message>
+        <source>Kilometres/hour (km/h)</source>
+        <translation>Kilometer/Stunde (km/h)</translation>
+    </message>
+    <message>
+        <source>Miles/hour (mph)</source>
+        <translation>Meilen/Stunde (mph)</translation>
+    </message>
+    <message>
+        <source>Knot (kn)</source>
+        <translation>Knoten (kn)</translation>
+    </message>
+    <message>
+        <source>Volume</source>
+        <translation>Volumen</translation>
+    </message>
+    <message>
+        <source>Millilitre (mL)</source>
+        <translation>Milliliter (mL)</translation>
+    </message>
+    <message>
+        <source>Litre (L)</source>
+        <translation>Liter (L)</translation>
+    </message>
+    <message>
+        <source>Cubic metre</source>
+        <translation>Kubikmeter</translation>
+    </message>
+    <message>
+        <source>Normal cubic metre</source>
+        <translation>Normkubikmeter</translation>
+    </message>
+    <message>
+        <source>Cubic decimetre</source>
+        <translation>Kubikdezimeter</translation>
+    </message>
+    <message>
+        <source>Gallon</source>
+        <translation>Gallone</translation>
+    </message>
+    <message>
+        <source>Boolean</source>
+        <translation>Wahrheitswert</translation>
+    </message>
+    <message>
+        <source>True / False</source>
+        <translation>Wahr / Falsch</translation>
+    </message>
+    <message>
+        <source>Yes / No</source>
+        <translation>Ja / Nein</translation>
+    </message>
+    <message>
+        <source>On / Off</source>
+        <translation>An / Aus</translation>
     </message>
 </context>
 <context>
@@ -13159,6 +20156,26 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
+    <message>
+        <source>This long list is read anew each %1, and after your own changes. The status line says how old it is.</source>
+        <translation>Diese lange Liste wird alle %1 und nach eigenen Änderungen neu gelesen. Die Statuszeile nennt ihr Alter.</translation>
+    </message>
+    <message>
+        <source>Read it now</source>
+        <translation>Jetzt lesen</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>The audit log has no change of it.</source>
+        <translation>Das Audit-Log enthält dazu keine Änderung.</translation>
+    </message>
+    <message>
+        <source>Show in the audit log</source>
+        <translation>Im Audit-Log zeigen</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AlertRuleDetail</name>
@@ -13169,14 +20186,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Each series that the rule finds is listed here.</source>
         <translation>Hier steht jede Reihe, die die Regel findet.</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>Verlauf</translation>
-    </message>
-    <message>
-        <source>No instance has changed its state.</source>
-        <translation>Keine Instanz hat ihren Zustand geändert.</translation>
     </message>
     <message>
         <source>Who was told</source>
@@ -13243,6 +20252,48 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::AlertRuleHistory</name>
+    <message>
+        <source>Time range</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>All changes</source>
+        <translation>Alle Änderungen</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Letzte Stunde</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Letzte 24 Stunden</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Letzte 7 Tage</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>No instance has changed its state.</source>
+        <translation>Keine Instanz hat ihren Zustand geändert.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertRuleList</name>
+    <message>
+        <source>Alert rules</source>
+        <translation>Alarmregeln</translation>
+    </message>
+    <message>
+        <source>No rule is found. New rules are made in the browser, under Alerting.</source>
+        <translation>Keine Regel gefunden. Neue Regeln entstehen im Browser unter Alarmierung.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::AlertRuleSearch</name>
     <message>
         <source>Search titles, groups, folders and labels, such as disk team=db</source>
@@ -13272,6 +20323,26 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>%1–%2 of %3</source>
         <translation>%1–%2 von %3</translation>
     </message>
+    <message>
+        <source>Grouping</source>
+        <translation>Gruppierung</translation>
+    </message>
+    <message>
+        <source>Not grouped</source>
+        <translation>Nicht gruppiert</translation>
+    </message>
+    <message>
+        <source>By folder and group</source>
+        <translation>Nach Ordner und Gruppe</translation>
+    </message>
+    <message>
+        <source>By state</source>
+        <translation>Nach Zustand</translation>
+    </message>
+    <message>
+        <source>By data source</source>
+        <translation>Nach Datenquelle</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AlertRulesPage</name>
@@ -13282,14 +20353,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Alerting</source>
         <translation>Alarmierung</translation>
-    </message>
-    <message>
-        <source>Alert rules</source>
-        <translation>Alarmregeln</translation>
-    </message>
-    <message>
-        <source>No rule is found. New rules are made in the browser, under Alerting.</source>
-        <translation>Keine Regel gefunden. Neue Regeln entstehen im Browser unter Alarmierung.</translation>
     </message>
     <message>
         <source>Silence…</source>
@@ -13328,10 +20391,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Sie dürfen die Regeln des Ordners %1 nicht bearbeiten.</translation>
     </message>
     <message>
-        <source>Delete %1? Deleted rules are not evaluated, and stay in the bin for 30 days.</source>
-        <translation>%1 löschen? Gelöschte Regeln werden nicht ausgewertet und bleiben 30 Tage im Papierkorb.</translation>
-    </message>
-    <message>
         <source>Firing alerts that will end: %1.</source>
         <translation>Ausgelöste Alarme, die damit enden: %1.</translation>
     </message>
@@ -13354,6 +20413,18 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Restore %1</source>
         <translation>%1 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Copy labels</source>
+        <translation>Labels kopieren</translation>
+    </message>
+    <message>
+        <source>Deleted rules are not evaluated, and stay in the bin for 30 days.</source>
+        <translation>Gelöschte Regeln werden nicht ausgewertet und bleiben 30 Tage im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>Delete %1?</source>
+        <translation>%1 löschen?</translation>
     </message>
 </context>
 <context>
@@ -13457,10 +20528,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>A&amp;rt</translation>
     </message>
     <message>
-        <source>O&amp;bject</source>
-        <translation>O&amp;bjekt</translation>
-    </message>
-    <message>
         <source>Uid, id or name</source>
         <translation>UID, ID oder Name</translation>
     </message>
@@ -13479,6 +20546,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Any result</source>
         <translation>Jedes Ergebnis</translation>
+    </message>
+    <message>
+        <source>Ob&amp;ject</source>
+        <translation>Ob&amp;jekt</translation>
     </message>
 </context>
 <context>
@@ -13546,6 +20617,88 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>The name of what is deleted</source>
         <translation>Der Name dessen, was gelöscht wird</translation>
     </message>
+    <message>
+        <source>Copy details</source>
+        <translation>Details kopieren</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::BinPane</name>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Deleted at</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Was in</source>
+        <translation>War in</translation>
+    </message>
+    <message>
+        <source>Bring back…</source>
+        <translation>Zurückholen…</translation>
+    </message>
+    <message>
+        <source>Bin</source>
+        <translation>Papierkorb</translation>
+    </message>
+    <message>
+        <source>Close the bin</source>
+        <translation>Papierkorb schließen</translation>
+    </message>
+    <message>
+        <source>Filter the bin</source>
+        <translation>Papierkorb filtern</translation>
+    </message>
+    <message>
+        <source>Loading</source>
+        <translation>Wird geladen</translation>
+    </message>
+    <message>
+        <source>Deleted dashboards and folders stay here for 30 days.</source>
+        <translation>Gelöschte Dashboards und Ordner bleiben 30 Tage hier.</translation>
+    </message>
+    <message>
+        <source>Top level</source>
+        <translation>Oberste Ebene</translation>
+    </message>
+    <message>
+        <source>Bring back %1?</source>
+        <translation>%1 zurückholen?</translation>
+    </message>
+    <message>
+        <source>History and own permissions do not come back: whoever may see the folder, or the top level, sees it.</source>
+        <translation>Verlauf und eigene Berechtigungen kommen nicht zurück: Wer den Ordner oder die oberste Ebene sehen darf, sieht es.</translation>
+    </message>
+    <message>
+        <source>Bring back</source>
+        <translation>Zurückholen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::BrowserSignIn</name>
+    <message>
+        <source>No answer came from the browser. Try again; nodes of older releases have no such page.</source>
+        <translation>Vom Browser kam keine Antwort. Versuchen Sie es erneut; Knoten älterer Versionen haben diese Seite nicht.</translation>
+    </message>
+    <message>
+        <source>No port of this machine is free for the browser&apos;s answer: %1</source>
+        <translation>Kein Port dieses Rechners ist für die Antwort des Browsers frei: %1</translation>
+    </message>
+    <message>
+        <source>The console does not wait for this answer. Begin again there.</source>
+        <translation>Die Konsole wartet nicht auf diese Antwort. Beginnen Sie dort neu.</translation>
+    </message>
+    <message>
+        <source>The console has your answer. You can close this page.</source>
+        <translation>Die Konsole hat Ihre Antwort. Sie können diese Seite schließen.</translation>
+    </message>
+    <message>
+        <source>Signing in was refused in the browser.</source>
+        <translation>Die Anmeldung wurde im Browser abgelehnt.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ChangePlan</name>
@@ -13589,6 +20742,14 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Done</source>
         <translation>Fertig</translation>
     </message>
+    <message>
+        <source>%1: %2. %3</source>
+        <translation>%1: %2. %3</translation>
+    </message>
+    <message>
+        <source>Further deletions in the plan: %1.</source>
+        <translation>Weitere Löschungen im Plan: %1.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Chart</name>
@@ -13620,6 +20781,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>%1: lowest %2, highest %3, last %4.</source>
         <translation>%1: Minimum %2, Maximum %3, zuletzt %4.</translation>
     </message>
+    <message>
+        <source>Further lines: %1.</source>
+        <translation>Weitere Linien: %1.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ChartCursor</name>
@@ -13630,6 +20795,41 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>and %1 more</source>
         <translation>und %1 weitere</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ClientLog</name>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>Looking for a node.</source>
+        <translation>Ein Knoten wird gesucht.</translation>
+    </message>
+    <message>
+        <source>Unknown certificate.</source>
+        <translation>Unbekanntes Zertifikat.</translation>
+    </message>
+    <message>
+        <source>Not signed in.</source>
+        <translation>Nicht angemeldet.</translation>
+    </message>
+    <message>
+        <source>Connected to %1.</source>
+        <translation>Verbunden mit %1.</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Ereignis</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>Anfrage</translation>
     </message>
 </context>
 <context>
@@ -13669,10 +20869,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Open writing…</source>
         <translation>Schreiben freigeben…</translation>
-    </message>
-    <message>
-        <source>%1 of %2 up</source>
-        <translation>%1 von %2 in Betrieb</translation>
     </message>
     <message>
         <source>How often the page asks</source>
@@ -13924,10 +21120,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
 <context>
     <name>mdash::console::ConnectPanel</name>
     <message>
-        <source>&amp;User</source>
-        <translation>&amp;Benutzer</translation>
-    </message>
-    <message>
         <source>Sign in</source>
         <translation>Anmelden</translation>
     </message>
@@ -13990,6 +21182,30 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>&amp;Keep it in the keychain</source>
         <translation>Im S&amp;chlüsselbund aufbewahren</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>Be&amp;nutzer</translation>
+    </message>
+    <message>
+        <source>Browser</source>
+        <translation>Browser</translation>
+    </message>
+    <message>
+        <source>Allow it in the browser within 5 minutes, at %1</source>
+        <translation>Erlauben Sie es innerhalb von 5 Minuten im Browser, unter %1</translation>
+    </message>
+    <message>
+        <source>No browser was found. Open this on this machine within 5 minutes: %1</source>
+        <translation>Kein Browser gefunden. Öffnen Sie innerhalb von 5 Minuten auf diesem Rechner: %1</translation>
+    </message>
+    <message>
+        <source>Open the browser</source>
+        <translation>Browser öffnen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -14149,10 +21365,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>No contact point is found. New ones are made in the browser, under Alerting.</source>
-        <translation>Kein Kontaktpunkt gefunden. Neue entstehen im Browser unter Alarmierung.</translation>
-    </message>
-    <message>
         <source>Filter, such as type:webhook -result:delivered</source>
         <translation>Filtern, etwa type:webhook -result:zugestellt</translation>
     </message>
@@ -14188,53 +21400,53 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Nothing sent yet</source>
         <translation>Noch nichts gesendet</translation>
     </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>No contact point is found. New makes one.</source>
+        <translation>Kein Kontaktpunkt gefunden. „Neu“ legt einen an.</translation>
+    </message>
+    <message>
+        <source>Templates</source>
+        <translation>Vorlagen</translation>
+    </message>
+    <message>
+        <source>There is no template. Templates define texts that the settings of integrations can call.</source>
+        <translation>Es gibt keine Vorlage. Vorlagen definieren Texte, die sich in den Einstellungen von Integrationen aufrufen lassen.</translation>
+    </message>
+    <message>
+        <source>New contact point</source>
+        <translation>Neuer Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>Edit the contact point</source>
+        <translation>Kontaktpunkt bearbeiten</translation>
+    </message>
+    <message>
+        <source>Delete the contact point…</source>
+        <translation>Kontaktpunkt löschen…</translation>
+    </message>
+    <message>
+        <source>New template</source>
+        <translation>Neue Vorlage</translation>
+    </message>
+    <message>
+        <source>Edit the template</source>
+        <translation>Vorlage bearbeiten</translation>
+    </message>
+    <message>
+        <source>Delete the template…</source>
+        <translation>Vorlage löschen…</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::DashboardDetail</name>
-    <message>
-        <source>User %1</source>
-        <translation>Benutzer %1</translation>
-    </message>
-    <message>
-        <source>Team %1</source>
-        <translation>Team %1</translation>
-    </message>
-    <message>
-        <source>Role %1</source>
-        <translation>Rolle %1</translation>
-    </message>
-    <message>
-        <source>May administer</source>
-        <translation>Darf verwalten</translation>
-    </message>
-    <message>
-        <source>May edit</source>
-        <translation>Darf bearbeiten</translation>
-    </message>
-    <message>
-        <source>May view</source>
-        <translation>Darf ansehen</translation>
-    </message>
-    <message>
-        <source>A folder above it</source>
-        <translation>Ein Ordner darüber</translation>
-    </message>
-    <message>
-        <source>This dashboard</source>
-        <translation>Dieses Dashboard</translation>
-    </message>
-    <message>
-        <source>Who</source>
-        <translation>Wer</translation>
-    </message>
-    <message>
-        <source>Permission</source>
-        <translation>Berechtigung</translation>
-    </message>
-    <message>
-        <source>Granted on</source>
-        <translation>Erteilt für</translation>
-    </message>
     <message>
         <source>Permissions</source>
         <translation>Berechtigungen</translation>
@@ -14272,8 +21484,16 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Sie dürfen es nur ansehen</translation>
     </message>
     <message>
-        <source>Only administrators may see it.</source>
-        <translation>Nur Administratoren dürfen es sehen.</translation>
+        <source>Usage</source>
+        <translation>Verwendung</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>Problems: %1</source>
+        <translation>Probleme: %1</translation>
     </message>
 </context>
 <context>
@@ -14300,6 +21520,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Loading</source>
         <translation>Wird geladen</translation>
+    </message>
+    <message>
+        <source>Show %1 in the JSON</source>
+        <translation>%1 im JSON zeigen</translation>
     </message>
 </context>
 <context>
@@ -14379,6 +21603,38 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>No browser opens %1.</source>
         <translation>Kein Browser öffnet %1.</translation>
+    </message>
+    <message>
+        <source>Export for sharing…</source>
+        <translation>Zum Weitergeben exportieren…</translation>
+    </message>
+    <message>
+        <source>New folder…</source>
+        <translation>Neuer Ordner…</translation>
+    </message>
+    <message>
+        <source>Rename the folder…</source>
+        <translation>Ordner umbenennen…</translation>
+    </message>
+    <message>
+        <source>Folders</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Open the bin</source>
+        <translation>Papierkorb öffnen</translation>
+    </message>
+    <message>
+        <source>Drafts were kept from earlier: %1.</source>
+        <translation>Entwürfe von früher wurden aufbewahrt: %1.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
     </message>
 </context>
 <context>
@@ -14551,10 +21807,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Nach einem Umzug steht hier jede Tabelle mit ihrer Prüfsumme.</translation>
     </message>
     <message>
-        <source>New data&amp;base</source>
-        <translation>Neue Daten&amp;bank</translation>
-    </message>
-    <message>
         <source>postgres://user:password@host/name</source>
         <translation>postgres://benutzer:passwort@host/name</translation>
     </message>
@@ -14589,6 +21841,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 rows can be moved to %2. The old database takes no writes afterwards.</source>
         <translation>%1 Zeilen können nach %2 umziehen. Die alte Datenbank nimmt danach keine Änderungen mehr an.</translation>
+    </message>
+    <message>
+        <source>&amp;New database</source>
+        <translation>&amp;Neue Datenbank</translation>
     </message>
 </context>
 <context>
@@ -14646,10 +21902,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>%1 löschen</translation>
     </message>
     <message>
-        <source>Deleted: %1. Undo brings the newest version back, without its history.</source>
-        <translation>Gelöscht: %1. „Rückgängig“ holt die neueste Version zurück, ohne ihren Verlauf.</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Rückgängig</translation>
     </message>
@@ -14658,8 +21910,28 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Schließen</translation>
     </message>
     <message>
-        <source>Bring deleted dashboards back</source>
-        <translation>Gelöschte Dashboards zurückholen</translation>
+        <source>It is not deleted while nobody knows what is in it: %1</source>
+        <translation>Er wird nicht gelöscht, solange sein Inhalt unbekannt ist: %1</translation>
+    </message>
+    <message>
+        <source>Alert rules in it that stop and go with it: %1.</source>
+        <translation>Alarmregeln darin, die enden und mit gelöscht werden: %1.</translation>
+    </message>
+    <message>
+        <source>Dashboards that go with it: %1.</source>
+        <translation>Dashboards, die mit gelöscht werden: %1.</translation>
+    </message>
+    <message>
+        <source>Folders that go with it: %1.</source>
+        <translation>Ordner, die mit gelöscht werden: %1.</translation>
+    </message>
+    <message>
+        <source>Library panels that go with it: %1.</source>
+        <translation>Bibliothekspanels, die mit gelöscht werden: %1.</translation>
+    </message>
+    <message>
+        <source>Deleted: %1. Undo brings dashboards and folders back from the bin, without history and own permissions.</source>
+        <translation>Gelöscht: %1. Rückgängig holt Dashboards und Ordner aus dem Papierkorb zurück, ohne Verlauf und eigene Berechtigungen.</translation>
     </message>
 </context>
 <context>
@@ -14713,15 +21985,18 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::DraftFiles</name>
+    <message>
+        <source>%1 cannot be read as a draft. It stays as it is.</source>
+        <translation>%1 ist nicht als Entwurf lesbar. Die Datei bleibt, wie sie ist.</translation>
+    </message>
+    <message>
+        <source>Drafts cannot be kept in %1, so they end with this window.</source>
+        <translation>Entwürfe lassen sich nicht in %1 aufbewahren und enden daher mit diesem Fenster.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::EditorPane</name>
-    <message>
-        <source>Undo</source>
-        <translation>Rückgängig</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>Wiederholen</translation>
-    </message>
     <message>
         <source>JSON of the dashboard</source>
         <translation>JSON des Dashboards</translation>
@@ -14751,18 +22026,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Speichern</translation>
     </message>
     <message>
-        <source>Find in the JSON</source>
-        <translation>Im JSON suchen</translation>
-    </message>
-    <message>
-        <source>Find: Enter for the next, Shift+Enter for the previous</source>
-        <translation>Suchen: Eingabe für weiter, Umschalt+Eingabe für zurück</translation>
-    </message>
-    <message>
-        <source>Not found</source>
-        <translation>Nicht gefunden</translation>
-    </message>
-    <message>
         <source>Saving</source>
         <translation>Wird gespeichert</translation>
     </message>
@@ -14783,10 +22046,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Neu anlegen</translation>
     </message>
     <message>
-        <source>%1 saved version %2 at %3. Difference shows what overwriting it would change.</source>
-        <translation>%1 hat Version %2 gespeichert (%3). „Unterschied“ zeigt, was das Überschreiben ändern würde.</translation>
-    </message>
-    <message>
         <source>Overwrite</source>
         <translation>Überschreiben</translation>
     </message>
@@ -14797,6 +22056,77 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Go there</source>
         <translation>Dorthin</translation>
+    </message>
+    <message>
+        <source>%1 saved version %2, %3 ago. Merge brings their changes into your text.</source>
+        <translation>%1 hat vor %3 Version %2 gespeichert. Zusammenführen bringt diese Änderungen in Ihren Text.</translation>
+    </message>
+    <message>
+        <source>This draft was kept from earlier, and is not saved yet. Last change: %1.</source>
+        <translation>Dieser Entwurf stammt von früher und ist noch nicht gespeichert. Letzte Änderung: %1.</translation>
+    </message>
+    <message>
+        <source>Merged with version %1, and not saved yet.</source>
+        <translation>Mit Version %1 zusammengeführt und noch nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Merge</source>
+        <translation>Zusammenführen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::EditorTools</name>
+    <message>
+        <source>Go to a panel</source>
+        <translation>Zu einem Panel gehen</translation>
+    </message>
+    <message>
+        <source>Show the panel in the preview</source>
+        <translation>Panel in der Vorschau zeigen</translation>
+    </message>
+    <message>
+        <source>Propose names or values</source>
+        <translation>Namen oder Werte vorschlagen</translation>
+    </message>
+    <message>
+        <source>Fold or unfold here</source>
+        <translation>Hier ein- oder ausklappen</translation>
+    </message>
+    <message>
+        <source>Fold all panels, or unfold all</source>
+        <translation>Alle Panels einklappen oder alles ausklappen</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>Find in the JSON</source>
+        <translation>Im JSON suchen</translation>
+    </message>
+    <message>
+        <source>Find: Enter for the next, Shift+Enter for the previous</source>
+        <translation>Suchen: Eingabe für weiter, Umschalt+Eingabe für zurück</translation>
+    </message>
+    <message>
+        <source>Not found</source>
+        <translation>Nicht gefunden</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Panel %1</source>
+        <translation>Panel %1</translation>
+    </message>
+    <message>
+        <source>Nothing is known to fit here</source>
+        <translation>Hierfür ist nichts bekannt</translation>
     </message>
 </context>
 <context>
@@ -14812,6 +22142,148 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::FolderBar</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Title of the folder</source>
+        <translation>Titel des Ordners</translation>
+    </message>
+    <message>
+        <source>In the folder</source>
+        <translation>Im Ordner</translation>
+    </message>
+    <message>
+        <source>New folder</source>
+        <translation>Neuer Ordner</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Erstellen</translation>
+    </message>
+    <message>
+        <source>New title of %1</source>
+        <translation>Neuer Titel von %1</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>Expected a title.</source>
+        <translation>Ein Titel wird erwartet.</translation>
+    </message>
+    <message>
+        <source>Create the folder %1</source>
+        <translation>Ordner %1 erstellen</translation>
+    </message>
+    <message>
+        <source>Somebody has called it %1 meanwhile. Rename replaces that.</source>
+        <translation>Jemand hat ihn inzwischen %1 genannt. Umbenennen ersetzt das.</translation>
+    </message>
+    <message>
+        <source>Rename the folder %1</source>
+        <translation>Ordner %1 umbenennen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::GrantsPane</name>
+    <message>
+        <source>User %1</source>
+        <translation>Benutzer %1</translation>
+    </message>
+    <message>
+        <source>Team %1</source>
+        <translation>Team %1</translation>
+    </message>
+    <message>
+        <source>Role %1</source>
+        <translation>Rolle %1</translation>
+    </message>
+    <message>
+        <source>May administer</source>
+        <translation>Darf verwalten</translation>
+    </message>
+    <message>
+        <source>May edit</source>
+        <translation>Darf bearbeiten</translation>
+    </message>
+    <message>
+        <source>May view</source>
+        <translation>Darf ansehen</translation>
+    </message>
+    <message>
+        <source>A folder above it</source>
+        <translation>Ein Ordner darüber</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>Wer</translation>
+    </message>
+    <message>
+        <source>Permission</source>
+        <translation>Berechtigung</translation>
+    </message>
+    <message>
+        <source>Granted on</source>
+        <translation>Erteilt für</translation>
+    </message>
+    <message>
+        <source>Permissions</source>
+        <translation>Berechtigungen</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>Team</translation>
+    </message>
+    <message>
+        <source>Login, or name of the team</source>
+        <translation>Anmeldename oder Name des Teams</translation>
+    </message>
+    <message>
+        <source>Grant</source>
+        <translation>Gewähren</translation>
+    </message>
+    <message>
+        <source>Take away…</source>
+        <translation>Entziehen…</translation>
+    </message>
+    <message>
+        <source>Take the permission of %1 away?</source>
+        <translation>%1 die Berechtigung entziehen?</translation>
+    </message>
+    <message>
+        <source>What other entries and folders above grant stays.</source>
+        <translation>Was andere Einträge und übergeordnete Ordner gewähren, bleibt.</translation>
+    </message>
+    <message>
+        <source>Take away</source>
+        <translation>Entziehen</translation>
+    </message>
+    <message>
+        <source>Permissions of the folder %1, and of all in it</source>
+        <translation>Berechtigungen des Ordners %1 und seines Inhalts</translation>
+    </message>
+    <message>
+        <source>Only administrators may see it.</source>
+        <translation>Nur Administratoren dürfen es sehen.</translation>
+    </message>
+    <message>
+        <source>%1 was not found in this organisation.</source>
+        <translation>%1 wurde in dieser Organisation nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Change the permissions of %1</source>
+        <translation>Berechtigungen von %1 ändern</translation>
     </message>
 </context>
 <context>
@@ -15065,6 +22537,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Cancelled</source>
         <translation>Abgebrochen</translation>
     </message>
+    <message>
+        <source>Request</source>
+        <translation>Anfrage</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::JobsDock</name>
@@ -15083,6 +22559,14 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Cancel the job</source>
         <translation>Job abbrechen</translation>
+    </message>
+    <message>
+        <source>Retry the job</source>
+        <translation>Job wiederholen</translation>
+    </message>
+    <message>
+        <source>Copy details</source>
+        <translation>Details kopieren</translation>
     </message>
 </context>
 <context>
@@ -15161,10 +22645,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Was die Lizenz ändert</translation>
     </message>
     <message>
-        <source>From a &amp;file…</source>
-        <translation>Aus &amp;einer Datei…</translation>
-    </message>
-    <message>
         <source>&amp;Install</source>
         <translation>&amp;Installieren</translation>
     </message>
@@ -15211,6 +22691,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Look again</source>
         <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>From a fi&amp;le…</source>
+        <translation>Aus &amp;einer Datei…</translation>
     </message>
 </context>
 <context>
@@ -15386,10 +22870,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Was geschieht</translation>
     </message>
     <message>
-        <source>Changes of alerts, saves of dashboards and opened editors appear here.</source>
-        <translation>Hier erscheinen Wechsel von Alarmen, gespeicherte Dashboards und geöffnete Editoren.</translation>
-    </message>
-    <message>
         <source>Not listening.</source>
         <translation>Hört nicht mit.</translation>
     </message>
@@ -15413,6 +22893,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Saves and editors are shown to administrators of the organisation only.</source>
         <translation>Gespeicherte Dashboards und Editoren sehen nur Administratoren der Organisation.</translation>
     </message>
+    <message>
+        <source>Slow queries, changes of alerts, saves of dashboards and opened editors appear here.</source>
+        <translation>Hier erscheinen langsame Abfragen, Änderungen von Alarmen, gespeicherte Dashboards und geöffnete Editoren.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::LiveTail</name>
@@ -15423,6 +22907,21 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>The node drains, or has no room for another live connection.</source>
         <translation>Der Knoten wird entlastet oder hat keinen Platz für eine weitere Live-Verbindung.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LogDock</name>
+    <message>
+        <source>Log of this window</source>
+        <translation>Protokoll dieses Fensters</translation>
+    </message>
+    <message>
+        <source>Changes of the connection, orders and requests that failed are listed here.</source>
+        <translation>Hier stehen Änderungen der Verbindung, Aufträge und fehlgeschlagene Anfragen.</translation>
+    </message>
+    <message>
+        <source>Filter, such as event:! for what failed</source>
+        <translation>Filter, etwa event:! für Fehlgeschlagenes</translation>
     </message>
 </context>
 <context>
@@ -15525,6 +23024,18 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Copied %1</source>
         <translation>%1 kopiert</translation>
     </message>
+    <message>
+        <source>Create a support bundle</source>
+        <translation>Support-Paket erstellen</translation>
+    </message>
+    <message>
+        <source>Saved.</source>
+        <translation>Gespeichert.</translation>
+    </message>
+    <message>
+        <source>%1 has names and addresses, but no password, token or key.</source>
+        <translation>%1 enthält Namen und Adressen, aber kein Passwort, kein Token und keinen Schlüssel.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::MatcherFields</name>
@@ -15547,6 +23058,49 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Remove label</source>
         <translation>Label entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MergePane</name>
+    <message>
+        <source>Finish the merge</source>
+        <translation>Zusammenführen abschließen</translation>
+    </message>
+    <message>
+        <source>Both of you changed these. Choose for each: lines with − are theirs, with + yours. All other changes stay.</source>
+        <translation>Das haben Sie beide geändert. Wählen Sie jeweils: Zeilen mit − sind die fremden, mit + Ihre. Alle anderen Änderungen bleiben.</translation>
+    </message>
+    <message>
+        <source>Conflicts</source>
+        <translation>Konflikte</translation>
+    </message>
+    <message>
+        <source>Keep mine</source>
+        <translation>Meine behalten</translation>
+    </message>
+    <message>
+        <source>Take theirs</source>
+        <translation>Fremde übernehmen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Not chosen</source>
+        <translation>Nicht gewählt</translation>
+    </message>
+    <message>
+        <source>Theirs</source>
+        <translation>Fremde</translation>
+    </message>
+    <message>
+        <source>Mine</source>
+        <translation>Meine</translation>
+    </message>
+    <message>
+        <source>One of you deleted it.</source>
+        <translation>Eine Seite hat es gelöscht.</translation>
     </message>
 </context>
 <context>
@@ -15655,6 +23209,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Pages</source>
         <translation>Seiten</translation>
+    </message>
+    <message>
+        <source>A click or Enter shows only these.</source>
+        <translation>Ein Klick oder die Eingabetaste zeigt nur diese.</translation>
     </message>
 </context>
 <context>
@@ -15800,6 +23358,14 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Save the diagnostics of %1 to %2</source>
         <translation>Diagnose von %1 in %2 speichern</translation>
     </message>
+    <message>
+        <source>Reload provisioning</source>
+        <translation>Provisionierung neu laden</translation>
+    </message>
+    <message>
+        <source>Applies the provisioning files now. Settings are read only when a node starts.</source>
+        <translation>Wendet die Provisionierungsdateien jetzt an. Einstellungen liest ein Knoten nur beim Start.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::OutageView</name>
@@ -15941,6 +23507,26 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>Save as PDF…</source>
+        <translation>Als PDF speichern…</translation>
+    </message>
+    <message>
+        <source>Save the overview</source>
+        <translation>Übersicht speichern</translation>
+    </message>
+    <message>
+        <source>As %1 saw it on %2.</source>
+        <translation>Aus Sicht von %1, Stand: %2.</translation>
+    </message>
+    <message>
+        <source>No answer.</source>
+        <translation>Keine Antwort.</translation>
+    </message>
+    <message>
+        <source>Save the overview to %1</source>
+        <translation>Übersicht in %1 speichern</translation>
     </message>
 </context>
 <context>
@@ -16092,6 +23678,18 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Close the plan</source>
         <translation>Plan schließen</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Delete for good?</source>
+        <translation>Endgültig löschen?</translation>
+    </message>
+    <message>
+        <source>Delete and apply</source>
+        <translation>Löschen und ausführen</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::PoliciesPage</name>
@@ -16122,6 +23720,101 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>There is no timing. Timings name the hours in which a policy is muted.</source>
         <translation>Es gibt keinen Zeitplan. Zeitpläne nennen die Stunden, in denen eine Richtlinie stumm ist.</translation>
+    </message>
+    <message>
+        <source>New timing</source>
+        <translation>Neuer Zeitplan</translation>
+    </message>
+    <message>
+        <source>Edit the timing</source>
+        <translation>Zeitplan bearbeiten</translation>
+    </message>
+    <message>
+        <source>Delete the timing…</source>
+        <translation>Zeitplan löschen…</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::PolicyTree</name>
+    <message>
+        <source>Policies</source>
+        <translation>Richtlinien</translation>
+    </message>
+    <message>
+        <source>New policy below the selected one</source>
+        <translation>Neue Richtlinie unter der gewählten</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Neu</translation>
+    </message>
+    <message>
+        <source>Edit the policy</source>
+        <translation>Richtlinie bearbeiten</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>Bearbeiten</translation>
+    </message>
+    <message>
+        <source>Move the policy up</source>
+        <translation>Richtlinie nach oben schieben</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <translation>Nach oben</translation>
+    </message>
+    <message>
+        <source>Move the policy down</source>
+        <translation>Richtlinie nach unten schieben</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Nach unten</translation>
+    </message>
+    <message>
+        <source>Delete the policy…</source>
+        <translation>Richtlinie löschen…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Löschen…</translation>
+    </message>
+    <message>
+        <source>Show the contact point</source>
+        <translation>Kontaktpunkt zeigen</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>This is a draft. Alerts follow it once it is saved.</source>
+        <translation>Dies ist ein Entwurf. Alarme folgen ihm, sobald er gespeichert ist.</translation>
+    </message>
+    <message>
+        <source>Edit the policies</source>
+        <translation>Richtlinien bearbeiten</translation>
+    </message>
+    <message>
+        <source>Its alerts go to another policy that fits, or else to %1.</source>
+        <translation>Ihre Alarme gehen an eine andere passende Richtlinie, sonst an %1.</translation>
+    </message>
+    <message>
+        <source>Policies below it that go with it: %1.</source>
+        <translation>Untergeordnete Richtlinien, die mit ihr wegfallen: %1.</translation>
+    </message>
+    <message>
+        <source>Delete the policy %1?</source>
+        <translation>Die Richtlinie %1 löschen?</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>The tree has changed meanwhile, so nothing was deleted.</source>
+        <translation>Der Baum hat sich inzwischen geändert, daher wurde nichts gelöscht.</translation>
     </message>
 </context>
 <context>
@@ -16242,6 +23935,73 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::ProblemsPane</name>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Warnung</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>Dashboard</translation>
+    </message>
+    <message>
+        <source>Data source %1</source>
+        <translation>Datenquelle %1</translation>
+    </message>
+    <message>
+        <source>It is not here.</source>
+        <translation>Es gibt sie hier nicht.</translation>
+    </message>
+    <message>
+        <source>It is not here; another one of its type stands in.</source>
+        <translation>Es gibt sie hier nicht; eine andere desselben Typs springt ein.</translation>
+    </message>
+    <message>
+        <source>Variable %1</source>
+        <translation>Variable %1</translation>
+    </message>
+    <message>
+        <source>Panel %1</source>
+        <translation>Panel %1</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>Teil</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>Running all panels</source>
+        <translation>Alle Panels werden ausgeführt</translation>
+    </message>
+    <message>
+        <source>All panels ran at %1. Enter on a problem of one shows its JSON.</source>
+        <translation>Alle Panels liefen um %1. Die Eingabetaste zeigt zum Problem eines Panels dessen JSON.</translation>
+    </message>
+    <message>
+        <source>No problems were found.</source>
+        <translation>Es wurden keine Probleme gefunden.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::ProfileForm</name>
     <message>
         <source>&amp;Name</source>
@@ -16359,6 +24119,14 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>From the keychain, if it is there</source>
         <translation>Aus dem Schlüsselbund, falls dort vorhanden</translation>
     </message>
+    <message>
+        <source>Passphrase of the key</source>
+        <translation>Passphrase des Schlüssels</translation>
+    </message>
+    <message>
+        <source>If it has one</source>
+        <translation>Falls er eine hat</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ProfileStore</name>
@@ -16449,10 +24217,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Wird erreicht von</translation>
     </message>
     <message>
-        <source>Check the data sources again</source>
-        <translation>Datenquellen erneut prüfen</translation>
-    </message>
-    <message>
         <source>Database</source>
         <translation>Datenbank</translation>
     </message>
@@ -16473,12 +24237,24 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Datenquellen werden nicht geprüft: %1</translation>
     </message>
     <message>
-        <source>Data sources of this organisation as of %1.</source>
-        <translation>Datenquellen dieser Organisation, Stand %1.</translation>
-    </message>
-    <message>
         <source>Not checked</source>
         <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>Data sources and receivers of this organisation as of %1. Receivers are connected to, and sent nothing.</source>
+        <translation>Datenquellen und Empfänger dieser Organisation, Stand %1. Zu Empfängern wird nur eine Verbindung aufgebaut, nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Receivers are not checked: %1</source>
+        <translation>Empfänger werden nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>Only a test message tells whether the mail server is reached.</source>
+        <translation>Ob der Mailserver erreicht wird, zeigt nur eine Testnachricht.</translation>
     </message>
 </context>
 <context>
@@ -16540,6 +24316,166 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::RevertQuestion</name>
+    <message>
+        <source>Revert…</source>
+        <translation>Zurücknehmen…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Revert this change of %1?</source>
+        <translation>Diese Änderung an %1 zurücknehmen?</translation>
+    </message>
+    <message>
+        <source>Revert</source>
+        <translation>Zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Revert a change of %1</source>
+        <translation>Änderung an %1 zurücknehmen</translation>
+    </message>
+    <message>
+        <source>It belongs to organisation %1, and you work in %2.</source>
+        <translation>Das Objekt gehört zu Organisation %1; Sie arbeiten in %2.</translation>
+    </message>
+    <message>
+        <source>It has been deleted since.</source>
+        <translation>Das Objekt wurde seither gelöscht.</translation>
+    </message>
+    <message>
+        <source>Reverted.</source>
+        <translation>Zurückgenommen.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Not reverted.</source>
+        <translation>Nicht zurückgenommen.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RoutingActs</name>
+    <message>
+        <source>New</source>
+        <translation>Neu</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>Bearbeiten</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Löschen…</translation>
+    </message>
+    <message>
+        <source>the rule %1</source>
+        <translation>die Regel %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be deleted. Change first what uses it: %2.</source>
+        <translation>%1 lässt sich nicht löschen. Ändern Sie zuerst, was es verwendet: %2.</translation>
+    </message>
+    <message>
+        <source>Nothing was found that uses it.</source>
+        <translation>Es wurde nichts gefunden, das es verwendet.</translation>
+    </message>
+    <message>
+        <source>Texts that call it will fail. It is used by: %1.</source>
+        <translation>Texte, die sie aufrufen, werden fehlschlagen. Es verwenden sie: %1.</translation>
+    </message>
+    <message>
+        <source>Its secrets are lost, so this cannot be undone here.</source>
+        <translation>Die Geheimnisse gehen verloren, daher lässt sich das hier nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Delete %1?</source>
+        <translation>%1 löschen?</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>%1 löschen</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Deleted: %1.</source>
+        <translation>Gelöscht: %1.</translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <translation>%1 wiederherstellen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RoutingEditor</name>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Save or discard this draft first.</source>
+        <translation>Speichern oder verwerfen Sie zuerst diesen Entwurf.</translation>
+    </message>
+    <message>
+        <source>Expected a name.</source>
+        <translation>Erwartet wird ein Name.</translation>
+    </message>
+    <message>
+        <source>Saving</source>
+        <translation>Wird gespeichert</translation>
+    </message>
+    <message>
+        <source>Save the policies</source>
+        <translation>Richtlinien speichern</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <translation>%1 speichern</translation>
+    </message>
+    <message>
+        <source>Save over it</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>What you changed is not saved.</source>
+        <translation>Ihre Änderungen sind nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Discard the changes</source>
+        <translation>Änderungen verwerfen</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RoutingForm</name>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::RowActs</name>
     <message>
         <source>%1: %2</source>
@@ -16563,6 +24499,53 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>C&amp;olumns</source>
         <translation>&amp;Spalten</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RunningQueriesView</name>
+    <message>
+        <source>Cancel queries…</source>
+        <translation>Abfragen abbrechen…</translation>
+    </message>
+    <message>
+        <source>Filter the running queries</source>
+        <translation>Laufende Abfragen filtern</translation>
+    </message>
+    <message>
+        <source>Running queries</source>
+        <translation>Laufende Abfragen</translation>
+    </message>
+    <message>
+        <source>No query waits for a data source now.</source>
+        <translation>Zurzeit wartet keine Abfrage auf eine Datenquelle.</translation>
+    </message>
+    <message>
+        <source>This node&apos;s release does not tell that.</source>
+        <translation>Die Version dieses Knotens gibt das nicht an.</translation>
+    </message>
+    <message>
+        <source>%1 does not answer.</source>
+        <translation>%1 antwortet nicht.</translation>
+    </message>
+    <message>
+        <source>Younger ones on %1: %2.</source>
+        <translation>Jüngere auf %1: %2.</translation>
+    </message>
+    <message>
+        <source>Cancel the selected queries (%1)?</source>
+        <translation>Die ausgewählten Abfragen (%1) abbrechen?</translation>
+    </message>
+    <message>
+        <source>Panels that wait for them show an error, and alert rules count one. Esc lets them run.</source>
+        <translation>Panels, die darauf warten, zeigen einen Fehler, und Alarmregeln werten einen. Esc lässt sie weiterlaufen.</translation>
+    </message>
+    <message>
+        <source>Cancel them</source>
+        <translation>Jetzt abbrechen</translation>
+    </message>
+    <message>
+        <source>Cancel queries</source>
+        <translation>Abfragen abbrechen</translation>
     </message>
 </context>
 <context>
@@ -16970,6 +24953,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Expire silences</source>
         <translation>Stummschaltungen beenden</translation>
     </message>
+    <message>
+        <source>Expire %1?</source>
+        <translation>%1 beenden?</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::SourceFields</name>
@@ -17034,6 +25021,17 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::StateTimeline</name>
+    <message>
+        <source>Timeline of states</source>
+        <translation>Zeitleiste der Zustände</translation>
+    </message>
+    <message>
+        <source>Instances: %1. Changes of state: %2. The table History lists them.</source>
+        <translation>Instanzen: %1. Zustandswechsel: %2. Die Tabelle „Verlauf“ führt sie auf.</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::StatusLine</name>
     <message>
         <source>not connected</source>
@@ -17046,6 +25044,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>data of %1</source>
         <translation>Daten von %1</translation>
+    </message>
+    <message>
+        <source>Unsaved drafts: %1</source>
+        <translation>Ungespeicherte Entwürfe: %1</translation>
     </message>
 </context>
 <context>
@@ -17153,6 +25155,14 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <source>Remove from the team</source>
         <translation>Aus dem Team entfernen</translation>
     </message>
+    <message>
+        <source>Folders and dashboards</source>
+        <translation>Ordner und Dashboards</translation>
+    </message>
+    <message>
+        <source>No folder or dashboard gives this team a permission.</source>
+        <translation>Kein Ordner und kein Dashboard gibt diesem Team eine Berechtigung.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Tray</name>
@@ -17171,6 +25181,53 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     <message>
         <source>No watched cluster is in trouble.</source>
         <translation>Kein überwachter Cluster hat eine Störung.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::UsagePane</name>
+    <message>
+        <source>Alert rule that links to it</source>
+        <translation>Alarmregel, die darauf verweist</translation>
+    </message>
+    <message>
+        <source>Public link</source>
+        <translation>Öffentlicher Link</translation>
+    </message>
+    <message>
+        <source>Home page of</source>
+        <translation>Startseite von</translation>
+    </message>
+    <message>
+        <source>Playlist that shows it</source>
+        <translation>Playlist, die es zeigt</translation>
+    </message>
+    <message>
+        <source>Not named here: %1</source>
+        <translation>Hier nicht genannt: %1</translation>
+    </message>
+    <message>
+        <source>Data source that it asks</source>
+        <translation>Datenquelle, die es abfragt</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>Verwendung</translation>
+    </message>
+    <message>
+        <source>No alert rule, playlist, home page or public link depends on it.</source>
+        <translation>Keine Alarmregel, Playlist, Startseite und kein öffentlicher Link hängt davon ab.</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
     </message>
 </context>
 <context>

@@ -10023,6 +10023,26 @@
         <source>Whoever saves later merges the changes.</source>
         <translation>后保存的人负责合并更改。</translation>
     </message>
+    <message id="console.title">
+        <source>Sign in the desktop console</source>
+        <translation>登录桌面控制台</translation>
+    </message>
+    <message id="console.question">
+        <source>A program on this machine asks to act as %1, with all of your rights. Allow it only if you have just asked for this in the console.</source>
+        <translation>本机上的一个程序请求以 %1 的身份及您的全部权限进行操作。仅当您刚刚在控制台中发起此请求时才允许。</translation>
+    </message>
+    <message id="console.allow">
+        <source>Allow</source>
+        <translation>允许</translation>
+    </message>
+    <message id="console.deny">
+        <source>Refuse</source>
+        <translation>拒绝</translation>
+    </message>
+    <message id="console.badLink">
+        <source>This link was not made by a console, or is cut off. Begin again in the console.</source>
+        <translation>此链接不是由控制台生成的，或已被截断。请在控制台中重新开始。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -10397,6 +10417,30 @@
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>Holds for</source>
+        <translation>适用范围</translation>
+    </message>
+    <message>
+        <source>The folder and all that is in it</source>
+        <translation>文件夹及其全部内容</translation>
+    </message>
+    <message>
+        <source>This dashboard</source>
+        <translation>此仪表板</translation>
+    </message>
+    <message>
+        <source>%1 was changed meanwhile from “%2” to “%3”.</source>
+        <translation>%1 已在此期间从“%2”改为“%3”。</translation>
+    </message>
+    <message>
+        <source>Try again to overwrite that.</source>
+        <translation>再试一次将覆盖该更改。</translation>
+    </message>
+    <message>
+        <source>E-mail: %1 → %2</source>
+        <translation>邮箱：%1 → %2</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -10484,20 +10528,8 @@
         <translation>分组</translation>
     </message>
     <message>
-        <source>Interval</source>
-        <translation>间隔</translation>
-    </message>
-    <message>
-        <source>Pending for</source>
-        <translation>待触发时长</translation>
-    </message>
-    <message>
         <source>Evaluated</source>
         <translation>上次评估</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
     </message>
     <message>
         <source>Instances</source>
@@ -10578,6 +10610,42 @@
     <message>
         <source>Expression</source>
         <translation>表达式</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>How long its queries took on the node that answers</source>
+        <translation>其查询在应答节点上的耗时</translation>
+    </message>
+    <message>
+        <source>Every %1</source>
+        <translation>每 %1</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>已逾期</translation>
+    </message>
+    <message>
+        <source>in %1</source>
+        <translation>%1 后</translation>
+    </message>
+    <message>
+        <source>For</source>
+        <translation>持续</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>记录节点</translation>
+    </message>
+    <message>
+        <source>Took</source>
+        <translation>耗时</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下次</translation>
     </message>
 </context>
 <context>
@@ -10904,6 +10972,21 @@
         <source>After</source>
         <translation>之后</translation>
     </message>
+    <message>
+        <source>Change</source>
+        <translation>变更</translation>
+    </message>
+</context>
+<context>
+    <name>Bin</name>
+    <message>
+        <source>Bring back %1</source>
+        <translation>找回 %1</translation>
+    </message>
+    <message>
+        <source>%1 is not in the bin.</source>
+        <translation>%1 不在回收站中。</translation>
+    </message>
 </context>
 <context>
     <name>Canvas</name>
@@ -10922,6 +11005,18 @@
     <message>
         <source>%1 of %2 rows</source>
         <translation>%1 行，共 %2 行</translation>
+    </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>%1 to %2 (%3)</source>
+        <translation>%1 至 %2（%3）</translation>
+    </message>
+    <message>
+        <source>Left out: the dashboard has too many panels for one picture.</source>
+        <translation>已略去：仪表板的面板太多，一张图片放不下。</translation>
     </message>
 </context>
 <context>
@@ -11268,6 +11363,61 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Inspect the row</source>
         <translation>检查该行</translation>
     </message>
+    <message>
+        <source>Log of this &amp;window</source>
+        <translation>此窗口的日志(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Create a &amp;support bundle…</source>
+        <translation>创建支持包(&amp;S)…</translation>
+    </message>
+</context>
+<context>
+    <name>ContactPointForm</name>
+    <message>
+        <source>Stored, and not shown</source>
+        <translation>已保存，不予显示</translation>
+    </message>
+    <message>
+        <source>Remove the stored value: %1</source>
+        <translation>移除已存储的值：%1</translation>
+    </message>
+    <message>
+        <source>%1 (required)</source>
+        <translation>%1（必填）</translation>
+    </message>
+    <message>
+        <source>The next integration</source>
+        <translation>下一个集成</translation>
+    </message>
+    <message>
+        <source>Default (%1)</source>
+        <translation>默认（%1）</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Integration %1</source>
+        <translation>集成 %1</translation>
+    </message>
+    <message>
+        <source>Tell when alerts resolve</source>
+        <translation>告警恢复时通知</translation>
+    </message>
+    <message>
+        <source>Send a test</source>
+        <translation>发送测试消息</translation>
+    </message>
+    <message>
+        <source>Remove integration %1</source>
+        <translation>移除集成 %1</translation>
+    </message>
+    <message>
+        <source>Add integration</source>
+        <translation>添加集成</translation>
+    </message>
 </context>
 <context>
     <name>DashboardChanges</name>
@@ -11298,6 +11448,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>place or size</source>
         <translation>位置或大小</translation>
+    </message>
+    <message>
+        <source>The two cannot be merged, since one of them went to another schema.</source>
+        <translation>两者无法合并，因为其中之一已改用另一种架构。</translation>
     </message>
 </context>
 <context>
@@ -11365,6 +11519,13 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>uid is %1, expected %2. Importing a file makes another dashboard.</source>
         <translation>uid 为 %1，应为 %2。如需另一个仪表板，请导入文件。</translation>
+    </message>
+</context>
+<context>
+    <name>DashboardSharing</name>
+    <message>
+        <source>Export %1 to %2</source>
+        <translation>将 %1 导出到 %2</translation>
     </message>
 </context>
 <context>
@@ -11499,6 +11660,73 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>perhaps more</source>
         <translation>可能还有更多</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>p95</source>
+        <translation>p95</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Of the queries in the 15 minutes before %1.</source>
+        <translation>基于 %1 之前 15 分钟内的查询。</translation>
+    </message>
+    <message>
+        <source>At the slowest node, %1.</source>
+        <translation>取自最慢的节点 %1。</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2 的%1</translation>
+    </message>
+    <message>
+        <source>Queries in 15 min</source>
+        <translation>15 分钟内的查询</translation>
+    </message>
+</context>
+<context>
+    <name>ErrorTexts</name>
+    <message>
+        <source>request %1</source>
+        <translation>请求 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>端点</translation>
+    </message>
+    <message>
+        <source>HTTP status</source>
+        <translation>HTTP 状态</translation>
+    </message>
+    <message>
+        <source>Request id</source>
+        <translation>请求 ID</translation>
+    </message>
+    <message>
+        <source>Message id</source>
+        <translation>消息 ID</translation>
+    </message>
+    <message>
+        <source>Version of the console</source>
+        <translation>控制台版本</translation>
     </message>
 </context>
 <context>
@@ -11870,6 +12098,42 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Connection</source>
         <translation>连接</translation>
     </message>
+    <message>
+        <source>%1 of organisation %2</source>
+        <translation>组织 %2 的 %1</translation>
+    </message>
+    <message>
+        <source>Shown to administrators of that organisation only.</source>
+        <translation>仅对该组织的管理员显示。</translation>
+    </message>
+    <message>
+        <source>Cancelled after %1</source>
+        <translation>%1 后取消</translation>
+    </message>
+    <message>
+        <source>Given up after %1</source>
+        <translation>%1 后放弃</translation>
+    </message>
+    <message>
+        <source>Failed after %1</source>
+        <translation>%1 后失败</translation>
+    </message>
+    <message>
+        <source>Took %1</source>
+        <translation>耗时 %1</translation>
+    </message>
+    <message>
+        <source>Running for</source>
+        <translation>已运行</translation>
+    </message>
+    <message>
+        <source>Data source</source>
+        <translation>数据源</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>查询</translation>
+    </message>
 </context>
 <context>
     <name>Mail</name>
@@ -11933,12 +12197,501 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>The link works once, for 20 minutes, and signs out all browsers. If it was not you who asked, there is nothing to do: the old password stays.</source>
         <translation>此链接只能使用一次，20 分钟内有效，使用后所有浏览器都将退出登录。如果不是您本人申请的，则无需任何操作：原密码保持不变。</translation>
     </message>
+    <message>
+        <source>%1 on %2</source>
+        <extracomment>%1: a browser, %2: an operating system</extracomment>
+        <translation>%2 上的 %1</translation>
+    </message>
+    <message>
+        <source>d MMMM yyyy, HH:mm</source>
+        <extracomment>a date and time, in the notation of QDateTime::toString()</extracomment>
+        <translation>yyyy年M月d日 HH:mm</translation>
+    </message>
+    <message>
+        <source>an old key of a session of yours was used at %1. This happens when somebody has copied the session from a browser, so it was ended: whoever used it has to sign in again.</source>
+        <translation>有人在 %1 使用了您某个会话的旧密钥。这通常意味着有人从浏览器中复制了该会话，因此该会话已被结束：使用它的人必须重新登录。</translation>
+    </message>
+    <message>
+        <source>When: %1 UTC
+Address: %2
+Browser: %3</source>
+        <translation>时间：%1 UTC
+地址：%2
+浏览器：%3</translation>
+    </message>
+    <message>
+        <source>Your session was ended</source>
+        <translation>您的会话已被结束</translation>
+    </message>
+    <message>
+        <source>What to do: change your password, which signs out all other browsers</source>
+        <translation>请修改密码，这会让所有其他浏览器退出登录</translation>
+    </message>
+    <message>
+        <source>Then look at who is signed in as you</source>
+        <translation>然后查看有谁以您的身份登录</translation>
+    </message>
 </context>
 <context>
     <name>NodeAddress</name>
     <message>
         <source>The address is &quot;%1&quot;, expected one like https://node-a:3000</source>
         <translation>地址为“%1”，应形如 https://node-a:3000</translation>
+    </message>
+</context>
+<context>
+    <name>Notifiers</name>
+    <message>
+        <source>0 means all.</source>
+        <translation>0 表示全部。</translation>
+    </message>
+    <message>
+        <source>A channel or a member, by name or ID.</source>
+        <translation>频道或成员的名称或 ID。</translation>
+    </message>
+    <message>
+        <source>A contact point that is told instead of the next integration.</source>
+        <translation>代替下一个集成接收通知的联络点。</translation>
+    </message>
+    <message>
+        <source>API URL</source>
+        <translation>API 地址</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <translation>API 密钥</translation>
+    </message>
+    <message>
+        <source>API token</source>
+        <translation>API 令牌</translation>
+    </message>
+    <message>
+        <source>Accept any certificate</source>
+        <translation>接受任何证书</translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Authorization credentials</source>
+        <translation>Authorization 凭据</translation>
+    </message>
+    <message>
+        <source>Authorization scheme</source>
+        <translation>Authorization 方案</translation>
+    </message>
+    <message>
+        <source>Avatar URL</source>
+        <translation>头像地址</translation>
+    </message>
+    <message>
+        <source>Bot token</source>
+        <translation>机器人令牌</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>CA 证书</translation>
+    </message>
+    <message>
+        <source>CRITICAL, WARNING or INFO.</source>
+        <translation>CRITICAL、WARNING 或 INFO。</translation>
+    </message>
+    <message>
+        <source>Chat ID</source>
+        <translation>聊天 ID</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>类别</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Client URL</source>
+        <translation>客户端地址</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>客户端证书</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>客户端私钥</translation>
+    </message>
+    <message>
+        <source>Close the alert when it resolves</source>
+        <translation>恢复后关闭告警</translation>
+    </message>
+    <message>
+        <source>Colour</source>
+        <translation>颜色</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <translation>组件</translation>
+    </message>
+    <message>
+        <source>Custom payload</source>
+        <translation>自定义负载</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <translation>投递</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>描述</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Devices</source>
+        <translation>设备</translation>
+    </message>
+    <message>
+        <source>Edit the message when the group changes</source>
+        <translation>分组变化时编辑原消息</translation>
+    </message>
+    <message>
+        <source>Either this, or a token and a recipient.</source>
+        <translation>填写此项，或填写令牌和收件人。</translation>
+    </message>
+    <message>
+        <source>Extra headers</source>
+        <translation>额外的请求头</translation>
+    </message>
+    <message>
+        <source>Fall back after</source>
+        <translation>启用备用前等待</translation>
+    </message>
+    <message>
+        <source>Fall back to</source>
+        <translation>备用目标</translation>
+    </message>
+    <message>
+        <source>From -2 to 2, which repeats until somebody confirms.</source>
+        <translation>-2 到 2；为 2 时会重复，直到有人确认。</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>HTTP method</source>
+        <translation>HTTP 方法</translation>
+    </message>
+    <message>
+        <source>Hands alerts to an Alertmanager</source>
+        <translation>将告警交给 Alertmanager</translation>
+    </message>
+    <message>
+        <source>IDs, separated by commas.</source>
+        <translation>ID，以逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Icon URL</source>
+        <translation>图标地址</translation>
+    </message>
+    <message>
+        <source>Icon emoji</source>
+        <translation>图标表情</translation>
+    </message>
+    <message>
+        <source>If set, the time is sent in it and signed with the body.</source>
+        <translation>设置后，时间会通过它发送，并与正文一起签名。</translation>
+    </message>
+    <message>
+        <source>Integration key</source>
+        <translation>集成密钥</translation>
+    </message>
+    <message>
+        <source>Is stored and exported, but sends nothing</source>
+        <translation>可存储和导出，但不发送任何内容</translation>
+    </message>
+    <message>
+        <source>Markup</source>
+        <translation>标记语言</translation>
+    </message>
+    <message>
+        <source>Mention groups</source>
+        <translation>提及群组</translation>
+    </message>
+    <message>
+        <source>Mention members</source>
+        <translation>提及成员</translation>
+    </message>
+    <message>
+        <source>Mention the channel</source>
+        <translation>提及频道</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Message type</source>
+        <translation>消息类型</translation>
+    </message>
+    <message>
+        <source>Most alerts in a message</source>
+        <translation>每条消息的告警数上限</translation>
+    </message>
+    <message>
+        <source>Needs a token.</source>
+        <translation>需要令牌。</translation>
+    </message>
+    <message>
+        <source>No forwarding or saving</source>
+        <translation>禁止转发和保存</translation>
+    </message>
+    <message>
+        <source>No previews of links</source>
+        <translation>不预览链接</translation>
+    </message>
+    <message>
+        <source>No sound</source>
+        <translation>无提示音</translation>
+    </message>
+    <message>
+        <source>One a line, such as team: ops. Kinds are team, user, escalation and schedule.</source>
+        <translation>每行一个，例如 team: ops。类型有 team、user、escalation 和 schedule。</translation>
+    </message>
+    <message>
+        <source>One e-mail for all addresses</source>
+        <translation>所有地址共用一封邮件</translation>
+    </message>
+    <message>
+        <source>One name: value a line.</source>
+        <translation>每行一个“名称: 值”。</translation>
+    </message>
+    <message>
+        <source>One name: value a line; the template reads .Vars.name.</source>
+        <translation>每行一个“名称: 值”；模板通过 .Vars.name 读取。</translation>
+    </message>
+    <message>
+        <source>Opens and closes alerts of OpsGenie</source>
+        <translation>创建和关闭 OpsGenie 告警</translation>
+    </message>
+    <message>
+        <source>Opens and resolves incidents of PagerDuty</source>
+        <translation>创建和解决 PagerDuty 事件</translation>
+    </message>
+    <message>
+        <source>P1 to P5.</source>
+        <translation>P1 到 P5。</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Payload variables</source>
+        <translation>负载变量</translation>
+    </message>
+    <message>
+        <source>Posts messages to an address as JSON</source>
+        <translation>将消息以 JSON 发送到某个地址</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>优先级</translation>
+    </message>
+    <message>
+        <source>Priority when resolved</source>
+        <translation>恢复时的优先级</translation>
+    </message>
+    <message>
+        <source>Priority while firing</source>
+        <translation>告警中的优先级</translation>
+    </message>
+    <message>
+        <source>REST endpoint URL</source>
+        <translation>REST 端点地址</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <translation>收件人</translation>
+    </message>
+    <message>
+        <source>Replaces the HTML part. Inserted values are escaped.</source>
+        <translation>替换 HTML 部分。插入的值会被转义。</translation>
+    </message>
+    <message>
+        <source>Replaces the whole body.</source>
+        <translation>替换整个正文。</translation>
+    </message>
+    <message>
+        <source>Responders</source>
+        <translation>响应者</translation>
+    </message>
+    <message>
+        <source>Seconds between repeats</source>
+        <translation>重复间隔秒数</translation>
+    </message>
+    <message>
+        <source>Seconds until repeats end</source>
+        <translation>重复持续秒数</translation>
+    </message>
+    <message>
+        <source>Section title</source>
+        <translation>小节标题</translation>
+    </message>
+    <message>
+        <source>Send labels as</source>
+        <translation>标签发送方式</translation>
+    </message>
+    <message>
+        <source>Sends alerts to VictorOps</source>
+        <translation>向 VictorOps 发送告警</translation>
+    </message>
+    <message>
+        <source>Sends messages by Pushover</source>
+        <translation>通过 Pushover 发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages by the SMTP server of the node</source>
+        <translation>通过节点的 SMTP 服务器发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Discord channel</source>
+        <translation>向 Discord 频道发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Google Chat room</source>
+        <translation>向 Google Chat 聊天室发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Slack channel</source>
+        <translation>向 Slack 频道发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Telegram chat</source>
+        <translation>向 Telegram 聊天发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages to a channel of Microsoft Teams</source>
+        <translation>向 Microsoft Teams 频道发送消息</translation>
+    </message>
+    <message>
+        <source>Separate the members of a cluster with commas.</source>
+        <translation>集群的各成员以逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Separated by commas, semicolons or lines.</source>
+        <translation>以逗号、分号或换行分隔。</translation>
+    </message>
+    <message>
+        <source>Separated by commas.</source>
+        <translation>用英文逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>严重程度</translation>
+    </message>
+    <message>
+        <source>Signature header</source>
+        <translation>签名请求头</translation>
+    </message>
+    <message>
+        <source>Signing secret</source>
+        <translation>签名密钥</translation>
+    </message>
+    <message>
+        <source>Signs the body with HMAC-SHA256.</source>
+        <translation>使用 HMAC-SHA256 对正文签名。</translation>
+    </message>
+    <message>
+        <source>Sound when resolved</source>
+        <translation>恢复时的提示音</translation>
+    </message>
+    <message>
+        <source>Sound while firing</source>
+        <translation>告警中的提示音</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>主题</translation>
+    </message>
+    <message>
+        <source>Such as 5m. The next integration stands by, and is told only of what this one has not accepted by then.</source>
+        <translation>例如 5m。下一个集成作为备用，只接收此集成届时仍未接受的内容。</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Take the priority from the label og_priority</source>
+        <translation>从标签 og_priority 获取优先级</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>Thread ID</source>
+        <translation>话题 ID</translation>
+    </message>
+    <message>
+        <source>Timestamp header</source>
+        <translation>时间戳请求头</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>标题</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Use the name that the webhook has in Discord</source>
+        <translation>使用 Webhook 在 Discord 中的名称</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>User key</source>
+        <translation>用户密钥</translation>
+    </message>
+    <message>
+        <source>User name</source>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>Webhook URL</source>
+        <translation>Webhook 地址</translation>
+    </message>
+    <message>
+        <source>Whether a message is sent again when nobody knows if it arrived.</source>
+        <translation>无法确定消息是否送达时是否再次发送。</translation>
+    </message>
+    <message>
+        <source>With its API key and routing key.</source>
+        <translation>包含其 API 密钥和路由密钥。</translation>
+    </message>
+    <message>
+        <source>With priority 2; at least 30.</source>
+        <translation>用于优先级 2；至少 30。</translation>
+    </message>
+    <message>
+        <source>With priority 2; at most 10800.</source>
+        <translation>用于优先级 2；至多 10800。</translation>
+    </message>
+    <message>
+        <source>critical, error, warning or info.</source>
+        <translation>critical、error、warning 或 info。</translation>
     </message>
 </context>
 <context>
@@ -12014,6 +12767,14 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Active</source>
         <translation>已启用</translation>
     </message>
+    <message>
+        <source>Teams</source>
+        <translation>团队</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
 </context>
 <context>
     <name>Policies</name>
@@ -12024,14 +12785,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>only: %1</source>
         <translation>仅限：%1</translation>
-    </message>
-    <message>
-        <source>Default policy</source>
-        <translation>默认策略</translation>
-    </message>
-    <message>
-        <source>Every alert</source>
-        <translation>所有告警</translation>
     </message>
     <message>
         <source>Takes it</source>
@@ -12108,6 +12861,65 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>never</source>
         <translation>从未</translation>
+    </message>
+</context>
+<context>
+    <name>PolicyForm</name>
+    <message>
+        <source>Takes alerts with these labels; without any, every alert</source>
+        <translation>接收带有这些标签的告警；留空则接收全部</translation>
+    </message>
+    <message>
+        <source>The node&apos;s default</source>
+        <translation>节点的默认值</translation>
+    </message>
+    <message>
+        <source>As the policy above</source>
+        <translation>同上级策略</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation>分组依据</translation>
+    </message>
+    <message>
+        <source>Labels, separated by commas. Three dots stand for all labels.</source>
+        <translation>标签，以逗号分隔。三个点表示全部标签。</translation>
+    </message>
+    <message>
+        <source>Wait before the first message</source>
+        <translation>首条消息前的等待时间</translation>
+    </message>
+    <message>
+        <source>Interval between messages about changes</source>
+        <translation>变化消息之间的间隔</translation>
+    </message>
+    <message>
+        <source>Repeat what has not changed after</source>
+        <translation>无变化时的重复间隔</translation>
+    </message>
+    <message>
+        <source>Durations such as 30s, 5m or 4h.</source>
+        <translation>时长，例如 30s、5m 或 4h。</translation>
+    </message>
+    <message>
+        <source>These fields are of the policy that is selected in the tree. Save stores the whole tree.</source>
+        <translation>这些字段属于树中选中的策略。“保存”会保存整棵树。</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>Go on to the following policies</source>
+        <translation>继续匹配后续策略</translation>
+    </message>
+    <message>
+        <source>Muted during</source>
+        <translation>屏蔽时间</translation>
+    </message>
+    <message>
+        <source>Active only during</source>
+        <translation>生效时间</translation>
     </message>
 </context>
 <context>
@@ -12202,6 +13014,30 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Problem</source>
         <translation>问题</translation>
     </message>
+    <message>
+        <source>%1 of %2 up</source>
+        <translation>%1/%2 在线</translation>
+    </message>
+    <message>
+        <source>Not signed in</source>
+        <translation>未登录</translation>
+    </message>
+    <message>
+        <source>Not connected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>Connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Round trip</source>
+        <translation>往返时间</translation>
+    </message>
 </context>
 <context>
     <name>ProfileTexts</name>
@@ -12218,10 +13054,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>%1 不含证书，应为 PEM 格式的证书。</translation>
     </message>
     <message>
-        <source>%1 holds no private key, expected an RSA or EC key as PEM, without a passphrase.</source>
-        <translation>%1 不含私钥，应为 PEM 格式且无口令的 RSA 或 EC 密钥。</translation>
-    </message>
-    <message>
         <source>The name is &quot;%1&quot;, expected 1 to 80 characters.</source>
         <translation>名称为“%1”，应为 1 到 80 个字符。</translation>
     </message>
@@ -12232,6 +13064,18 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>The key is %1, expected its client certificate, too.</source>
         <translation>密钥为 %1，还应提供其客户端证书。</translation>
+    </message>
+    <message>
+        <source>The key in %1 has a passphrase. Type it in the list of clusters.</source>
+        <translation>%1 中的密钥设有口令。请在集群列表中输入。</translation>
+    </message>
+    <message>
+        <source>The passphrase does not open an RSA or EC key in %1.</source>
+        <translation>该口令无法打开 %1 中的 RSA 或 EC 密钥。</translation>
+    </message>
+    <message>
+        <source>%1 holds no private key, expected an RSA or EC key as PEM.</source>
+        <translation>%1 不含私钥，应为 PEM 格式的 RSA 或 EC 密钥。</translation>
     </message>
 </context>
 <context>
@@ -12251,6 +13095,211 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Last %1 days</source>
         <translation>最近 %1 天</translation>
+    </message>
+</context>
+<context>
+    <name>ReversalTexts</name>
+    <message>
+        <source>It has changed since: %1 is “%2”, expected “%3”.</source>
+        <translation>该对象此后已被更改：%1 为“%2”，应为“%3”。</translation>
+    </message>
+    <message>
+        <source>Revert</source>
+        <translation>回退</translation>
+    </message>
+    <message>
+        <source>Version %1 becomes the newest. The dashboard stays in its folder.</source>
+        <translation>版本 %1 将成为最新版本。仪表板仍留在当前文件夹中。</translation>
+    </message>
+    <message>
+        <source>%1 goes back from “%2” to “%3”.</source>
+        <translation>%1 将从“%2”改回“%3”。</translation>
+    </message>
+</context>
+<context>
+    <name>Routing</name>
+    <message>
+        <source>the default policy</source>
+        <translation>默认策略</translation>
+    </message>
+    <message>
+        <source>the policy %1</source>
+        <translation>策略 %1</translation>
+    </message>
+    <message>
+        <source>the contact point %1</source>
+        <translation>联络点 %1</translation>
+    </message>
+    <message>
+        <source>the template %1</source>
+        <translation>模板 %1</translation>
+    </message>
+    <message>
+        <source>A provisioning file defines this, so it is read-only here. Change it in the file.</source>
+        <translation>此项由预配文件定义，因此在此处只读。请在文件中修改。</translation>
+    </message>
+    <message>
+        <source>A tool defines this through the provisioning API, so it is read-only here.</source>
+        <translation>此项由工具通过预配 API 定义，因此在此处只读。</translation>
+    </message>
+    <message>
+        <source>Default policy</source>
+        <translation>默认策略</translation>
+    </message>
+    <message>
+        <source>Every alert</source>
+        <translation>所有告警</translation>
+    </message>
+    <message>
+        <source>Somebody saved meanwhile.</source>
+        <translation>有人在此期间保存过。</translation>
+    </message>
+    <message>
+        <source>%1 saved meanwhile, at %2.</source>
+        <translation>%1 在此期间保存过，时间为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was deleted or renamed.</source>
+        <translation>%1 已被删除或重命名。</translation>
+    </message>
+    <message>
+        <source>That changed %1.</source>
+        <translation>更改的内容：%1。</translation>
+    </message>
+    <message>
+        <source>The name %1 is taken. Choose another one.</source>
+        <translation>名称 %1 已被占用。请另选一个。</translation>
+    </message>
+</context>
+<context>
+    <name>SchemaHints</name>
+    <message>
+        <source>The name of the dashboard.</source>
+        <translation>仪表板的名称。</translation>
+    </message>
+    <message>
+        <source>Names the dashboard in addresses. It cannot be changed here.</source>
+        <translation>在地址中标识仪表板。不能在此更改。</translation>
+    </message>
+    <message>
+        <source>A list of words to find it by.</source>
+        <translation>用于查找它的词语列表。</translation>
+    </message>
+    <message>
+        <source>How often it asks anew, such as 30s; empty for never.</source>
+        <translation>重新查询的间隔，例如 30s；留空表示从不。</translation>
+    </message>
+    <message>
+        <source>The zone that times are shown in: browser, utc, or one such as Europe/Berlin.</source>
+        <translation>显示时间所用的时区：browser、utc 或如 Europe/Berlin。</translation>
+    </message>
+    <message>
+        <source>What panels share of the pointer: 0 nothing, 1 the crosshair, 2 the tool tip.</source>
+        <translation>面板间共享的指针内容：0 无，1 十字线，2 工具提示。</translation>
+    </message>
+    <message>
+        <source>The age of this JSON. Older forms are upgraded when they are shown.</source>
+        <translation>此 JSON 的格式版本。较旧的格式在显示时会升级。</translation>
+    </message>
+    <message>
+        <source>The time range that it opens with.</source>
+        <translation>打开时使用的时间范围。</translation>
+    </message>
+    <message>
+        <source>The panels and rows.</source>
+        <translation>面板和行。</translation>
+    </message>
+    <message>
+        <source>The panels by name. The layout says where each stands.</source>
+        <translation>按名称列出的面板。布局决定各自的位置。</translation>
+    </message>
+    <message>
+        <source>The variables, which queries and titles name as $name.</source>
+        <translation>变量，查询和标题以 $name 引用它们。</translation>
+    </message>
+    <message>
+        <source>A time such as now-6h, or a date.</source>
+        <translation>如 now-6h 的时间，或一个日期。</translation>
+    </message>
+    <message>
+        <source>A number that no other panel of the dashboard has.</source>
+        <translation>在此仪表板的面板中唯一的编号。</translation>
+    </message>
+    <message>
+        <source>Stands above the panel; may name variables.</source>
+        <translation>显示在面板上方；可引用变量。</translation>
+    </message>
+    <message>
+        <source>How the panel draws its data.</source>
+        <translation>面板绘制数据的方式。</translation>
+    </message>
+    <message>
+        <source>Place and size, in a grid of 24 columns.</source>
+        <translation>在 24 列网格中的位置和大小。</translation>
+    </message>
+    <message>
+        <source>The type and uid of the data source; without it, the default one.</source>
+        <translation>数据源的类型和 uid；省略时使用默认数据源。</translation>
+    </message>
+    <message>
+        <source>The queries.</source>
+        <translation>查询。</translation>
+    </message>
+    <message>
+        <source>Units, limits, colours and thresholds: defaults for all fields, overrides for some.</source>
+        <translation>单位、范围、颜色和阈值：defaults 用于所有字段，overrides 用于部分字段。</translation>
+    </message>
+    <message>
+        <source>Settings of this kind of panel.</source>
+        <translation>此类面板的设置。</translation>
+    </message>
+    <message>
+        <source>Steps that change the data before it is drawn, in this order.</source>
+        <translation>绘制前按此顺序更改数据的步骤。</translation>
+    </message>
+    <message>
+        <source>The name of a variable: the panel is shown once for each of its values.</source>
+        <translation>变量的名称：面板针对它的每个值各显示一次。</translation>
+    </message>
+    <message>
+        <source>The least distance of points, such as 1m.</source>
+        <translation>数据点的最小间隔，例如 1m。</translation>
+    </message>
+    <message>
+        <source>The first column, 0 to 23.</source>
+        <translation>起始列，0 到 23。</translation>
+    </message>
+    <message>
+        <source>The distance from the top, in rows of the grid.</source>
+        <translation>距顶部的距离，以网格行计。</translation>
+    </message>
+    <message>
+        <source>The width, 1 to 24 columns.</source>
+        <translation>宽度，1 到 24 列。</translation>
+    </message>
+    <message>
+        <source>The height, in rows of the grid.</source>
+        <translation>高度，以网格行计。</translation>
+    </message>
+    <message>
+        <source>The uid of a data source, or a variable such as ${source}.</source>
+        <translation>数据源的 uid，或如 ${source} 的变量。</translation>
+    </message>
+    <message>
+        <source>Names the query within its panel: A, B and so on.</source>
+        <translation>在面板内标识查询：A、B 等。</translation>
+    </message>
+    <message>
+        <source>How values are written.</source>
+        <translation>值的显示格式。</translation>
+    </message>
+    <message>
+        <source>Colours by value: each step holds from its value upwards.</source>
+        <translation>按值着色：每一级从其值起向上生效。</translation>
+    </message>
+    <message>
+        <source>Queries and titles name the variable as $name.</source>
+        <translation>查询和标题以 $name 引用该变量。</translation>
     </message>
 </context>
 <context>
@@ -12339,11 +13388,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 removed the licence.</source>
         <translation>%1 移除了许可证。</translation>
-    </message>
-    <message>
-        <source>No longer: %1</source>
-        <extracomment>%1: a finding</extracomment>
-        <translation>已消除：%1</translation>
     </message>
     <message>
         <source>The clock of %1 differs from the database&apos;s by up to %2 ms.</source>
@@ -12441,10 +13485,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>请使所有节点的 [paths] provisioning 目录内容保持一致。</translation>
     </message>
     <message>
-        <source>The licence of [enterprise] %1 is not used: %2</source>
-        <translation>未使用 [enterprise] %1 中的许可证：%2</translation>
-    </message>
-    <message>
         <source>Put the licence there that the vendor sent for this address, or take the setting away; what holds goes on.</source>
         <translation>请在该处放入供应商为此地址签发的许可证，或移除该设置项；当前生效的内容不受影响。</translation>
     </message>
@@ -12513,10 +13553,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>%1 类型的图层仅绘制了地点。</translation>
     </message>
     <message>
-        <source>Some of the data is not on the map: %1.</source>
-        <translation>部分数据未显示在地图上：%1。</translation>
-    </message>
-    <message>
         <source>Rows without a known place are left out: %1.</source>
         <translation>已略去地点未知的行：%1。</translation>
     </message>
@@ -12550,10 +13586,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>x 相同的行仅显示最后一行。XY 图可显示全部。</translation>
     </message>
     <message>
-        <source>An override is left out: %1</source>
-        <translation>已略去一项覆盖：%1</translation>
-    </message>
-    <message>
         <source>The dashboard has or repeats to more than %1 panels; the rest is left out</source>
         <translation>仪表板的面板（含重复生成的）超过 %1 个，其余已略去</translation>
     </message>
@@ -12584,11 +13616,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>The answer is partial: some of the data source&apos;s storage nodes did not answer.</source>
         <translation>结果不完整：数据源的部分存储节点未响应。</translation>
-    </message>
-    <message>
-        <source>%1; the data is shown as a table.</source>
-        <extracomment>%1: one of the reasons that follow</extracomment>
-        <translation>%1；数据以表格显示。</translation>
     </message>
     <message>
         <source>Bars need a number, and a text or time to stand along</source>
@@ -12847,58 +13874,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>一个接收方尚不知道的告警开始触发。</translation>
     </message>
     <message>
-        <source>%1 alerts fired, and the receiver did not know of all of them.</source>
-        <translation>%1 个告警触发，接收方并非全部知道。</translation>
-    </message>
-    <message>
-        <source>1 alert that the receiver knew as firing had resolved.</source>
-        <translation>接收方已知的 1 个告警已恢复。</translation>
-    </message>
-    <message>
-        <source>%1 alerts that the receiver knew as firing had resolved.</source>
-        <translation>接收方已知的 %1 个告警已恢复。</translation>
-    </message>
-    <message>
-        <source>The repeat interval was over, with 1 alert still firing.</source>
-        <translation>重复间隔已到，仍有 1 个告警在触发。</translation>
-    </message>
-    <message>
-        <source>The repeat interval was over, with %1 alerts still firing.</source>
-        <translation>重复间隔已到，仍有 %1 个告警在触发。</translation>
-    </message>
-    <message>
-        <source>Node %1 decided it. %2</source>
-        <translation>节点 %1 决定发送。%2</translation>
-    </message>
-    <message>
-        <source>Node %1 delivered it with attempt %2.</source>
-        <translation>节点 %1 在第 %2 次尝试时送达。</translation>
-    </message>
-    <message>
-        <source>It has arrived.</source>
-        <translation>消息已送达。</translation>
-    </message>
-    <message>
-        <source>A newer message that says all of it took its place before it was delivered.</source>
-        <translation>送达之前，一条包含其全部内容的新消息取代了它。</translation>
-    </message>
-    <message>
-        <source>Nobody knows whether it arrived, and this receiver must not get a message twice.</source>
-        <translation>无法确定是否送达，而此接收方不能收到重复消息。</translation>
-    </message>
-    <message>
-        <source>It was not delivered: %1.</source>
-        <translation>未送达：%1。</translation>
-    </message>
-    <message>
-        <source>It is on its way.</source>
-        <translation>消息正在发送。</translation>
-    </message>
-    <message>
-        <source>It is tried again: %1.</source>
-        <translation>将重试：%1。</translation>
-    </message>
-    <message>
         <source>The other nodes did not send it: the database gives a message to one node at a time.</source>
         <translation>其他节点没有发送：数据库同一时间只把一条消息交给一个节点。</translation>
     </message>
@@ -12907,12 +13882,4777 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>节点 %2 未及时完成，由节点 %1 接管。</translation>
     </message>
     <message>
-        <source>It may have arrived more than once, with the same key, since nobody knows how attempt %1 of node %2 ended: %3.</source>
-        <translation>消息可能以相同的键多次送达，因为无法确定节点 %2 的第 %1 次尝试结果：%3。</translation>
-    </message>
-    <message>
         <source>%1 did not answer: it is busy, cut off, or of an older release.</source>
         <translation>%1 没有响应：它繁忙、失联或版本较旧。</translation>
+    </message>
+    <message>
+        <source>builtin role</source>
+        <translation>内置角色</translation>
+    </message>
+    <message>
+        <source>failed to set %L1 permission: expected %L2 or nothing, got &quot;%3&quot;</source>
+        <translation>无法设置权限（%L1）：应为 %L2 或留空，实际为“%3”</translation>
+    </message>
+    <message>
+        <source>failed to set builtin role permission: expected the role Viewer, Editor or Admin, got &quot;%1&quot;</source>
+        <translation>无法设置内置角色的权限：应为角色 Viewer、Editor 或 Admin，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>Not found</source>
+        <translation>未找到</translation>
+    </message>
+    <message>
+        <source>a permission on a service account needs a userId or a teamId</source>
+        <translation>服务账号的权限需要 userId 或 teamId</translation>
+    </message>
+    <message>
+        <source>a permission on a team needs a userId</source>
+        <translation>团队的权限需要 userId</translation>
+    </message>
+    <message>
+        <source>Viewer, Editor or Admin</source>
+        <translation>Viewer、Editor 或 Admin</translation>
+    </message>
+    <message>
+        <source>items[%1] names a user, a team or a role: expected exactly one of them</source>
+        <translation>items[%1] 用于指定用户、团队或角色：应恰好指定其中一项</translation>
+    </message>
+    <message>
+        <source>signed in</source>
+        <translation>已登录</translation>
+    </message>
+    <message>
+        <source>a person</source>
+        <translation>个人用户</translation>
+    </message>
+    <message>
+        <source>server administrators</source>
+        <translation>服务器管理员</translation>
+    </message>
+    <message>
+        <source>%L1 or %L2</source>
+        <translation>%L1 或 %L2</translation>
+    </message>
+    <message>
+        <source>expected one of %1, got &quot;%2&quot;</source>
+        <translation>应为 %1 之一，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>expected dashboard_uid with it</source>
+        <translation>应同时提供 dashboard_uid</translation>
+    </message>
+    <message>
+        <source>a time such as 2030-01-31T12:00:00Z</source>
+        <translation>形如 2030-01-31T12:00:00Z 的时间</translation>
+    </message>
+    <message>
+        <source>at most 190 characters</source>
+        <translation>最多 190 个字符</translation>
+    </message>
+    <message>
+        <source>silence failed validation: %L1</source>
+        <translation>静默无效：%L1</translation>
+    </message>
+    <message>
+        <source>silence not found</source>
+        <translation>未找到静默</translation>
+    </message>
+    <message>
+        <source>expected at least one</source>
+        <translation>应至少有一项</translation>
+    </message>
+    <message>
+        <source>expected one that an alert without labels does not match, else everything would be silenced</source>
+        <translation>应有一个不匹配无标签告警的条件，否则所有告警都会被静默</translation>
+    </message>
+    <message>
+        <source>expected a time after startsAt</source>
+        <translation>应为晚于 startsAt 的时间</translation>
+    </message>
+    <message>
+        <source>expected a time in the future</source>
+        <translation>应为将来的时间</translation>
+    </message>
+    <message>
+        <source>the database cannot be reached</source>
+        <translation>无法连接数据库</translation>
+    </message>
+    <message>
+        <source>the receiver was removed from its contact point</source>
+        <translation>接收方已从其联络点中移除</translation>
+    </message>
+    <message>
+        <source>%1 alerts</source>
+        <translation>%1 个告警</translation>
+    </message>
+    <message>
+        <source>The repeat interval was over, with %L1 still firing.</source>
+        <translation>重复间隔已到，仍有 %L1在告警中。</translation>
+    </message>
+    <message>
+        <source>%L1 that the receiver knew as firing had resolved.</source>
+        <translation>接收方仍以为在告警中的 %L1已恢复。</translation>
+    </message>
+    <message>
+        <source>%L1 fired, and the receiver did not know of all of them.</source>
+        <translation>%L1已触发，其中有接收方尚不知道的。</translation>
+    </message>
+    <message>
+        <source>%L1 fired and %2 had resolved, which the receiver did not know.</source>
+        <translation>%L1已触发，%2 个已恢复，而接收方尚不知道。</translation>
+    </message>
+    <message>
+        <source>Node %1 decided it.</source>
+        <translation>节点 %1 决定发送此消息。</translation>
+    </message>
+    <message>
+        <source>%L1 Node %2 delivered it with attempt %3.</source>
+        <translation>%L1节点 %2 在第 %3 次尝试时投递成功。</translation>
+    </message>
+    <message>
+        <source>%L1 It has arrived.</source>
+        <translation>%L1消息已送达。</translation>
+    </message>
+    <message>
+        <source>%L1 It was withheld, since the contact point is on trial.</source>
+        <translation>%L1由于联络点处于试运行中，消息未发出。</translation>
+    </message>
+    <message>
+        <source>%L1 It was withheld, since %L2.</source>
+        <translation>%L1消息未发出：%L2。</translation>
+    </message>
+    <message>
+        <source>%L1 A newer message that says all of it took its place before it was delivered.</source>
+        <translation>%L1投递之前，它已被一条包含其全部内容的新消息取代。</translation>
+    </message>
+    <message>
+        <source>%L1 Nobody knows whether it arrived, and this receiver must not get a message twice.</source>
+        <translation>%L1无法确定它是否已送达，而此接收方不能重复收到消息。</translation>
+    </message>
+    <message>
+        <source>%L1 It was not delivered: the receiver refused it.</source>
+        <translation>%L1消息未能投递：接收方拒绝了它。</translation>
+    </message>
+    <message>
+        <source>%L1 It was not delivered: %L2.</source>
+        <translation>%L1消息未能投递：%L2。</translation>
+    </message>
+    <message>
+        <source>%L1 It is on its way.</source>
+        <translation>%L1消息正在发送中。</translation>
+    </message>
+    <message>
+        <source>%L1 It is tried again: %L2.</source>
+        <translation>%L1将再次尝试：%L2。</translation>
+    </message>
+    <message>
+        <source>It may have arrived more than once, with the same key, since nobody knows how attempt %1 of node %2 ended: %L3.</source>
+        <translation>消息可能以相同的键多次送达，因为无法确定节点 %2 的第 %1 次尝试结果如何：%L3。</translation>
+    </message>
+    <message>
+        <source>A message was written: something fires that the receiver did not know of.</source>
+        <translation>已生成消息：有接收方尚不知道的告警触发。</translation>
+    </message>
+    <message>
+        <source>A message was written: something has resolved.</source>
+        <translation>已生成消息：有告警已恢复。</translation>
+    </message>
+    <message>
+        <source>A message was written: alerts still fire and the repeat interval is over.</source>
+        <translation>已生成消息：告警仍在持续，且重复间隔已到。</translation>
+    </message>
+    <message>
+        <source>A message was written that takes the alerts back: the policies send them to another receiver now.</source>
+        <translation>已生成撤回这些告警的消息：策略现在将它们发往另一个接收方。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: the last message is still under way, or will be tried again.</source>
+        <translation>未生成消息：上一条消息仍在发送中，或将再次尝试。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: the mute timing &quot;%1&quot; holds.</source>
+        <translation>未生成消息：屏蔽时间表“%1”正在生效。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: it is outside of the active timing &quot;%1&quot;.</source>
+        <translation>未生成消息：当前不在生效时间表“%1”之内。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: what is new is silenced or inhibited (%1).</source>
+        <translation>未生成消息：新增的告警已被静默或抑制（%1）。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: this is a fallback, and the integration before it does not fail.</source>
+        <translation>未生成消息：这是备用集成，而它前面的集成没有失败。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: something has resolved, and the receiver does not want to hear of that.</source>
+        <translation>未生成消息：有告警已恢复，但接收方不接收恢复通知。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: the receiver knows how things stand.</source>
+        <translation>未生成消息：接收方已知道当前状况。</translation>
+    </message>
+    <message>
+        <source>%1 said that it arrived</source>
+        <translation>%1 确认消息已送达</translation>
+    </message>
+    <message>
+        <source>%1 had it sent again</source>
+        <translation>%1 要求重新发送</translation>
+    </message>
+    <message>
+        <source>cursor is &quot;%1&quot;, expected what a page before called &quot;next&quot;</source>
+        <translation>cursor 为“%1”，应为前一页中“next”的值</translation>
+    </message>
+    <message>
+        <source>there is no such message</source>
+        <translation>没有这条消息</translation>
+    </message>
+    <message>
+        <source>the message is &quot;%1&quot;: only one that is &quot;unknown&quot; can be settled</source>
+        <translation>消息的状态为“%1”：只有状态为“unknown”的消息才能确认结果</translation>
+    </message>
+    <message>
+        <source>it had arrived before</source>
+        <translation>消息此前已送达</translation>
+    </message>
+    <message>
+        <source>the database is away</source>
+        <translation>数据库不可用</translation>
+    </message>
+    <message>
+        <source>by its settings there was nothing to send</source>
+        <translation>按其设置，没有需要发送的内容</translation>
+    </message>
+    <message>
+        <source>expected 0 to %1, got %2</source>
+        <translation>应为 0 到 %1，实际为 %2</translation>
+    </message>
+    <message>
+        <source>expected 0 or more, got %1</source>
+        <translation>应不小于 0，实际为 %1</translation>
+    </message>
+    <message>
+        <source>there is no data source with uid &quot;%1&quot;</source>
+        <translation>没有 uid 为“%1”的数据源</translation>
+    </message>
+    <message>
+        <source>the number of a version</source>
+        <translation>版本号</translation>
+    </message>
+    <message>
+        <source>the rule has no version %1</source>
+        <translation>该规则没有版本 %1</translation>
+    </message>
+    <message>
+        <source>the bin has no rule with uid &quot;%1&quot;</source>
+        <translation>回收站中没有 uid 为“%1”的规则</translation>
+    </message>
+    <message>
+        <source>%1 series: a rule may watch %2 at most</source>
+        <translation>%1 个序列：一条规则最多可监视 %2 个</translation>
+    </message>
+    <message>
+        <source>query %1 gave %L2</source>
+        <translation>查询 %1 返回了 %L2</translation>
+    </message>
+    <message>
+        <source>query %1: %L2</source>
+        <translation>查询 %1：%L2</translation>
+    </message>
+    <message>
+        <source>expression %1: %L2</source>
+        <translation>表达式 %1：%L2</translation>
+    </message>
+    <message>
+        <source>condition %1 gave two series with the labels %2</source>
+        <translation>条件 %1 返回了两个标签同为 %2 的序列</translation>
+    </message>
+    <message>
+        <source>the condition is none of the rule&apos;s queries and expressions</source>
+        <translation>该条件不是此规则的任何查询或表达式</translation>
+    </message>
+    <message>
+        <source>condition %1 gave %L2</source>
+        <translation>条件 %1 返回了 %L2</translation>
+    </message>
+    <message>
+        <source>another node has gone on with the rule</source>
+        <translation>另一个节点已接手此规则</translation>
+    </message>
+    <message>
+        <source>writing to %1: %L2</source>
+        <translation>写入 %1：%L2</translation>
+    </message>
+    <message>
+        <source>the data source did not answer within %1 s</source>
+        <translation>数据源未在 %1 秒内响应</translation>
+    </message>
+    <message>
+        <source>%1 %2: %3 cannot be read, so it stays as it is</source>
+        <translation>%1 %2：无法解析 %3，因此保持原样</translation>
+    </message>
+    <message>
+        <source>target_datasource_uid names one of type %1, expected a Prometheus</source>
+        <translation>target_datasource_uid 指向类型为 %1 的数据源，应为 Prometheus</translation>
+    </message>
+    <message>
+        <source>the data source has allowAsRecordingRulesTarget switched off</source>
+        <translation>该数据源已关闭 allowAsRecordingRulesTarget</translation>
+    </message>
+    <message>
+        <source>the data source answered %1: %2</source>
+        <translation>数据源返回 %1：%2</translation>
+    </message>
+    <message>
+        <source>a mapping</source>
+        <translation>映射</translation>
+    </message>
+    <message>
+        <source>a duration such as 1m</source>
+        <translation>形如 1m 的时长</translation>
+    </message>
+    <message>
+        <source>text by which the rule is known</source>
+        <translation>用于标识该规则的文本</translation>
+    </message>
+    <message>
+        <source>%1 was not applied: an earlier rule has its uid %2</source>
+        <translation>未应用 %1：前面已有规则使用其 uid %2</translation>
+    </message>
+    <message>
+        <source>%L1 was not applied: %L2</source>
+        <translation>未应用 %L1：%L2</translation>
+    </message>
+    <message>
+        <source>rule group %1</source>
+        <translation>规则组 %1</translation>
+    </message>
+    <message>
+        <source>the release of rules that no file has any more</source>
+        <translation>释放已不在任何文件中的规则</translation>
+    </message>
+    <message>
+        <source>expected json, yaml or hcl, got &quot;%1&quot;</source>
+        <translation>应为 json、yaml 或 hcl，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>there is no such alert rule</source>
+        <translation>没有这条告警规则</translation>
+    </message>
+    <message>
+        <source>there is no mute timing &quot;%1&quot;</source>
+        <translation>没有时间表“%1”</translation>
+    </message>
+    <message>
+        <source>mute timing %1</source>
+        <translation>时间表 %1</translation>
+    </message>
+    <message>
+        <source>template %1</source>
+        <translation>模板 %1</translation>
+    </message>
+    <message>
+        <source>contact point %1</source>
+        <translation>联络点 %1</translation>
+    </message>
+    <message>
+        <source>the matchers of the root are left out, since it takes every alert</source>
+        <translation>根策略接收所有告警，因此其匹配条件已略去</translation>
+    </message>
+    <message>
+        <source>the release of what no file has any more</source>
+        <translation>释放已不在任何文件中的内容</translation>
+    </message>
+    <message>
+        <source>worseByPercent is %1, expected 0 or more</source>
+        <translation>worseByPercent 为 %1，应不小于 0</translation>
+    </message>
+    <message>
+        <source>idleMinutes is %1, expected 0 to %2</source>
+        <translation>idleMinutes 为 %1，应为 0 到 %2</translation>
+    </message>
+    <message>
+        <source>no alert of rule &quot;%1&quot; fires with the fingerprint &quot;%2&quot;</source>
+        <translation>规则“%1”没有指纹为“%2”且正在告警中的告警</translation>
+    </message>
+    <message>
+        <source>%L1 in place of %2</source>
+        <translation>%L1（代替 %2）</translation>
+    </message>
+    <message>
+        <source>Told %L1 at %2 by node %3</source>
+        <translation>%L1已于 %2 由节点 %3 发出</translation>
+    </message>
+    <message>
+        <source>Would have been told %L1 at %2, but the contact point was on trial</source>
+        <translation>%L1本应于 %2 发出，但联络点当时处于试运行中</translation>
+    </message>
+    <message>
+        <source>Would have been told %L1 at %2, but %L3</source>
+        <translation>%L1本应于 %2 发出，但%L3</translation>
+    </message>
+    <message>
+        <source>Perhaps told %L1: nobody knows whether the message of %2 arrived</source>
+        <translation>%L1可能已送达：无法确定 %2 的消息是否已送达</translation>
+    </message>
+    <message>
+        <source>Not told %L1, since the message of %2 could not be delivered: %L3</source>
+        <translation>%L1未送达，因为 %2 的消息无法投递：%L3</translation>
+    </message>
+    <message>
+        <source>Not told yet %L1: the message of %2 waits (for its turn)</source>
+        <translation>%L1尚未送达：%2 的消息正在排队</translation>
+    </message>
+    <message>
+        <source>Not told yet %L1: the message of %2 waits (%L3)</source>
+        <translation>%L1尚未送达：%2 的消息正在等待（%L3）</translation>
+    </message>
+    <message>
+        <source>Not told yet %L1: the message of %2 is claimed by node %3</source>
+        <translation>%L1尚未送达：%2 的消息正由节点 %3 处理</translation>
+    </message>
+    <message>
+        <source>Not told yet: its group waits for its next message (group wait %1, group interval %2)</source>
+        <translation>尚未通知：其分组正在等待下一条消息（分组等待 %1，分组间隔 %2）</translation>
+    </message>
+    <message>
+        <source>Not told by itself: the data source does not answer, and one alert says so for all its rules.</source>
+        <translation>未单独通知：数据源没有响应，由一个告警代表其所有规则说明此情况。</translation>
+    </message>
+    <message>
+        <source>Not told: the rule names no contact point.</source>
+        <translation>未通知：该规则未指定联络点。</translation>
+    </message>
+    <message>
+        <source>Not told: contact point %1 has no integration.</source>
+        <translation>未通知：联络点 %1 没有集成。</translation>
+    </message>
+    <message>
+        <source>Not told: no route takes it to %1; it goes to %2.</source>
+        <translation>未通知：没有路由将其发往 %1；它被发往 %2。</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1 at %2</source>
+        <translation>已由 %1 认领，时间为 %2</translation>
+    </message>
+    <message>
+        <source>silenced by %1 until %2</source>
+        <translation>被 %1 静默至 %2</translation>
+    </message>
+    <message>
+        <source>inhibited by %1</source>
+        <translation>被 %1 抑制</translation>
+    </message>
+    <message>
+        <source>inhibited by another alert</source>
+        <translation>被另一个告警抑制</translation>
+    </message>
+    <message>
+        <source>muted by the timing &quot;%1&quot;</source>
+        <translation>被时间表“%1”屏蔽</translation>
+    </message>
+    <message>
+        <source>outside of the active timing &quot;%1&quot;</source>
+        <translation>不在生效时间表“%1”之内</translation>
+    </message>
+    <message>
+        <source>that it fires</source>
+        <translation>触发通知</translation>
+    </message>
+    <message>
+        <source>%L1, and not again while it is %L2</source>
+        <translation>%L1；在以下情况持续期间不再通知：%L2</translation>
+    </message>
+    <message>
+        <source>%L1, and unchanged since</source>
+        <translation>%L1，此后没有变化</translation>
+    </message>
+    <message>
+        <source>Not told: it is %L1</source>
+        <translation>未通知：该告警%L1</translation>
+    </message>
+    <message>
+        <source>Not told: this is a fallback, and the integration before it has not failed</source>
+        <translation>未通知：这是备用集成，而它前面的集成没有失败</translation>
+    </message>
+    <message>
+        <source>over before a message of it had arrived here</source>
+        <translation>在相关消息送达之前就已结束</translation>
+    </message>
+    <message>
+        <source>Not told: it was %L1, and resolved at %2</source>
+        <translation>未通知：该告警当时%L1，并于 %2 恢复</translation>
+    </message>
+    <message>
+        <source>Told that it fired, but not that it resolved: the integration has these messages switched off</source>
+        <translation>已通知触发，但未通知恢复：该集成已关闭此类消息</translation>
+    </message>
+    <message>
+        <source>that it resolved</source>
+        <translation>恢复通知</translation>
+    </message>
+    <message>
+        <source>Not told yet that it resolved: the timing &quot;%1&quot; forbids messages</source>
+        <translation>尚未通知恢复：时间表“%1”禁止发送消息</translation>
+    </message>
+    <message>
+        <source>Not told: it is still pending, since %1</source>
+        <translation>未通知：该告警自 %1 起仍处于待触发状态</translation>
+    </message>
+    <message>
+        <source>Not told: it was only pending, until %1</source>
+        <translation>未通知：该告警仅处于待触发状态，直到 %1</translation>
+    </message>
+    <message>
+        <source>at is %1, expected an instant of the last 30 days</source>
+        <translation>at 为 %1，应为最近 30 天内的时刻</translation>
+    </message>
+    <message>
+        <source>expected the uid of an alert rule, or &quot;(received)&quot;, got none</source>
+        <translation>应为告警规则的 uid 或“(received)”，但未提供</translation>
+    </message>
+    <message>
+        <source>expected at most %1 each of receivers, integrations, timings, templates and inhibit rules, got %2</source>
+        <translation>接收方、集成、时间表、模板和抑制规则各自最多 %1 个，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>not read: %L1</source>
+        <translation>未读取：%L1</translation>
+    </message>
+    <message>
+        <source>a trial needs the old system&apos;s routes: expected alertmanager.yml or exported policies. %1</source>
+        <translation>试运行需要旧系统的路由：应提供 alertmanager.yml 或导出的策略。%1</translation>
+    </message>
+    <message>
+        <source>somebody changed contact points or policies meanwhile: import again</source>
+        <translation>期间有人修改了联络点或策略：请重新导入</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1, got %2</source>
+        <translation>应为 1 到 %1，实际为 %2</translation>
+    </message>
+    <message>
+        <source>there is a trial already: import into it, or end it first</source>
+        <translation>已有一个试运行：请导入其中，或先将其结束</translation>
+    </message>
+    <message>
+        <source>alerts that are posted to the Alertmanager API are told as before: the trial has those that come to its own address</source>
+        <translation>发往 Alertmanager API 的告警仍照常通知：试运行只处理发往其专用地址的告警</translation>
+    </message>
+    <message>
+        <source>a trial is running: all of this import joins it, and sends nothing until it is made real</source>
+        <translation>试运行正在进行：本次导入的全部内容都会加入其中，正式启用之前不发送任何消息</translation>
+    </message>
+    <message>
+        <source>would be taken over: rules %1, recording rules %2, contact points %3, policies %4, timings %5, templates %6, inhibit rules %7</source>
+        <translation>将导入：规则 %1，记录规则 %2，联络点 %3，策略 %4，时间表 %5，模板 %6，抑制规则 %7</translation>
+    </message>
+    <message>
+        <source>taken over: rules %1, recording rules %2, contact points %3, policies %4, timings %5, templates %6, inhibit rules %7</source>
+        <translation>已导入：规则 %1，记录规则 %2，联络点 %3，策略 %4，时间表 %5，模板 %6，抑制规则 %7</translation>
+    </message>
+    <message>
+        <source>would make a storm of messages, and is 1s here</source>
+        <translation>会造成消息风暴，此处改为 1s</translation>
+    </message>
+    <message>
+        <source>the export hides the secret %1: export with decrypt=true, or enter it here</source>
+        <translation>导出内容隐藏了机密 %1：请使用 decrypt=true 导出，或在此处输入</translation>
+    </message>
+    <message>
+        <source>an import has one tree, that of %1</source>
+        <translation>一次导入只有一棵策略树，即 %1 中的那棵</translation>
+    </message>
+    <message>
+        <source>expected the name of one at the root, got none</source>
+        <translation>根策略应指定一个名称，但未提供</translation>
+    </message>
+    <message>
+        <source>the root takes every alert</source>
+        <translation>根策略接收所有告警</translation>
+    </message>
+    <message>
+        <source>e-mail leaves as the section [smtp] of the settings says</source>
+        <translation>邮件按设置中的 [smtp] 部分发送</translation>
+    </message>
+    <message>
+        <source>files of the old machine are not read: expected the value itself in %1</source>
+        <translation>不会读取旧机器上的文件：应在 %1 中直接给出值</translation>
+    </message>
+    <message>
+        <source>there is no such setting here</source>
+        <translation>此处没有这项设置</translation>
+    </message>
+    <message>
+        <source>expected an api_key and a routing_key that is no template</source>
+        <translation>应提供 api_key 以及不是模板的 routing_key</translation>
+    </message>
+    <message>
+        <source>expected at most 16 KiB</source>
+        <translation>最多 16 KiB</translation>
+    </message>
+    <message>
+        <source>there is no integration for %1 here</source>
+        <translation>此处没有用于 %1 的集成</translation>
+    </message>
+    <message>
+        <source>expected at most %1 integrations</source>
+        <translation>最多 %1 个集成</translation>
+    </message>
+    <message>
+        <source>expected the values themselves in settings</source>
+        <translation>应在 settings 中直接给出值</translation>
+    </message>
+    <message>
+        <source>an import adds groups, contactPoints, policies, muteTimes and templates, and deletes nothing</source>
+        <translation>导入只添加 groups、contactPoints、policies、muteTimes 和 templates，不删除任何内容</translation>
+    </message>
+    <message>
+        <source>there is more to say than these %1 notes</source>
+        <translation>除这 %1 条说明外还有更多</translation>
+    </message>
+    <message>
+        <source>names a variable, which an import does not fill in: expected its value</source>
+        <translation>引用了变量，而导入不会替换变量：应给出其值</translation>
+    </message>
+    <message>
+        <source>expected base64, got other characters</source>
+        <translation>应为 base64，实际含有其他字符</translation>
+    </message>
+    <message>
+        <source>expected a list of things about alerting, got none of them</source>
+        <translation>应为告警相关内容的列表，但其中没有此类内容</translation>
+    </message>
+    <message>
+        <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or an export of Grafana, got none of them</source>
+        <translation>应为 Prometheus 规则（groups）、Alertmanager 配置（route）、模板或 Grafana 的导出文件，但都不是</translation>
+    </message>
+    <message>
+        <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or an export of Grafana, got a resource of kind %1</source>
+        <translation>应为 Prometheus 规则（groups）、Alertmanager 配置（route）、模板或 Grafana 的导出文件，实际为 %1 类型的资源</translation>
+    </message>
+    <message>
+        <source>expected a document about alerting, got none</source>
+        <translation>应为告警相关的文档，但未提供</translation>
+    </message>
+    <message>
+        <source>the file has %1 bytes: at most 8 MiB are accepted</source>
+        <translation>文件有 %1 字节：最多允许 8 MiB</translation>
+    </message>
+    <message>
+        <source>expected the files %1 among those of the import</source>
+        <translation>导入的文件中应包含 %1</translation>
+    </message>
+    <message>
+        <source>it was changed here since it was imported</source>
+        <translation>导入之后已在此处被修改</translation>
+    </message>
+    <message>
+        <source>contact point</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 characters that the files give to no other, got &quot;%2&quot;</source>
+        <translation>应为 1 到 %1 个字符且在文件中不重复的名称，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>is called &quot;%1&quot; here, since its name is taken</source>
+        <translation>因名称已被占用，此处命名为“%1”</translation>
+    </message>
+    <message>
+        <source>integrations of type %1 are stored, but send nothing</source>
+        <translation>类型为 %1 的集成会被保存，但不发送任何消息</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is defined by the template &quot;%2&quot; already</source>
+        <translation>“%1”已由模板“%2”定义</translation>
+    </message>
+    <message>
+        <source>it would change the messages of all contact points: import it again when the trial is real</source>
+        <translation>它会改变所有联络点的消息：请在试运行正式启用后再次导入</translation>
+    </message>
+    <message>
+        <source>it is set to %1 here</source>
+        <translation>此处已设置为 %1</translation>
+    </message>
+    <message>
+        <source>the files have no receiver &quot;%1&quot;: it tells nobody until it is imported or filled in</source>
+        <translation>文件中没有接收方“%1”：在导入或填写之前，它不会通知任何人</translation>
+    </message>
+    <message>
+        <source>the use of the timing &quot;%1&quot;, which is neither here nor in the files</source>
+        <translation>对时间表“%1”的引用，此处和文件中都没有该时间表</translation>
+    </message>
+    <message>
+        <source>replaces the tree of an earlier import</source>
+        <translation>将替换先前导入的策略树</translation>
+    </message>
+    <message>
+        <source>stands beside the policies that were made here, and takes imported and received alerts</source>
+        <translation>与在此处创建的策略并存，处理导入的和接收到的告警</translation>
+    </message>
+    <message>
+        <source>a tool writes the policies by the provisioning API: it has to keep the route with %1</source>
+        <translation>有工具通过预配 API 写入策略：它必须保留带有 %1 的路由</translation>
+    </message>
+    <message>
+        <source>an entry without a name</source>
+        <translation>没有名称的条目</translation>
+    </message>
+    <message>
+        <source>expected either alert or record, got both</source>
+        <translation>应只有 alert 或 record 之一，实际两者都有</translation>
+    </message>
+    <message>
+        <source>expected either alert or record, got neither</source>
+        <translation>应有 alert 或 record 之一，实际两者都没有</translation>
+    </message>
+    <message>
+        <source>expected the name of the group, got none</source>
+        <translation>应为规则组的名称，但未提供</translation>
+    </message>
+    <message>
+        <source>expected at most 100, of 16 KiB together</source>
+        <translation>最多 100 个，合计不超过 16 KiB</translation>
+    </message>
+    <message>
+        <source>alerts are not relabelled here, so external_labels are left out too</source>
+        <translation>此处不会对告警重写标签，因此 external_labels 也已略去</translation>
+    </message>
+    <message>
+        <source>expected at most 1 KiB</source>
+        <translation>最多 1 KiB</translation>
+    </message>
+    <message>
+        <source>$externalLabels stay empty: expected the prometheus.yml that has them among the files</source>
+        <translation>$externalLabels 保持为空：文件中应包含定义它们的 prometheus.yml</translation>
+    </message>
+    <message>
+        <source>stays as it is written: %1</source>
+        <translation>保持原样：%1</translation>
+    </message>
+    <message>
+        <source>the function query finds nothing here: templates ask no data source</source>
+        <translation>函数 query 在此处不会返回结果：模板不查询数据源</translation>
+    </message>
+    <message>
+        <source>expected the data source that the rules ask (of type prometheus: none yet), got &quot;%1&quot;</source>
+        <translation>应为规则所查询的数据源（类型为 prometheus 的：尚无），实际为“%1”</translation>
+    </message>
+    <message>
+        <source>expected the data source that the rules ask (of type prometheus: %1), got &quot;%2&quot;</source>
+        <translation>应为规则所查询的数据源（类型为 prometheus 的：%1），实际为“%2”</translation>
+    </message>
+    <message>
+        <source>expected a folder that exists, got &quot;%1&quot;</source>
+        <translation>应为已存在的文件夹，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>is evaluated each %1 instead of %2: intervals are multiples of 10s, from min_interval on</source>
+        <translation>每 %1 而不是每 %2 评估一次：间隔须为 10s 的倍数，且不小于 min_interval</translation>
+    </message>
+    <message>
+        <source>ask &quot;%1&quot; instead</source>
+        <translation>改为查询“%1”</translation>
+    </message>
+    <message>
+        <source>fail until there is</source>
+        <translation>在该数据源存在之前会失败</translation>
+    </message>
+    <message>
+        <source>recording rules are paused: resume them when the old system has ceased to record</source>
+        <translation>记录规则已暂停：请在旧系统停止记录后恢复它们</translation>
+    </message>
+    <message>
+        <source>the rule &quot;%1&quot; was made or changed here</source>
+        <translation>规则“%1”是在此处创建或修改的</translation>
+    </message>
+    <message>
+        <source>the import itself will need the data source that these rules ask</source>
+        <translation>正式导入时需要这些规则所查询的数据源</translation>
+    </message>
+    <message>
+        <source>the mail server is slow: the other addresses follow</source>
+        <translation>邮件服务器较慢：其余地址稍后发送</translation>
+    </message>
+    <message>
+        <source>the contact point still has its placeholder address: set a real one</source>
+        <translation>联络点仍在使用占位地址：请设置真实地址</translation>
+    </message>
+    <message>
+        <source>no e-mail can be sent: set up [smtp] in the configuration</source>
+        <translation>无法发送邮件：请在配置中设置 [smtp]</translation>
+    </message>
+    <message>
+        <source>expected at least one e-mail address</source>
+        <translation>应至少有一个邮箱地址</translation>
+    </message>
+    <message>
+        <source>no admin configuration available</source>
+        <translation>没有可用的管理配置</translation>
+    </message>
+    <message>
+        <source>a data source of the type alertmanager with handleGrafanaManagedAlerts</source>
+        <translation>类型为 alertmanager 且启用了 handleGrafanaManagedAlerts 的数据源</translation>
+    </message>
+    <message>
+        <source>all, internal or external</source>
+        <translation>all、internal 或 external</translation>
+    </message>
+    <message>
+        <source>expected none here: make each %L1</source>
+        <translation>此处应为空：请为每一个创建%L1</translation>
+    </message>
+    <message>
+        <source>&quot;external&quot; needs %L1</source>
+        <translation>“external”需要%L1</translation>
+    </message>
+    <message>
+        <source>alerts go to external Alertmanagers only</source>
+        <translation>告警只发往外部 Alertmanager</translation>
+    </message>
+    <message>
+        <source>it writes more than %1 bytes</source>
+        <translation>其输出超过 %1 字节</translation>
+    </message>
+    <message>
+        <source>The receiver</source>
+        <translation>接收方</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 integrations, got none</source>
+        <translation>应有 1 到 %1 个集成，实际没有</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 integrations, got more</source>
+        <translation>应有 1 到 %1 个集成，实际更多</translation>
+    </message>
+    <message>
+        <source>the integration would send no message</source>
+        <translation>该集成不会发送任何消息</translation>
+    </message>
+    <message>
+        <source>an object of texts</source>
+        <translation>值为文本的对象</translation>
+    </message>
+    <message>
+        <source>a time such as 2024-05-15T10:20:30Z</source>
+        <translation>形如 2024-05-15T10:20:30Z 的时间</translation>
+    </message>
+    <message>
+        <source>expected a value, got none</source>
+        <translation>应提供一个值，但未提供</translation>
+    </message>
+    <message>
+        <source>expected POST or PUT, not %1</source>
+        <translation>应为 POST 或 PUT，而不是 %1</translation>
+    </message>
+    <message>
+        <source>expected an address that begins with http:// or https://</source>
+        <translation>应为以 http:// 或 https:// 开头的地址</translation>
+    </message>
+    <message>
+        <source>messages of the type &quot;%1&quot; cannot be sent by this version</source>
+        <translation>此版本无法发送类型为“%1”的消息</translation>
+    </message>
+    <message>
+        <source>expected the url of a Slack webhook, or a token and a recipient</source>
+        <translation>应提供 Slack Webhook 的 url，或者令牌和接收者</translation>
+    </message>
+    <message>
+        <source>the receiver answered %1</source>
+        <translation>接收方返回 %1</translation>
+    </message>
+    <message>
+        <source>the receiver answered %1: %2</source>
+        <translation>接收方返回 %1：%2</translation>
+    </message>
+    <message>
+        <source>expected at most %1, got %2</source>
+        <translation>最多 %1，实际为 %2</translation>
+    </message>
+    <message>
+        <source>the text of a template</source>
+        <translation>模板的文本</translation>
+    </message>
+    <message>
+        <source>Alert notification not found</source>
+        <translation>未找到告警通知渠道</translation>
+    </message>
+    <message>
+        <source>expected &quot;%1&quot;, by which dashboards know the channel, got &quot;%2&quot;</source>
+        <translation>应为仪表板引用该渠道所用的“%1”，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>an alert notification or contact point &quot;%1&quot; exists already</source>
+        <translation>已存在名为“%1”的告警通知渠道或联络点</translation>
+    </message>
+    <message>
+        <source>Alert not found</source>
+        <translation>未找到告警</translation>
+    </message>
+    <message>
+        <source>there is no dashboard &quot;%1&quot;</source>
+        <translation>没有仪表板“%1”</translation>
+    </message>
+    <message>
+        <source>Access denied to the rules of this dashboard&apos;s folder</source>
+        <translation>无权访问此仪表板所在文件夹的规则</translation>
+    </message>
+    <message>
+        <source>expected a duration such as 5m, got &quot;%1&quot;</source>
+        <translation>应为形如 5m 的时长，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>%1 is a variable, which an alert cannot have</source>
+        <translation>%1 是变量，告警中不能使用变量</translation>
+    </message>
+    <message>
+        <source>there is no data source &quot;%1&quot;</source>
+        <translation>没有数据源“%1”</translation>
+    </message>
+    <message>
+        <source>the panel has no query &quot;%1&quot;</source>
+        <translation>该面板没有查询“%1”</translation>
+    </message>
+    <message>
+        <source>expected a range that begins before it ends</source>
+        <translation>应为开始早于结束的时间范围</translation>
+    </message>
+    <message>
+        <source>expected at most %1 bytes of queries</source>
+        <translation>查询最多 %1 字节</translation>
+    </message>
+    <message>
+        <source>expected at most %1 bytes, got %2</source>
+        <translation>最多 %1 字节，实际为 %2</translation>
+    </message>
+    <message>
+        <source>the dashboard has no panel %1 with an alert</source>
+        <translation>该仪表板没有带告警的面板 %1</translation>
+    </message>
+    <message>
+        <source>the node ended, stood still or lost the database while it sent</source>
+        <translation>节点在发送过程中退出、停顿或与数据库断开</translation>
+    </message>
+    <message>
+        <source>nobody knows whether it arrived, and it must not arrive twice</source>
+        <translation>无法确定是否已送达，而它不能重复送达</translation>
+    </message>
+    <message>
+        <source>delivered late: another node had taken the message over</source>
+        <translation>投递延迟：另一个节点已接管此消息</translation>
+    </message>
+    <message>
+        <source>no such picture: those of alerts are shown for 7 days</source>
+        <translation>没有这张图片：告警图片只保留 7 天</translation>
+    </message>
+    <message>
+        <source>this node is too busy for pictures</source>
+        <translation>此节点太忙，无法生成图片</translation>
+    </message>
+    <message>
+        <source>expected at most %1 KiB, got %2 bytes</source>
+        <translation>最多 %1 KiB，实际为 %2 字节</translation>
+    </message>
+    <message>
+        <source>at least one label</source>
+        <translation>至少一个标签</translation>
+    </message>
+    <message>
+        <source>texts without NUL</source>
+        <translation>不含 NUL 的文本</translation>
+    </message>
+    <message>
+        <source>a time that is not before startsAt</source>
+        <translation>不早于 startsAt 的时间</translation>
+    </message>
+    <message>
+        <source>expected a list of at most %1 alerts, got %2</source>
+        <translation>应为最多包含 %1 个告警的列表，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>expected a list of at most %1 alerts, got no list</source>
+        <translation>应为最多包含 %1 个告警的列表，实际不是列表</translation>
+    </message>
+    <message>
+        <source>%L1 (alerts received: %2)</source>
+        <translation>%L1（已接收的告警：%2）</translation>
+    </message>
+    <message>
+        <source>the trial has ended</source>
+        <translation>试运行已结束</translation>
+    </message>
+    <message>
+        <source>%1 new alerts are refused: %2 are firing already</source>
+        <translation>%1 个新告警被拒绝：已有 %2 个在告警中</translation>
+    </message>
+    <message>
+        <source>query %1 gives no times, so it is asked for each evaluation: choose a shorter time</source>
+        <translation>查询 %1 不返回时间，因此每次评估都要单独查询：请选择更短的时间</translation>
+    </message>
+    <message>
+        <source>the rehearsal needs %1 queries, at most %2 are asked: choose a shorter time or fewer rules</source>
+        <translation>演练需要 %1 次查询，而最多只执行 %2 次：请选择更短的时间或更少的规则</translation>
+    </message>
+    <message>
+        <source>The data source was asked for long stretches: a query that sums up its whole range may differ.</source>
+        <translation>数据源是按较长的时间段查询的：对整个时间范围做汇总的查询，结果可能不同。</translation>
+    </message>
+    <message>
+        <source>rules cannot ask data sources of type &quot;%1&quot;</source>
+        <translation>规则无法查询类型为“%1”的数据源</translation>
+    </message>
+    <message>
+        <source>the rule has too many series for %1 queries: choose a shorter time</source>
+        <translation>该规则的序列太多，%1 次查询无法完成：请选择更短的时间</translation>
+    </message>
+    <message>
+        <source>alerts change more than %1 times: choose a shorter time</source>
+        <translation>告警变化超过 %1 次：请选择更短的时间</translation>
+    </message>
+    <message>
+        <source>The first %1 messages are listed; all are counted.</source>
+        <translation>仅列出前 %1 条消息；所有消息均已计数。</translation>
+    </message>
+    <message>
+        <source>Policies or contact points have changed since this time began: &quot;before&quot; is by those of today.</source>
+        <translation>自该时段开始以来，策略或联络点已有变化：“之前”按当前的配置计算。</translation>
+    </message>
+    <message>
+        <source>%1 rehearsals run on this node: try again in a moment</source>
+        <translation>此节点上正在进行 %1 个演练：请稍后再试</translation>
+    </message>
+    <message>
+        <source>the rehearsal was broken off</source>
+        <translation>演练已中断</translation>
+    </message>
+    <message>
+        <source>the rehearsal was not over in %1 s: choose a shorter time</source>
+        <translation>演练未在 %1 秒内完成：请选择更短的时间</translation>
+    </message>
+    <message>
+        <source>from is %1 and to is %2: expected a past time of at most 7 days</source>
+        <translation>from 为 %1，to 为 %2：应为过去最长 7 天的时间范围</translation>
+    </message>
+    <message>
+        <source>alerts changed more than %1 times: choose a shorter time</source>
+        <translation>告警已变化超过 %1 次：请选择更短的时间</translation>
+    </message>
+    <message>
+        <source>intervalSeconds is %1, expected a multiple of 10 up to a week</source>
+        <translation>intervalSeconds 为 %1，应为 10 的倍数且不超过一周</translation>
+    </message>
+    <message>
+        <source>query %1 asks &quot;%2&quot;: %L3</source>
+        <translation>查询 %1 使用“%2”：%L3</translation>
+    </message>
+    <message>
+        <source>expected what is edited as rule, policies or bulk, got none of them</source>
+        <translation>应以 rule、policies 或 bulk 给出所编辑的内容，但均未提供</translation>
+    </message>
+    <message>
+        <source>invalid configuration: %L1</source>
+        <translation>配置无效：%L1</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %L1</source>
+        <translation>内容无效：%L1</translation>
+    </message>
+    <message>
+        <source>the configuration has no version %1</source>
+        <translation>该配置没有版本 %1</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %1 integration: %L2</source>
+        <translation>内容无效：%1 集成：%L2</translation>
+    </message>
+    <message>
+        <source>no such type is known</source>
+        <translation>未知的类型</translation>
+    </message>
+    <message>
+        <source>expected a token, since a webhook cannot edit its messages</source>
+        <translation>应提供令牌，因为 Webhook 无法编辑其消息</translation>
+    </message>
+    <message>
+        <source>expected an address such as https://example.org/hook, got &quot;%1&quot;</source>
+        <translation>应为形如 https://example.org/hook 的地址，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>one of %1</source>
+        <translation>%1 之一</translation>
+    </message>
+    <message>
+        <source>expected it anew, since the address has changed</source>
+        <translation>地址已更改，因此需要重新输入</translation>
+    </message>
+    <message>
+        <source>expected a name such as X-Team and a value of one line</source>
+        <translation>应为形如 X-Team 的名称和单行的值</translation>
+    </message>
+    <message>
+        <source>a whole number from 0</source>
+        <translation>不小于 0 的整数</translation>
+    </message>
+    <message>
+        <source>a duration such as 5m</source>
+        <translation>形如 5m 的时长</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation>true 或 false</translation>
+    </message>
+    <message>
+        <source>expected %L1, got &quot;%2&quot;</source>
+        <translation>应为 %L1，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>Webhook URL</source>
+        <translation>Webhook URL</translation>
+    </message>
+    <message>
+        <source>Whether a message is sent again when nobody knows if it arrived.</source>
+        <translation>无法确定消息是否已送达时，是否重新发送。</translation>
+    </message>
+    <message>
+        <source>Fall back after</source>
+        <translation>启用备用前等待</translation>
+    </message>
+    <message>
+        <source>Such as 5m. The next integration stands by, and is told only of what this one has not accepted by then.</source>
+        <translation>例如 5m。下一个集成处于待命状态，只会收到此集成届时仍未接受的消息。</translation>
+    </message>
+    <message>
+        <source>Fall back to</source>
+        <translation>备用联络点</translation>
+    </message>
+    <message>
+        <source>A contact point that is told instead of the next integration.</source>
+        <translation>代替下一个集成接收通知的联络点。</translation>
+    </message>
+    <message>
+        <source>Separate the members of a cluster with commas.</source>
+        <translation>用逗号分隔集群的各个成员。</translation>
+    </message>
+    <message>
+        <source>Avatar URL</source>
+        <translation>头像 URL</translation>
+    </message>
+    <message>
+        <source>Use the name that the webhook has in Discord</source>
+        <translation>使用 Webhook 在 Discord 中的名称</translation>
+    </message>
+    <message>
+        <source>Separated by commas, semicolons or lines.</source>
+        <translation>用逗号、分号或换行分隔。</translation>
+    </message>
+    <message>
+        <source>One e-mail for all addresses</source>
+        <translation>所有地址共用一封邮件</translation>
+    </message>
+    <message>
+        <source>Replaces the HTML part. Inserted values are escaped.</source>
+        <translation>替换 HTML 部分。插入的值会被转义。</translation>
+    </message>
+    <message>
+        <source>Close the alert when it resolves</source>
+        <translation>告警恢复时将其关闭</translation>
+    </message>
+    <message>
+        <source>P1 to P5.</source>
+        <translation>P1 到 P5。</translation>
+    </message>
+    <message>
+        <source>Take the priority from the label og_priority</source>
+        <translation>从标签 og_priority 获取优先级</translation>
+    </message>
+    <message>
+        <source>Send labels as</source>
+        <translation>标签的发送形式</translation>
+    </message>
+    <message>
+        <source>One a line, such as team: ops. Kinds are team, user, escalation and schedule.</source>
+        <translation>每行一个，例如 team: ops。类型有 team、user、escalation 和 schedule。</translation>
+    </message>
+    <message>
+        <source>Integration key</source>
+        <translation>集成密钥</translation>
+    </message>
+    <message>
+        <source>critical, error, warning or info.</source>
+        <translation>critical、error、warning 或 info。</translation>
+    </message>
+    <message>
+        <source>Client URL</source>
+        <translation>客户端 URL</translation>
+    </message>
+    <message>
+        <source>One name: value a line.</source>
+        <translation>每行一个“名称: 值”。</translation>
+    </message>
+    <message>
+        <source>User key</source>
+        <translation>用户密钥</translation>
+    </message>
+    <message>
+        <source>Separated by commas.</source>
+        <translation>用逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Priority while firing</source>
+        <translation>告警中的优先级</translation>
+    </message>
+    <message>
+        <source>From -2 to 2, which repeats until somebody confirms.</source>
+        <translation>从 -2 到 2；为 2 时会重复提醒，直到有人确认。</translation>
+    </message>
+    <message>
+        <source>Priority when resolved</source>
+        <translation>恢复时的优先级</translation>
+    </message>
+    <message>
+        <source>Seconds between repeats</source>
+        <translation>重复间隔（秒）</translation>
+    </message>
+    <message>
+        <source>With priority 2; at least 30.</source>
+        <translation>用于优先级 2；至少为 30。</translation>
+    </message>
+    <message>
+        <source>Seconds until repeats end</source>
+        <translation>重复持续时间（秒）</translation>
+    </message>
+    <message>
+        <source>With priority 2; at most 10800.</source>
+        <translation>用于优先级 2；最多为 10800。</translation>
+    </message>
+    <message>
+        <source>Sound while firing</source>
+        <translation>告警中的提示音</translation>
+    </message>
+    <message>
+        <source>Sound when resolved</source>
+        <translation>恢复时的提示音</translation>
+    </message>
+    <message>
+        <source>Either this, or a token and a recipient.</source>
+        <translation>填写此项，或者填写令牌和接收者。</translation>
+    </message>
+    <message>
+        <source>A channel or a member, by name or ID.</source>
+        <translation>频道或成员的名称或 ID。</translation>
+    </message>
+    <message>
+        <source>Edit the message when the group changes</source>
+        <translation>分组变化时编辑原消息</translation>
+    </message>
+    <message>
+        <source>Needs a token.</source>
+        <translation>需要令牌。</translation>
+    </message>
+    <message>
+        <source>User name</source>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>Icon emoji</source>
+        <translation>图标表情</translation>
+    </message>
+    <message>
+        <source>Icon URL</source>
+        <translation>图标 URL</translation>
+    </message>
+    <message>
+        <source>Mention members</source>
+        <translation>提及成员</translation>
+    </message>
+    <message>
+        <source>IDs, separated by commas.</source>
+        <translation>ID，用逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Mention groups</source>
+        <translation>提及用户组</translation>
+    </message>
+    <message>
+        <source>Mention the channel</source>
+        <translation>提及频道</translation>
+    </message>
+    <message>
+        <source>Section title</source>
+        <translation>小节标题</translation>
+    </message>
+    <message>
+        <source>Bot token</source>
+        <translation>机器人令牌</translation>
+    </message>
+    <message>
+        <source>Chat ID</source>
+        <translation>聊天 ID</translation>
+    </message>
+    <message>
+        <source>Thread ID</source>
+        <translation>话题 ID</translation>
+    </message>
+    <message>
+        <source>No previews of links</source>
+        <translation>不显示链接预览</translation>
+    </message>
+    <message>
+        <source>No forwarding or saving</source>
+        <translation>禁止转发和保存</translation>
+    </message>
+    <message>
+        <source>No sound</source>
+        <translation>无提示音</translation>
+    </message>
+    <message>
+        <source>REST endpoint URL</source>
+        <translation>REST 端点 URL</translation>
+    </message>
+    <message>
+        <source>With its API key and routing key.</source>
+        <translation>包含其 API 密钥和路由密钥。</translation>
+    </message>
+    <message>
+        <source>Message type</source>
+        <translation>消息类型</translation>
+    </message>
+    <message>
+        <source>CRITICAL, WARNING or INFO.</source>
+        <translation>CRITICAL、WARNING 或 INFO。</translation>
+    </message>
+    <message>
+        <source>Authorization scheme</source>
+        <translation>授权方案</translation>
+    </message>
+    <message>
+        <source>Authorization credentials</source>
+        <translation>授权凭据</translation>
+    </message>
+    <message>
+        <source>Extra headers</source>
+        <translation>额外的请求头</translation>
+    </message>
+    <message>
+        <source>Most alerts in a message</source>
+        <translation>每条消息的最大告警数</translation>
+    </message>
+    <message>
+        <source>0 means all.</source>
+        <translation>0 表示全部。</translation>
+    </message>
+    <message>
+        <source>Custom payload</source>
+        <translation>自定义消息体</translation>
+    </message>
+    <message>
+        <source>Replaces the whole body.</source>
+        <translation>替换整个请求体。</translation>
+    </message>
+    <message>
+        <source>Payload variables</source>
+        <translation>消息体变量</translation>
+    </message>
+    <message>
+        <source>One name: value a line; the template reads .Vars.name.</source>
+        <translation>每行一个“名称: 值”；模板通过 .Vars.name 读取。</translation>
+    </message>
+    <message>
+        <source>Signing secret</source>
+        <translation>签名密钥</translation>
+    </message>
+    <message>
+        <source>Signs the body with HMAC-SHA256.</source>
+        <translation>使用 HMAC-SHA256 对请求体签名。</translation>
+    </message>
+    <message>
+        <source>Signature header</source>
+        <translation>签名请求头</translation>
+    </message>
+    <message>
+        <source>Timestamp header</source>
+        <translation>时间戳请求头</translation>
+    </message>
+    <message>
+        <source>If set, the time is sent in it and signed with the body.</source>
+        <translation>如果设置，时间会放在其中发送，并与请求体一起签名。</translation>
+    </message>
+    <message>
+        <source>Accept any certificate</source>
+        <translation>接受任何证书</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>客户端证书</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>客户端密钥</translation>
+    </message>
+    <message>
+        <source>Is stored and exported, but sends nothing</source>
+        <translation>会被保存和导出，但不发送任何消息</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Discord channel</source>
+        <translation>向 Discord 频道发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages by the SMTP server of the node</source>
+        <translation>通过节点的 SMTP 服务器发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Google Chat room</source>
+        <translation>向 Google Chat 聊天室发送消息</translation>
+    </message>
+    <message>
+        <source>Opens and closes alerts of OpsGenie</source>
+        <translation>在 OpsGenie 中创建和关闭告警</translation>
+    </message>
+    <message>
+        <source>Opens and resolves incidents of PagerDuty</source>
+        <translation>在 PagerDuty 中创建和解决事件</translation>
+    </message>
+    <message>
+        <source>Hands alerts to an Alertmanager</source>
+        <translation>将告警转交给 Alertmanager</translation>
+    </message>
+    <message>
+        <source>Sends messages by Pushover</source>
+        <translation>通过 Pushover 发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Slack channel</source>
+        <translation>向 Slack 频道发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages to a channel of Microsoft Teams</source>
+        <translation>向 Microsoft Teams 频道发送消息</translation>
+    </message>
+    <message>
+        <source>Sends messages to a Telegram chat</source>
+        <translation>向 Telegram 聊天发送消息</translation>
+    </message>
+    <message>
+        <source>Sends alerts to VictorOps</source>
+        <translation>向 VictorOps 发送告警</translation>
+    </message>
+    <message>
+        <source>Posts messages to an address as JSON</source>
+        <translation>以 JSON 格式向某个地址发送消息</translation>
+    </message>
+    <message>
+        <source>expected a label&apos;s name in each</source>
+        <translation>每一项都应有标签名称</translation>
+    </message>
+    <message>
+        <source>matcher of &quot;%1&quot;: %L2</source>
+        <translation>“%1”的匹配条件：%L2</translation>
+    </message>
+    <message>
+        <source>bad matcher &quot;%1&quot;: expected a label, one of = != =~ !~ and a value, such as severity=&quot;high&quot;</source>
+        <translation>匹配条件“%1”有误：应由标签、= != =~ !~ 之一和值组成，例如 severity=&quot;high&quot;</translation>
+    </message>
+    <message>
+        <source>a matcher has no label: expected its name, such as severity</source>
+        <translation>有匹配条件缺少标签：应给出其名称，例如 severity</translation>
+    </message>
+    <message>
+        <source>matcher of %1: &quot;%2&quot; is no regular expression: %L3</source>
+        <translation>%1 的匹配条件：“%2”不是正则表达式：%L3</translation>
+    </message>
+    <message>
+        <source>there is no contact point &quot;%1&quot;</source>
+        <translation>没有联络点“%1”</translation>
+    </message>
+    <message>
+        <source>expected each label once, got &quot;%1&quot; again or empty</source>
+        <translation>每个标签只应出现一次，而“%1”重复或为空</translation>
+    </message>
+    <message>
+        <source>&quot;...&quot; means all labels and stands alone</source>
+        <translation>“...”表示所有标签，必须单独使用</translation>
+    </message>
+    <message>
+        <source>%1there is no mute timing &quot;%2&quot;</source>
+        <translation>%1没有时间表“%2”</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot; has fallbackTo &quot;%2&quot;: expected another one that exists</source>
+        <translation>联络点“%1”的 fallbackTo 为“%2”：应为另一个已存在的联络点</translation>
+    </message>
+    <message>
+        <source>name of a %L1: expected 1 to %2 characters, got %3</source>
+        <translation>%L1的名称：应为 1 到 %2 个字符，实际为 %3 个</translation>
+    </message>
+    <message>
+        <source>a %L1 with this name already exists: &quot;%2&quot;</source>
+        <translation>已存在同名的%L1：“%2”</translation>
+    </message>
+    <message>
+        <source>a contact point with uid &quot;%1&quot; exists already</source>
+        <translation>已存在 uid 为“%1”的联络点</translation>
+    </message>
+    <message>
+        <source>there are %1 integrations: at most %2 are accepted</source>
+        <translation>共有 %1 个集成：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>the root policy needs a contact point</source>
+        <translation>根策略需要一个联络点</translation>
+    </message>
+    <message>
+        <source>the root policy takes every alert and has no matchers</source>
+        <translation>根策略接收所有告警，不能有匹配条件</translation>
+    </message>
+    <message>
+        <source>mute timing</source>
+        <translation>时间表</translation>
+    </message>
+    <message>
+        <source>expected %1, got &quot;%2&quot;: somebody has changed &quot;%3&quot; meanwhile</source>
+        <translation>应为 %1，实际为“%2”：期间有人修改了“%3”</translation>
+    </message>
+    <message>
+        <source>there is nothing called &quot;%1&quot;</source>
+        <translation>没有名为“%1”的对象</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot;</source>
+        <translation>联络点“%1”</translation>
+    </message>
+    <message>
+        <source>the tree of notification policies</source>
+        <translation>通知策略树</translation>
+    </message>
+    <message>
+        <source>mute timing &quot;%1&quot;</source>
+        <translation>时间表“%1”</translation>
+    </message>
+    <message>
+        <source>object not found: contact point with uid &apos;%1&apos; not found</source>
+        <translation>未找到 uid 为“%1”的联络点</translation>
+    </message>
+    <message>
+        <source>%L1 is used by a notification policy: change that first</source>
+        <translation>%L1正被通知策略使用：请先修改该策略</translation>
+    </message>
+    <message>
+        <source>invalid object specification: a mute timing with this name already exists: &quot;%1&quot;</source>
+        <translation>内容无效：已存在同名的时间表：“%1”</translation>
+    </message>
+    <message>
+        <source>mute timing &quot;%1&quot; is used by a notification policy: change that first</source>
+        <translation>时间表“%1”正被通知策略使用：请先修改该策略</translation>
+    </message>
+    <message>
+        <source>the configuration was changed by somebody else: this edit is of version %1, and it has version %2</source>
+        <translation>配置已被他人修改：本次编辑基于版本 %1，而当前为版本 %2</translation>
+    </message>
+    <message>
+        <source>expected [label, operator, value] with one of = != =~ !~, got %1</source>
+        <translation>应为 [标签, 运算符, 值]，运算符为 = != =~ !~ 之一，实际为 %1</translation>
+    </message>
+    <message>
+        <source>a duration above 0, such as 5m</source>
+        <translation>大于 0 的时长（如 5m）</translation>
+    </message>
+    <message>
+        <source>a duration such as 30s</source>
+        <translation>形如 30s 的时长</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %1group_interval is %2, which would make a storm of messages: expected at least 1s, usual is 5m</source>
+        <translation>内容无效：%1group_interval 为 %2，会造成消息风暴：应至少为 1s，通常为 5m</translation>
+    </message>
+    <message>
+        <source>%L1 follows a panel&apos;s alert: change it in the dashboard, or import it as a rule of its own</source>
+        <translation>%L1跟随某个面板的告警：请在仪表板中修改，或将其导入为独立的规则</translation>
+    </message>
+    <message>
+        <source>%L1 was provisioned by the API and can only be changed there</source>
+        <translation>%L1是通过 API 预配的，只能通过 API 修改</translation>
+    </message>
+    <message>
+        <source>%L1 was provisioned by a file and can only be changed there</source>
+        <translation>%L1是通过文件预配的，只能在文件中修改</translation>
+    </message>
+    <message>
+        <source>expected %L1, not %2</source>
+        <translation>应为 %L1，而不是 %2</translation>
+    </message>
+    <message>
+        <source>&quot;sunday&quot; by itself, since weeks begin with it</source>
+        <translation>单独的“sunday”（因为一周从这天开始）</translation>
+    </message>
+    <message>
+        <source>a time zone such as &quot;Europe/Berlin&quot;</source>
+        <translation>形如“Europe/Berlin”的时区</translation>
+    </message>
+    <message>
+        <source>start_time before end_time, both as &quot;HH:MM&quot;</source>
+        <translation>start_time 早于 end_time，且格式均为“HH:MM”</translation>
+    </message>
+    <message>
+        <source>one value or &quot;first:last&quot;</source>
+        <translation>单个值或“起始:结束”</translation>
+    </message>
+    <message>
+        <source>rulegroup not found</source>
+        <translation>未找到规则组</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: %L1</source>
+        <translation>告警规则无效：%L1</translation>
+    </message>
+    <message>
+        <source>expected text that is not empty</source>
+        <translation>应为非空文本</translation>
+    </message>
+    <message>
+        <source>%1 has %2 characters: at most %3 are accepted</source>
+        <translation>%1 有 %2 个字符：最多允许 %3 个</translation>
+    </message>
+    <message>
+        <source>expected text that begins with no control character</source>
+        <translation>应为不以控制字符开头的文本</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 queries and expressions, got %2</source>
+        <translation>应有 1 到 %1 个查询和表达式，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>condition %1 does not exist, expected one of %2</source>
+        <translation>条件 %1 不存在，应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>two queries are called %1, expected a refId of its own for each</source>
+        <translation>有两个查询都名为 %1，每个查询应有各自的 refId</translation>
+    </message>
+    <message>
+        <source>expected a name of letters, digits, _ and : that begins with no digit, got &quot;%1&quot;</source>
+        <translation>应为由字母、数字、_ 和 : 组成且不以数字开头的名称，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>expected the refId of one of the rule&apos;s queries, got &quot;%1&quot;</source>
+        <translation>应为该规则中某个查询的 refId，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>__dashboardUid__ has %1 characters: at most %2 are accepted</source>
+        <translation>__dashboardUid__ 有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>it has %1 bytes: at most %2 are accepted</source>
+        <translation>大小为 %1 字节：最多允许 %2 字节</translation>
+    </message>
+    <message>
+        <source>expected a multiple of %1 seconds above 0, got %2</source>
+        <translation>应为 %1 秒的正整数倍，实际为 %2</translation>
+    </message>
+    <message>
+        <source>expected at most %1 seconds, got %2</source>
+        <translation>最多 %1 秒，实际为 %2</translation>
+    </message>
+    <message>
+        <source>name of the rule group</source>
+        <translation>规则组的名称</translation>
+    </message>
+    <message>
+        <source>the group has %1 rules: at most %2 are accepted</source>
+        <translation>该组有 %1 条规则：最多允许 %2 条</translation>
+    </message>
+    <message>
+        <source>uid %1 is in the group twice</source>
+        <translation>uid %1 在该组中出现了两次</translation>
+    </message>
+    <message>
+        <source>two rules of the group are called &quot;%1&quot;: a title is taken once in a folder</source>
+        <translation>该组中有两条规则都名为“%1”：同一文件夹中的标题不能重复</translation>
+    </message>
+    <message>
+        <source>expected seconds before the evaluation with from ≥ to ≥ 0, got %1</source>
+        <translation>应为评估之前的秒数，且 from ≥ to ≥ 0，实际为 %1</translation>
+    </message>
+    <message>
+        <source>one of NoData, Alerting, OK, KeepLast</source>
+        <translation>NoData、Alerting、OK、KeepLast 之一</translation>
+    </message>
+    <message>
+        <source>one of Error, Alerting, OK, KeepLast</source>
+        <translation>Error、Alerting、OK、KeepLast 之一</translation>
+    </message>
+    <message>
+        <source>names with texts</source>
+        <translation>名称与文本的对应关系</translation>
+    </message>
+    <message>
+        <source>whole seconds</source>
+        <translation>整数秒</translation>
+    </message>
+    <message>
+        <source>failed to update rule group: %L1</source>
+        <translation>无法更新规则组：%L1</translation>
+    </message>
+    <message>
+        <source>alert rule &quot;%1&quot;</source>
+        <translation>告警规则“%1”</translation>
+    </message>
+    <message>
+        <source>alert rule with uid &quot;%1&quot; not found</source>
+        <translation>未找到 uid 为“%1”的告警规则</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: folderUID: %L1</source>
+        <translation>告警规则无效：folderUID：%L1</translation>
+    </message>
+    <message>
+        <source>the interval is the group&apos;s, and its %L1</source>
+        <translation>间隔属于整个规则组，而其中的%L1</translation>
+    </message>
+    <message>
+        <source>a rule with uid &quot;%1&quot; exists already</source>
+        <translation>已存在 uid 为“%1”的规则</translation>
+    </message>
+    <message>
+        <source>%L1 was changed by somebody else: this edit is of version %2, and it has version %3</source>
+        <translation>%L1已被他人修改：本次编辑基于版本 %2，而当前为版本 %3</translation>
+    </message>
+    <message>
+        <source>Access denied: %1 of the rules lie where you may not edit</source>
+        <translation>无权访问：其中 %1 条规则位于您无权编辑的位置</translation>
+    </message>
+    <message>
+        <source>a rule &quot;%1&quot; exists in this folder already: a title is taken once in a folder</source>
+        <translation>此文件夹中已存在规则“%1”：同一文件夹中的标题不能重复</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 uids of rules, got %2</source>
+        <translation>应有 1 到 %1 个规则 uid，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>there is no folder &quot;%1&quot;</source>
+        <translation>没有文件夹“%1”</translation>
+    </message>
+    <message>
+        <source>Access denied</source>
+        <translation>无权访问</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: &quot;%1&quot;: notification_settings.%L2</source>
+        <translation>告警规则无效：“%1”：notification_settings.%L2</translation>
+    </message>
+    <message>
+        <source>%1 not named here</source>
+        <translation>另有 %1 个未列出</translation>
+    </message>
+    <message>
+        <source>%L1 is used by alert rules (%2): change them first</source>
+        <translation>%L1正被告警规则使用（%2）：请先修改这些规则</translation>
+    </message>
+    <message>
+        <source>expected the name of a contact point, got none</source>
+        <translation>应为联络点的名称，但未提供</translation>
+    </message>
+    <message>
+        <source>a duration such as 1h30m</source>
+        <translation>形如 1h30m 的时长</translation>
+    </message>
+    <message>
+        <source>a time zone such as Europe/Berlin</source>
+        <translation>形如 Europe/Berlin 的时区</translation>
+    </message>
+    <message>
+        <source>two texts or two numbers</source>
+        <translation>两个文本或两个数字</translation>
+    </message>
+    <message>
+        <source>%L1 and %L2</source>
+        <translation>%L1和%L2</translation>
+    </message>
+    <message>
+        <source>a text, a list or a map</source>
+        <translation>文本、列表或映射</translation>
+    </message>
+    <message>
+        <source>a position from %1 to below %2</source>
+        <translation>不小于 %1 且小于 %2 的位置</translation>
+    </message>
+    <message>
+        <source>a text or a list</source>
+        <translation>文本或列表</translation>
+    </message>
+    <message>
+        <source>a map</source>
+        <translation>映射</translation>
+    </message>
+    <message>
+        <source>a function</source>
+        <translation>函数</translation>
+    </message>
+    <message>
+        <source>expected %L1, got %L2</source>
+        <translation>应为 %L1，实际为 %L2</translation>
+    </message>
+    <message>
+        <source>%1 arguments</source>
+        <translation>%1 个参数</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <translation>数字</translation>
+    </message>
+    <message>
+        <source>a time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>a list or a map</source>
+        <translation>列表或映射</translation>
+    </message>
+    <message>
+        <source>\%1 is no escape: write \\ for a backslash</source>
+        <translation>\%1 不是转义序列：反斜杠请写作 \\</translation>
+    </message>
+    <message>
+        <source>expected */}} at the end of the comment</source>
+        <translation>注释末尾应为 */}}</translation>
+    </message>
+    <message>
+        <source>{{ is not closed: expected }}</source>
+        <translation>{{ 未闭合：应有 }}</translation>
+    </message>
+    <message>
+        <source>a text is not closed: expected %1</source>
+        <translation>文本未闭合：应有 %1</translation>
+    </message>
+    <message>
+        <source>expected one character between &apos; and &apos;: texts stand between &quot; and &quot;</source>
+        <translation>&apos; 和 &apos; 之间应只有一个字符：文本应写在 &quot; 和 &quot; 之间</translation>
+    </message>
+    <message>
+        <source>expected a number, got %1</source>
+        <translation>应为数字，实际为 %1</translation>
+    </message>
+    <message>
+        <source>no arguments</source>
+        <translation>无参数</translation>
+    </message>
+    <message>
+        <source>there is no .%1 in %L2 at this place</source>
+        <translation>此处的%L2中没有 .%1</translation>
+    </message>
+    <message>
+        <source>%1 belongs to no if, with, range or define</source>
+        <translation>%1 不属于任何 if、with、range 或 define</translation>
+    </message>
+    <message>
+        <source>it is nested more than %1 deep</source>
+        <translation>嵌套超过 %1 层</translation>
+    </message>
+    <message>
+        <source>%1 is not closed: expected {{ end }}</source>
+        <translation>%1 未闭合：应有 {{ end }}</translation>
+    </message>
+    <message>
+        <source>the name of a template in quotes</source>
+        <translation>带引号的模板名称</translation>
+    </message>
+    <message>
+        <source>%1 stands outside a range</source>
+        <translation>%1 位于 range 之外</translation>
+    </message>
+    <message>
+        <source>there is no variable %1</source>
+        <translation>没有变量 %1</translation>
+    </message>
+    <message>
+        <source>there are more than %1 variables</source>
+        <translation>变量超过 %1 个</translation>
+    </message>
+    <message>
+        <source>expected a function after |</source>
+        <translation>| 之后应为函数</translation>
+    </message>
+    <message>
+        <source>a value</source>
+        <translation>一个值</translation>
+    </message>
+    <message>
+        <source>there is no function &quot;%1&quot;</source>
+        <translation>没有函数“%1”</translation>
+    </message>
+    <message>
+        <source>expected at most 1 MiB, got %1 bytes</source>
+        <translation>最多 1 MiB，实际为 %1 字节</translation>
+    </message>
+    <message>
+        <source>a regular expression</source>
+        <translation>正则表达式</translation>
+    </message>
+    <message>
+        <source>a text of at most 64 KiB</source>
+        <translation>不超过 64 KiB 的文本</translation>
+    </message>
+    <message>
+        <source>%1 bytes</source>
+        <translation>%1 字节</translation>
+    </message>
+    <message>
+        <source>it makes a text of more than 4 MiB</source>
+        <translation>生成的文本超过 4 MiB</translation>
+    </message>
+    <message>
+        <source>expected at least %1 arguments, got %2</source>
+        <translation>应至少有 %1 个参数，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>expected %1 arguments, got %2</source>
+        <translation>应有 %1 个参数，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>it takes more than %1 steps</source>
+        <translation>执行超过 %1 步</translation>
+    </message>
+    <message>
+        <source>it takes too long</source>
+        <translation>耗时过长</translation>
+    </message>
+    <message>
+        <source>templates call each other more than %1 deep</source>
+        <translation>模板相互调用超过 %1 层</translation>
+    </message>
+    <message>
+        <source>there is no template &quot;%1&quot;</source>
+        <translation>没有模板“%1”</translation>
+    </message>
+    <message>
+        <source>expected a list, a map or a whole number, got %L1</source>
+        <translation>应为列表、映射或整数，实际为%L1</translation>
+    </message>
+    <message>
+        <source>%1 makes a value of more than 4 MiB or 32 levels</source>
+        <translation>%1 生成的值超过 4 MiB 或 32 层</translation>
+    </message>
+    <message>
+        <source>%1line %2: %L3</source>
+        <translation>%1第 %2 行：%L3</translation>
+    </message>
+    <message>
+        <source>%1, line %2: %L3</source>
+        <translation>%1，第 %2 行：%L3</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <translation>列表</translation>
+    </message>
+    <message>
+        <source>a record</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>no value</source>
+        <translation>空值</translation>
+    </message>
+    <message>
+        <source>a truth value</source>
+        <translation>布尔值</translation>
+    </message>
+    <message>
+        <source>a whole number</source>
+        <translation>整数</translation>
+    </message>
+    <message>
+        <source>a text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>a duration</source>
+        <translation>时长</translation>
+    </message>
+    <message>
+        <source>somebody else has begun a trial meanwhile</source>
+        <translation>期间已有他人开始了试运行</translation>
+    </message>
+    <message>
+        <source>there is no trial</source>
+        <translation>当前没有试运行</translation>
+    </message>
+    <message>
+        <source>somebody else has changed the trial meanwhile</source>
+        <translation>期间已有他人修改了试运行</translation>
+    </message>
+    <message>
+        <source>no trial has this address</source>
+        <translation>没有试运行使用此地址</translation>
+    </message>
+    <message>
+        <source>seconds since 1970</source>
+        <translation>自 1970 年起的秒数</translation>
+    </message>
+    <message>
+        <source>Failed to save Graphite annotation</source>
+        <translation>无法保存 Graphite 标注</translation>
+    </message>
+    <message>
+        <source>an id, or panelId with dashboardUID or dashboardId</source>
+        <translation>id，或者 panelId 加 dashboardUID 或 dashboardId</translation>
+    </message>
+    <message>
+        <source>Failed to save annotation</source>
+        <translation>无法保存标注</translation>
+    </message>
+    <message>
+        <source>expected text, got none</source>
+        <translation>应为文本，但未提供</translation>
+    </message>
+    <message>
+        <source>expected milliseconds since 1970, got %1</source>
+        <translation>应为自 1970 年起的毫秒数，实际为 %1</translation>
+    </message>
+    <message>
+        <source>expected at most %1 characters in each, got %2</source>
+        <translation>每项最多 %1 个字符，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>Invalid dashboard UID in annotation request</source>
+        <translation>标注请求中的仪表板 UID 无效</translation>
+    </message>
+    <message>
+        <source>dashboardId %1: no such dashboard</source>
+        <translation>dashboardId %1：没有这个仪表板</translation>
+    </message>
+    <message>
+        <source>dashboardUID &quot;%1&quot;: no such dashboard</source>
+        <translation>dashboardUID“%1”：没有这个仪表板</translation>
+    </message>
+    <message>
+        <source>Access denied to this dashboard</source>
+        <translation>无权访问此仪表板</translation>
+    </message>
+    <message>
+        <source>Annotation not found</source>
+        <translation>未找到标注</translation>
+    </message>
+    <message>
+        <source>expected a whole number from 0, got &quot;%1&quot;</source>
+        <translation>应为不小于 0 的整数，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>expected ok, failed or unknown, got &quot;%1&quot;</source>
+        <translation>应为 ok、failed 或 unknown，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>expected csv or json, got &quot;%1&quot;</source>
+        <translation>应为 csv 或 json，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>This session is read-only: open writing with a reason first</source>
+        <translation>此会话为只读：请先填写理由以开启写入</translation>
+    </message>
+    <message>
+        <source>only a session has a window for writing: expected its cookie or token, got a password</source>
+        <translation>只有会话才有写入时段：应提供其 Cookie 或令牌，实际为密码</translation>
+    </message>
+    <message>
+        <source>expected 1 to %L1 characters, got %2</source>
+        <translation>应为 1 到 %L1 个字符，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>the organisation has no content number yet</source>
+        <translation>该组织还没有内容编号</translation>
+    </message>
+    <message>
+        <source>uid too long, max 40 characters</source>
+        <translation>uid 过长，最多 40 个字符</translation>
+    </message>
+    <message>
+        <source>uid contains illegal characters</source>
+        <translation>uid 含有非法字符</translation>
+    </message>
+    <message>
+        <source>query or external</source>
+        <translation>query 或 external</translation>
+    </message>
+    <message>
+        <source>Correlation not found</source>
+        <translation>未找到关联</translation>
+    </message>
+    <message>
+        <source>Data source is read only</source>
+        <translation>数据源为只读</translation>
+    </message>
+    <message>
+        <source>label has %1 characters: at most %2 are accepted</source>
+        <translation>label 有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>Source data source not found</source>
+        <translation>未找到源数据源</translation>
+    </message>
+    <message>
+        <source>At least one of label, description or config is required</source>
+        <translation>label、description 和 config 至少需要一项</translation>
+    </message>
+    <message>
+        <source>expected classic, upgraded, v2 or stored, got &quot;%1&quot;</source>
+        <translation>应为 classic、upgraded、v2 或 stored，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>Dashboard not found</source>
+        <translation>未找到仪表板</translation>
+    </message>
+    <message>
+        <source>Dashboard title cannot be empty</source>
+        <translation>仪表板标题不能为空</translation>
+    </message>
+    <message>
+        <source>Dashboard name cannot be the same as folder</source>
+        <translation>仪表板不能与文件夹同名</translation>
+    </message>
+    <message>
+        <source>A dashboard with the same name in the folder already exists</source>
+        <translation>该文件夹中已存在同名的仪表板</translation>
+    </message>
+    <message>
+        <source>The dashboard has been changed by someone else</source>
+        <translation>仪表板已被他人修改</translation>
+    </message>
+    <message>
+        <source>the input &quot;%1&quot; has no value: expected one in inputs</source>
+        <translation>输入项“%1”没有值：应在 inputs 中提供</translation>
+    </message>
+    <message>
+        <source>Failed to save dashboard: %L1</source>
+        <translation>无法保存仪表板：%L1</translation>
+    </message>
+    <message>
+        <source>expected an object</source>
+        <translation>应为对象</translation>
+    </message>
+    <message>
+        <source>dashboard title has %1 characters: at most %2 are accepted</source>
+        <translation>仪表板标题有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>A dashboard with the same uid already exists</source>
+        <translation>已存在 uid 相同的仪表板</translation>
+    </message>
+    <message>
+        <source>Folder not found</source>
+        <translation>未找到文件夹</translation>
+    </message>
+    <message>
+        <source>Access denied to save dashboard</source>
+        <translation>无权保存仪表板</translation>
+    </message>
+    <message>
+        <source>Cannot save provisioned dashboard</source>
+        <translation>无法保存已预配的仪表板</translation>
+    </message>
+    <message>
+        <source>Initial save</source>
+        <translation>首次保存</translation>
+    </message>
+    <message>
+        <source>Dashboard must be set</source>
+        <translation>必须提供仪表板</translation>
+    </message>
+    <message>
+        <source>dashboard has %1 bytes of text: at most 1 MiB is read for viewers</source>
+        <translation>仪表板文本有 %1 字节：对查看者最多读取 1 MiB</translation>
+    </message>
+    <message>
+        <source>provisioned dashboard cannot be deleted</source>
+        <translation>无法删除已预配的仪表板</translation>
+    </message>
+    <message>
+        <source>Dashboard version not found</source>
+        <translation>未找到仪表板版本</translation>
+    </message>
+    <message>
+        <source>Restored from version %1</source>
+        <translation>从版本 %1 还原</translation>
+    </message>
+    <message>
+        <source>the YAML has %1 bytes: at most 8 MiB are accepted, or 16 MiB of JSON</source>
+        <translation>YAML 有 %1 字节：最多允许 8 MiB，JSON 则为 16 MiB</translation>
+    </message>
+    <message>
+        <source>the YAML has %1 dashboards: expected one</source>
+        <translation>YAML 中有 %1 个仪表板：应只有一个</translation>
+    </message>
+    <message>
+        <source>a JSON object or a YAML mapping</source>
+        <translation>JSON 对象或 YAML 映射</translation>
+    </message>
+    <message>
+        <source>Datasource has already been updated by someone else. Please reload and try again</source>
+        <translation>数据源已被他人更新。请重新加载后再试</translation>
+    </message>
+    <message>
+        <source>data source with the same name already exists</source>
+        <translation>已存在同名的数据源</translation>
+    </message>
+    <message>
+        <source>data source with the same uid already exists</source>
+        <translation>已存在 uid 相同的数据源</translation>
+    </message>
+    <message>
+        <source>Validation error, invalid URL</source>
+        <translation>URL 无效</translation>
+    </message>
+    <message>
+        <source>expected an address such as http://prometheus:9090, got &quot;%1&quot;</source>
+        <translation>应为形如 http://prometheus:9090 的地址，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>expected names of 1 to %1 characters</source>
+        <translation>名称应为 1 到 %1 个字符</translation>
+    </message>
+    <message>
+        <source>Cannot update read-only data source</source>
+        <translation>无法更新只读数据源</translation>
+    </message>
+    <message>
+        <source>Cannot delete read-only data source</source>
+        <translation>无法删除只读数据源</translation>
+    </message>
+    <message>
+        <source>folder not found</source>
+        <translation>未找到文件夹</translation>
+    </message>
+    <message>
+        <source>the folder has been changed by someone else</source>
+        <translation>文件夹已被他人修改</translation>
+    </message>
+    <message>
+        <source>a folder or dashboard in the general folder with the same name already exists</source>
+        <translation>该位置已存在同名的文件夹或仪表板</translation>
+    </message>
+    <message>
+        <source>a folder/dashboard with the same uid already exists</source>
+        <translation>已存在 uid 相同的文件夹或仪表板</translation>
+    </message>
+    <message>
+        <source>folder title cannot be empty</source>
+        <translation>文件夹标题不能为空</translation>
+    </message>
+    <message>
+        <source>folder title has %1 characters: at most %2 are accepted</source>
+        <translation>文件夹标题有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>the uid &quot;general&quot; names the root: expected another</source>
+        <translation>uid“general”表示根目录：请使用其他 uid</translation>
+    </message>
+    <message>
+        <source>folders may lie in each other %1 levels deep, this would make %2</source>
+        <translation>文件夹最多可嵌套 %1 层，此操作将达到 %2 层</translation>
+    </message>
+    <message>
+        <source>Plugin not found, no installed plugin with that id</source>
+        <translation>未找到插件，没有安装该 id 的插件</translation>
+    </message>
+    <message>
+        <source>Viewer, Editor, Admin or None</source>
+        <translation>Viewer、Editor、Admin 或 None</translation>
+    </message>
+    <message>
+        <source>SMTP not configured, check [smtp] in the configuration, or pass the link on yourself</source>
+        <translation>未配置 SMTP，请检查配置中的 [smtp]，或自行转交链接</translation>
+    </message>
+    <message>
+        <source>The invitation is made, but not sent: %L1</source>
+        <translation>邀请已创建，但未发送：%L1</translation>
+    </message>
+    <message>
+        <source>Password is missing or too short</source>
+        <translation>密码缺失或太短</translation>
+    </message>
+    <message>
+        <source>Invite not found</source>
+        <translation>未找到邀请</translation>
+    </message>
+    <message>
+        <source>expected a user, or an e-mail address of at most %1 characters</source>
+        <translation>应为某个用户，或不超过 %1 个字符的邮箱地址</translation>
+    </message>
+    <message>
+        <source>name must have at most %1 characters</source>
+        <translation>名称最多 %1 个字符</translation>
+    </message>
+    <message>
+        <source>1 for a panel or 2 for a variable</source>
+        <translation>1（面板）或 2（变量）</translation>
+    </message>
+    <message>
+        <source>library element could not be found</source>
+        <translation>未找到库元素</translation>
+    </message>
+    <message>
+        <source>library element with that name or UID already exists</source>
+        <translation>已存在名称或 UID 相同的库元素</translation>
+    </message>
+    <message>
+        <source>at most %1 characters</source>
+        <translation>最多 %1 个字符</translation>
+    </message>
+    <message>
+        <source>folderUid &quot;%1&quot;</source>
+        <translation>folderUid“%1”</translation>
+    </message>
+    <message>
+        <source>failed to get folder</source>
+        <translation>无法获取文件夹</translation>
+    </message>
+    <message>
+        <source>no such folder</source>
+        <translation>没有这个文件夹</translation>
+    </message>
+    <message>
+        <source>the library element has been changed by someone else</source>
+        <translation>库元素已被他人修改</translation>
+    </message>
+    <message>
+        <source>the library element has connections</source>
+        <translation>库元素正在被使用</translation>
+    </message>
+    <message>
+        <source>dashboards that show it: %1</source>
+        <translation>显示它的仪表板：%1</translation>
+    </message>
+    <message>
+        <source>Folder could not be deleted because it contains library elements in use</source>
+        <translation>文件夹包含正在使用的库元素，因此无法删除</translation>
+    </message>
+    <message>
+        <source>dashboards show &quot;%1&quot;</source>
+        <translation>有仪表板显示“%1”</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be read: %2</source>
+        <translation>无法读取“%1”：%2</translation>
+    </message>
+    <message>
+        <source>The licence of [enterprise] %1 is not used: %L2</source>
+        <translation>未使用 [enterprise] %1 中的许可证：%L2</translation>
+    </message>
+    <message>
+        <source>That is no request file: expected what the console saves, or GET /api/licensing/request.</source>
+        <translation>这不是申请文件：应为控制台保存的文件，或 GET /api/licensing/request 的结果。</translation>
+    </message>
+    <message>
+        <source>&quot;for&quot; of the request is &quot;%1&quot;: expected an address such as https://metrics.example.org/</source>
+        <translation>申请中的“for”为“%1”：应为形如 https://metrics.example.org/ 的地址</translation>
+    </message>
+    <message>
+        <source>The request was changed, or the licence that it names was not signed by this key.</source>
+        <translation>申请已被改动，或其中所指的许可证不是用此密钥签名的。</translation>
+    </message>
+    <message>
+        <source>The history of active users needs a valid licence.</source>
+        <translation>活跃用户历史需要有效的许可证。</translation>
+    </message>
+    <message>
+        <source>instance is &quot;%1&quot;: expected the address of this installation, %2</source>
+        <translation>instance 为“%1”：应为此安装的地址 %2</translation>
+    </message>
+    <message>
+        <source>No licence is installed</source>
+        <translation>未安装许可证</translation>
+    </message>
+    <message>
+        <source>That is no licence for this product.</source>
+        <translation>这不是本产品的许可证。</translation>
+    </message>
+    <message>
+        <source>The licence lacks what this release needs: an id, an address, or one of its times.</source>
+        <translation>许可证缺少此版本所需的内容：id、地址或某个时间。</translation>
+    </message>
+    <message>
+        <source>The licence cannot be read: it was changed, or is not complete.</source>
+        <translation>无法读取许可证：它已被改动或不完整。</translation>
+    </message>
+    <message>
+        <source>%1 is no public key: expected 43 characters as &quot;metrics-dashboard-licence make-key&quot; prints them</source>
+        <translation>%1 不是公钥：应为“metrics-dashboard-licence make-key”输出的 43 个字符</translation>
+    </message>
+    <message>
+        <source>invalid channel ID</source>
+        <translation>频道 ID 无效</translation>
+    </message>
+    <message>
+        <source>the server is too busy</source>
+        <translation>服务器太忙</translation>
+    </message>
+    <message>
+        <source>already subscribed</source>
+        <translation>已订阅</translation>
+    </message>
+    <message>
+        <source>too many subscriptions</source>
+        <translation>订阅过多</translation>
+    </message>
+    <message>
+        <source>permission denied</source>
+        <translation>没有权限</translation>
+    </message>
+    <message>
+        <source>member of the channel&apos;s organisation</source>
+        <translation>频道所属组织的成员</translation>
+    </message>
+    <message>
+        <source>expected a dashboard&apos;s channel</source>
+        <translation>应为仪表板的频道</translation>
+    </message>
+    <message>
+        <source>the dashboard was made anew</source>
+        <translation>仪表板已被重新创建</translation>
+    </message>
+    <message>
+        <source>the session has ended</source>
+        <translation>会话已结束</translation>
+    </message>
+    <message>
+        <source>the role has changed</source>
+        <translation>角色已更改</translation>
+    </message>
+    <message>
+        <source>Live messages are off: [live] max_connections is 0</source>
+        <translation>实时消息已关闭：[live] max_connections 为 0</translation>
+    </message>
+    <message>
+        <source>gf_live_frame_format is &quot;%1&quot;: expected labels_column or wide</source>
+        <translation>gf_live_frame_format 为“%1”：应为 labels_column 或 wide</translation>
+    </message>
+    <message>
+        <source>Info is not supported for this channel</source>
+        <translation>此频道不支持查看信息</translation>
+    </message>
+    <message>
+        <source>expected a channel grafana/dashboard/uid/…, grafana/broadcast/… or stream/…</source>
+        <translation>应为频道 grafana/dashboard/uid/…、grafana/broadcast/… 或 stream/…</translation>
+    </message>
+    <message>
+        <source>bad request</source>
+        <translation>请求无效</translation>
+    </message>
+    <message>
+        <source>administrator of the organisation</source>
+        <translation>组织的管理员</translation>
+    </message>
+    <message>
+        <source>the connection to the old database was lost</source>
+        <translation>与旧数据库的连接已断开</translation>
+    </message>
+    <message>
+        <source>the move was cancelled</source>
+        <translation>迁移已取消</translation>
+    </message>
+    <message>
+        <source>triggers in the old database</source>
+        <translation>旧数据库中的触发器</translation>
+    </message>
+    <message>
+        <source>for 10 minutes rows were written faster than the new database took them; move when it is quieter</source>
+        <translation>连续 10 分钟写入速度都超过新数据库的接收速度；请在负载较低时迁移</translation>
+    </message>
+    <message>
+        <source>the node that copied was stopped</source>
+        <translation>执行复制的节点已停止</translation>
+    </message>
+    <message>
+        <source>%1 is moving the database to %2; wait for the end, or a minute if that was interrupted</source>
+        <translation>%1 正在将数据库迁移到 %2；请等待其结束，如已中断则等待一分钟</translation>
+    </message>
+    <message>
+        <source>the move to %1 has to end first: start a node</source>
+        <translation>必须先结束到 %1 的迁移：请启动一个节点</translation>
+    </message>
+    <message>
+        <source>the database is of another release than this program; upgrade all nodes first</source>
+        <translation>数据库与此程序的版本不同；请先升级所有节点</translation>
+    </message>
+    <message>
+        <source>[security] secret_key is not the cluster&apos;s; expected the settings of a node</source>
+        <translation>[security] secret_key 不是该集群的密钥；应使用某个节点的设置</translation>
+    </message>
+    <message>
+        <source>the clocks of the two databases differ by %1 s; expected at most 5, since sessions and alerts are timed by them</source>
+        <translation>两个数据库的时钟相差 %1 秒；最多允许 5 秒，因为会话和告警都依据它们计时</translation>
+    </message>
+    <message>
+        <source>url is empty, expected postgres://… or mysql://…</source>
+        <translation>url 为空，应为 postgres://… 或 mysql://…</translation>
+    </message>
+    <message>
+        <source>url has no known scheme, expected postgres://… or mysql://…</source>
+        <translation>url 的协议无法识别，应为 postgres://… 或 mysql://…</translation>
+    </message>
+    <message>
+        <source>url names an SQLite file, expected postgres://… or mysql://…</source>
+        <translation>url 指向 SQLite 文件，应为 postgres://… 或 mysql://…</translation>
+    </message>
+    <message>
+        <source>somebody else has just begun a move</source>
+        <translation>刚刚已有他人开始迁移</translation>
+    </message>
+    <message>
+        <source>the database %1 was left for %2, under another secret key than this node has; set [database] url to the new one</source>
+        <translation>数据库 %1 已迁往 %2，且所用密钥与此节点的不同；请将 [database] url 设为新数据库</translation>
+    </message>
+    <message>
+        <source>[database] move_by_api is false; run metrics-dashboard-server move on a node&apos;s machine</source>
+        <translation>[database] move_by_api 为 false；请在节点所在的机器上运行 metrics-dashboard-server move</translation>
+    </message>
+    <message>
+        <source>No move is under way</source>
+        <translation>当前没有进行中的迁移</translation>
+    </message>
+    <message>
+        <source>%1 cancelled it</source>
+        <translation>%1 取消了迁移</translation>
+    </message>
+    <message>
+        <source>The move has just ended</source>
+        <translation>迁移刚刚结束</translation>
+    </message>
+    <message>
+        <source>another move has just begun to fill the new database</source>
+        <translation>另一个迁移刚刚开始向新数据库写入</translation>
+    </message>
+    <message>
+        <source>the new database holds data already; expected an empty one</source>
+        <translation>新数据库中已有数据；应为空数据库</translation>
+    </message>
+    <message>
+        <source>the new database</source>
+        <translation>新数据库</translation>
+    </message>
+    <message>
+        <source>table %1 has no primary key, which a move needs</source>
+        <translation>表 %1 没有迁移所需的主键</translation>
+    </message>
+    <message>
+        <source>only one of the two databases has the column %1; expected the schema of this release, unchanged</source>
+        <translation>两个数据库中只有一个含有列 %1；应为此版本未经改动的表结构</translation>
+    </message>
+    <message>
+        <source>table %1 differs in the new database: %2 rows with the checksum %3, expected %4 with %5</source>
+        <translation>表 %1 在新数据库中不一致：有 %2 行，校验和为 %3，应为 %4 行，校验和为 %5</translation>
+    </message>
+    <message>
+        <source>table %1 of the new database</source>
+        <translation>新数据库的表 %1</translation>
+    </message>
+    <message>
+        <source>another move has taken the new database</source>
+        <translation>另一个迁移已占用新数据库</translation>
+    </message>
+    <message>
+        <source>level is &quot;%1&quot;, expected debug, info, warn or error</source>
+        <translation>level 为“%1”，应为 debug、info、warn 或 error</translation>
+    </message>
+    <message>
+        <source>query is &quot;%1&quot;, expected the id of one that still runs on this node</source>
+        <translation>query 为“%1”，应为仍在此节点上运行的查询的 id</translation>
+    </message>
+    <message>
+        <source>step is &quot;%1&quot;, expected a duration of at least 1s that makes at most %2 points</source>
+        <translation>step 为“%1”，应为至少 1s 且产生的点数不超过 %2 的时长</translation>
+    </message>
+    <message>
+        <source>names has %1 names, expected 1 to %2 of metrics such as md_up, separated by commas</source>
+        <translation>names 有 %1 个名称，应为 1 到 %2 个以逗号分隔的指标，例如 md_up</translation>
+    </message>
+    <message>
+        <source>names has &quot;%1&quot;, expected key figures of nodes such as md_up</source>
+        <translation>names 含有“%1”，应为节点的关键指标，例如 md_up</translation>
+    </message>
+    <message>
+        <source>The node will drain.</source>
+        <translation>节点即将排空。</translation>
+    </message>
+    <message>
+        <source>The node will serve again.</source>
+        <translation>节点即将恢复服务。</translation>
+    </message>
+    <message>
+        <source>The job will run.</source>
+        <translation>任务即将运行。</translation>
+    </message>
+    <message>
+        <source>Node &quot;%1&quot; not found</source>
+        <translation>未找到节点“%1”</translation>
+    </message>
+    <message>
+        <source>%1 is %2; expected a node that is ready or draining</source>
+        <translation>%1 的状态为 %2；应为已就绪或正在排空的节点</translation>
+    </message>
+    <message>
+        <source>Job &quot;%1&quot; not found</source>
+        <translation>未找到任务“%1”</translation>
+    </message>
+    <message>
+        <source>Job &quot;%1&quot; is running on %2</source>
+        <translation>任务“%1”正在 %2 上运行</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a number from %3 to %4</source>
+        <translation>%1 为“%2”，应为 %3 到 %4 之间的数字</translation>
+    </message>
+    <message>
+        <source>The node did not answer: it is busy, cut off, or of an older release.</source>
+        <translation>节点没有响应：它正忙、已断开或版本较旧。</translation>
+    </message>
+    <message>
+        <source>server administrator</source>
+        <translation>服务器管理员</translation>
+    </message>
+    <message>
+        <source>name must have 1 to %1 characters</source>
+        <translation>名称必须为 1 到 %1 个字符</translation>
+    </message>
+    <message>
+        <source>Organization not found</source>
+        <translation>未找到组织</translation>
+    </message>
+    <message>
+        <source>%1 must have at most %2 characters</source>
+        <translation>%1 最多 %2 个字符</translation>
+    </message>
+    <message>
+        <source>Can not delete org for current user</source>
+        <translation>无法删除您当前所在的组织</translation>
+    </message>
+    <message>
+        <source>Failed to delete organization. ID not found</source>
+        <translation>无法删除组织：未找到该 ID</translation>
+    </message>
+    <message>
+        <source>dashboard is missing: expected the JSON of a dashboard</source>
+        <translation>缺少 dashboard：应为仪表板的 JSON</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; for &quot;%2&quot; of type &quot;%3&quot;: expected a data source of that type for one that the dashboard lacks</source>
+        <translation>用“%1”代替类型为“%3”的“%2”：应以同类型的数据源代替仪表板所缺的数据源</translation>
+    </message>
+    <message>
+        <source>Variable not found</source>
+        <translation>未找到变量</translation>
+    </message>
+    <message>
+        <source>today so far</source>
+        <translation>今天至今</translation>
+    </message>
+    <message>
+        <source>this week so far</source>
+        <translation>本周至今</translation>
+    </message>
+    <message>
+        <source>this month so far</source>
+        <translation>本月至今</translation>
+    </message>
+    <message>
+        <source>this year so far</source>
+        <translation>今年至今</translation>
+    </message>
+    <message>
+        <source>shifted by %1</source>
+        <translation>偏移 %1</translation>
+    </message>
+    <message>
+        <source>%L1, shifted by %2</source>
+        <translation>%L1，偏移 %2</translation>
+    </message>
+    <message>
+        <source>This node is shutting down: send the request again.</source>
+        <translation>此节点正在关闭：请重新发送请求。</translation>
+    </message>
+    <message>
+        <source>%1 is %2: expected %L3</source>
+        <translation>%1 为 %2：应为 %L3</translation>
+    </message>
+    <message>
+        <source>the id of a panel</source>
+        <translation>面板的 id</translation>
+    </message>
+    <message>
+        <source>panels has %1 entries: at most %2 are accepted</source>
+        <translation>panels 有 %1 项：最多允许 %2 项</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>milliseconds since 1970, before the year 2200</source>
+        <translation>自 1970 年起的毫秒数，且早于 2200 年</translation>
+    </message>
+    <message>
+        <source>timezone is %1: expected a name like Europe/Berlin</source>
+        <translation>timezone 为 %1：应为形如 Europe/Berlin 的名称</translation>
+    </message>
+    <message>
+        <source>New password is too short</source>
+        <translation>新密码太短</translation>
+    </message>
+    <message>
+        <source>Invalid or expired reset password code</source>
+        <translation>重置密码的验证码无效或已过期</translation>
+    </message>
+    <message>
+        <source>SMTP not configured, check [smtp] in the configuration</source>
+        <translation>未配置 SMTP，请检查配置中的 [smtp]</translation>
+    </message>
+    <message>
+        <source>Too many e-mails were asked for, try again in some minutes</source>
+        <translation>请求的邮件过多，请几分钟后再试</translation>
+    </message>
+    <message>
+        <source>id is invalid</source>
+        <translation>id 无效</translation>
+    </message>
+    <message>
+        <source>a permission needs exactly one of userId, teamId and role</source>
+        <translation>权限必须恰好指定 userId、teamId 和 role 中的一项</translation>
+    </message>
+    <message>
+        <source>the role Admin always has the permission Admin</source>
+        <translation>管理员角色始终拥有管理权限</translation>
+    </message>
+    <message>
+        <source>user %1 is no member of this organization</source>
+        <translation>用户 %1 不是此组织的成员</translation>
+    </message>
+    <message>
+        <source>team %1 does not exist</source>
+        <translation>团队 %1 不存在</translation>
+    </message>
+    <message>
+        <source>permission already exists</source>
+        <translation>该权限已存在</translation>
+    </message>
+    <message>
+        <source>expected a duration from 1s on, such as 5m, got &quot;%1&quot;</source>
+        <translation>应为不小于 1s 的时长（如 5m），实际为“%1”</translation>
+    </message>
+    <message>
+        <source>The playlist has been changed by someone else</source>
+        <translation>播放列表已被他人修改</translation>
+    </message>
+    <message>
+        <source>Playlist not found</source>
+        <translation>未找到播放列表</translation>
+    </message>
+    <message>
+        <source>A playlist with the uid %1 already exists</source>
+        <translation>已存在 uid 为 %1 的播放列表</translation>
+    </message>
+    <message>
+        <source>Invalid theme</source>
+        <translation>主题无效</translation>
+    </message>
+    <message>
+        <source>Invalid timezone &quot;%1&quot;: expected utc, browser or a name such as Europe/Berlin</source>
+        <translation>时区“%1”无效：应为 utc、browser 或形如 Europe/Berlin 的名称</translation>
+    </message>
+    <message>
+        <source>expected the key %1, got only %2</source>
+        <translation>应有键 %1，实际只有 %2</translation>
+    </message>
+    <message>
+        <source>a file is left out: %L1</source>
+        <translation>已略过一个文件：%L1</translation>
+    </message>
+    <message>
+        <source>Another node is applying the provisioning files</source>
+        <translation>另一个节点正在应用预配文件</translation>
+    </message>
+    <message>
+        <source>Most nodes have other provisioning files than this one</source>
+        <translation>多数节点的预配文件与此节点的不同</translation>
+    </message>
+    <message>
+        <source>%1 is not made the default data source: %2 is it already</source>
+        <translation>未将 %1 设为默认数据源：%2 已是默认数据源</translation>
+    </message>
+    <message>
+        <source>there is no organisation %1</source>
+        <translation>没有组织 %1</translation>
+    </message>
+    <message>
+        <source>another provider is called so too, expected one of its own</source>
+        <translation>另一个提供程序也使用此名称，应使用不同的名称</translation>
+    </message>
+    <message>
+        <source>dashboard provider %1</source>
+        <translation>仪表板提供程序 %1</translation>
+    </message>
+    <message>
+        <source>there is no folder %1</source>
+        <translation>没有文件夹 %1</translation>
+    </message>
+    <message>
+        <source>its path has %1 characters: at most %2 are accepted</source>
+        <translation>其路径有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>it cannot be read or is larger than 16 MiB</source>
+        <translation>文件无法读取或大于 16 MiB</translation>
+    </message>
+    <message>
+        <source>%1 has the same title, and neither has a uid: expected one of its own</source>
+        <translation>%1 的标题与之相同，且两者都没有 uid：应各不相同</translation>
+    </message>
+    <message>
+        <source>%1 has the same uid: expected one of its own</source>
+        <translation>%1 的 uid 与之相同：应各不相同</translation>
+    </message>
+    <message>
+        <source>Provisioned from a file</source>
+        <translation>从文件预配</translation>
+    </message>
+    <message>
+        <source>share is &quot;%1&quot;: expected public</source>
+        <translation>share 为“%1”：应为 public</translation>
+    </message>
+    <message>
+        <source>Public dashboard not found</source>
+        <translation>未找到公开仪表板</translation>
+    </message>
+    <message>
+        <source>Invalid access token: expected 32 hexadecimal digits</source>
+        <translation>访问令牌无效：应为 32 位十六进制数字</translation>
+    </message>
+    <message>
+        <source>Public dashboard paused</source>
+        <translation>公开仪表板已暂停</translation>
+    </message>
+    <message>
+        <source>Public dashboards are switched off by [public_dashboards] enabled</source>
+        <translation>公开仪表板已通过 [public_dashboards] enabled 关闭</translation>
+    </message>
+    <message>
+        <source>Dashboard is already public</source>
+        <translation>该仪表板已公开</translation>
+    </message>
+    <message>
+        <source>Another public dashboard has this uid or accessToken</source>
+        <translation>另一个公开仪表板已使用此 uid 或 accessToken</translation>
+    </message>
+    <message>
+        <source>Invalid panel id</source>
+        <translation>面板 id 无效</translation>
+    </message>
+    <message>
+        <source>a number from 0</source>
+        <translation>不小于 0 的数字</translation>
+    </message>
+    <message>
+        <source>Public dashboard panel not found</source>
+        <translation>未找到公开仪表板的面板</translation>
+    </message>
+    <message>
+        <source>The answer is larger than the 64 MiB that are accepted</source>
+        <translation>响应超过了允许的 64 MiB</translation>
+    </message>
+    <message>
+        <source>The answer is larger than 64 MiB, so only its beginning is shown: choose a shorter time range or fewer series.</source>
+        <translation>响应超过 64 MiB，因此只显示开头部分：请选择更短的时间范围或更少的序列。</translation>
+    </message>
+    <message>
+        <source>The answer has more than the %1 series that are accepted</source>
+        <translation>响应中的序列超过了允许的 %1 个</translation>
+    </message>
+    <message>
+        <source>unknown query type &quot;%1&quot;: expected randomWalk or snapshot</source>
+        <translation>未知的查询类型“%1”：应为 randomWalk 或 snapshot</translation>
+    </message>
+    <message>
+        <source>The built-in data source has no values for variables</source>
+        <translation>内置数据源不提供变量的值</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; has no URL: expected one like http://localhost:9090</source>
+        <translation>数据源“%1”没有 URL：应形如 http://localhost:9090</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;</source>
+        <translation>数据源“%1”</translation>
+    </message>
+    <message>
+        <source>%1 refused our credentials (HTTP status %2)</source>
+        <translation>%1 拒绝了我们的凭据（HTTP 状态 %2）</translation>
+    </message>
+    <message>
+        <source>%1 failed with HTTP status %2: its log may say why</source>
+        <translation>%1 失败，HTTP 状态为 %2：其日志中可能有原因</translation>
+    </message>
+    <message>
+        <source>Unable to find datasource</source>
+        <translation>找不到数据源</translation>
+    </message>
+    <message>
+        <source>expected a data source of type prometheus or loki, got one of type %1</source>
+        <translation>应为类型为 prometheus 或 loki 的数据源，实际类型为 %1</translation>
+    </message>
+    <message>
+        <source>non allow-listed %1s not allowed on proxied %2 datasource</source>
+        <translation>不在允许列表中的 %1 请求不能代理到 %2 数据源</translation>
+    </message>
+    <message>
+        <source>expected one without . and .. parts</source>
+        <translation>应为不含 . 和 .. 的路径</translation>
+    </message>
+    <message>
+        <source>Calls that change a data source need the role Editor</source>
+        <translation>会修改数据源的调用需要编辑者角色</translation>
+    </message>
+    <message>
+        <source>Query does not contain a valid data source identifier</source>
+        <translation>查询中没有有效的数据源标识</translation>
+    </message>
+    <message>
+        <source>No queries found</source>
+        <translation>未找到查询</translation>
+    </message>
+    <message>
+        <source>%1 queries: at most %2 are accepted</source>
+        <translation>%1 个查询：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>Data sources of type &quot;%1&quot; cannot be queried by this server</source>
+        <translation>此服务器无法查询类型为“%1”的数据源</translation>
+    </message>
+    <message>
+        <source>%1 queries in one request: at most %2 are accepted</source>
+        <translation>一个请求中有 %1 个查询：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>An administrator cancelled the query</source>
+        <translation>管理员取消了该查询</translation>
+    </message>
+    <message>
+        <source>Only the first 1,000 columns and 2,000,000 cells are shown.</source>
+        <translation>仅显示前 1,000 列和 2,000,000 个单元格。</translation>
+    </message>
+    <message>
+        <source>%1 would make more buckets than its search.max_buckets: choose a longer interval or fewer terms</source>
+        <translation>%1 生成的桶数将超过其 search.max_buckets：请选择更长的间隔或更少的词项</translation>
+    </message>
+    <message>
+        <source>The answer is partial: some shards did not answer.</source>
+        <translation>响应不完整：部分分片没有响应。</translation>
+    </message>
+    <message>
+        <source>The answer is partial: %L1</source>
+        <translation>响应不完整：%L1</translation>
+    </message>
+    <message>
+        <source>%1 answers, but has no index %2</source>
+        <translation>%1 有响应，但没有索引 %2</translation>
+    </message>
+    <message>
+        <source>%1 data source is healthy.</source>
+        <translation>%1 数据源工作正常。</translation>
+    </message>
+    <message>
+        <source>The variable&apos;s query: expected {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} or {&quot;find&quot;: &quot;fields&quot;}</source>
+        <translation>变量的查询：应为 {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} 或 {&quot;find&quot;: &quot;fields&quot;}</translation>
+    </message>
+    <message>
+        <source>Only the first 2,000,000 points or 100,000 series are shown.</source>
+        <translation>仅显示前 2,000,000 个点或 100,000 个序列。</translation>
+    </message>
+    <message>
+        <source>Query %1: PPL, ES|QL, raw DSL and traces are not supported: expected a Lucene query</source>
+        <translation>查询 %1：不支持 PPL、ES|QL、原始 DSL 和链路追踪：应为 Lucene 查询</translation>
+    </message>
+    <message>
+        <source>Query %1: expected at most %2 metrics and %3 bucketAggs</source>
+        <translation>查询 %1：最多 %2 个 metrics 和 %3 个 bucketAggs</translation>
+    </message>
+    <message>
+        <source>Query %1: bucketAggs is empty: expected at least one, such as a date_histogram</source>
+        <translation>查询 %1：bucketAggs 为空：应至少有一项，例如 date_histogram</translation>
+    </message>
+    <message>
+        <source>expected the name of a query</source>
+        <translation>应为查询的名称</translation>
+    </message>
+    <message>
+        <source>reducer &apos;%1&apos; is not valid</source>
+        <translation>reducer“%1”无效</translation>
+    </message>
+    <message>
+        <source>evaluator &apos;%1&apos; is not valid: expected gt, lt, within_range, outside_range or no_value</source>
+        <translation>evaluator“%1”无效：应为 gt、lt、within_range、outside_range 或 no_value</translation>
+    </message>
+    <message>
+        <source>evaluator &apos;%1&apos; needs %2 numbers in params</source>
+        <translation>evaluator“%1”需要在 params 中提供 %2 个数字</translation>
+    </message>
+    <message>
+        <source>no variable specified to reference</source>
+        <translation>未指定要引用的变量</translation>
+    </message>
+    <message>
+        <source>reducer &apos;%1&apos;: expected sum, mean, median, min, max, count or last</source>
+        <translation>reducer“%1”：应为 sum、mean、median、min、max、count 或 last</translation>
+    </message>
+    <message>
+        <source>settings.mode &apos;%1&apos;: expected dropNN, replaceNN or nothing</source>
+        <translation>settings.mode“%1”：应为 dropNN、replaceNN 或留空</translation>
+    </message>
+    <message>
+        <source>expected a number</source>
+        <translation>应为数字</translation>
+    </message>
+    <message>
+        <source>failed to parse duration &apos;%1&apos;: expected one like 10s</source>
+        <translation>无法解析时长“%1”：应形如 10s</translation>
+    </message>
+    <message>
+        <source>downsampler &apos;%1&apos;: expected sum, mean, median, min, max or last</source>
+        <translation>downsampler“%1”：应为 sum、mean、median、min、max 或 last</translation>
+    </message>
+    <message>
+        <source>upsampler &apos;%1&apos;: expected pad, backfilling or fillna</source>
+        <translation>upsampler“%1”：应为 pad、backfilling 或 fillna</translation>
+    </message>
+    <message>
+        <source>threshold expression requires exactly one condition</source>
+        <translation>阈值表达式必须恰好有一个条件</translation>
+    </message>
+    <message>
+        <source>evaluator &apos;%1&apos; is not valid</source>
+        <translation>evaluator“%1”无效</translation>
+    </message>
+    <message>
+        <source>invalid command type in expression &apos;%1&apos;: no expression command type in query for refId %2</source>
+        <translation>表达式“%1”的类型无效：refId 为 %2 的查询未指定表达式类型</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a recognized expression type</source>
+        <translation>“%1”不是可识别的表达式类型</translation>
+    </message>
+    <message>
+        <source>failed to parse expression &apos;%1&apos;: %L2</source>
+        <translation>无法解析表达式“%1”：%L2</translation>
+    </message>
+    <message>
+        <source>unable to find dependent node &apos;%1&apos;</source>
+        <translation>找不到所依赖的查询或表达式“%1”</translation>
+    </message>
+    <message>
+        <source>expression &apos;%1&apos; cannot reference itself. Must be query or another expression</source>
+        <translation>表达式“%1”不能引用自身，只能引用查询或其他表达式</translation>
+    </message>
+    <message>
+        <source>[sse.dependencyError] did not execute expression [%1] due to a failure of the dependent expression or query [%2]</source>
+        <translation>由于所依赖的表达式或查询 [%2] 失败，未执行表达式 [%1]</translation>
+    </message>
+    <message>
+        <source>an operator or the end</source>
+        <translation>运算符或结尾</translation>
+    </message>
+    <message>
+        <source>a number, a variable such as $A, a function or (</source>
+        <translation>数字、变量（如 $A）、函数或 (</translation>
+    </message>
+    <message>
+        <source>the name of a query after $</source>
+        <translation>$ 之后的查询名称</translation>
+    </message>
+    <message>
+        <source>a function that exists, not &quot;%1&quot;</source>
+        <translation>已有的函数，而不是“%1”</translation>
+    </message>
+    <message>
+        <source>at character %1: expected %L2</source>
+        <translation>第 %1 个字符处：应为 %L2</translation>
+    </message>
+    <message>
+        <source>at character %1: nested more than %2 levels deep</source>
+        <translation>第 %1 个字符处：嵌套超过 %2 层</translation>
+    </message>
+    <message>
+        <source>the expression has %1 characters: at most %2 are accepted</source>
+        <translation>表达式有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>The data of query %1 has no number column, so it cannot be used in an expression</source>
+        <translation>查询 %1 的数据没有数值列，因此不能用于表达式</translation>
+    </message>
+    <message>
+        <source>%1 and %2 series cannot be combined: at most %3 pairs are tried</source>
+        <translation>无法组合 %1 个和 %2 个序列：最多尝试 %3 对</translation>
+    </message>
+    <message>
+        <source>the result has more than %1 points</source>
+        <translation>结果超过 %1 个点</translation>
+    </message>
+    <message>
+        <source>the series cannot be sampled further; the time range is shorter than the interval</source>
+        <translation>无法对序列继续采样；时间范围短于间隔</translation>
+    </message>
+    <message>
+        <source>a window of %1 ms gives more than %2 points</source>
+        <translation>%1 毫秒的窗口会产生超过 %2 个点</translation>
+    </message>
+    <message>
+        <source>Reduce operation is not needed. Input query or expression %1 is already reduced data.</source>
+        <translation>无需归约。输入的查询或表达式 %1 已是归约后的数据。</translation>
+    </message>
+    <message>
+        <source>can only resample type series, got a number</source>
+        <translation>只能对序列重采样，实际为数字</translation>
+    </message>
+    <message>
+        <source>Only the first 100,000 series are shown.</source>
+        <translation>仅显示前 100,000 个序列。</translation>
+    </message>
+    <message>
+        <source>Query %1: target is empty: expected a path such as servers.*.load, or a function</source>
+        <translation>查询 %1：target 为空：应为形如 servers.*.load 的路径或函数</translation>
+    </message>
+    <message>
+        <source>Successfully connected to Graphite.</source>
+        <translation>已成功连接到 Graphite。</translation>
+    </message>
+    <message>
+        <source>InfluxDB refused our token (HTTP status %1)</source>
+        <translation>InfluxDB 拒绝了我们的令牌（HTTP 状态 %1）</translation>
+    </message>
+    <message>
+        <source>InfluxDB refused our credentials (HTTP status %1)</source>
+        <translation>InfluxDB 拒绝了我们的凭据（HTTP 状态 %1）</translation>
+    </message>
+    <message>
+        <source>datasource is working. %1 %2 found</source>
+        <translation>数据源工作正常。找到 %1 个 %2</translation>
+    </message>
+    <message>
+        <source>Query %1: expected query text, or a measurement and what to select</source>
+        <translation>查询 %1：应提供查询文本，或者 measurement 及要选择的内容</translation>
+    </message>
+    <message>
+        <source>Query %1: expr is empty: expected a LogQL expression</source>
+        <translation>查询 %1：expr 为空：应为 LogQL 表达式</translation>
+    </message>
+    <message>
+        <source>The variable&apos;s query: expected label_names(), label_values(label) or label_values({…}, label)</source>
+        <translation>变量的查询：应为 label_names()、label_values(label) 或 label_values({…}, label)</translation>
+    </message>
+    <message>
+        <source>The answer has more than the %1 points that are accepted</source>
+        <translation>响应中的点数超过了允许的 %1 个</translation>
+    </message>
+    <message>
+        <source>Successfully queried the Prometheus API.</source>
+        <translation>已成功查询 Prometheus API。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 rows are shown: choose a shorter time range or fewer series.</source>
+        <translation>仅显示前 %1 行：请选择更短的时间范围或更少的序列。</translation>
+    </message>
+    <message>
+        <source>Query %1: expr is empty: expected a PromQL expression</source>
+        <translation>查询 %1：expr 为空：应为 PromQL 表达式</translation>
+    </message>
+    <message>
+        <source>expected a label, or a selector and a label, got &quot;%1&quot;</source>
+        <translation>应为标签，或者选择器加标签，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>The variable&apos;s query is empty: expected label_values(…), label_names(), metrics(…), query_result(…) or a selector</source>
+        <translation>变量的查询为空：应为 label_values(…)、label_names()、metrics(…)、query_result(…) 或选择器</translation>
+    </message>
+    <message>
+        <source>the client library does not start</source>
+        <translation>客户端库无法启动</translation>
+    </message>
+    <message>
+        <source>the server offers no TLS</source>
+        <translation>服务器不提供 TLS</translation>
+    </message>
+    <message>
+        <source>COPY from or to the client is not possible</source>
+        <translation>不支持与客户端之间的 COPY</translation>
+    </message>
+    <message>
+        <source>the connection was lost</source>
+        <translation>连接已断开</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; could not be reached</source>
+        <translation>无法连接数据源“%1”</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: failed to connect: %2</source>
+        <translation>数据源“%1”：连接失败：%2</translation>
+    </message>
+    <message>
+        <source>db query error: %1</source>
+        <translation>数据库查询错误：%1</translation>
+    </message>
+    <message>
+        <source>db has no time column: no time column found; expected times in a column named time, or the format table</source>
+        <translation>未找到时间列；应在名为 time 的列中提供时间，或使用表格格式</translation>
+    </message>
+    <message>
+        <source>Only the first 10,000 series are shown: each combination of the text columns is one.</source>
+        <translation>仅显示前 10,000 个序列：文本列的每种组合都是一个序列。</translation>
+    </message>
+    <message>
+        <source>Gaps are not filled, since that would make more than 2,000,000 points: choose a longer interval.</source>
+        <translation>未填补空缺，因为那会产生超过 2,000,000 个点：请选择更长的间隔。</translation>
+    </message>
+    <message>
+        <source>interpolation failed: %L1</source>
+        <translation>替换失败：%L1</translation>
+    </message>
+    <message>
+        <source>macro __%1 stands within three others</source>
+        <translation>宏 __%1 嵌套在另外三个宏之中</translation>
+    </message>
+    <message>
+        <source>macro __%1 lacks its closing bracket</source>
+        <translation>宏 __%1 缺少右括号</translation>
+    </message>
+    <message>
+        <source>unknown macro &quot;__%1&quot;</source>
+        <translation>未知的宏“__%1”</translation>
+    </message>
+    <message>
+        <source>missing time column argument for macro __%1</source>
+        <translation>宏 __%1 缺少时间列参数</translation>
+    </message>
+    <message>
+        <source>macro __%1 needs time column and interval and optional fill value</source>
+        <translation>宏 __%1 需要时间列、间隔以及可选的填充值</translation>
+    </message>
+    <message>
+        <source>error parsing interval %1: expected one like 5m</source>
+        <translation>无法解析间隔 %1：应形如 5m</translation>
+    </message>
+    <message>
+        <source>error parsing fill value %1: expected NULL, previous or a number</source>
+        <translation>无法解析填充值 %1：应为 NULL、previous 或数字</translation>
+    </message>
+    <message>
+        <source>The answer is larger than the %1 MiB that are accepted</source>
+        <translation>响应超过了允许的 %1 MiB</translation>
+    </message>
+    <message>
+        <source>The query was cancelled</source>
+        <translation>查询已取消</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; did not answer within %2 s</source>
+        <translation>数据源“%1”未在 %2 秒内响应</translation>
+    </message>
+    <message>
+        <source>%1 queries wait for data source &quot;%2&quot; already</source>
+        <translation>已有 %1 个查询在等待数据源“%2”</translation>
+    </message>
+    <message>
+        <source>%L1 The transaction was rolled back.</source>
+        <translation>%L1事务已回滚。</translation>
+    </message>
+    <message>
+        <source>the SQL row limit</source>
+        <translation>SQL 行数上限</translation>
+    </message>
+    <message>
+        <source>the limit of 64 MiB</source>
+        <translation>64 MiB 的上限</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: %L2</source>
+        <translation>数据源“%1”：%L2</translation>
+    </message>
+    <message>
+        <source>sslmode is &quot;%1&quot;: expected one of %2</source>
+        <translation>sslmode 为“%1”：应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>%1 names a file of the server: expected its content in secureJsonData.%2</source>
+        <translation>%1 指向服务器上的文件：应在 secureJsonData.%2 中提供其内容</translation>
+    </message>
+    <message>
+        <source>url has no host: expected host:port, and no socket of the server</source>
+        <translation>url 中没有主机：应为 host:port，且不能是服务器上的套接字</translation>
+    </message>
+    <message>
+        <source>user is empty: expected the name of an account of the database</source>
+        <translation>user 为空：应为数据库账号的名称</translation>
+    </message>
+    <message>
+        <source>rawSql has the character U+0000: expected text</source>
+        <translation>rawSql 含有字符 U+0000：应为文本</translation>
+    </message>
+    <message>
+        <source>CSV row %1 has %2 cells: expected at most %3, as the first row has</source>
+        <translation>CSV 第 %1 行有 %2 个单元格：最多应与第一行一样有 %3 个</translation>
+    </message>
+    <message>
+        <source>The CSV text has more than %1 rows</source>
+        <translation>CSV 文本超过 %1 行</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number: expected numbers and null, separated by commas</source>
+        <translation>“%1”不是数字：应为以逗号分隔的数字和 null</translation>
+    </message>
+    <message>
+        <source>timeStep and the number of values must be above 0</source>
+        <translation>timeStep 和值的个数必须大于 0</translation>
+    </message>
+    <message>
+        <source>a list of queries</source>
+        <translation>查询列表</translation>
+    </message>
+    <message>
+        <source>at most 40 characters</source>
+        <translation>最多 40 个字符</translation>
+    </message>
+    <message>
+        <source>Query in query history not found</source>
+        <translation>查询历史中未找到该查询</translation>
+    </message>
+    <message>
+        <source>a whole number from 0, or -1 for no limit</source>
+        <translation>不小于 0 的整数，或表示不限的 -1</translation>
+    </message>
+    <message>
+        <source>Quotas not enabled</source>
+        <translation>未启用配额</translation>
+    </message>
+    <message>
+        <source>user not found</source>
+        <translation>未找到用户</translation>
+    </message>
+    <message>
+        <source>quota target &quot;%1&quot; is not known: expected one of %2</source>
+        <translation>未知的配额对象“%1”：应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>%1 Quota reached</source>
+        <translation>%1 配额已用完</translation>
+    </message>
+    <message>
+        <source>the renderer could not be started: %1</source>
+        <translation>无法启动渲染器：%1</translation>
+    </message>
+    <message>
+        <source>the renderer ended without a picture: see the node&apos;s standard error</source>
+        <translation>渲染器未生成图片就已退出：请查看节点的标准错误输出</translation>
+    </message>
+    <message>
+        <source>the picture was broken off</source>
+        <translation>图片生成已中断</translation>
+    </message>
+    <message>
+        <source>the panels hold more than %1 MiB: draw fewer of them</source>
+        <translation>面板数据超过 %1 MiB：请减少要绘制的面板</translation>
+    </message>
+    <message>
+        <source>this node draws %1 pictures already: try again in a moment</source>
+        <translation>此节点已在绘制 %1 张图片：请稍后再试</translation>
+    </message>
+    <message>
+        <source>this node draws no pictures: expected metrics-dashboard-renderer beside its program</source>
+        <translation>此节点不能绘制图片：其程序旁应有 metrics-dashboard-renderer</translation>
+    </message>
+    <message>
+        <source>the picture was not drawn</source>
+        <translation>图片未绘制完成</translation>
+    </message>
+    <message>
+        <source>the data sources have not answered</source>
+        <translation>数据源没有响应</translation>
+    </message>
+    <message>
+        <source>%L1 within the timeout of %2 s</source>
+        <translation>%L1（时限为 %2 秒）</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;: expected %L3</source>
+        <translation>%1 为“%2”：应为 %L3</translation>
+    </message>
+    <message>
+        <source>a number from %1 to %2</source>
+        <translation>%1 到 %2 之间的数字</translation>
+    </message>
+    <message>
+        <source>the id of a panel, such as 2 or panel-2</source>
+        <translation>面板的 id，例如 2 或 panel-2</translation>
+    </message>
+    <message>
+        <source>Limit is above maximum allowed (5000), use page parameter to access hits beyond limit</source>
+        <translation>limit 超过了最大值（5000），请使用 page 参数获取更多结果</translation>
+    </message>
+    <message>
+        <source>search supports UIDs or IDs, not both</source>
+        <translation>搜索支持 UID 或 ID，但不能同时使用</translation>
+    </message>
+    <message>
+        <source>Query %1, %L2</source>
+        <translation>查询 %1，%L2</translation>
+    </message>
+    <message>
+        <source>The nodes write their key figures every 15 s.</source>
+        <translation>节点每 15 秒写入一次关键指标。</translation>
+    </message>
+    <message>
+        <source>expected a selector such as md_up</source>
+        <translation>应为选择器，例如 md_up</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 samples of nodes</source>
+        <translation>该时间范围内的节点样本超过 %1 个</translation>
+    </message>
+    <message>
+        <source>a metric, a function, a number or (</source>
+        <translation>指标、函数、数字或 (</translation>
+    </message>
+    <message>
+        <source>a function of the self metrics (%1)</source>
+        <translation>自身指标支持的函数（%1）</translation>
+    </message>
+    <message>
+        <source>a selector without a window</source>
+        <translation>不带窗口的选择器</translation>
+    </message>
+    <message>
+        <source>a selector with a window such as x[5m]</source>
+        <translation>带窗口的选择器，例如 x[5m]</translation>
+    </message>
+    <message>
+        <source>a label or )</source>
+        <translation>标签或 )</translation>
+    </message>
+    <message>
+        <source>a metric or a matcher</source>
+        <translation>指标或匹配条件</translation>
+    </message>
+    <message>
+        <source>a label or }</source>
+        <translation>标签或 }</translation>
+    </message>
+    <message>
+        <source>a duration such as 5m and ]</source>
+        <translation>形如 5m 的时长和 ]</translation>
+    </message>
+    <message>
+        <source>a text in quotes</source>
+        <translation>带引号的文本</translation>
+    </message>
+    <message>
+        <source>the closing quote</source>
+        <translation>右引号</translation>
+    </message>
+    <message>
+        <source>%L1, not &quot;%2&quot;</source>
+        <translation>%L1，而不是“%2”</translation>
+    </message>
+    <message>
+        <source>at most %1 levels of nesting</source>
+        <translation>最多 %1 层嵌套</translation>
+    </message>
+    <message>
+        <source>the query has %1 characters: at most %2 are accepted</source>
+        <translation>查询有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 series at %2 times: at most %3 points are calculated</source>
+        <translation>%1 个序列、%2 个时间点：最多计算 %3 个点</translation>
+    </message>
+    <message>
+        <source>a selector with a window needs a function such as rate around it</source>
+        <translation>带窗口的选择器必须放在 rate 之类的函数中</translation>
+    </message>
+    <message>
+        <source>%1 needs series, not a number</source>
+        <translation>%1 需要序列，而不是数字</translation>
+    </message>
+    <message>
+        <source>Invalid role specified</source>
+        <translation>指定的角色无效</translation>
+    </message>
+    <message>
+        <source>Number of seconds before expiration should be set</source>
+        <translation>必须设置有效期的秒数</translation>
+    </message>
+    <message>
+        <source>Number of seconds before expiration is greater than the global limit</source>
+        <translation>有效期的秒数超过了全局上限</translation>
+    </message>
+    <message>
+        <source>invalid SecondsToLive value</source>
+        <translation>SecondsToLive 的值无效</translation>
+    </message>
+    <message>
+        <source>service account token with given name already exists in the organization</source>
+        <translation>该组织中已存在同名的服务账号令牌</translation>
+    </message>
+    <message>
+        <source>negative value for SecondsToLive</source>
+        <translation>SecondsToLive 的值为负数</translation>
+    </message>
+    <message>
+        <source>API key, organization ID and name must be unique</source>
+        <translation>该组织中已存在同名的 API 密钥</translation>
+    </message>
+    <message>
+        <source>Failed to delete service account token</source>
+        <translation>无法删除服务账号令牌</translation>
+    </message>
+    <message>
+        <source>Failed to delete API key</source>
+        <translation>无法删除 API 密钥</translation>
+    </message>
+    <message>
+        <source>invalid role specified</source>
+        <translation>指定的角色无效</translation>
+    </message>
+    <message>
+        <source>Failed to retrieve service account</source>
+        <translation>无法获取服务账号</translation>
+    </message>
+    <message>
+        <source>Failed to create service account: service account already exists</source>
+        <translation>无法创建服务账号：该服务账号已存在</translation>
+    </message>
+    <message>
+        <source>Too many unknown tokens: try again in 10 seconds</source>
+        <translation>未知令牌过多：请 10 秒后再试</translation>
+    </message>
+    <message>
+        <source>Invalid username or password</source>
+        <translation>用户名或密码错误</translation>
+    </message>
+    <message>
+        <source>bad login data</source>
+        <translation>登录数据有误</translation>
+    </message>
+    <message>
+        <source>Invalid or expired sign-in code</source>
+        <translation>登录码无效或已过期</translation>
+    </message>
+    <message>
+        <source>the counters of failed sign-ins are deleted as fast as they are made</source>
+        <translation>登录失败的计数器刚创建就被删除</translation>
+    </message>
+    <message>
+        <source>invalid API key</source>
+        <translation>API 密钥无效</translation>
+    </message>
+    <message>
+        <source>Revoked token</source>
+        <translation>令牌已撤销</translation>
+    </message>
+    <message>
+        <source>Expired API key</source>
+        <translation>API 密钥已过期</translation>
+    </message>
+    <message>
+        <source>Service account is disabled</source>
+        <translation>服务账号已禁用</translation>
+    </message>
+    <message>
+        <source>Invalid Basic Auth Header</source>
+        <translation>Basic 认证请求头无效</translation>
+    </message>
+    <message>
+        <source>You cannot logout yourself</source>
+        <translation>不能在此处让自己退出登录</translation>
+    </message>
+    <message>
+        <source>Cannot revoke active user auth token</source>
+        <translation>无法撤销当前正在使用的会话</translation>
+    </message>
+    <message>
+        <source>Token revoked</source>
+        <translation>令牌已被撤销</translation>
+    </message>
+    <message>
+        <source>the new session is gone</source>
+        <translation>新会话已不存在</translation>
+    </message>
+    <message>
+        <source>User auth token not found</source>
+        <translation>未找到会话</translation>
+    </message>
+    <message>
+        <source>Path should be relative</source>
+        <translation>路径应为相对路径</translation>
+    </message>
+    <message>
+        <source>Invalid short URL path</source>
+        <translation>短链接的路径无效</translation>
+    </message>
+    <message>
+        <source>The snapshot would be larger than %1 MiB: take it of one panel, or choose fewer series.</source>
+        <translation>快照将超过 %1 MiB：请只为一个面板创建快照，或选择更少的序列。</translation>
+    </message>
+    <message>
+        <source>External dashboard creation is disabled</source>
+        <translation>已禁用创建外部快照</translation>
+    </message>
+    <message>
+        <source>seconds, or 0 for never</source>
+        <translation>秒数，或表示永不过期的 0</translation>
+    </message>
+    <message>
+        <source>expected at most %1 letters, digits, hyphens or underscores</source>
+        <translation>最多 %1 个字母、数字、连字符或下划线</translation>
+    </message>
+    <message>
+        <source>Snapshot not found</source>
+        <translation>未找到快照</translation>
+    </message>
+    <message>
+        <source>Dashboard Snapshots are disabled</source>
+        <translation>仪表板快照已禁用</translation>
+    </message>
+    <message>
+        <source>A snapshot with this key or deleteKey already exists</source>
+        <translation>已存在使用此 key 或 deleteKey 的快照</translation>
+    </message>
+    <message>
+        <source>Access denied to this snapshot</source>
+        <translation>无权访问此快照</translation>
+    </message>
+    <message>
+        <source>Invalid dashboard ID</source>
+        <translation>仪表板 ID 无效</translation>
+    </message>
+    <message>
+        <source>Team not found</source>
+        <translation>未找到团队</translation>
+    </message>
+    <message>
+        <source>email must have at most %1 characters</source>
+        <translation>邮箱地址最多 %1 个字符</translation>
+    </message>
+    <message>
+        <source>Team member not found.</source>
+        <translation>未找到团队成员。</translation>
+    </message>
+    <message>
+        <source>Failed to delete Team. ID not found</source>
+        <translation>无法删除团队：未找到该 ID</translation>
+    </message>
+    <message>
+        <source>failed to set user permission: user %1 is no member of this organization</source>
+        <translation>无法设置用户权限：用户 %1 不是此组织的成员</translation>
+    </message>
+    <message>
+        <source>%1 is no member of this organization</source>
+        <translation>%1 不是此组织的成员</translation>
+    </message>
+    <message>
+        <source>New password too short</source>
+        <translation>新密码太短</translation>
+    </message>
+    <message>
+        <source>Invalid old password</source>
+        <translation>旧密码错误</translation>
+    </message>
+    <message>
+        <source>Validation error, need to specify either username or email</source>
+        <translation>必须提供用户名或邮箱地址</translation>
+    </message>
+    <message>
+        <source>the password has %1 bytes: at most %2 are accepted</source>
+        <translation>密码有 %1 字节：最多允许 %2 字节</translation>
+    </message>
+    <message>
+        <source>expected at least %1 characters</source>
+        <translation>应至少有 %1 个字符</translation>
+    </message>
+    <message>
+        <source>there is an organization &quot;%1&quot; already, so the user cannot have one of that name</source>
+        <translation>已存在组织“%1”，因此无法为该用户创建同名组织</translation>
+    </message>
+    <message>
+        <source>organization not found</source>
+        <translation>未找到组织</translation>
+    </message>
+    <message>
+        <source>Update would result in user login conflict</source>
+        <translation>该用户名或邮箱地址已被他人使用</translation>
+    </message>
+    <message>
+        <source>Not a valid organization</source>
+        <translation>不是有效的组织</translation>
+    </message>
+    <message>
+        <source>cannot remove last grafana admin</source>
+        <translation>无法移除最后一位服务器管理员</translation>
+    </message>
+    <message>
+        <source>the integration was deleted</source>
+        <translation>该集成已被删除</translation>
+    </message>
+    <message>
+        <source>no contact point has an integration with uid &quot;%1&quot;</source>
+        <translation>没有任何联络点含有 uid 为“%1”的集成</translation>
+    </message>
+    <message>
+        <source>the integration&apos;s type is email, expected one that is reached by HTTP</source>
+        <translation>该集成的类型为 email，应为通过 HTTP 访问的集成</translation>
+    </message>
+    <message>
+        <source>%L1; the file begins with the ``` of Markdown</source>
+        <translation>%L1；文件以 Markdown 的 ``` 开头</translation>
+    </message>
+    <message>
+        <source>%L1; lines are indented with tabs, expected spaces</source>
+        <translation>%L1；有些行使用制表符缩进，应使用空格</translation>
+    </message>
+    <message>
+        <source>%L1; the file has no-break spaces (U+00A0), expected plain ones</source>
+        <translation>%L1；文件含有不换行空格（U+00A0），应使用普通空格</translation>
+    </message>
+    <message>
+        <source>expected at most 64 levels, and aliases that make the file at most ten times as large</source>
+        <translation>最多 64 层，且别名展开后文件最多为原来的十倍</translation>
+    </message>
+    <message>
+        <source>%1 line %2: %L3</source>
+        <translation>%1 第 %2 行：%L3</translation>
+    </message>
+    <message>
+        <source>%1the file: expected %L2, got %L3</source>
+        <translation>%1文件：应为 %L2，实际为 %L3</translation>
+    </message>
+    <message>
+        <source>at most %1 MiB and 64 levels</source>
+        <translation>最多 %1 MiB 和 64 层</translation>
+    </message>
+    <message>
+        <source>the start was given up</source>
+        <translation>已放弃启动</translation>
+    </message>
+    <message>
+        <source>the lease %1 has another holder by now</source>
+        <translation>租约 %1 现已由其他节点持有</translation>
+    </message>
+    <message>
+        <source>the database does not answer</source>
+        <translation>数据库没有响应</translation>
+    </message>
+    <message>
+        <source>Too many sign-ins at once, please try again</source>
+        <translation>同时登录的请求过多，请重试</translation>
+    </message>
+    <message>
+        <source>any of %1</source>
+        <translation>%1 中的任意一项</translation>
+    </message>
+    <message>
+        <source>origin not allowed</source>
+        <translation>不允许该来源</translation>
+    </message>
+    <message>
+        <source>malformed request header</source>
+        <translation>请求头格式有误</translation>
+    </message>
+    <message>
+        <source>request line is too long</source>
+        <translation>请求行过长</translation>
+    </message>
+    <message>
+        <source>request header is too large</source>
+        <translation>请求头过大</translation>
+    </message>
+    <message>
+        <source>request body is too large: at most %1 bytes are accepted here</source>
+        <translation>请求体过大：此处最多允许 %1 字节</translation>
+    </message>
+    <message>
+        <source>too many request bodies at once</source>
+        <translation>同时上传的请求体过多</translation>
+    </message>
+    <message>
+        <source>malformed request body</source>
+        <translation>请求体格式有误</translation>
+    </message>
+    <message>
+        <source>the request took too long</source>
+        <translation>请求耗时过长</translation>
+    </message>
+    <message>
+        <source>the request did not come in time</source>
+        <translation>请求未及时到达</translation>
+    </message>
+    <message>
+        <source>the server is stopping</source>
+        <translation>服务器正在停止</translation>
+    </message>
+    <message>
+        <source>malformed request target</source>
+        <translation>请求目标格式有误</translation>
+    </message>
+    <message>
+        <source>the server is starting</source>
+        <translation>服务器正在启动</translation>
+    </message>
+    <message>
+        <source>request bodies must not be compressed</source>
+        <translation>请求体不能压缩</translation>
+    </message>
+    <message>
+        <source>a WebSocket needs HTTP/1.1</source>
+        <translation>WebSocket 需要 HTTP/1.1</translation>
+    </message>
+    <message>
+        <source>%1 is invalid</source>
+        <translation>%1 无效</translation>
+    </message>
+    <message>
+        <source>expected application/json, got nothing</source>
+        <translation>应为 application/json，但未提供</translation>
+    </message>
+    <message>
+        <source>expected application/json, got %1</source>
+        <translation>应为 application/json，实际为 %1</translation>
+    </message>
+    <message>
+        <source>the body: %L1</source>
+        <translation>请求体：%L1</translation>
+    </message>
+    <message>
+        <source>Internal Server Error</source>
+        <translation>服务器内部错误</translation>
+    </message>
+    <message>
+        <source>Not Found</source>
+        <translation>未找到</translation>
+    </message>
+    <message>
+        <source>expected a WebSocket of version 13</source>
+        <translation>应为版本 13 的 WebSocket</translation>
+    </message>
+    <message>
+        <source>The request could not be started</source>
+        <translation>无法发起请求</translation>
+    </message>
+    <message>
+        <source>The request was cancelled</source>
+        <translation>请求已取消</translation>
+    </message>
+    <message>
+        <source>The node is stopping</source>
+        <translation>节点正在停止</translation>
+    </message>
+    <message>
+        <source>The server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>too many e-mails wait for the mail server</source>
+        <translation>等待邮件服务器的邮件过多</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;: expected an e-mail address such as ada@example.org</source>
+        <translation>“%1”：应为形如 ada@example.org 的邮箱地址</translation>
+    </message>
+    <message>
+        <source>the node is stopping</source>
+        <translation>节点正在停止</translation>
+    </message>
+    <message>
+        <source>out of memory</source>
+        <translation>内存不足</translation>
+    </message>
+    <message>
+        <source>the mail server cannot be reached</source>
+        <translation>无法连接邮件服务器</translation>
+    </message>
+    <message>
+        <source>the mail server does not accept [smtp] user and password: %1</source>
+        <translation>邮件服务器不接受 [smtp] 的 user 和 password：%1</translation>
+    </message>
+    <message>
+        <source>the mail server offers no encryption, which [smtp] startTLS_policy or a password demands</source>
+        <translation>邮件服务器不提供加密，而 [smtp] startTLS_policy 或使用密码都要求加密</translation>
+    </message>
+    <message>
+        <source>no encrypted connection to the mail server: %1</source>
+        <translation>无法与邮件服务器建立加密连接：%1</translation>
+    </message>
+    <message>
+        <source>the mail server refused the message: %1</source>
+        <translation>邮件服务器拒绝了该邮件：%1</translation>
+    </message>
+    <message>
+        <source>the mail server does not take the message now: %1</source>
+        <translation>邮件服务器暂时不接收该邮件：%1</translation>
+    </message>
+    <message>
+        <source>the mail server did not say whether it took the message</source>
+        <translation>邮件服务器未告知是否已接收该邮件</translation>
+    </message>
+    <message>
+        <source>the mail server does not answer</source>
+        <translation>邮件服务器没有响应</translation>
+    </message>
+    <message>
+        <source>%L1 could not be reached</source>
+        <translation>无法连接%L1</translation>
+    </message>
+    <message>
+        <source>Out of memory</source>
+        <translation>内存不足</translation>
+    </message>
+    <message>
+        <source>header &quot;%1&quot;: expected a name without &apos;:&apos; and a value of one line</source>
+        <translation>请求头“%1”：应为不含“:”的名称和单行的值</translation>
+    </message>
+    <message>
+        <source>%L1 did not answer within %2 s</source>
+        <translation>%L1未在 %2 秒内响应</translation>
+    </message>
+    <message>
+        <source>%L1 gave an answer that is not valid HTTP</source>
+        <translation>%L1的响应不是有效的 HTTP</translation>
+    </message>
+    <message>
+        <source>The TLS certificates do not fit: check CA certificate, server name, client certificate and key</source>
+        <translation>TLS 证书不匹配：请检查 CA 证书、服务器名称、客户端证书和密钥</translation>
+    </message>
+    <message>
+        <source>%L1 broke off, or its answer is not valid HTTP</source>
+        <translation>%L1中断了连接，或其响应不是有效的 HTTP</translation>
+    </message>
+    <message>
+        <source>there is no such file that the user who runs this may read</source>
+        <translation>没有运行此程序的用户可读取的该文件</translation>
+    </message>
+    <message>
+        <source>%1 at %2 cannot be used: %L3</source>
+        <translation>无法使用位于 %2 的 %1：%L3</translation>
+    </message>
+    <message>
+        <source>no database host is configured</source>
+        <translation>未配置数据库主机</translation>
+    </message>
+    <message>
+        <source>text must not contain the character U+0000</source>
+        <translation>文本不能含有字符 U+0000</translation>
+    </message>
+    <message>
+        <source>unknown parameter &quot;%1&quot;, expected sslmode, sslrootcert, sslcert, sslkey or host</source>
+        <translation>未知的参数“%1”，应为 sslmode、sslrootcert、sslcert、sslkey 或 host</translation>
+    </message>
+    <message>
+        <source>database type &quot;%1&quot; is unknown, expected sqlite3, postgres or mysql</source>
+        <translation>未知的数据库类型“%1”，应为 sqlite3、postgres 或 mysql</translation>
+    </message>
+    <message>
+        <source>ssl_mode &quot;%1&quot; is unknown, expected disable, allow, prefer, require, verify-ca or verify-full</source>
+        <translation>未知的 ssl_mode“%1”，应为 disable、allow、prefer、require、verify-ca 或 verify-full</translation>
+    </message>
+    <message>
+        <source>expected postgres://…, mysql://… or sqlite3:///path</source>
+        <translation>应为 postgres://…、mysql://… 或 sqlite3:///path</translation>
+    </message>
+    <message>
+        <source>expected the path of a file after sqlite3://</source>
+        <translation>sqlite3:// 之后应为文件路径</translation>
+    </message>
+    <message>
+        <source>expected the database&apos;s name after the host, as in …@host:port/name</source>
+        <translation>主机之后应为数据库名称，例如 …@host:port/name</translation>
+    </message>
+    <message>
+        <source>the database holds tables of another program, such as &quot;%1&quot;; expected an empty database</source>
+        <translation>数据库中有其他程序的表，例如“%1”；应为空数据库</translation>
+    </message>
+    <message>
+        <source>%1 holds the migration lock of the database, and nothing moved for %2 s</source>
+        <translation>%1 持有数据库的迁移锁，且已有 %2 秒没有进展</translation>
+    </message>
+    <message>
+        <source>waits for %1, which migrates the database</source>
+        <translation>正在等待 %1 迁移数据库</translation>
+    </message>
+    <message>
+        <source>%1 still runs; upgrade it to release %2, or stop it, before release %3 changes the schema</source>
+        <translation>%1 仍在运行；请在版本 %3 更改表结构之前将其升级到版本 %2 或停止它</translation>
+    </message>
+    <message>
+        <source>An entry with these values exists already</source>
+        <translation>已存在具有这些值的条目</translation>
+    </message>
+    <message>
+        <source>The database is busy</source>
+        <translation>数据库正忙</translation>
+    </message>
+    <message>
+        <source>The database does not answer</source>
+        <translation>数据库没有响应</translation>
+    </message>
+    <message>
+        <source>The database accepts no writes at present</source>
+        <translation>数据库目前不接受写入</translation>
+    </message>
+    <message>
+        <source>The database did not finish a statement in time</source>
+        <translation>数据库未能及时执行完语句</translation>
+    </message>
+    <message>
+        <source>The disk of the database is full or cannot be written; free some space there</source>
+        <translation>数据库的磁盘已满或无法写入；请释放一些空间</translation>
+    </message>
+    <message>
+        <source>The database does not confirm commits: its synchronous standby may be gone, or the disk of its log stalls. A change that was under way may still take effect</source>
+        <translation>数据库不确认提交：可能是其同步备库已失效，或日志所在的磁盘卡住。进行中的更改仍可能生效</translation>
+    </message>
+    <message>
+        <source>The tables of the database are gone, as if it was dropped and made anew. Restore a backup, or run &quot;metrics-dashboard-server migrate&quot; to begin with an empty database; the nodes then serve again by themselves</source>
+        <translation>数据库的表已不存在，似乎数据库被删除后又重新创建。请还原备份，或运行“metrics-dashboard-server migrate”从空数据库开始；之后节点会自动恢复服务</translation>
+    </message>
+    <message>
+        <source>The database has no connections or memory left</source>
+        <translation>数据库的连接或内存已耗尽</translation>
+    </message>
+    <message>
+        <source>This is more than the database takes at once; raise its setting max_allowed_packet</source>
+        <translation>超出了数据库单次可接收的大小；请调高其 max_allowed_packet 设置</translation>
+    </message>
+    <message>
+        <source>The file of the database is damaged; stop the node and restore a backup</source>
+        <translation>数据库文件已损坏；请停止节点并还原备份</translation>
+    </message>
+    <message>
+        <source>The file of the database was deleted or replaced while the node used it; stop the node, delete the files -wal and -shm beside it, and start the node again</source>
+        <translation>数据库文件在节点使用期间被删除或替换；请停止节点，删除其旁边的 -wal 和 -shm 文件，然后重新启动节点</translation>
+    </message>
+    <message>
+        <source>The database refuses access</source>
+        <translation>数据库拒绝访问</translation>
+    </message>
+    <message>
+        <source>The database has forgotten a prepared statement</source>
+        <translation>数据库丢失了一条预处理语句</translation>
+    </message>
+    <message>
+        <source>ssl_mode verify-full is not possible with MySQL, whose Qt driver cannot check the server&apos;s name; use verify-ca with the certificate of an authority of your own</source>
+        <translation>MySQL 无法使用 ssl_mode verify-full，因为其 Qt 驱动不能校验服务器名称；请使用 verify-ca 和您自己的证书颁发机构的证书</translation>
+    </message>
+    <message>
+        <source>it is a Galera cluster (wsrep_on), whose nodes do not share locks; use one primary</source>
+        <translation>这是 Galera 集群（wsrep_on），其节点之间不共享锁；请使用单一主库</translation>
+    </message>
+    <message>
+        <source>it is a multi-primary group (group_replication_single_primary_mode=OFF); use one primary</source>
+        <translation>这是多主复制组（group_replication_single_primary_mode=OFF）；请使用单一主库</translation>
+    </message>
+    <message>
+        <source>its binlog_format is STATEMENT, which cannot log what nodes write; set binlog_format=ROW</source>
+        <translation>其 binlog_format 为 STATEMENT，无法记录节点的写入；请设置 binlog_format=ROW</translation>
+    </message>
+    <message>
+        <source>it is a replica or read-only</source>
+        <translation>它是副本或处于只读状态</translation>
+    </message>
+    <message>
+        <source>it runs with --sysdate-is-now, which makes SYSDATE() stand still; remove that option</source>
+        <translation>它以 --sysdate-is-now 运行，导致 SYSDATE() 停止变化；请移除该选项</translation>
+    </message>
+    <message>
+        <source>it offers no TLS, which ssl_mode %1 demands</source>
+        <translation>它不提供 TLS，而 ssl_mode %1 要求使用 TLS</translation>
+    </message>
+    <message>
+        <source>the connection is closed</source>
+        <translation>连接已关闭</translation>
+    </message>
+    <message>
+        <source>larger than max_allowed_packet</source>
+        <translation>大于 max_allowed_packet</translation>
+    </message>
+    <message>
+        <source>the encoding of the database %1 is %2, which cannot hold every character; expected one made with ENCODING &apos;UTF8&apos;</source>
+        <translation>数据库 %1 的编码为 %2，无法存储所有字符；应为使用 ENCODING &apos;UTF8&apos; 创建的数据库</translation>
+    </message>
+    <message>
+        <source>an earlier statement failed</source>
+        <translation>之前的一条语句已失败</translation>
+    </message>
+    <message>
+        <source>the user that runs this may not read and write %1; make it that user&apos;s file</source>
+        <translation>运行此程序的用户无权读写 %1；请将该文件的所有者改为此用户</translation>
+    </message>
+    <message>
+        <source>%L1; put a backup in its place, or move it away to begin with an empty database</source>
+        <translation>%L1；请用备份替换它，或将其移走以从空数据库开始</translation>
+    </message>
+    <message>
+        <source>%L1; free some space on its disk</source>
+        <translation>%L1；请释放其磁盘上的一些空间</translation>
+    </message>
+    <message>
+        <source>width, height and scale make %1 × %2 pixels: expected at most %3 million, and %4 a side</source>
+        <translation>width、height 和 scale 得出 %1 × %2 像素：最多 %3 百万像素，且每边不超过 %4</translation>
+    </message>
+    <message>
+        <source>the renderer is short of memory</source>
+        <translation>渲染器内存不足</translation>
+    </message>
+    <message>
+        <source>width %1 makes too many pages: expected at most %2</source>
+        <translation>width 为 %1 时页数过多：最多 %2 页</translation>
+    </message>
+    <message>
+        <source>panelId is %1: expected a panel that this dashboard shows</source>
+        <translation>panelId 为 %1：应为此仪表板所显示的面板</translation>
+    </message>
+    <message>
+        <source>a node with the same identity is running elsewhere</source>
+        <translation>具有相同身份的节点正在别处运行</translation>
+    </message>
+    <message>
+        <source>the database %1 says that it was left for itself; set [database] url</source>
+        <translation>数据库 %1 声称已迁往它自身；请设置 [database] url</translation>
+    </message>
+    <message>
+        <source>the database was left for %1</source>
+        <translation>数据库已迁往 %1</translation>
+    </message>
+    <message>
+        <source>a move from %1 has not finished filling this database; start the node with that one</source>
+        <translation>来自 %1 的迁移尚未写完此数据库；请使用原数据库启动节点</translation>
+    </message>
+    <message>
+        <source>the program that copied has said nothing for a minute</source>
+        <translation>执行复制的程序已有一分钟没有消息</translation>
+    </message>
+    <message>
+        <source>[security] secret_key is not set, and the one that this node has made is not the cluster&apos;s</source>
+        <translation>未设置 [security] secret_key，而此节点自行生成的密钥不是集群的密钥</translation>
+    </message>
+    <message>
+        <source>[security] secret_key differs from the one that the cluster was made with</source>
+        <translation>[security] secret_key 与创建集群时所用的不同</translation>
+    </message>
+    <message>
+        <source>something else</source>
+        <translation>其他内容</translation>
+    </message>
+    <message>
+        <source>the body: expected an object, got %L1</source>
+        <translation>请求体：应为对象，实际为 %L1</translation>
+    </message>
+    <message>
+        <source>expected an object, got %L1</source>
+        <translation>应为对象，实际为 %L1</translation>
+    </message>
+    <message>
+        <source>text without NUL characters</source>
+        <translation>不含 NUL 字符的文本</translation>
+    </message>
+    <message>
+        <source>text that is not empty</source>
+        <translation>非空文本</translation>
+    </message>
+    <message>
+        <source>expected text</source>
+        <translation>应为文本</translation>
+    </message>
+    <message>
+        <source>a positive whole number</source>
+        <translation>正整数</translation>
+    </message>
+    <message>
+        <source>a whole number from 0 to %1</source>
+        <translation>0 到 %1 之间的整数</translation>
+    </message>
+    <message>
+        <source>a list of texts</source>
+        <translation>文本列表</translation>
+    </message>
+    <message>
+        <source>the body: expected %L1, got %L2</source>
+        <translation>请求体：应为 %L1，实际为 %L2</translation>
+    </message>
+    <message>
+        <source>a whole number from %1 to %2</source>
+        <translation>%1 到 %2 之间的整数</translation>
+    </message>
+    <message>
+        <source>The answer is not as expected: %L1</source>
+        <translation>响应与预期不符：%L1</translation>
+    </message>
+    <message>
+        <source>another kind of value</source>
+        <translation>其他类型的值</translation>
+    </message>
+    <message>
+        <source>fields.type &quot;%1&quot;: expected time, number, string, boolean or other</source>
+        <translation>fields.type“%1”：应为 time、number、string、boolean 或 other</translation>
+    </message>
+    <message>
+        <source>expected row numbers of a number field</source>
+        <translation>应为数值字段的行号</translation>
+    </message>
+    <message>
+        <source>data.values of field &quot;%1&quot;, row %2: expected a %3 or null</source>
+        <translation>字段“%1”的 data.values 第 %2 行：应为 %3 或 null</translation>
+    </message>
+    <message>
+        <source>expected an object with the fields of a frame</source>
+        <translation>应为包含数据帧各字段的对象</translation>
+    </message>
+    <message>
+        <source>expected %1 columns, one for each field, got %2</source>
+        <translation>应有 %1 列（每个字段一列），实际为 %2 列</translation>
+    </message>
+    <message>
+        <source>expected columns of equal length, got %1 and %2 rows</source>
+        <translation>各列长度应相同，实际为 %1 行和 %2 行</translation>
+    </message>
+    <message>
+        <source>bad request data</source>
+        <translation>请求数据有误</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a duration: expected a number with a unit, such as 30s, 5m or 1h30m</source>
+        <translation>“%1”不是时长：应为带单位的数字，例如 30s、5m 或 1h30m</translation>
+    </message>
+    <message>
+        <source>JSON of %1 bytes: at most %2 are accepted</source>
+        <translation>JSON 有 %1 字节：最多允许 %2 字节</translation>
+    </message>
+    <message>
+        <source>not valid JSON: %1</source>
+        <translation>不是有效的 JSON：%1</translation>
+    </message>
+    <message>
+        <source>expected a JSON object</source>
+        <translation>应为 JSON 对象</translation>
+    </message>
+    <message>
+        <source>regular expression: at most %1 bytes are accepted</source>
+        <translation>正则表达式：最多允许 %1 字节</translation>
+    </message>
+    <message>
+        <source>regular expression, at character %1: %2</source>
+        <translation>正则表达式第 %1 个字符处：%2</translation>
+    </message>
+    <message>
+        <source>the text begins as %1 and does not go on so: expected it saved as UTF-8</source>
+        <translation>文本以 %1 编码开头，但后面并非如此：应保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>line %1 is not in the encoding UTF-8 but in a code page such as Windows-1252, and does not tell in which: expected it saved as UTF-8</source>
+        <translation>第 %1 行不是 UTF-8 编码，而是某种未注明的代码页（如 Windows-1252）：应保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2</source>
+        <translation>无法读取 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 is larger than %2 MiB</source>
+        <translation>%1 大于 %2 MiB</translation>
+    </message>
+    <message>
+        <source>Expected a time like now-6h, got &quot;%1&quot;</source>
+        <translation>应为形如 now-6h 的时间，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; does not tell day from month: expected %2</source>
+        <translation>“%1”无法区分日和月：应为 %2</translation>
+    </message>
+    <message>
+        <source>The range ends (%1) before it begins (%2)</source>
+        <translation>时间范围的结束（%1）早于开始（%2）</translation>
+    </message>
+    <message>
+        <source>the gazetteer %1 is not built in, only countries.json and usa-states.json are</source>
+        <translation>未内置地名库 %1，只内置了 countries.json 和 usa-states.json</translation>
+    </message>
+    <message>
+        <source>no fields have latitude and longitude, a geohash or a place to look up</source>
+        <translation>没有字段包含经纬度、geohash 或可查找的地点</translation>
+    </message>
+    <message>
+        <source>it would give more than %1 cells</source>
+        <translation>它会产生超过 %1 个单元格</translation>
+    </message>
+    <message>
+        <source>Transformation %1 is left out: %L2.</source>
+        <translation>已略过转换 %1：%L2。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 transformations are carried out.</source>
+        <translation>仅执行前 %1 个转换。</translation>
+    </message>
+    <message>
+        <source>Transformation %1 is unknown and left out.</source>
+        <translation>未知的转换 %1 已被略过。</translation>
+    </message>
+    <message>
+        <source>it would give %1 rows of %2 columns; at most %3 cells are possible</source>
+        <translation>它会产生 %1 行 %2 列；最多只能有 %3 个单元格</translation>
+    </message>
+    <message>
+        <source>%1 needs numbers at two different x or more</source>
+        <translation>%1 至少需要两个不同 x 处的数值</translation>
+    </message>
+    <message>
+        <source>no frame has both xFieldName &quot;%1&quot; and yFieldName &quot;%2&quot;</source>
+        <translation>没有数据帧同时包含 xFieldName“%1”和 yFieldName“%2”</translation>
+    </message>
+    <message>
+        <source>it needs the name of the label whose values become columns</source>
+        <translation>需要指定将其值转为列的标签名称</translation>
+    </message>
+    <message>
+        <source>%1 is not possible, only prepare, heading and distance are</source>
+        <translation>不支持 %1，只支持 prepare、heading 和 distance</translation>
+    </message>
+    <message>
+        <source>You&apos;ll need additional permissions to perform this action. Permissions needed: %L1</source>
+        <translation>执行此操作需要更多权限。所需权限：%L1</translation>
+    </message>
+    <message>
+        <source>An override is left out: %L1</source>
+        <translation>已略过一项覆盖：%L1</translation>
+    </message>
+    <message>
+        <source>Tab &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <translation>选项卡“%1”按 %2 个值重复；仅显示前 %3 个</translation>
+    </message>
+    <message>
+        <source>Row &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <translation>行“%1”按 %2 个值重复；仅显示前 %3 个</translation>
+    </message>
+    <message>
+        <source>Panel &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <translation>面板“%1”按 %2 个值重复；仅显示前 %3 个</translation>
+    </message>
+    <message>
+        <source>Data source not found: %1</source>
+        <translation>未找到数据源：%1</translation>
+    </message>
+    <message>
+        <source>target refers to #%1: expected the refId of another query</source>
+        <translation>target 引用了 #%1：应为另一个查询的 refId</translation>
+    </message>
+    <message>
+        <source>target refers to #%1 in a circle, or to more than 200 queries or 1 MiB</source>
+        <translation>target 循环引用了 #%1，或引用超过 200 个查询或 1 MiB</translation>
+    </message>
+    <message>
+        <source>Filter: expected %L1, got &quot;%2&quot;</source>
+        <translation>筛选条件：应为 %L1，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>the name of a label</source>
+        <translation>标签名称</translation>
+    </message>
+    <message>
+        <source>one of = != =~ !~</source>
+        <translation>= != =~ !~ 之一</translation>
+    </message>
+    <message>
+        <source>variable %1: expected one of its options, because it is used as it is</source>
+        <translation>变量 %1：由于会被原样使用，应为其选项之一</translation>
+    </message>
+    <message>
+        <source>The query is longer than 4 MiB with the values of its variables: choose fewer.</source>
+        <translation>代入变量的值后查询超过 4 MiB：请少选一些值。</translation>
+    </message>
+    <message>
+        <source>The dashboard is stored in schema v2, and its rows and tabs cannot be rearranged in the classic view: read it with ?apiVersion=v2, change that and save it</source>
+        <translation>该仪表板以 v2 结构存储，其行和选项卡无法在经典视图中重新排列：请使用 ?apiVersion=v2 读取，修改后再保存</translation>
+    </message>
+    <message>
+        <source>The legacy alert of panel &quot;%1&quot; is left out.</source>
+        <translation>面板“%1”的旧版告警已略去。</translation>
+    </message>
+    <message>
+        <source>The variable &quot;%1&quot; has a type that schema v2 lacks.</source>
+        <translation>变量“%1”的类型在 v2 结构中不存在。</translation>
+    </message>
+    <message>
+        <source>Panels that the layout does not place are left out.</source>
+        <translation>布局中未放置的面板已略去。</translation>
+    </message>
+    <message>
+        <source>Variables of rows and tabs become those of the dashboard; of equal names the first counts.</source>
+        <translation>行和选项卡的变量将成为仪表板的变量；同名时以第一个为准。</translation>
+    </message>
+    <message>
+        <source>Rules that show or hide are left out.</source>
+        <translation>显示或隐藏规则已略去。</translation>
+    </message>
+    <message>
+        <source>Tabs become rows.</source>
+        <translation>选项卡将变为行。</translation>
+    </message>
+    <message>
+        <source>Rows and tabs within others stand one after another.</source>
+        <translation>嵌套的行和选项卡将依次排列。</translation>
+    </message>
+    <message>
+        <source>Rows without a heading get one.</source>
+        <translation>没有标题的行将获得标题。</translation>
+    </message>
+    <message>
+        <source>Automatic grids become fixed ones.</source>
+        <translation>自动网格将变为固定网格。</translation>
+    </message>
+    <message>
+        <source>%L1 (line %2; JSON has no comments, and no comma before a closing bracket)</source>
+        <translation>%L1（第 %2 行；JSON 不允许注释，右括号前也不能有逗号）</translation>
+    </message>
+    <message>
+        <source>apiVersion is &quot;%1&quot;: expected v0alpha1, v1beta1, v1, v2alpha1, v2beta1 or v2</source>
+        <translation>apiVersion 为“%1”：应为 v0alpha1、v1beta1、v1、v2alpha1、v2beta1 或 v2</translation>
+    </message>
+    <message>
+        <source>queries in one panel</source>
+        <translation>同一面板中的查询</translation>
+    </message>
+    <message>
+        <source>conditions in one rule</source>
+        <translation>同一规则中的条件</translation>
+    </message>
+    <message>
+        <source>panels in one row</source>
+        <translation>同一行中的面板</translation>
+    </message>
+    <message>
+        <source>quick ranges</source>
+        <translation>快捷时间范围</translation>
+    </message>
+    <message>
+        <source>annotation queries</source>
+        <translation>标注查询</translation>
+    </message>
+    <message>
+        <source>The library panel &quot;%1&quot; was not found.</source>
+        <translation>未找到库面板“%1”。</translation>
+    </message>
+    <message>
+        <source>The library panel &quot;%1&quot; is left out: those of one dashboard have at most 16 MiB.</source>
+        <translation>已略过库面板“%1”：一个仪表板的库面板合计最多 16 MiB。</translation>
+    </message>
+    <message>
+        <source>The variable refers to itself by way of others</source>
+        <translation>该变量通过其他变量引用了自身</translation>
+    </message>
+    <message>
+        <source>Variables of type %1 are not supported</source>
+        <translation>不支持类型为 %1 的变量</translation>
+    </message>
+    <message>
+        <source>label is &quot;%1&quot;: expected the name of a label</source>
+        <translation>label 为“%1”：应为标签名称</translation>
+    </message>
+    <message>
+        <source>%L1; the data is shown as a table.</source>
+        <translation>%L1；数据以表格形式显示。</translation>
+    </message>
+    <message>
+        <source>No row has a place on the map: %L1</source>
+        <translation>没有任何行在地图上有位置：%L1</translation>
+    </message>
+    <message>
+        <source>Some of the data is not on the map: %L1.</source>
+        <translation>部分数据不在地图上：%L1。</translation>
+    </message>
+    <message>
+        <source>%L1: %L2</source>
+        <extracomment>%L1: the name of a field, or what failed; %L2: why</extracomment>
+        <translation>%L1：%L2</translation>
+    </message>
+    <message>
+        <source>%L1.</source>
+        <translation>%L1。</translation>
+    </message>
+    <message>
+        <source>expected %L1</source>
+        <translation>应为 %L1</translation>
+    </message>
+    <message>
+        <source>text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>空</translation>
+    </message>
+    <message>
+        <source>user</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>team</source>
+        <translation>团队</translation>
+    </message>
+    <message>
+        <source>No longer: %L1</source>
+        <translation>已解除：%L1</translation>
+    </message>
+    <message>
+        <source>not taken over: %L1</source>
+        <translation>未导入：%L1</translation>
+    </message>
+    <message>
+        <source>there is no data source with the uid &quot;%1&quot;: its rules %L2</source>
+        <translation>没有 uid 为“%1”的数据源：其规则%L2</translation>
+    </message>
+    <message>
+        <source>invalid alert: %L1</source>
+        <translation>告警无效：%L1</translation>
+    </message>
+    <message>
+        <source>The template of &quot;%1&quot; failed, so the built-in text is used (%L2).</source>
+        <translation>“%1”的模板出错，因此使用内置文本（%L2）。</translation>
+    </message>
+    <message>
+        <source>Results have been limited to %1 rows because %L2 was reached.</source>
+        <translation>由于达到 %L2，结果已限制为 %1 行。</translation>
+    </message>
+    <message>
+        <source>There are %1 %L2; the first %3 are read</source>
+        <translation>%L2共有 %1 个；仅读取前 %3 个</translation>
+    </message>
+    <message>
+        <source>links</source>
+        <translation>链接</translation>
+    </message>
+    <message>
+        <source>panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>variables</source>
+        <translation>变量</translation>
+    </message>
+    <message>
+        <source>1 alert</source>
+        <translation>1 个告警</translation>
+    </message>
+    <message>
+        <source>The data source answered HTTP status %1: %2</source>
+        <translation>数据源返回 HTTP 状态 %1：%2</translation>
+    </message>
+    <message>
+        <source>The layout &quot;%1&quot; is not known; its panels are left out.</source>
+        <translation>未知的布局“%1”；其面板已略去。</translation>
+    </message>
+    <message>
+        <source>The element &quot;%1&quot; has a place in the layout, but does not exist.</source>
+        <translation>元素“%1”在布局中有位置，但并不存在。</translation>
+    </message>
+    <message>
+        <source>The element &quot;%1&quot; is placed too often.</source>
+        <translation>元素“%1”被放置的次数过多。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 elements are shown.</source>
+        <translation>仅显示 %2 个元素中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 connections are shown.</source>
+        <translation>仅显示 %2 条连线中的前 %1 条。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 layers are shown.</source>
+        <translation>仅显示 %2 个图层中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 places are shown.</source>
+        <translation>仅显示 %2 个地点中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 nodes are shown.</source>
+        <translation>仅显示 %2 个节点中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 edges are shown.</source>
+        <translation>仅显示 %2 条边中的前 %1 条。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 points are shown.</source>
+        <translation>仅显示 %2 个点中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>last second</source>
+        <translation>最近 1 秒</translation>
+    </message>
+    <message>
+        <source>last minute</source>
+        <translation>最近 1 分钟</translation>
+    </message>
+    <message>
+        <source>last hour</source>
+        <translation>最近 1 小时</translation>
+    </message>
+    <message>
+        <source>last day</source>
+        <translation>最近 1 天</translation>
+    </message>
+    <message>
+        <source>last week</source>
+        <translation>最近 1 周</translation>
+    </message>
+    <message>
+        <source>last month</source>
+        <translation>最近 1 个月</translation>
+    </message>
+    <message>
+        <source>last year</source>
+        <translation>最近 1 年</translation>
+    </message>
+    <message>
+        <source>last %1 seconds</source>
+        <translation>最近 %1 秒</translation>
+    </message>
+    <message>
+        <source>last %1 minutes</source>
+        <translation>最近 %1 分钟</translation>
+    </message>
+    <message>
+        <source>last %1 hours</source>
+        <translation>最近 %1 小时</translation>
+    </message>
+    <message>
+        <source>last %1 days</source>
+        <translation>最近 %1 天</translation>
+    </message>
+    <message>
+        <source>last %1 weeks</source>
+        <translation>最近 %1 周</translation>
+    </message>
+    <message>
+        <source>last %1 months</source>
+        <translation>最近 %1 个月</translation>
+    </message>
+    <message>
+        <source>last %1 years</source>
+        <translation>最近 %1 年</translation>
+    </message>
+    <message>
+        <source>since now%1</source>
+        <translation>自 now%1 起</translation>
+    </message>
+    <message>
+        <source>until now%1</source>
+        <translation>至 now%1</translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>类别</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Colour</source>
+        <translation>颜色</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <translation>组件</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <translation>投递</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>描述</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Devices</source>
+        <translation>设备</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>Markup</source>
+        <translation>标记格式</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>优先级</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <translation>接收者</translation>
+    </message>
+    <message>
+        <source>Responders</source>
+        <translation>响应人</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>严重程度</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>主题</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>标题</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>CA 证书</translation>
     </message>
 </context>
 <context>
@@ -13045,6 +18785,17 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>TemplateForm</name>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>With a sample alert</source>
+        <translation>示例告警的效果</translation>
+    </message>
+</context>
+<context>
     <name>Texts</name>
     <message>
         <source>%1 s</source>
@@ -13061,6 +18812,1252 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 d %2 h</source>
         <translation>%1 天 %2 小时</translation>
+    </message>
+</context>
+<context>
+    <name>TimingForm</name>
+    <message>
+        <source>Times of day</source>
+        <translation>每日时间</translation>
+    </message>
+    <message>
+        <source>Any; or such as %1</source>
+        <translation>不限；或例如 %1</translation>
+    </message>
+    <message>
+        <source>Period %1</source>
+        <translation>时段 %1</translation>
+    </message>
+    <message>
+        <source>Days of the week</source>
+        <translation>星期</translation>
+    </message>
+    <message>
+        <source>Days of the month</source>
+        <translation>每月日期</translation>
+    </message>
+    <message>
+        <source>Months</source>
+        <translation>月份</translation>
+    </message>
+    <message>
+        <source>Years</source>
+        <translation>年份</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>时区</translation>
+    </message>
+    <message>
+        <source>UTC; or such as %1</source>
+        <translation>UTC；或例如 %1</translation>
+    </message>
+    <message>
+        <source>Remove period %1</source>
+        <translation>移除时段 %1</translation>
+    </message>
+    <message>
+        <source>A timing holds during each of its periods. A period holds while all its fields do; an empty one always.</source>
+        <translation>时间表在其每个时段内生效。时段在所有字段都满足时生效；空时段始终生效。</translation>
+    </message>
+    <message>
+        <source>Add period</source>
+        <translation>添加时段</translation>
+    </message>
+</context>
+<context>
+    <name>Unit</name>
+    <message>
+        <source>Misc</source>
+        <translation>其他</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>数字</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>Short</source>
+        <translation>简写</translation>
+    </message>
+    <message>
+        <source>Short, SI prefixes</source>
+        <translation>简写，SI 词头</translation>
+    </message>
+    <message>
+        <source>Percent (0–100)</source>
+        <translation>百分比 (0–100)</translation>
+    </message>
+    <message>
+        <source>Percent (0.0–1.0)</source>
+        <translation>百分比 (0.0–1.0)</translation>
+    </message>
+    <message>
+        <source>Humidity (%H)</source>
+        <translation>湿度 (%H)</translation>
+    </message>
+    <message>
+        <source>Decibel</source>
+        <translation>分贝</translation>
+    </message>
+    <message>
+        <source>Candela (cd)</source>
+        <translation>坎德拉 (cd)</translation>
+    </message>
+    <message>
+        <source>Hexadecimal (0x)</source>
+        <translation>十六进制 (0x)</translation>
+    </message>
+    <message>
+        <source>Hexadecimal</source>
+        <translation>十六进制</translation>
+    </message>
+    <message>
+        <source>Scientific</source>
+        <translation>科学记数法</translation>
+    </message>
+    <message>
+        <source>Grouped thousands</source>
+        <translation>千位分隔</translation>
+    </message>
+    <message>
+        <source>Pixels</source>
+        <translation>像素</translation>
+    </message>
+    <message>
+        <source>Acceleration</source>
+        <translation>加速度</translation>
+    </message>
+    <message>
+        <source>Metres/second²</source>
+        <translation>米/秒²</translation>
+    </message>
+    <message>
+        <source>Feet/second²</source>
+        <translation>英尺/秒²</translation>
+    </message>
+    <message>
+        <source>G</source>
+        <translation>G</translation>
+    </message>
+    <message>
+        <source>Angle</source>
+        <translation>角度</translation>
+    </message>
+    <message>
+        <source>Degrees (°)</source>
+        <translation>度 (°)</translation>
+    </message>
+    <message>
+        <source>Radians</source>
+        <translation>弧度</translation>
+    </message>
+    <message>
+        <source>Gradian</source>
+        <translation>百分度</translation>
+    </message>
+    <message>
+        <source>Minutes of arc</source>
+        <translation>角分</translation>
+    </message>
+    <message>
+        <source>Seconds of arc</source>
+        <translation>角秒</translation>
+    </message>
+    <message>
+        <source>Area</source>
+        <translation>面积</translation>
+    </message>
+    <message>
+        <source>Square metres (m²)</source>
+        <translation>平方米 (m²)</translation>
+    </message>
+    <message>
+        <source>Square feet (ft²)</source>
+        <translation>平方英尺 (ft²)</translation>
+    </message>
+    <message>
+        <source>Square miles (mi²)</source>
+        <translation>平方英里 (mi²)</translation>
+    </message>
+    <message>
+        <source>Acres (ac)</source>
+        <translation>英亩 (ac)</translation>
+    </message>
+    <message>
+        <source>Hectares (ha)</source>
+        <translation>公顷 (ha)</translation>
+    </message>
+    <message>
+        <source>Computation</source>
+        <translation>算力</translation>
+    </message>
+    <message>
+        <source>FLOP/s</source>
+        <translation>FLOP/s</translation>
+    </message>
+    <message>
+        <source>MFLOP/s</source>
+        <translation>MFLOP/s</translation>
+    </message>
+    <message>
+        <source>GFLOP/s</source>
+        <translation>GFLOP/s</translation>
+    </message>
+    <message>
+        <source>TFLOP/s</source>
+        <translation>TFLOP/s</translation>
+    </message>
+    <message>
+        <source>PFLOP/s</source>
+        <translation>PFLOP/s</translation>
+    </message>
+    <message>
+        <source>EFLOP/s</source>
+        <translation>EFLOP/s</translation>
+    </message>
+    <message>
+        <source>ZFLOP/s</source>
+        <translation>ZFLOP/s</translation>
+    </message>
+    <message>
+        <source>YFLOP/s</source>
+        <translation>YFLOP/s</translation>
+    </message>
+    <message>
+        <source>Concentration</source>
+        <translation>浓度</translation>
+    </message>
+    <message>
+        <source>Parts per million (ppm)</source>
+        <translation>百万分率 (ppm)</translation>
+    </message>
+    <message>
+        <source>Parts per billion (ppb)</source>
+        <translation>十亿分率 (ppb)</translation>
+    </message>
+    <message>
+        <source>Nanogram/cubic metre (ng/m³)</source>
+        <translation>纳克/立方米 (ng/m³)</translation>
+    </message>
+    <message>
+        <source>Nanogram/normal cubic metre (ng/Nm³)</source>
+        <translation>纳克/标准立方米 (ng/Nm³)</translation>
+    </message>
+    <message>
+        <source>Microgram/cubic metre (μg/m³)</source>
+        <translation>微克/立方米 (μg/m³)</translation>
+    </message>
+    <message>
+        <source>Microgram/normal cubic metre (μg/Nm³)</source>
+        <translation>微克/标准立方米 (μg/Nm³)</translation>
+    </message>
+    <message>
+        <source>Milligram/cubic metre (mg/m³)</source>
+        <translation>毫克/立方米 (mg/m³)</translation>
+    </message>
+    <message>
+        <source>Milligram/normal cubic metre (mg/Nm³)</source>
+        <translation>毫克/标准立方米 (mg/Nm³)</translation>
+    </message>
+    <message>
+        <source>Gram/cubic metre (g/m³)</source>
+        <translation>克/立方米 (g/m³)</translation>
+    </message>
+    <message>
+        <source>Gram/normal cubic metre (g/Nm³)</source>
+        <translation>克/标准立方米 (g/Nm³)</translation>
+    </message>
+    <message>
+        <source>Milligram/decilitre (mg/dL)</source>
+        <translation>毫克/分升 (mg/dL)</translation>
+    </message>
+    <message>
+        <source>Millimole/litre (mmol/L)</source>
+        <translation>毫摩尔/升 (mmol/L)</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>货币</translation>
+    </message>
+    <message>
+        <source>Dollar ($)</source>
+        <translation>美元 ($)</translation>
+    </message>
+    <message>
+        <source>Pound (£)</source>
+        <translation>英镑 (£)</translation>
+    </message>
+    <message>
+        <source>Euro (€)</source>
+        <translation>欧元 (€)</translation>
+    </message>
+    <message>
+        <source>Yen (¥)</source>
+        <translation>日元 (¥)</translation>
+    </message>
+    <message>
+        <source>Rouble (₽)</source>
+        <translation>卢布 (₽)</translation>
+    </message>
+    <message>
+        <source>Hryvnia (₴)</source>
+        <translation>格里夫纳 (₴)</translation>
+    </message>
+    <message>
+        <source>Real (R$)</source>
+        <translation>雷亚尔 (R$)</translation>
+    </message>
+    <message>
+        <source>Danish krone (kr)</source>
+        <translation>丹麦克朗 (kr)</translation>
+    </message>
+    <message>
+        <source>Icelandic króna (kr)</source>
+        <translation>冰岛克朗 (kr)</translation>
+    </message>
+    <message>
+        <source>Norwegian krone (kr)</source>
+        <translation>挪威克朗 (kr)</translation>
+    </message>
+    <message>
+        <source>Swedish krona (kr)</source>
+        <translation>瑞典克朗 (kr)</translation>
+    </message>
+    <message>
+        <source>Czech koruna (czk)</source>
+        <translation>捷克克朗 (czk)</translation>
+    </message>
+    <message>
+        <source>Swiss franc (CHF)</source>
+        <translation>瑞士法郎 (CHF)</translation>
+    </message>
+    <message>
+        <source>Polish złoty (PLN)</source>
+        <translation>波兰兹罗提 (PLN)</translation>
+    </message>
+    <message>
+        <source>Bitcoin (฿)</source>
+        <translation>比特币 (฿)</translation>
+    </message>
+    <message>
+        <source>Milli-bitcoin (mBTC)</source>
+        <translation>毫比特币 (mBTC)</translation>
+    </message>
+    <message>
+        <source>Micro-bitcoin (μBTC)</source>
+        <translation>微比特币 (μBTC)</translation>
+    </message>
+    <message>
+        <source>South African rand (R)</source>
+        <translation>南非兰特 (R)</translation>
+    </message>
+    <message>
+        <source>Indian rupee (₹)</source>
+        <translation>印度卢比 (₹)</translation>
+    </message>
+    <message>
+        <source>South Korean won (₩)</source>
+        <translation>韩元 (₩)</translation>
+    </message>
+    <message>
+        <source>Indonesian rupiah (Rp)</source>
+        <translation>印度尼西亚盾 (Rp)</translation>
+    </message>
+    <message>
+        <source>Philippine peso (PHP)</source>
+        <translation>菲律宾比索 (PHP)</translation>
+    </message>
+    <message>
+        <source>Vietnamese đồng (đ)</source>
+        <translation>越南盾 (đ)</translation>
+    </message>
+    <message>
+        <source>Turkish lira (₺)</source>
+        <translation>土耳其里拉 (₺)</translation>
+    </message>
+    <message>
+        <source>Malaysian ringgit (RM)</source>
+        <translation>马来西亚林吉特 (RM)</translation>
+    </message>
+    <message>
+        <source>CFP franc (XPF)</source>
+        <translation>太平洋法郎 (XPF)</translation>
+    </message>
+    <message>
+        <source>Bulgarian lev (BGN)</source>
+        <translation>保加利亚列弗 (BGN)</translation>
+    </message>
+    <message>
+        <source>Guaraní (₲)</source>
+        <translation>瓜拉尼 (₲)</translation>
+    </message>
+    <message>
+        <source>Uruguayan peso (UYU)</source>
+        <translation>乌拉圭比索 (UYU)</translation>
+    </message>
+    <message>
+        <source>New shekel (₪)</source>
+        <translation>新谢克尔 (₪)</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据量</translation>
+    </message>
+    <message>
+        <source>Bytes (IEC)</source>
+        <translation>字节 (IEC)</translation>
+    </message>
+    <message>
+        <source>Bytes (SI)</source>
+        <translation>字节 (SI)</translation>
+    </message>
+    <message>
+        <source>Bits (IEC)</source>
+        <translation>比特 (IEC)</translation>
+    </message>
+    <message>
+        <source>Bits (SI)</source>
+        <translation>比特 (SI)</translation>
+    </message>
+    <message>
+        <source>Kibibytes</source>
+        <translation>KiB</translation>
+    </message>
+    <message>
+        <source>Kilobytes</source>
+        <translation>千字节</translation>
+    </message>
+    <message>
+        <source>Mebibytes</source>
+        <translation>MiB</translation>
+    </message>
+    <message>
+        <source>Megabytes</source>
+        <translation>兆字节</translation>
+    </message>
+    <message>
+        <source>Gibibytes</source>
+        <translation>GiB</translation>
+    </message>
+    <message>
+        <source>Gigabytes</source>
+        <translation>吉字节</translation>
+    </message>
+    <message>
+        <source>Tebibytes</source>
+        <translation>TiB</translation>
+    </message>
+    <message>
+        <source>Terabytes</source>
+        <translation>太字节</translation>
+    </message>
+    <message>
+        <source>Pebibytes</source>
+        <translation>PiB</translation>
+    </message>
+    <message>
+        <source>Petabytes</source>
+        <translation>拍字节</translation>
+    </message>
+    <message>
+        <source>Data rate</source>
+        <translation>数据速率</translation>
+    </message>
+    <message>
+        <source>Packets/s</source>
+        <translation>数据包/秒</translation>
+    </message>
+    <message>
+        <source>Bytes/s (IEC)</source>
+        <translation>字节/秒 (IEC)</translation>
+    </message>
+    <message>
+        <source>Bytes/s (SI)</source>
+        <translation>字节/秒 (SI)</translation>
+    </message>
+    <message>
+        <source>Bits/s (IEC)</source>
+        <translation>比特/秒 (IEC)</translation>
+    </message>
+    <message>
+        <source>Bits/s (SI)</source>
+        <translation>比特/秒 (SI)</translation>
+    </message>
+    <message>
+        <source>Kibibytes/s</source>
+        <translation>KiB/秒</translation>
+    </message>
+    <message>
+        <source>Kibibits/s</source>
+        <translation>Kibit/秒</translation>
+    </message>
+    <message>
+        <source>Kilobytes/s</source>
+        <translation>千字节/秒</translation>
+    </message>
+    <message>
+        <source>Kilobits/s</source>
+        <translation>千比特/秒</translation>
+    </message>
+    <message>
+        <source>Mebibytes/s</source>
+        <translation>MiB/秒</translation>
+    </message>
+    <message>
+        <source>Mebibits/s</source>
+        <translation>Mibit/秒</translation>
+    </message>
+    <message>
+        <source>Megabytes/s</source>
+        <translation>兆字节/秒</translation>
+    </message>
+    <message>
+        <source>Megabits/s</source>
+        <translation>兆比特/秒</translation>
+    </message>
+    <message>
+        <source>Gibibytes/s</source>
+        <translation>GiB/秒</translation>
+    </message>
+    <message>
+        <source>Gibibits/s</source>
+        <translation>Gibit/秒</translation>
+    </message>
+    <message>
+        <source>Gigabytes/s</source>
+        <translation>吉字节/秒</translation>
+    </message>
+    <message>
+        <source>Gigabits/s</source>
+        <translation>吉比特/秒</translation>
+    </message>
+    <message>
+        <source>Tebibytes/s</source>
+        <translation>TiB/秒</translation>
+    </message>
+    <message>
+        <source>Tebibits/s</source>
+        <translation>Tibit/秒</translation>
+    </message>
+    <message>
+        <source>Terabytes/s</source>
+        <translation>太字节/秒</translation>
+    </message>
+    <message>
+        <source>Terabits/s</source>
+        <translation>太比特/秒</translation>
+    </message>
+    <message>
+        <source>Pebibytes/s</source>
+        <translation>PiB/秒</translation>
+    </message>
+    <message>
+        <source>Pebibits/s</source>
+        <translation>Pibit/秒</translation>
+    </message>
+    <message>
+        <source>Petabytes/s</source>
+        <translation>拍字节/秒</translation>
+    </message>
+    <message>
+        <source>Petabits/s</source>
+        <translation>拍比特/秒</translation>
+    </message>
+    <message>
+        <source>Date and time</source>
+        <translation>日期和时间</translation>
+    </message>
+    <message>
+        <source>ISO</source>
+        <translation>ISO</translation>
+    </message>
+    <message>
+        <source>ISO, no date if today</source>
+        <translation>ISO，当天不显示日期</translation>
+    </message>
+    <message>
+        <source>US</source>
+        <translation>美式</translation>
+    </message>
+    <message>
+        <source>US, no date if today</source>
+        <translation>美式，当天不显示日期</translation>
+    </message>
+    <message>
+        <source>Local</source>
+        <translation>本地格式</translation>
+    </message>
+    <message>
+        <source>Local, no date if today</source>
+        <translation>本地格式，当天不显示日期</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>默认</translation>
+    </message>
+    <message>
+        <source>From now</source>
+        <translation>距今</translation>
+    </message>
+    <message>
+        <source>Energy</source>
+        <translation>能量</translation>
+    </message>
+    <message>
+        <source>Watt (W)</source>
+        <translation>瓦 (W)</translation>
+    </message>
+    <message>
+        <source>Kilowatt (kW)</source>
+        <translation>千瓦 (kW)</translation>
+    </message>
+    <message>
+        <source>Megawatt (MW)</source>
+        <translation>兆瓦 (MW)</translation>
+    </message>
+    <message>
+        <source>Gigawatt (GW)</source>
+        <translation>吉瓦 (GW)</translation>
+    </message>
+    <message>
+        <source>Milliwatt (mW)</source>
+        <translation>毫瓦 (mW)</translation>
+    </message>
+    <message>
+        <source>Watt/square metre (W/m²)</source>
+        <translation>瓦/平方米 (W/m²)</translation>
+    </message>
+    <message>
+        <source>Volt-ampere (VA)</source>
+        <translation>伏安 (VA)</translation>
+    </message>
+    <message>
+        <source>Kilovolt-ampere (kVA)</source>
+        <translation>千伏安 (kVA)</translation>
+    </message>
+    <message>
+        <source>Volt-ampere reactive (VAr)</source>
+        <translation>乏 (VAr)</translation>
+    </message>
+    <message>
+        <source>Kilovolt-ampere reactive (kVAr)</source>
+        <translation>千乏 (kVAr)</translation>
+    </message>
+    <message>
+        <source>Watt-hour (Wh)</source>
+        <translation>瓦时 (Wh)</translation>
+    </message>
+    <message>
+        <source>Watt-hour/kilogram (Wh/kg)</source>
+        <translation>瓦时/千克 (Wh/kg)</translation>
+    </message>
+    <message>
+        <source>Kilowatt-hour (kWh)</source>
+        <translation>千瓦时 (kWh)</translation>
+    </message>
+    <message>
+        <source>Kilowatt-minute (kW-Min)</source>
+        <translation>千瓦分 (kW-Min)</translation>
+    </message>
+    <message>
+        <source>Megawatt-hour (MWh)</source>
+        <translation>兆瓦时 (MWh)</translation>
+    </message>
+    <message>
+        <source>Ampere-hour (Ah)</source>
+        <translation>安时 (Ah)</translation>
+    </message>
+    <message>
+        <source>Kiloampere-hour (kAh)</source>
+        <translation>千安时 (kAh)</translation>
+    </message>
+    <message>
+        <source>Milliampere-hour (mAh)</source>
+        <translation>毫安时 (mAh)</translation>
+    </message>
+    <message>
+        <source>Joule (J)</source>
+        <translation>焦耳 (J)</translation>
+    </message>
+    <message>
+        <source>Electronvolt (eV)</source>
+        <translation>电子伏特 (eV)</translation>
+    </message>
+    <message>
+        <source>Ampere (A)</source>
+        <translation>安培 (A)</translation>
+    </message>
+    <message>
+        <source>Kiloampere (kA)</source>
+        <translation>千安 (kA)</translation>
+    </message>
+    <message>
+        <source>Milliampere (mA)</source>
+        <translation>毫安 (mA)</translation>
+    </message>
+    <message>
+        <source>Volt (V)</source>
+        <translation>伏特 (V)</translation>
+    </message>
+    <message>
+        <source>Kilovolt (kV)</source>
+        <translation>千伏 (kV)</translation>
+    </message>
+    <message>
+        <source>Millivolt (mV)</source>
+        <translation>毫伏 (mV)</translation>
+    </message>
+    <message>
+        <source>Decibel-milliwatt (dBm)</source>
+        <translation>分贝毫瓦 (dBm)</translation>
+    </message>
+    <message>
+        <source>Milliohm (mΩ)</source>
+        <translation>毫欧 (mΩ)</translation>
+    </message>
+    <message>
+        <source>Ohm (Ω)</source>
+        <translation>欧姆 (Ω)</translation>
+    </message>
+    <message>
+        <source>Kilohm (kΩ)</source>
+        <translation>千欧 (kΩ)</translation>
+    </message>
+    <message>
+        <source>Megohm (MΩ)</source>
+        <translation>兆欧 (MΩ)</translation>
+    </message>
+    <message>
+        <source>Farad (F)</source>
+        <translation>法拉 (F)</translation>
+    </message>
+    <message>
+        <source>Microfarad (µF)</source>
+        <translation>微法 (µF)</translation>
+    </message>
+    <message>
+        <source>Nanofarad (nF)</source>
+        <translation>纳法 (nF)</translation>
+    </message>
+    <message>
+        <source>Picofarad (pF)</source>
+        <translation>皮法 (pF)</translation>
+    </message>
+    <message>
+        <source>Femtofarad (fF)</source>
+        <translation>飞法 (fF)</translation>
+    </message>
+    <message>
+        <source>Henry (H)</source>
+        <translation>亨利 (H)</translation>
+    </message>
+    <message>
+        <source>Millihenry (mH)</source>
+        <translation>毫亨 (mH)</translation>
+    </message>
+    <message>
+        <source>Microhenry (µH)</source>
+        <translation>微亨 (µH)</translation>
+    </message>
+    <message>
+        <source>Lumen (Lm)</source>
+        <translation>流明 (Lm)</translation>
+    </message>
+    <message>
+        <source>Flow</source>
+        <translation>流量</translation>
+    </message>
+    <message>
+        <source>Gallons/minute (gpm)</source>
+        <translation>加仑/分钟 (gpm)</translation>
+    </message>
+    <message>
+        <source>Cubic metres/second (cms)</source>
+        <translation>立方米/秒 (cms)</translation>
+    </message>
+    <message>
+        <source>Cubic feet/second (cfs)</source>
+        <translation>立方英尺/秒 (cfs)</translation>
+    </message>
+    <message>
+        <source>Cubic feet/minute (cfm)</source>
+        <translation>立方英尺/分钟 (cfm)</translation>
+    </message>
+    <message>
+        <source>Litres/hour</source>
+        <translation>升/小时</translation>
+    </message>
+    <message>
+        <source>Litres/minute (L/min)</source>
+        <translation>升/分钟 (L/min)</translation>
+    </message>
+    <message>
+        <source>Millilitres/minute (mL/min)</source>
+        <translation>毫升/分钟 (mL/min)</translation>
+    </message>
+    <message>
+        <source>Lux (lx)</source>
+        <translation>勒克斯 (lx)</translation>
+    </message>
+    <message>
+        <source>Force</source>
+        <translation>力</translation>
+    </message>
+    <message>
+        <source>Newton-metres (Nm)</source>
+        <translation>牛顿米 (Nm)</translation>
+    </message>
+    <message>
+        <source>Kilonewton-metres (kNm)</source>
+        <translation>千牛米 (kNm)</translation>
+    </message>
+    <message>
+        <source>Newtons (N)</source>
+        <translation>牛顿 (N)</translation>
+    </message>
+    <message>
+        <source>Kilonewtons (kN)</source>
+        <translation>千牛 (kN)</translation>
+    </message>
+    <message>
+        <source>Hash rate</source>
+        <translation>哈希率</translation>
+    </message>
+    <message>
+        <source>Hashes/s</source>
+        <translation>哈希/秒</translation>
+    </message>
+    <message>
+        <source>Kilohashes/s</source>
+        <translation>千哈希/秒</translation>
+    </message>
+    <message>
+        <source>Megahashes/s</source>
+        <translation>兆哈希/秒</translation>
+    </message>
+    <message>
+        <source>Gigahashes/s</source>
+        <translation>吉哈希/秒</translation>
+    </message>
+    <message>
+        <source>Terahashes/s</source>
+        <translation>太哈希/秒</translation>
+    </message>
+    <message>
+        <source>Petahashes/s</source>
+        <translation>拍哈希/秒</translation>
+    </message>
+    <message>
+        <source>Exahashes/s</source>
+        <translation>艾哈希/秒</translation>
+    </message>
+    <message>
+        <source>Mass</source>
+        <translation>质量</translation>
+    </message>
+    <message>
+        <source>Milligram (mg)</source>
+        <translation>毫克 (mg)</translation>
+    </message>
+    <message>
+        <source>Gram (g)</source>
+        <translation>克 (g)</translation>
+    </message>
+    <message>
+        <source>Pound (lb)</source>
+        <translation>磅 (lb)</translation>
+    </message>
+    <message>
+        <source>Kilogram (kg)</source>
+        <translation>千克 (kg)</translation>
+    </message>
+    <message>
+        <source>Tonne (t)</source>
+        <translation>吨 (t)</translation>
+    </message>
+    <message>
+        <source>Length</source>
+        <translation>长度</translation>
+    </message>
+    <message>
+        <source>Millimetre (mm)</source>
+        <translation>毫米 (mm)</translation>
+    </message>
+    <message>
+        <source>Inch (in)</source>
+        <translation>英寸 (in)</translation>
+    </message>
+    <message>
+        <source>Foot (ft)</source>
+        <translation>英尺 (ft)</translation>
+    </message>
+    <message>
+        <source>Metre (m)</source>
+        <translation>米 (m)</translation>
+    </message>
+    <message>
+        <source>Kilometre (km)</source>
+        <translation>千米 (km)</translation>
+    </message>
+    <message>
+        <source>Mile (mi)</source>
+        <translation>英里 (mi)</translation>
+    </message>
+    <message>
+        <source>Pressure</source>
+        <translation>压强</translation>
+    </message>
+    <message>
+        <source>Millibar</source>
+        <translation>毫巴</translation>
+    </message>
+    <message>
+        <source>Bar</source>
+        <translation>巴</translation>
+    </message>
+    <message>
+        <source>Kilobar</source>
+        <translation>千巴</translation>
+    </message>
+    <message>
+        <source>Pascal</source>
+        <translation>帕斯卡</translation>
+    </message>
+    <message>
+        <source>Hectopascal</source>
+        <translation>百帕</translation>
+    </message>
+    <message>
+        <source>Kilopascal</source>
+        <translation>千帕</translation>
+    </message>
+    <message>
+        <source>Inch of mercury</source>
+        <translation>英寸汞柱</translation>
+    </message>
+    <message>
+        <source>PSI</source>
+        <translation>PSI</translation>
+    </message>
+    <message>
+        <source>Radiation</source>
+        <translation>辐射</translation>
+    </message>
+    <message>
+        <source>Becquerel (Bq)</source>
+        <translation>贝克勒尔 (Bq)</translation>
+    </message>
+    <message>
+        <source>Curie (Ci)</source>
+        <translation>居里 (Ci)</translation>
+    </message>
+    <message>
+        <source>Gray (Gy)</source>
+        <translation>戈瑞 (Gy)</translation>
+    </message>
+    <message>
+        <source>Rad</source>
+        <translation>拉德</translation>
+    </message>
+    <message>
+        <source>Sievert (Sv)</source>
+        <translation>希沃特 (Sv)</translation>
+    </message>
+    <message>
+        <source>Millisievert (mSv)</source>
+        <translation>毫希沃特 (mSv)</translation>
+    </message>
+    <message>
+        <source>Microsievert (µSv)</source>
+        <translation>微希沃特 (µSv)</translation>
+    </message>
+    <message>
+        <source>Rem</source>
+        <translation>雷姆</translation>
+    </message>
+    <message>
+        <source>Exposure (C/kg)</source>
+        <translation>照射量 (C/kg)</translation>
+    </message>
+    <message>
+        <source>Roentgen (R)</source>
+        <translation>伦琴 (R)</translation>
+    </message>
+    <message>
+        <source>Sievert/hour (Sv/h)</source>
+        <translation>希沃特/小时 (Sv/h)</translation>
+    </message>
+    <message>
+        <source>Millisievert/hour (mSv/h)</source>
+        <translation>毫希沃特/小时 (mSv/h)</translation>
+    </message>
+    <message>
+        <source>Microsievert/hour (µSv/h)</source>
+        <translation>微希沃特/小时 (µSv/h)</translation>
+    </message>
+    <message>
+        <source>Rotation</source>
+        <translation>转速</translation>
+    </message>
+    <message>
+        <source>Revolutions/minute (rpm)</source>
+        <translation>转/分钟 (rpm)</translation>
+    </message>
+    <message>
+        <source>Hertz (Hz)</source>
+        <translation>赫兹 (Hz)</translation>
+    </message>
+    <message>
+        <source>Kilohertz (kHz)</source>
+        <translation>千赫 (kHz)</translation>
+    </message>
+    <message>
+        <source>Megahertz (MHz)</source>
+        <translation>兆赫 (MHz)</translation>
+    </message>
+    <message>
+        <source>Gigahertz (GHz)</source>
+        <translation>吉赫 (GHz)</translation>
+    </message>
+    <message>
+        <source>Radians/second (rad/s)</source>
+        <translation>弧度/秒 (rad/s)</translation>
+    </message>
+    <message>
+        <source>Degrees/second (°/s)</source>
+        <translation>度/秒 (°/s)</translation>
+    </message>
+    <message>
+        <source>Temperature</source>
+        <translation>温度</translation>
+    </message>
+    <message>
+        <source>Celsius (°C)</source>
+        <translation>摄氏度 (°C)</translation>
+    </message>
+    <message>
+        <source>Fahrenheit (°F)</source>
+        <translation>华氏度 (°F)</translation>
+    </message>
+    <message>
+        <source>Kelvin (K)</source>
+        <translation>开尔文 (K)</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Hertz (1/s)</source>
+        <translation>赫兹 (1/s)</translation>
+    </message>
+    <message>
+        <source>Nanoseconds (ns)</source>
+        <translation>纳秒 (ns)</translation>
+    </message>
+    <message>
+        <source>Microseconds (µs)</source>
+        <translation>微秒 (µs)</translation>
+    </message>
+    <message>
+        <source>Microseconds (us)</source>
+        <translation>微秒 (us)</translation>
+    </message>
+    <message>
+        <source>Milliseconds (ms)</source>
+        <translation>毫秒 (ms)</translation>
+    </message>
+    <message>
+        <source>Seconds (s)</source>
+        <translation>秒 (s)</translation>
+    </message>
+    <message>
+        <source>Minutes (m)</source>
+        <translation>分钟 (m)</translation>
+    </message>
+    <message>
+        <source>Hours (h)</source>
+        <translation>小时 (h)</translation>
+    </message>
+    <message>
+        <source>Days (d)</source>
+        <translation>天 (d)</translation>
+    </message>
+    <message>
+        <source>Duration (ms)</source>
+        <translation>时长 (ms)</translation>
+    </message>
+    <message>
+        <source>Duration (s)</source>
+        <translation>时长 (s)</translation>
+    </message>
+    <message>
+        <source>Duration (hh:mm:ss)</source>
+        <translation>时长 (hh:mm:ss)</translation>
+    </message>
+    <message>
+        <source>Duration (d hh:mm:ss)</source>
+        <translation>时长 (d hh:mm:ss)</translation>
+    </message>
+    <message>
+        <source>Timeticks (s/100)</source>
+        <translation>时间刻度 (s/100)</translation>
+    </message>
+    <message>
+        <source>Clock (ms)</source>
+        <translation>时钟 (ms)</translation>
+    </message>
+    <message>
+        <source>Clock (s)</source>
+        <translation>时钟 (s)</translation>
+    </message>
+    <message>
+        <source>Throughput</source>
+        <translation>吞吐量</translation>
+    </message>
+    <message>
+        <source>Counts/s</source>
+        <translation>次/秒</translation>
+    </message>
+    <message>
+        <source>Operations/s</source>
+        <translation>操作/秒</translation>
+    </message>
+    <message>
+        <source>Requests/s</source>
+        <translation>请求/秒</translation>
+    </message>
+    <message>
+        <source>Reads/s</source>
+        <translation>读取/秒</translation>
+    </message>
+    <message>
+        <source>Writes/s</source>
+        <translation>写入/秒</translation>
+    </message>
+    <message>
+        <source>I/O operations/s</source>
+        <translation>I/O 操作/秒</translation>
+    </message>
+    <message>
+        <source>Events/s</source>
+        <translation>事件/秒</translation>
+    </message>
+    <message>
+        <source>Messages/s</source>
+        <translation>消息/秒</translation>
+    </message>
+    <message>
+        <source>Records/s</source>
+        <translation>记录/秒</translation>
+    </message>
+    <message>
+        <source>Rows/s</source>
+        <translation>行/秒</translation>
+    </message>
+    <message>
+        <source>Counts/min</source>
+        <translation>次/分钟</translation>
+    </message>
+    <message>
+        <source>Operations/min</source>
+        <translation>操作/分钟</translation>
+    </message>
+    <message>
+        <source>Requests/min</source>
+        <translation>请求/分钟</translation>
+    </message>
+    <message>
+        <source>Reads/min</source>
+        <translation>读取/分钟</translation>
+    </message>
+    <message>
+        <source>Writes/min</source>
+        <translation>写入/分钟</translation>
+    </message>
+    <message>
+        <source>Events/min</source>
+        <translation>事件/分钟</translation>
+    </message>
+    <message>
+        <source>Messages/min</source>
+        <translation>消息/分钟</translation>
+    </message>
+    <message>
+        <source>Records/min</source>
+        <translation>记录/分钟</translation>
+    </message>
+    <message>
+        <source>Rows/min</source>
+        <translation>行/分钟</translation>
+    </message>
+    <message>
+        <source>Velocity</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source>Metres/second (m/s)</source>
+        <translation>米/秒 (m/s)</translation>
+    </message>
+    <message>
+        <source>Kilometres/hour (km/h)</source>
+        <translation>千米/小时 (km/h)</translation>
+    </message>
+    <message>
+        <source>Miles/hour (mph)</source>
+        <translation>英里/小时 (mph)</translation>
+    </message>
+    <message>
+        <source>Knot (kn)</source>
+        <translation>节 (kn)</translation>
+    </message>
+    <message>
+        <source>Volume</source>
+        <translation>体积</translation>
+    </message>
+    <message>
+        <source>Millilitre (mL)</source>
+        <translation>毫升 (mL)</translation>
+    </message>
+    <message>
+        <source>Litre (L)</source>
+        <translation>升 (L)</translation>
+    </message>
+    <message>
+        <source>Cubic metre</source>
+        <translation>立方米</translation>
+    </message>
+    <message>
+        <source>Normal cubic metre</source>
+        <translation>标准立方米</translation>
+    </message>
+    <message>
+        <source>Cubic decimetre</source>
+        <translation>立方分米</translation>
+    </message>
+    <message>
+        <source>Gallon</source>
+        <translation>加仑</translation>
+    </message>
+    <message>
+        <source>Boolean</source>
+        <translation>布尔值</translation>
+    </message>
+    <message>
+        <source>True / False</source>
+        <translation>真 / 假</translation>
+    </message>
+    <message>
+        <source>Yes / No</source>
+        <translation>是 / 否</translation>
+    </message>
+    <message>
+        <source>On / Off</source>
+        <translation>开 / 关</translation>
     </message>
 </context>
 <context>
@@ -13099,6 +20096,26 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>This long list is read anew each %1, and after your own changes. The status line says how old it is.</source>
+        <translation>此列表较长，每 %1 以及在您做出更改后重新读取。状态栏会显示数据的时间。</translation>
+    </message>
+    <message>
+        <source>Read it now</source>
+        <translation>立即读取</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史记录</translation>
+    </message>
+    <message>
+        <source>The audit log has no change of it.</source>
+        <translation>审计日志中没有相关变更。</translation>
+    </message>
+    <message>
+        <source>Show in the audit log</source>
+        <translation>在审计日志中显示</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AlertRuleDetail</name>
@@ -13109,14 +20126,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Each series that the rule finds is listed here.</source>
         <translation>此处列出规则找到的每个序列。</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史记录</translation>
-    </message>
-    <message>
-        <source>No instance has changed its state.</source>
-        <translation>没有实例改变过状态。</translation>
     </message>
     <message>
         <source>Who was told</source>
@@ -13183,6 +20192,48 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::AlertRuleHistory</name>
+    <message>
+        <source>Time range</source>
+        <translation>时间范围</translation>
+    </message>
+    <message>
+        <source>All changes</source>
+        <translation>全部变化</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>最近 1 小时</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>最近 24 小时</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>最近 7 天</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史记录</translation>
+    </message>
+    <message>
+        <source>No instance has changed its state.</source>
+        <translation>没有实例改变过状态。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::AlertRuleList</name>
+    <message>
+        <source>Alert rules</source>
+        <translation>告警规则</translation>
+    </message>
+    <message>
+        <source>No rule is found. New rules are made in the browser, under Alerting.</source>
+        <translation>未找到规则。请在浏览器的“告警”中新建规则。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::AlertRuleSearch</name>
     <message>
         <source>Search titles, groups, folders and labels, such as disk team=db</source>
@@ -13212,6 +20263,26 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>%1–%2 of %3</source>
         <translation>第 %1–%2 项，共 %3 项</translation>
     </message>
+    <message>
+        <source>Grouping</source>
+        <translation>分组方式</translation>
+    </message>
+    <message>
+        <source>Not grouped</source>
+        <translation>不分组</translation>
+    </message>
+    <message>
+        <source>By folder and group</source>
+        <translation>按文件夹和分组</translation>
+    </message>
+    <message>
+        <source>By state</source>
+        <translation>按状态</translation>
+    </message>
+    <message>
+        <source>By data source</source>
+        <translation>按数据源</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AlertRulesPage</name>
@@ -13222,14 +20293,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Alerting</source>
         <translation>告警</translation>
-    </message>
-    <message>
-        <source>Alert rules</source>
-        <translation>告警规则</translation>
-    </message>
-    <message>
-        <source>No rule is found. New rules are made in the browser, under Alerting.</source>
-        <translation>未找到规则。请在浏览器的“告警”中新建规则。</translation>
     </message>
     <message>
         <source>Silence…</source>
@@ -13268,10 +20331,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>您无权编辑文件夹 %1 中的规则。</translation>
     </message>
     <message>
-        <source>Delete %1? Deleted rules are not evaluated, and stay in the bin for 30 days.</source>
-        <translation>删除 %1？已删除的规则不再评估，并在回收站中保留 30 天。</translation>
-    </message>
-    <message>
         <source>Firing alerts that will end: %1.</source>
         <translation>将结束的告警：%1 个。</translation>
     </message>
@@ -13294,6 +20353,18 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Restore %1</source>
         <translation>还原 %1</translation>
+    </message>
+    <message>
+        <source>Copy labels</source>
+        <translation>复制标签</translation>
+    </message>
+    <message>
+        <source>Deleted rules are not evaluated, and stay in the bin for 30 days.</source>
+        <translation>已删除的规则不再评估，并在回收站中保留 30 天。</translation>
+    </message>
+    <message>
+        <source>Delete %1?</source>
+        <translation>删除 %1？</translation>
     </message>
 </context>
 <context>
@@ -13397,10 +20468,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>类型(&amp;K)</translation>
     </message>
     <message>
-        <source>O&amp;bject</source>
-        <translation>对象(&amp;B)</translation>
-    </message>
-    <message>
         <source>Uid, id or name</source>
         <translation>UID、ID 或名称</translation>
     </message>
@@ -13419,6 +20486,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Any result</source>
         <translation>任意结果</translation>
+    </message>
+    <message>
+        <source>Ob&amp;ject</source>
+        <translation>对象(&amp;J)</translation>
     </message>
 </context>
 <context>
@@ -13486,6 +20557,88 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>The name of what is deleted</source>
         <translation>要删除的对象的名称</translation>
     </message>
+    <message>
+        <source>Copy details</source>
+        <translation>复制详情</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::BinPane</name>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Deleted at</source>
+        <translation>删除时间</translation>
+    </message>
+    <message>
+        <source>Was in</source>
+        <translation>原位置</translation>
+    </message>
+    <message>
+        <source>Bring back…</source>
+        <translation>找回…</translation>
+    </message>
+    <message>
+        <source>Bin</source>
+        <translation>回收站</translation>
+    </message>
+    <message>
+        <source>Close the bin</source>
+        <translation>关闭回收站</translation>
+    </message>
+    <message>
+        <source>Filter the bin</source>
+        <translation>筛选回收站</translation>
+    </message>
+    <message>
+        <source>Loading</source>
+        <translation>正在加载</translation>
+    </message>
+    <message>
+        <source>Deleted dashboards and folders stay here for 30 days.</source>
+        <translation>已删除的仪表板和文件夹在此保留 30 天。</translation>
+    </message>
+    <message>
+        <source>Top level</source>
+        <translation>顶层</translation>
+    </message>
+    <message>
+        <source>Bring back %1?</source>
+        <translation>找回 %1？</translation>
+    </message>
+    <message>
+        <source>History and own permissions do not come back: whoever may see the folder, or the top level, sees it.</source>
+        <translation>历史和自有权限不会恢复：能查看该文件夹或顶层的人都能看到它。</translation>
+    </message>
+    <message>
+        <source>Bring back</source>
+        <translation>找回</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::BrowserSignIn</name>
+    <message>
+        <source>No answer came from the browser. Try again; nodes of older releases have no such page.</source>
+        <translation>浏览器没有应答。请重试；旧版本的节点没有此页面。</translation>
+    </message>
+    <message>
+        <source>No port of this machine is free for the browser&apos;s answer: %1</source>
+        <translation>本机没有可用于接收浏览器应答的端口：%1</translation>
+    </message>
+    <message>
+        <source>The console does not wait for this answer. Begin again there.</source>
+        <translation>控制台并未等待此应答。请在控制台中重新开始。</translation>
+    </message>
+    <message>
+        <source>The console has your answer. You can close this page.</source>
+        <translation>控制台已收到您的应答。您可以关闭此页面。</translation>
+    </message>
+    <message>
+        <source>Signing in was refused in the browser.</source>
+        <translation>登录已在浏览器中被拒绝。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ChangePlan</name>
@@ -13529,6 +20682,14 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Done</source>
         <translation>完成</translation>
     </message>
+    <message>
+        <source>%1: %2. %3</source>
+        <translation>%1：%2。%3</translation>
+    </message>
+    <message>
+        <source>Further deletions in the plan: %1.</source>
+        <translation>计划中的其他删除项：%1。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Chart</name>
@@ -13560,6 +20721,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>%1: lowest %2, highest %3, last %4.</source>
         <translation>%1：最低 %2，最高 %3，最新 %4。</translation>
     </message>
+    <message>
+        <source>Further lines: %1.</source>
+        <translation>其他线条：%1。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ChartCursor</name>
@@ -13570,6 +20735,41 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>and %1 more</source>
         <translation>及另外 %1 个</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ClientLog</name>
+    <message>
+        <source>Done</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>Looking for a node.</source>
+        <translation>正在查找节点。</translation>
+    </message>
+    <message>
+        <source>Unknown certificate.</source>
+        <translation>未知证书。</translation>
+    </message>
+    <message>
+        <source>Not signed in.</source>
+        <translation>登录失败。</translation>
+    </message>
+    <message>
+        <source>Connected to %1.</source>
+        <translation>已连接到 %1。</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
     </message>
 </context>
 <context>
@@ -13609,10 +20809,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Open writing…</source>
         <translation>开启写入…</translation>
-    </message>
-    <message>
-        <source>%1 of %2 up</source>
-        <translation>%1/%2 在线</translation>
     </message>
     <message>
         <source>How often the page asks</source>
@@ -13864,10 +21060,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
 <context>
     <name>mdash::console::ConnectPanel</name>
     <message>
-        <source>&amp;User</source>
-        <translation>用户(&amp;U)</translation>
-    </message>
-    <message>
         <source>Sign in</source>
         <translation>登录</translation>
     </message>
@@ -13930,6 +21122,30 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>&amp;Keep it in the keychain</source>
         <translation>保存到密钥环(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>用户(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Browser</source>
+        <translation>浏览器</translation>
+    </message>
+    <message>
+        <source>Allow it in the browser within 5 minutes, at %1</source>
+        <translation>请在 5 分钟内于浏览器中允许，地址为 %1</translation>
+    </message>
+    <message>
+        <source>No browser was found. Open this on this machine within 5 minutes: %1</source>
+        <translation>未找到浏览器。请在 5 分钟内在本机打开：%1</translation>
+    </message>
+    <message>
+        <source>Open the browser</source>
+        <translation>打开浏览器</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -14089,10 +21305,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>结果</translation>
     </message>
     <message>
-        <source>No contact point is found. New ones are made in the browser, under Alerting.</source>
-        <translation>未找到联络点。请在浏览器的“告警”中新建。</translation>
-    </message>
-    <message>
         <source>Filter, such as type:webhook -result:delivered</source>
         <translation>筛选，例如 type:webhook -result:已送达</translation>
     </message>
@@ -14128,53 +21340,53 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Nothing sent yet</source>
         <translation>尚未发送</translation>
     </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>No contact point is found. New makes one.</source>
+        <translation>未找到联络点。可用“新建”创建。</translation>
+    </message>
+    <message>
+        <source>Templates</source>
+        <translation>模板</translation>
+    </message>
+    <message>
+        <source>There is no template. Templates define texts that the settings of integrations can call.</source>
+        <translation>没有模板。模板定义的文本可在集成的设置中调用。</translation>
+    </message>
+    <message>
+        <source>New contact point</source>
+        <translation>新建联络点</translation>
+    </message>
+    <message>
+        <source>Edit the contact point</source>
+        <translation>编辑联络点</translation>
+    </message>
+    <message>
+        <source>Delete the contact point…</source>
+        <translation>删除联络点…</translation>
+    </message>
+    <message>
+        <source>New template</source>
+        <translation>新建模板</translation>
+    </message>
+    <message>
+        <source>Edit the template</source>
+        <translation>编辑模板</translation>
+    </message>
+    <message>
+        <source>Delete the template…</source>
+        <translation>删除模板…</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::DashboardDetail</name>
-    <message>
-        <source>User %1</source>
-        <translation>用户 %1</translation>
-    </message>
-    <message>
-        <source>Team %1</source>
-        <translation>团队 %1</translation>
-    </message>
-    <message>
-        <source>Role %1</source>
-        <translation>角色 %1</translation>
-    </message>
-    <message>
-        <source>May administer</source>
-        <translation>可管理</translation>
-    </message>
-    <message>
-        <source>May edit</source>
-        <translation>可编辑</translation>
-    </message>
-    <message>
-        <source>May view</source>
-        <translation>可查看</translation>
-    </message>
-    <message>
-        <source>A folder above it</source>
-        <translation>上级文件夹</translation>
-    </message>
-    <message>
-        <source>This dashboard</source>
-        <translation>此仪表板</translation>
-    </message>
-    <message>
-        <source>Who</source>
-        <translation>操作者</translation>
-    </message>
-    <message>
-        <source>Permission</source>
-        <translation>权限</translation>
-    </message>
-    <message>
-        <source>Granted on</source>
-        <translation>授予对象</translation>
-    </message>
     <message>
         <source>Permissions</source>
         <translation>权限</translation>
@@ -14212,8 +21424,16 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>您只能查看</translation>
     </message>
     <message>
-        <source>Only administrators may see it.</source>
-        <translation>只有管理员可以查看。</translation>
+        <source>Usage</source>
+        <translation>使用情况</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Problems: %1</source>
+        <translation>问题：%1</translation>
     </message>
 </context>
 <context>
@@ -14240,6 +21460,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Loading</source>
         <translation>正在加载</translation>
+    </message>
+    <message>
+        <source>Show %1 in the JSON</source>
+        <translation>在 JSON 中显示 %1</translation>
     </message>
 </context>
 <context>
@@ -14319,6 +21543,38 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>No browser opens %1.</source>
         <translation>没有浏览器可以打开 %1。</translation>
+    </message>
+    <message>
+        <source>Export for sharing…</source>
+        <translation>导出以供分享…</translation>
+    </message>
+    <message>
+        <source>New folder…</source>
+        <translation>新建文件夹…</translation>
+    </message>
+    <message>
+        <source>Rename the folder…</source>
+        <translation>重命名文件夹…</translation>
+    </message>
+    <message>
+        <source>Folders</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>Open the bin</source>
+        <translation>打开回收站</translation>
+    </message>
+    <message>
+        <source>Drafts were kept from earlier: %1.</source>
+        <translation>保留了之前的草稿：%1。</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -14448,7 +21704,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>System</source>
-        <translation>跟随系统</translation>
+        <translation>系统</translation>
     </message>
     <message>
         <source>Table</source>
@@ -14491,10 +21747,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>迁移后，此处列出每个表及其校验和。</translation>
     </message>
     <message>
-        <source>New data&amp;base</source>
-        <translation>新数据库(&amp;B)</translation>
-    </message>
-    <message>
         <source>postgres://user:password@host/name</source>
         <translation>postgres://用户:密码@主机/名称</translation>
     </message>
@@ -14529,6 +21781,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 rows can be moved to %2. The old database takes no writes afterwards.</source>
         <translation>可将 %1 行迁移到 %2。此后旧数据库不再接受写入。</translation>
+    </message>
+    <message>
+        <source>&amp;New database</source>
+        <translation>新数据库(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -14586,10 +21842,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>删除 %1</translation>
     </message>
     <message>
-        <source>Deleted: %1. Undo brings the newest version back, without its history.</source>
-        <translation>已删除：%1。撤销可恢复最新版本，但不含历史记录。</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>撤销</translation>
     </message>
@@ -14598,8 +21850,28 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Bring deleted dashboards back</source>
-        <translation>恢复已删除的仪表板</translation>
+        <source>It is not deleted while nobody knows what is in it: %1</source>
+        <translation>在不清楚其内容时不会删除：%1</translation>
+    </message>
+    <message>
+        <source>Alert rules in it that stop and go with it: %1.</source>
+        <translation>其中将停止并一并删除的告警规则：%1。</translation>
+    </message>
+    <message>
+        <source>Dashboards that go with it: %1.</source>
+        <translation>将一并删除的仪表板：%1。</translation>
+    </message>
+    <message>
+        <source>Folders that go with it: %1.</source>
+        <translation>将一并删除的文件夹：%1。</translation>
+    </message>
+    <message>
+        <source>Library panels that go with it: %1.</source>
+        <translation>将一并删除的库面板：%1。</translation>
+    </message>
+    <message>
+        <source>Deleted: %1. Undo brings dashboards and folders back from the bin, without history and own permissions.</source>
+        <translation>已删除：%1。撤销会从回收站找回仪表板和文件夹，但不含历史和自有权限。</translation>
     </message>
 </context>
 <context>
@@ -14653,15 +21925,18 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::DraftFiles</name>
+    <message>
+        <source>%1 cannot be read as a draft. It stays as it is.</source>
+        <translation>%1 无法作为草稿读取。文件保持不变。</translation>
+    </message>
+    <message>
+        <source>Drafts cannot be kept in %1, so they end with this window.</source>
+        <translation>无法在 %1 中保存草稿，它们将随此窗口关闭而丢失。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::EditorPane</name>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>重做</translation>
-    </message>
     <message>
         <source>JSON of the dashboard</source>
         <translation>仪表板的 JSON</translation>
@@ -14691,18 +21966,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>保存</translation>
     </message>
     <message>
-        <source>Find in the JSON</source>
-        <translation>在 JSON 中查找</translation>
-    </message>
-    <message>
-        <source>Find: Enter for the next, Shift+Enter for the previous</source>
-        <translation>查找：Enter 下一个，Shift+Enter 上一个</translation>
-    </message>
-    <message>
-        <source>Not found</source>
-        <translation>未找到</translation>
-    </message>
-    <message>
         <source>Saving</source>
         <translation>正在保存</translation>
     </message>
@@ -14723,10 +21986,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>重新创建</translation>
     </message>
     <message>
-        <source>%1 saved version %2 at %3. Difference shows what overwriting it would change.</source>
-        <translation>%1 于 %3 保存了版本 %2。“差异”会显示覆盖将带来的更改。</translation>
-    </message>
-    <message>
         <source>Overwrite</source>
         <translation>覆盖</translation>
     </message>
@@ -14737,6 +21996,77 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Go there</source>
         <translation>转到该处</translation>
+    </message>
+    <message>
+        <source>%1 saved version %2, %3 ago. Merge brings their changes into your text.</source>
+        <translation>%1 在 %3 前保存了版本 %2。合并会将其更改并入您的文本。</translation>
+    </message>
+    <message>
+        <source>This draft was kept from earlier, and is not saved yet. Last change: %1.</source>
+        <translation>此草稿保留自之前，尚未保存。最后更改：%1。</translation>
+    </message>
+    <message>
+        <source>Merged with version %1, and not saved yet.</source>
+        <translation>已与版本 %1 合并，尚未保存。</translation>
+    </message>
+    <message>
+        <source>Merge</source>
+        <translation>合并</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::EditorTools</name>
+    <message>
+        <source>Go to a panel</source>
+        <translation>转到面板</translation>
+    </message>
+    <message>
+        <source>Show the panel in the preview</source>
+        <translation>在预览中显示面板</translation>
+    </message>
+    <message>
+        <source>Propose names or values</source>
+        <translation>建议名称或值</translation>
+    </message>
+    <message>
+        <source>Fold or unfold here</source>
+        <translation>在此折叠或展开</translation>
+    </message>
+    <message>
+        <source>Fold all panels, or unfold all</source>
+        <translation>折叠所有面板，或全部展开</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>重做</translation>
+    </message>
+    <message>
+        <source>Find in the JSON</source>
+        <translation>在 JSON 中查找</translation>
+    </message>
+    <message>
+        <source>Find: Enter for the next, Shift+Enter for the previous</source>
+        <translation>查找：Enter 下一个，Shift+Enter 上一个</translation>
+    </message>
+    <message>
+        <source>Not found</source>
+        <translation>未找到</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Panel %1</source>
+        <translation>面板 %1</translation>
+    </message>
+    <message>
+        <source>Nothing is known to fit here</source>
+        <translation>此处没有已知的建议</translation>
     </message>
 </context>
 <context>
@@ -14752,6 +22082,148 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 of %2</source>
         <translation>%1/%2</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::FolderBar</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Title of the folder</source>
+        <translation>文件夹的标题</translation>
+    </message>
+    <message>
+        <source>In the folder</source>
+        <translation>所在文件夹</translation>
+    </message>
+    <message>
+        <source>New folder</source>
+        <translation>新建文件夹</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>创建</translation>
+    </message>
+    <message>
+        <source>New title of %1</source>
+        <translation>%1 的新标题</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>重命名</translation>
+    </message>
+    <message>
+        <source>Expected a title.</source>
+        <translation>需要标题。</translation>
+    </message>
+    <message>
+        <source>Create the folder %1</source>
+        <translation>创建文件夹 %1</translation>
+    </message>
+    <message>
+        <source>Somebody has called it %1 meanwhile. Rename replaces that.</source>
+        <translation>期间有人已将其改名为 %1。重命名会替换该名称。</translation>
+    </message>
+    <message>
+        <source>Rename the folder %1</source>
+        <translation>重命名文件夹 %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::GrantsPane</name>
+    <message>
+        <source>User %1</source>
+        <translation>用户 %1</translation>
+    </message>
+    <message>
+        <source>Team %1</source>
+        <translation>团队 %1</translation>
+    </message>
+    <message>
+        <source>Role %1</source>
+        <translation>角色 %1</translation>
+    </message>
+    <message>
+        <source>May administer</source>
+        <translation>可管理</translation>
+    </message>
+    <message>
+        <source>May edit</source>
+        <translation>可编辑</translation>
+    </message>
+    <message>
+        <source>May view</source>
+        <translation>可查看</translation>
+    </message>
+    <message>
+        <source>A folder above it</source>
+        <translation>上级文件夹</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>操作者</translation>
+    </message>
+    <message>
+        <source>Permission</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>Granted on</source>
+        <translation>授予对象</translation>
+    </message>
+    <message>
+        <source>Permissions</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>团队</translation>
+    </message>
+    <message>
+        <source>Login, or name of the team</source>
+        <translation>登录名或团队名称</translation>
+    </message>
+    <message>
+        <source>Grant</source>
+        <translation>授予</translation>
+    </message>
+    <message>
+        <source>Take away…</source>
+        <translation>收回…</translation>
+    </message>
+    <message>
+        <source>Take the permission of %1 away?</source>
+        <translation>收回 %1 的权限？</translation>
+    </message>
+    <message>
+        <source>What other entries and folders above grant stays.</source>
+        <translation>其他条目和上级文件夹授予的权限保持不变。</translation>
+    </message>
+    <message>
+        <source>Take away</source>
+        <translation>收回</translation>
+    </message>
+    <message>
+        <source>Permissions of the folder %1, and of all in it</source>
+        <translation>文件夹 %1 及其内容的权限</translation>
+    </message>
+    <message>
+        <source>Only administrators may see it.</source>
+        <translation>只有管理员可以查看。</translation>
+    </message>
+    <message>
+        <source>%1 was not found in this organisation.</source>
+        <translation>在此组织中未找到 %1。</translation>
+    </message>
+    <message>
+        <source>Change the permissions of %1</source>
+        <translation>更改 %1 的权限</translation>
     </message>
 </context>
 <context>
@@ -15005,6 +22477,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Cancelled</source>
         <translation>已取消</translation>
     </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::JobsDock</name>
@@ -15023,6 +22499,14 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Cancel the job</source>
         <translation>取消任务</translation>
+    </message>
+    <message>
+        <source>Retry the job</source>
+        <translation>重试任务</translation>
+    </message>
+    <message>
+        <source>Copy details</source>
+        <translation>复制详情</translation>
     </message>
 </context>
 <context>
@@ -15101,10 +22585,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>许可证带来的变化</translation>
     </message>
     <message>
-        <source>From a &amp;file…</source>
-        <translation>从文件读取(&amp;F)…</translation>
-    </message>
-    <message>
         <source>&amp;Install</source>
         <translation>安装(&amp;I)</translation>
     </message>
@@ -15151,6 +22631,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Look again</source>
         <translation>重新检查</translation>
+    </message>
+    <message>
+        <source>From a fi&amp;le…</source>
+        <translation>从文件读取(&amp;L)…</translation>
     </message>
 </context>
 <context>
@@ -15311,7 +22795,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>System</source>
-        <translation>跟随系统</translation>
+        <translation>系统</translation>
     </message>
     <message>
         <source>Filter what happened</source>
@@ -15324,10 +22808,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>What happens</source>
         <translation>正在发生的事件</translation>
-    </message>
-    <message>
-        <source>Changes of alerts, saves of dashboards and opened editors appear here.</source>
-        <translation>告警的变化、仪表板的保存和打开的编辑器会显示在这里。</translation>
     </message>
     <message>
         <source>Not listening.</source>
@@ -15353,6 +22833,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Saves and editors are shown to administrators of the organisation only.</source>
         <translation>保存和编辑器仅向组织的管理员显示。</translation>
     </message>
+    <message>
+        <source>Slow queries, changes of alerts, saves of dashboards and opened editors appear here.</source>
+        <translation>慢查询、告警变化、仪表板的保存和打开的编辑器会显示在这里。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::LiveTail</name>
@@ -15363,6 +22847,21 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>The node drains, or has no room for another live connection.</source>
         <translation>节点正在排空，或已无法容纳更多实时连接。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::LogDock</name>
+    <message>
+        <source>Log of this window</source>
+        <translation>此窗口的日志</translation>
+    </message>
+    <message>
+        <source>Changes of the connection, orders and requests that failed are listed here.</source>
+        <translation>此处列出连接变化、指令和失败的请求。</translation>
+    </message>
+    <message>
+        <source>Filter, such as event:! for what failed</source>
+        <translation>筛选，例如用 event:! 查看失败项</translation>
     </message>
 </context>
 <context>
@@ -15465,6 +22964,18 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Copied %1</source>
         <translation>已复制 %1</translation>
     </message>
+    <message>
+        <source>Create a support bundle</source>
+        <translation>创建支持包</translation>
+    </message>
+    <message>
+        <source>Saved.</source>
+        <translation>已保存。</translation>
+    </message>
+    <message>
+        <source>%1 has names and addresses, but no password, token or key.</source>
+        <translation>%1 包含名称和地址，但不含密码、令牌或密钥。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::MatcherFields</name>
@@ -15487,6 +22998,49 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Remove label</source>
         <translation>移除标签</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::MergePane</name>
+    <message>
+        <source>Finish the merge</source>
+        <translation>完成合并</translation>
+    </message>
+    <message>
+        <source>Both of you changed these. Choose for each: lines with − are theirs, with + yours. All other changes stay.</source>
+        <translation>双方都更改了这些内容。请逐项选择：带 − 的行是对方的，带 + 的是您的。其他更改均会保留。</translation>
+    </message>
+    <message>
+        <source>Conflicts</source>
+        <translation>冲突</translation>
+    </message>
+    <message>
+        <source>Keep mine</source>
+        <translation>保留我的</translation>
+    </message>
+    <message>
+        <source>Take theirs</source>
+        <translation>采用对方的</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Not chosen</source>
+        <translation>未选择</translation>
+    </message>
+    <message>
+        <source>Theirs</source>
+        <translation>对方的</translation>
+    </message>
+    <message>
+        <source>Mine</source>
+        <translation>我的</translation>
+    </message>
+    <message>
+        <source>One of you deleted it.</source>
+        <translation>其中一方已将其删除。</translation>
     </message>
 </context>
 <context>
@@ -15595,6 +23149,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>Pages</source>
         <translation>页面</translation>
+    </message>
+    <message>
+        <source>A click or Enter shows only these.</source>
+        <translation>单击或按 Enter 仅显示这些项。</translation>
     </message>
 </context>
 <context>
@@ -15740,6 +23298,14 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Save the diagnostics of %1 to %2</source>
         <translation>将 %1 的诊断信息保存到 %2</translation>
     </message>
+    <message>
+        <source>Reload provisioning</source>
+        <translation>重新加载预配</translation>
+    </message>
+    <message>
+        <source>Applies the provisioning files now. Settings are read only when a node starts.</source>
+        <translation>立即应用预配文件。设置仅在节点启动时读取。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::OutageView</name>
@@ -15881,6 +23447,26 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>%1 of %2</source>
         <translation>%1/%2</translation>
+    </message>
+    <message>
+        <source>Save as PDF…</source>
+        <translation>保存为 PDF…</translation>
+    </message>
+    <message>
+        <source>Save the overview</source>
+        <translation>保存概览</translation>
+    </message>
+    <message>
+        <source>As %1 saw it on %2.</source>
+        <translation>%1 所见的状态，时间：%2。</translation>
+    </message>
+    <message>
+        <source>No answer.</source>
+        <translation>无响应。</translation>
+    </message>
+    <message>
+        <source>Save the overview to %1</source>
+        <translation>将概览保存到 %1</translation>
     </message>
 </context>
 <context>
@@ -16032,6 +23618,18 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Close the plan</source>
         <translation>关闭计划</translation>
     </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Delete for good?</source>
+        <translation>永久删除？</translation>
+    </message>
+    <message>
+        <source>Delete and apply</source>
+        <translation>删除并执行</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::PoliciesPage</name>
@@ -16062,6 +23660,101 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>There is no timing. Timings name the hours in which a policy is muted.</source>
         <translation>没有时间表。时间表指定策略被屏蔽的时段。</translation>
+    </message>
+    <message>
+        <source>New timing</source>
+        <translation>新建时间表</translation>
+    </message>
+    <message>
+        <source>Edit the timing</source>
+        <translation>编辑时间表</translation>
+    </message>
+    <message>
+        <source>Delete the timing…</source>
+        <translation>删除时间表…</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::PolicyTree</name>
+    <message>
+        <source>Policies</source>
+        <translation>策略</translation>
+    </message>
+    <message>
+        <source>New policy below the selected one</source>
+        <translation>在所选策略下新建策略</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>新增</translation>
+    </message>
+    <message>
+        <source>Edit the policy</source>
+        <translation>编辑策略</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>Move the policy up</source>
+        <translation>上移策略</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <translation>上移</translation>
+    </message>
+    <message>
+        <source>Move the policy down</source>
+        <translation>下移策略</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>下移</translation>
+    </message>
+    <message>
+        <source>Delete the policy…</source>
+        <translation>删除策略…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
+    </message>
+    <message>
+        <source>Show the contact point</source>
+        <translation>显示联络点</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>This is a draft. Alerts follow it once it is saved.</source>
+        <translation>这是草稿。保存后才对告警生效。</translation>
+    </message>
+    <message>
+        <source>Edit the policies</source>
+        <translation>编辑策略树</translation>
+    </message>
+    <message>
+        <source>Its alerts go to another policy that fits, or else to %1.</source>
+        <translation>其告警将交给其他匹配的策略，否则发往 %1。</translation>
+    </message>
+    <message>
+        <source>Policies below it that go with it: %1.</source>
+        <translation>随之删除的下级策略：%1。</translation>
+    </message>
+    <message>
+        <source>Delete the policy %1?</source>
+        <translation>删除策略 %1？</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>The tree has changed meanwhile, so nothing was deleted.</source>
+        <translation>策略树在此期间已变化，因此未删除任何内容。</translation>
     </message>
 </context>
 <context>
@@ -16182,6 +23875,73 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::ProblemsPane</name>
+    <message>
+        <source>Error</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>仪表板</translation>
+    </message>
+    <message>
+        <source>Data source %1</source>
+        <translation>数据源 %1</translation>
+    </message>
+    <message>
+        <source>It is not here.</source>
+        <translation>此处没有该数据源。</translation>
+    </message>
+    <message>
+        <source>It is not here; another one of its type stands in.</source>
+        <translation>此处没有该数据源；由同类型的另一个代替。</translation>
+    </message>
+    <message>
+        <source>Variable %1</source>
+        <translation>变量 %1</translation>
+    </message>
+    <message>
+        <source>Panel %1</source>
+        <translation>面板 %1</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>模块</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>重新检查</translation>
+    </message>
+    <message>
+        <source>Running all panels</source>
+        <translation>正在运行所有面板</translation>
+    </message>
+    <message>
+        <source>All panels ran at %1. Enter on a problem of one shows its JSON.</source>
+        <translation>所有面板已于 %1 运行。在面板的问题上按 Enter 可显示其 JSON。</translation>
+    </message>
+    <message>
+        <source>No problems were found.</source>
+        <translation>未发现问题。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::ProfileForm</name>
     <message>
         <source>&amp;Name</source>
@@ -16299,6 +24059,14 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>From the keychain, if it is there</source>
         <translation>来自密钥环（如有）</translation>
     </message>
+    <message>
+        <source>Passphrase of the key</source>
+        <translation>密钥口令</translation>
+    </message>
+    <message>
+        <source>If it has one</source>
+        <translation>如有</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::ProfileStore</name>
@@ -16389,10 +24157,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>访问目标</translation>
     </message>
     <message>
-        <source>Check the data sources again</source>
-        <translation>重新检查数据源</translation>
-    </message>
-    <message>
         <source>Database</source>
         <translation>数据库</translation>
     </message>
@@ -16413,12 +24177,24 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>未检查数据源：%1</translation>
     </message>
     <message>
-        <source>Data sources of this organisation as of %1.</source>
-        <translation>本组织的数据源，检查于 %1。</translation>
-    </message>
-    <message>
         <source>Not checked</source>
         <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>重新检查</translation>
+    </message>
+    <message>
+        <source>Data sources and receivers of this organisation as of %1. Receivers are connected to, and sent nothing.</source>
+        <translation>本组织的数据源和接收方，截至 %1。仅与接收方建立连接，不发送任何内容。</translation>
+    </message>
+    <message>
+        <source>Receivers are not checked: %1</source>
+        <translation>未检查接收方：%1</translation>
+    </message>
+    <message>
+        <source>Only a test message tells whether the mail server is reached.</source>
+        <translation>只有测试消息才能确认邮件服务器是否可达。</translation>
     </message>
 </context>
 <context>
@@ -16480,6 +24256,166 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::RevertQuestion</name>
+    <message>
+        <source>Revert…</source>
+        <translation>回退…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Revert this change of %1?</source>
+        <translation>回退对 %1 的此项变更？</translation>
+    </message>
+    <message>
+        <source>Revert</source>
+        <translation>回退</translation>
+    </message>
+    <message>
+        <source>Revert a change of %1</source>
+        <translation>回退对 %1 的变更</translation>
+    </message>
+    <message>
+        <source>It belongs to organisation %1, and you work in %2.</source>
+        <translation>该对象属于组织 %1，而您当前在组织 %2 中。</translation>
+    </message>
+    <message>
+        <source>It has been deleted since.</source>
+        <translation>该对象此后已被删除。</translation>
+    </message>
+    <message>
+        <source>Reverted.</source>
+        <translation>已回退。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Not reverted.</source>
+        <translation>未回退。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RoutingActs</name>
+    <message>
+        <source>New</source>
+        <translation>新增</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
+    </message>
+    <message>
+        <source>the rule %1</source>
+        <translation>规则 %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be deleted. Change first what uses it: %2.</source>
+        <translation>无法删除 %1。请先修改使用它的对象：%2。</translation>
+    </message>
+    <message>
+        <source>Nothing was found that uses it.</source>
+        <translation>未发现使用它的对象。</translation>
+    </message>
+    <message>
+        <source>Texts that call it will fail. It is used by: %1.</source>
+        <translation>调用它的文本将会出错。使用它的有：%1。</translation>
+    </message>
+    <message>
+        <source>Its secrets are lost, so this cannot be undone here.</source>
+        <translation>其机密信息将丢失，因此无法在此撤销。</translation>
+    </message>
+    <message>
+        <source>Delete %1?</source>
+        <translation>删除 %1？</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>删除 %1</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Deleted: %1.</source>
+        <translation>已删除：%1。</translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <translation>还原 %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RoutingEditor</name>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>重做</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
+    </message>
+    <message>
+        <source>Save or discard this draft first.</source>
+        <translation>请先保存或放弃此草稿。</translation>
+    </message>
+    <message>
+        <source>Expected a name.</source>
+        <translation>需要填写名称。</translation>
+    </message>
+    <message>
+        <source>Saving</source>
+        <translation>正在保存</translation>
+    </message>
+    <message>
+        <source>Save the policies</source>
+        <translation>保存策略</translation>
+    </message>
+    <message>
+        <source>Save %1</source>
+        <translation>保存 %1</translation>
+    </message>
+    <message>
+        <source>Save over it</source>
+        <translation>覆盖保存</translation>
+    </message>
+    <message>
+        <source>What you changed is not saved.</source>
+        <translation>您的修改尚未保存。</translation>
+    </message>
+    <message>
+        <source>Discard the changes</source>
+        <translation>放弃修改</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RoutingForm</name>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::RowActs</name>
     <message>
         <source>%1: %2</source>
@@ -16503,6 +24439,53 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>C&amp;olumns</source>
         <translation>列(&amp;O)</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::RunningQueriesView</name>
+    <message>
+        <source>Cancel queries…</source>
+        <translation>取消查询…</translation>
+    </message>
+    <message>
+        <source>Filter the running queries</source>
+        <translation>筛选正在运行的查询</translation>
+    </message>
+    <message>
+        <source>Running queries</source>
+        <translation>正在运行的查询</translation>
+    </message>
+    <message>
+        <source>No query waits for a data source now.</source>
+        <translation>当前没有查询在等待数据源。</translation>
+    </message>
+    <message>
+        <source>This node&apos;s release does not tell that.</source>
+        <translation>此节点的版本不提供该信息。</translation>
+    </message>
+    <message>
+        <source>%1 does not answer.</source>
+        <translation>%1 没有应答。</translation>
+    </message>
+    <message>
+        <source>Younger ones on %1: %2.</source>
+        <translation>%1 上较新的查询：%2。</translation>
+    </message>
+    <message>
+        <source>Cancel the selected queries (%1)?</source>
+        <translation>取消所选的查询（%1 个）？</translation>
+    </message>
+    <message>
+        <source>Panels that wait for them show an error, and alert rules count one. Esc lets them run.</source>
+        <translation>等待这些查询的面板会显示错误，告警规则会记为一次错误。按 Esc 让它们继续运行。</translation>
+    </message>
+    <message>
+        <source>Cancel them</source>
+        <translation>确认取消</translation>
+    </message>
+    <message>
+        <source>Cancel queries</source>
+        <translation>取消查询</translation>
     </message>
 </context>
 <context>
@@ -16667,7 +24650,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
     <message>
         <source>System</source>
-        <translation>跟随系统</translation>
+        <translation>系统</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -16910,6 +24893,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Expire silences</source>
         <translation>结束静默</translation>
     </message>
+    <message>
+        <source>Expire %1?</source>
+        <translation>结束 %1？</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::SourceFields</name>
@@ -16974,6 +24961,17 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
+    <name>mdash::console::StateTimeline</name>
+    <message>
+        <source>Timeline of states</source>
+        <translation>状态时间线</translation>
+    </message>
+    <message>
+        <source>Instances: %1. Changes of state: %2. The table History lists them.</source>
+        <translation>实例：%1。状态变化：%2。“历史”表格列出了它们。</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::StatusLine</name>
     <message>
         <source>not connected</source>
@@ -16986,6 +24984,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>data of %1</source>
         <translation>%1 的数据</translation>
+    </message>
+    <message>
+        <source>Unsaved drafts: %1</source>
+        <translation>未保存的草稿：%1</translation>
     </message>
 </context>
 <context>
@@ -17093,6 +25095,14 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <source>Remove from the team</source>
         <translation>从团队移除</translation>
     </message>
+    <message>
+        <source>Folders and dashboards</source>
+        <translation>文件夹和仪表板</translation>
+    </message>
+    <message>
+        <source>No folder or dashboard gives this team a permission.</source>
+        <translation>没有文件夹或仪表板向此团队授予权限。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::Tray</name>
@@ -17111,6 +25121,53 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     <message>
         <source>No watched cluster is in trouble.</source>
         <translation>受监视的集群均无故障。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::UsagePane</name>
+    <message>
+        <source>Alert rule that links to it</source>
+        <translation>链接到它的告警规则</translation>
+    </message>
+    <message>
+        <source>Public link</source>
+        <translation>公开链接</translation>
+    </message>
+    <message>
+        <source>Home page of</source>
+        <translation>以它为主页的对象</translation>
+    </message>
+    <message>
+        <source>Playlist that shows it</source>
+        <translation>显示它的播放列表</translation>
+    </message>
+    <message>
+        <source>Not named here: %1</source>
+        <translation>此处未列出：%1</translation>
+    </message>
+    <message>
+        <source>Data source that it asks</source>
+        <translation>它查询的数据源</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>使用情况</translation>
+    </message>
+    <message>
+        <source>No alert rule, playlist, home page or public link depends on it.</source>
+        <translation>没有告警规则、播放列表、主页或公开链接依赖它。</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
