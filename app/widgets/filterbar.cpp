@@ -33,8 +33,10 @@ FilterBar::FilterBar(RowsView &view, const QString &hint, QWidget *parent)
         m_view.rows().setFilter(text);
         count();
     });
-    for (const auto changed : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
+    for (const auto changed : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved}) {
         connect(&view.rows(), changed, this, &FilterBar::count);
+        connect(view.rows().sourceModel(), changed, this, &FilterBar::count); // it loses a row later, and has some that are not shown
+    }
 }
 
 void FilterBar::add(QAction *action)

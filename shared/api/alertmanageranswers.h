@@ -79,10 +79,12 @@ struct ListedRuleState
     QStringList sources; // uids
 };
 template<>
-inline constexpr auto members<ListedRuleState> =
-    std::tuple{member("uid", &ListedRuleState::uid), member("lastEvaluation", &ListedRuleState::lastEvaluation),
-               sparse("duration", &ListedRuleState::pendingSeconds), sparse("alerts", &ListedRuleState::alerts),
-               sparse("totals", &ListedRuleState::totals), sparse("queriedDatasourceUIDs", &ListedRuleState::sources)};
+inline constexpr auto members<ListedRuleState> = std::tuple{member("uid", &ListedRuleState::uid),
+                                                            member("lastEvaluation", &ListedRuleState::lastEvaluation),
+                                                            sparse("duration", &ListedRuleState::pendingSeconds),
+                                                            sparse("alerts", &ListedRuleState::alerts),
+                                                            sparse("totals", &ListedRuleState::totals),
+                                                            sparse("queriedDatasourceUIDs", &ListedRuleState::sources)};
 
 /// GET /api/prometheus/grafana/api/v1/rules
 struct ListedRuleStates
@@ -111,10 +113,12 @@ struct ListedIntegration
     RawJson secureFields, secureSettings; // which secrets are stored; new ones, for a test
 };
 template<>
-inline constexpr auto members<ListedIntegration> =
-    std::tuple{member("uid", &ListedIntegration::uid), member("type", &ListedIntegration::type),
-               sparse("provenance", &ListedIntegration::provenance), member("settings", &ListedIntegration::settings),
-               sparse("secureFields", &ListedIntegration::secureFields), sparse("secureSettings", &ListedIntegration::secureSettings)};
+inline constexpr auto members<ListedIntegration> = std::tuple{member("uid", &ListedIntegration::uid),
+                                                              member("type", &ListedIntegration::type),
+                                                              sparse("provenance", &ListedIntegration::provenance),
+                                                              member("settings", &ListedIntegration::settings),
+                                                              sparse("secureFields", &ListedIntegration::secureFields),
+                                                              sparse("secureSettings", &ListedIntegration::secureSettings)};
 
 struct ListedContactPoint
 {

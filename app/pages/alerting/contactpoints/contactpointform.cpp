@@ -1,6 +1,7 @@
 #include "pages/alerting/contactpoints/contactpointform.h"
 
 #include "base/utf8.h"
+#include "client/servertext.h"
 #include "widgets/icons.h"
 #include "widgets/page.h"
 
@@ -18,12 +19,6 @@ struct PointTexts
 {
     Q_DECLARE_TR_FUNCTIONS(ContactPointForm)
 };
-
-/// See notifierwords.h; what another release says stays as it is.
-QString notifierWord(const QString &english)
-{
-    return QCoreApplication::translate("Notifiers", english.toUtf8().constData());
-}
 
 /// Its uid is made here, so that a save whose answer was lost can be recognised.
 JsonTree blankIntegration()
@@ -85,7 +80,7 @@ void addSecret(RoutingForm &form, const JsonTree &integration, std::size_t place
     else
         form.addLine(label, typed, placeholder, store)->setEchoMode(QLineEdit::Password);
     if (isStored) {
-        form.addSwitch(PointTexts::tr("Remove the stored value: %1").arg(notifierWord(option.label)),
+        form.addSwitch(PointTexts::tr("Remove the stored value: %1").arg(serverText(option.label)),
                        !integration["secureFields"][option.name].boolean(), [place, name = option.name](JsonTree &draft, bool isRemoved) {
                            integrationAt(draft, place).at("secureFields").set(name, !isRemoved);
                        });
@@ -94,7 +89,7 @@ void addSecret(RoutingForm &form, const JsonTree &integration, std::size_t place
 
 void addSetting(RoutingForm &form, const JsonTree &integration, std::size_t place, const NotifierOption &option, const QStringList &others)
 {
-    const QString label = option.isRequired ? PointTexts::tr("%1 (required)").arg(notifierWord(option.label)) : notifierWord(option.label);
+    const QString label = option.isRequired ? PointTexts::tr("%1 (required)").arg(serverText(option.label)) : serverText(option.label);
     const QString text = settingAsText(settingOf(integration["settings"], option.name));
     const auto store = [place, name = option.name](JsonTree &draft, const QString &typed) {
         putSetting(integrationAt(draft, place).at("settings"), name, typed.isEmpty() ? JsonTree() : JsonTree(typed.toStdString()));
@@ -118,7 +113,7 @@ void addSetting(RoutingForm &form, const JsonTree &integration, std::size_t plac
     } else {
         form.addLine(label, text, option.standard, store);
     }
-    form.addHint(notifierWord(option.description));
+    form.addHint(serverText(option.description));
 }
 
 void addIntegrationType(RoutingForm &form, const QString &type, std::size_t place, const std::vector<Notifier> &notifiers)
@@ -141,7 +136,7 @@ void addIntegration(RoutingForm &form, const JsonTree &integration, std::size_t 
     form.addHeading(PointTexts::tr("Integration %1").arg(place + 1));
     addIntegrationType(form, type, place, around.notifiers);
     if (const auto notifier = std::ranges::find(around.notifiers, type, &Notifier::type); notifier != around.notifiers.end()) {
-        form.addHint(notifierWord(notifier->description));
+        form.addHint(serverText(notifier->description));
         for (const NotifierOption &option : notifier->options)
             addSetting(form, integration, place, option, around.contactPoints);
     }

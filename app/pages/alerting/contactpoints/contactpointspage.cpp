@@ -1,5 +1,6 @@
 #include "pages/alerting/contactpoints/contactpointspage.h"
 
+#include "client/servertext.h"
 #include "models/alertingrows.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingtexts.h"
@@ -170,7 +171,7 @@ void ContactPointsPage::showPoints(const std::vector<ListedDeliveries> &deliveri
             const ListedIntegration &integration = point.integrations[i];
             const ListedDeliveries::Try last = i < known.integrations.size() ? known.integrations[i] : ListedDeliveries::Try();
             const qint64 at = alertingTimeOf(last.at);
-            const Cell result = !last.error.isEmpty() ? Cell{last.error, {}, State::Down, last.error}
+            const Cell result = !last.error.isEmpty() ? Cell{serverText(last.error), {}, State::Down, serverText(last.error)}
                                 : at > 0              ? Cell{tr("Delivered"), {}, State::Ok}
                                                       : Cell{tr("Nothing sent yet"), {}, State::Unknown};
             rows.push_back({keyOf(point, i),

@@ -1,5 +1,6 @@
 #include "pages/alerting/rules/alertruledetail.h"
 
+#include "client/servertext.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingwidgets.h"
 #include "pages/alerting/rules/alertrulehistory.h"
@@ -61,7 +62,7 @@ void AlertRuleDetail::showRule(const RuleListEntry &rule, const std::vector<List
 
 void AlertRuleDetail::showNote(const QString &failure)
 {
-    const QString problem = failure.isEmpty() ? m_rule.lastError : failure, fixed = whyAlertRuleIsFixed(m_rule.provenance);
+    const QString problem = failure.isEmpty() ? serverText(m_rule.lastError) : failure, fixed = whyAlertRuleIsFixed(m_rule.provenance);
     if (problem.isEmpty() && fixed.isEmpty())
         m_note->clear();
     else

@@ -128,7 +128,7 @@ std::vector<Row> alertRuleRows(const std::vector<RuleListEntry> &rules, const Al
             facts.holders, [&rule](const AlertGroupHolder &each) { return each.group == rule.group && each.folderUid == rule.folderUid; });
         const qint64 quiet = silenced.value(rule.uid);
         Cell standing = alertStateCell(rule.state);
-        standing.tip = rule.lastError;
+        standing.tip = serverText(rule.lastError);
         rows.push_back({rule.uid,
                         {standing,
                          wholeText(rule.title),

@@ -90,11 +90,11 @@ void AlertRuleSearch::showCounts(const RuleListPage &page)
     }
 }
 
-void AlertRuleSearch::lookFor(const QString &words)
+void AlertRuleSearch::lookFor(const QString &words, const QString &state)
 {
     const QSignalBlocker wordsQuiet(m_words), stateQuiet(m_state);
     m_words->setText(words);
-    m_state->setCurrentIndex(0);
+    m_state->setCurrentIndex(std::max(0, m_state->findData(state)));
     turnTo(0);
 }
 

@@ -24,8 +24,8 @@ public:
     [[nodiscard]] QString query() const;
     [[nodiscard]] RuleGrouping grouping() const;
     void showCounts(const RuleListPage &page);
-    /// From the first page, in any state.
-    void lookFor(const QString &words);
+    /// From the first page; without @p state in any.
+    void lookFor(const QString &words, const QString &state = {});
 
 Q_SIGNALS:
     void changed();

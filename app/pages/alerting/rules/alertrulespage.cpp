@@ -117,8 +117,13 @@ void AlertRulesPage::refreshBadge()
     m_client.ask<RuleListPage>({.path = u"/api/alerting/rules?limit=0"_s}, this, [this](const Result<RuleListPage> &page) {
         const qint64 firing = page && page->totals.contains(u"firing"_s) ? page->totals.at(u"firing"_s) : 0;
         if (page)
-            Q_EMIT badgeChanged(firing > 0 ? Badge{QString::number(firing), State::Down} : Badge{});
+            Q_EMIT badgeChanged(firing > 0 ? Badge{QString::number(firing), State::Down, u"firing"_s} : Badge{});
     });
+}
+
+void AlertRulesPage::showFiltered(const QString &state)
+{
+    m_search->lookFor({}, state);
 }
 
 /// The list is worth showing without them.

@@ -26,6 +26,7 @@ public:
     void refresh() override;
     void refreshBadge() override;
     void showObject(const QString &uid) override;
+    void showFiltered(const QString &state) override;
 
 private:
     void makeActs();
