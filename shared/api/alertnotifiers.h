@@ -31,13 +31,14 @@ inline constexpr auto members<NotifierOption> =
                sparse("placeholder", &NotifierOption::standard), nullable("selectOptions", &NotifierOption::choices),
                sparse("required", &NotifierOption::isRequired),  sparse("secure", &NotifierOption::isSecret)};
 
-struct Notifier
+struct ListedNotifier
 {
     QString type, name, description;
     std::vector<NotifierOption> options;
 };
 template<>
-inline constexpr auto members<Notifier> = std::tuple{member("type", &Notifier::type), member("name", &Notifier::name),
-                                                     sparse("description", &Notifier::description), member("options", &Notifier::options)};
+inline constexpr auto members<ListedNotifier> =
+    std::tuple{member("type", &ListedNotifier::type), member("name", &ListedNotifier::name),
+               sparse("description", &ListedNotifier::description), member("options", &ListedNotifier::options)};
 
 } // namespace mdash

@@ -121,10 +121,10 @@ void addSetting(RoutingForm &form, const JsonTree &integration, std::size_t plac
     form.addHint(notifierWord(option.description));
 }
 
-void addIntegrationType(RoutingForm &form, const QString &type, std::size_t place, const std::vector<Notifier> &notifiers)
+void addIntegrationType(RoutingForm &form, const QString &type, std::size_t place, const std::vector<ListedNotifier> &notifiers)
 {
     RoutingForm::Choices types;
-    for (const Notifier &each : notifiers)
+    for (const ListedNotifier &each : notifiers)
         types.append({each.type, each.name});
     const auto store = [place](JsonTree &draft, const QString &chosen) {
         JsonTree &integration = integrationAt(draft, place);
@@ -140,7 +140,7 @@ void addIntegration(RoutingForm &form, const JsonTree &integration, std::size_t 
     const QString type = routingText(integration["type"]);
     form.addHeading(PointTexts::tr("Integration %1").arg(place + 1));
     addIntegrationType(form, type, place, around.notifiers);
-    if (const auto notifier = std::ranges::find(around.notifiers, type, &Notifier::type); notifier != around.notifiers.end()) {
+    if (const auto notifier = std::ranges::find(around.notifiers, type, &ListedNotifier::type); notifier != around.notifiers.end()) {
         form.addHint(notifierWord(notifier->description));
         for (const NotifierOption &option : notifier->options)
             addSetting(form, integration, place, option, around.contactPoints);

@@ -7,7 +7,7 @@ namespace mdash::console {
 
 struct ContactPointSurroundings
 {
-    const std::vector<Notifier> &notifiers;
+    const std::vector<ListedNotifier> &notifiers;
     QStringList contactPoints; // to fall back to
     std::function<void(std::size_t integration)> test;
 };

@@ -109,13 +109,13 @@ void ContactPointsPage::connectParts()
 void ContactPointsPage::refresh()
 {
     if (m_notifiers.empty()) {
-        return m_client.ask<std::vector<Notifier>>({.path = u"/api/alert-notifiers"_s}, this,
-                                                   [this](const Result<std::vector<Notifier>> &all) {
-                                                       if (!all || all->empty())
-                                                           return setFailed(all ? Error{ErrorCode::NotFound, {}, {}, {}} : all.error());
-                                                       m_notifiers = *all;
-                                                       refresh();
-                                                   });
+        return m_client.ask<std::vector<ListedNotifier>>(
+            {.path = u"/api/alert-notifiers"_s}, this, [this](const Result<std::vector<ListedNotifier>> &all) {
+                if (!all || all->empty())
+                    return setFailed(all ? Error{ErrorCode::NotFound, {}, {}, {}} : all.error());
+                m_notifiers = *all;
+                refresh();
+            });
     }
     readRouting(m_client, this,
                 [this](const Result<RoutingDocument> &document) { document ? askDeliveries(*document) : setFailed(document.error()); });

@@ -36,7 +36,7 @@ private:
 
     ClusterClient &m_client;
     JsonTree m_document;
-    std::vector<Notifier> m_notifiers;
+    std::vector<ListedNotifier> m_notifiers;
     KeyedModel m_rows, m_templates;
     RowsView *m_view, *m_templatesView;
     RoutingEditor *m_editor;
