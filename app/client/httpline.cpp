@@ -127,11 +127,14 @@ QNetworkReply *HttpLine::start(const NodeRequest &request)
     const QByteArray body = QByteArray::fromStdString(request.body);
     if (!request.isOrder)
         return m_network.sendCustomRequest(head, request.method, body);
-    m_orders.clearConnectionCache(); // an idle connection may be closed by now, and then nobody could tell what was done
+    // An idle connection may be closed by now, and then nobody could tell what was done. Clearing a shared network's connections would
+    // strand the orders that are under way.
+    auto *network = new QNetworkAccessManager(&m_orders);
+    QObject::connect(network, &QNetworkAccessManager::finished, network, &QObject::deleteLater);
     head.setHeader(QNetworkRequest::ContentLengthHeader, body.size());
     head.setAttribute(QNetworkRequest::DoNotBufferUploadDataAttribute, true);
     auto *once = new OnceBody(body);
-    QNetworkReply *reply = m_orders.sendCustomRequest(head, request.method, once);
+    QNetworkReply *reply = network->sendCustomRequest(head, request.method, once);
     once->setParent(reply);
     return reply;
 }

@@ -64,7 +64,8 @@ private:
     [[nodiscard]] QNetworkReply *start(const NodeRequest &request);
 
     TrustedCertificates &m_trusted;
-    QNetworkAccessManager m_network, m_orders;
+    QNetworkAccessManager m_network;
+    QObject m_orders; // owns a network for each order under way
 };
 
 } // namespace mdash::console

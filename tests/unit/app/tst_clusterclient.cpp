@@ -6,6 +6,7 @@
 #include <QTest>
 
 #include <condition_variable>
+#include <future>
 
 using namespace Qt::Literals::StringLiterals;
 using namespace mdash;
@@ -210,6 +211,28 @@ private Q_SLOTS:
         QVERIFY(heard.answer->error().detail.contains(u"Nobody knows"_s));
         QCOMPARE(first.count("/api/thing"), 1);
         QCOMPARE(second.count("/api/thing"), 0);
+    }
+
+    void order_isAnsweredThoughAnotherIsGivenMeanwhile()
+    {
+        std::promise<void> release;
+        Node node("node-a");
+        node.answer("/api/slow", [released = release.get_future().share()](const FakeUpstream::Seen &) {
+            released.wait_for(std::chrono::seconds(20));
+            return FakeUpstream::response("{}");
+        });
+        ClusterClient client;
+        client.open(node.address(), ana);
+        Heard slow, quick;
+        client.send(ApiCall::order("POST", u"/api/slow"_s), this, slow.take());
+        QTRY_COMPARE(node.count("/api/slow"), 1);
+
+        client.send(ApiCall::order("POST", u"/api/thing"_s), this, quick.take());
+        QTRY_VERIFY(quick.answer);
+        release.set_value();
+
+        QTRY_VERIFY(slow.answer);
+        QVERIFY(slow.answer->has_value());
     }
 
     void send_signsInAgainWhenTheSessionEnded()
