@@ -18275,6 +18275,10 @@ Browser: %3</translation>
         <source>HTTP method</source>
         <translation>HTTP-Methode</translation>
     </message>
+    <message>
+        <source>template &quot;%1&quot;</source>
+        <translation>Vorlage „%1“</translation>
+    </message>
 </context>
 <context>
     <name>SettingRows</name>

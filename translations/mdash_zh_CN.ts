@@ -18215,6 +18215,10 @@ Browser: %3</source>
         <source>HTTP method</source>
         <translation>HTTP 方法</translation>
     </message>
+    <message>
+        <source>template &quot;%1&quot;</source>
+        <translation>模板“%1”</translation>
+    </message>
 </context>
 <context>
     <name>SettingRows</name>

@@ -27,6 +27,17 @@ def tried(api, text):
     return one
 
 
+def test_a_provisioned_template_is_not_changed_with_the_whole_configuration(api):
+    whole = "/api/alertmanager/grafana/config/api/v1/alerts"
+    assert api("PUT", TEMPLATES + "/theirs", json={"template": '{{ define "theirs" }}a{{ end }}'}).ok
+    config = api("GET", whole).json()
+    assert api("POST", whole, json=config).ok
+    for files in ({}, {"theirs": '{{ define "theirs" }}b{{ end }}'}):
+        refused = api("POST", whole, json={**config, "template_files": files})
+        assert refused.status_code == 409 and 'template "theirs"' in refused.json()["message"]
+    assert api("DELETE", TEMPLATES + "/theirs").ok
+
+
 @pytest.mark.parametrize("text, expected", OF_GO)
 def test_the_language_is_that_of_go(api, text, expected):
     result = tried(api, text)

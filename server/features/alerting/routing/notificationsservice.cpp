@@ -97,6 +97,14 @@ Result<void> checkMarked(const NotificationDocument &before, NotificationDocumen
             !allowed)
             return allowed;
     }
+    for (const MessageTemplate &each : before.templates) {
+        const auto now = std::ranges::find(after.templates, each.name, &MessageTemplate::name);
+        const bool isSame = now != after.templates.end() && now->text == each.text;
+        if (auto allowed =
+                isSame ? Result<void>() : checkProvenance(each.provenance, ChangedBy::People, u"template \"%1\""_s.arg(each.name));
+            !allowed)
+            return allowed;
+    }
     return {};
 }
 
