@@ -52,8 +52,8 @@ FilteredRows::FilteredRows(KeyedModel &source, QObject *parent) : QSortFilterPro
     connect(&source, &KeyedModel::dataChanged, this, forgetRanks);
     connect(&source, &KeyedModel::rowsInserted, this, forgetRanks);
     connect(&source, &KeyedModel::rowsRemoved, this, forgetRanks);
-    connect(&source, &KeyedModel::rowsAboutToBeInserted, this, [this](const QModelIndex &parent, int first, int last) {
-        if (first > 0 && last - first >= fewRows && !parent.isValid())
+    connect(&source, &KeyedModel::rowsAboutToBeInserted, this, [this](const QModelIndex &above, int first, int last) {
+        if (first > 0 && last - first >= fewRows && !above.isValid())
             setDynamicSortFilter(false); // so they come last, as one run
     });
     setSourceModel(&source);
