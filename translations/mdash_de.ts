@@ -10693,7 +10693,7 @@
     </message>
     <message>
         <source>For</source>
-        <translation>Für</translation>
+        <translation>Wartezeit</translation>
     </message>
     <message>
         <source>By</source>
@@ -18281,6 +18281,25 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>SettingOrigin</name>
+    <message>
+        <source>Default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>Command line</source>
+        <translation>Befehlszeile</translation>
+    </message>
+    <message>
+        <source>Variable %1</source>
+        <translation>Variable %1</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, Zeile %2</translation>
+    </message>
+</context>
+<context>
     <name>SettingRows</name>
     <message>
         <source>Differs. %1</source>
@@ -20629,22 +20648,6 @@ Browser: %3</translation>
 </context>
 <context>
     <name>mdash::console::ConfigurationTab</name>
-    <message>
-        <source>Default</source>
-        <translation>Standard</translation>
-    </message>
-    <message>
-        <source>Command line</source>
-        <translation>Befehlszeile</translation>
-    </message>
-    <message>
-        <source>Variable %1</source>
-        <translation>Variable %1</translation>
-    </message>
-    <message>
-        <source>%1, line %2</source>
-        <translation>%1, Zeile %2</translation>
-    </message>
     <message>
         <source>Setting</source>
         <translation>Einstellung</translation>
@@ -24299,7 +24302,7 @@ Browser: %3</translation>
     </message>
     <message>
         <source>Filter, such as section:server -origin:default</source>
-        <translation>Filter, etwa section:server -origin:default</translation>
+        <translation>Filter, etwa section:server -origin:standard</translation>
     </message>
     <message>
         <source>Values and origins are those of %1. Other values at other nodes: %2. A node reads its settings from file, environment and command line when it starts.</source>

@@ -18221,6 +18221,25 @@ Browser: %3</source>
     </message>
 </context>
 <context>
+    <name>SettingOrigin</name>
+    <message>
+        <source>Default</source>
+        <translation>默认</translation>
+    </message>
+    <message>
+        <source>Command line</source>
+        <translation>命令行</translation>
+    </message>
+    <message>
+        <source>Variable %1</source>
+        <translation>变量 %1</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1，第 %2 行</translation>
+    </message>
+</context>
+<context>
     <name>SettingRows</name>
     <message>
         <source>Differs. %1</source>
@@ -20569,22 +20588,6 @@ Browser: %3</source>
 </context>
 <context>
     <name>mdash::console::ConfigurationTab</name>
-    <message>
-        <source>Default</source>
-        <translation>默认</translation>
-    </message>
-    <message>
-        <source>Command line</source>
-        <translation>命令行</translation>
-    </message>
-    <message>
-        <source>Variable %1</source>
-        <translation>变量 %1</translation>
-    </message>
-    <message>
-        <source>%1, line %2</source>
-        <translation>%1，第 %2 行</translation>
-    </message>
     <message>
         <source>Setting</source>
         <translation>设置项</translation>
@@ -24239,7 +24242,7 @@ Browser: %3</source>
     </message>
     <message>
         <source>Filter, such as section:server -origin:default</source>
-        <translation>筛选，例如 section:server -origin:default</translation>
+        <translation>筛选，例如 section:server -origin:默认</translation>
     </message>
     <message>
         <source>Values and origins are those of %1. Other values at other nodes: %2. A node reads its settings from file, environment and command line when it starts.</source>

@@ -8,6 +8,7 @@ namespace mdash::console {
 RefreshClock::RefreshClock(ClusterClient &client, ClusterNews &news, PageShelf &shelf, PageTabs &tabs, const Preferences &preferences)
     : m_client(client), m_news(news), m_shelf(shelf), m_tabs(tabs), m_preferences(preferences)
 {
+    m_pageClock.setTimerType(Qt::PreciseTimer); // others are rounded to the same second
     m_badgeClock.setSingleShot(true);
     connect(&m_badgeClock, &QTimer::timeout, this, &RefreshClock::askForABadge);
     connect(&m_pageClock, &QTimer::timeout, this, [this] { m_isPaused ? Q_EMIT ticked() : now(); });
@@ -29,7 +30,9 @@ std::chrono::seconds RefreshClock::interval() const
 
 void RefreshClock::wind()
 {
-    m_pageClock.start(interval());
+    // Windows that were opened together would else paint in the same turn of the event loop.
+    static int windings = 0;
+    m_pageClock.start(interval() + (m_isInBackground ? ++windings % 8 * 270ms : 0ms));
 }
 
 bool RefreshClock::mayAsk() const

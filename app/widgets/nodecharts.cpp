@@ -53,6 +53,8 @@ NodeCharts::NodeCharts(ClusterClient &client, bool areAll, QWidget *parent) : QW
     std::vector<Chart *> charts;
     std::ranges::transform(m_cards, std::back_inserter(charts), &Card::chart);
     Chart::link(charts);
+    m_drawing.setSingleShot(true);
+    connect(&m_drawing, &QTimer::timeout, this, &NodeCharts::drawNext);
 }
 
 QWidget *NodeCharts::makeCard(const NodeFigure &figure)
@@ -93,9 +95,7 @@ void NodeCharts::refresh()
             return Q_EMIT failed(metrics.error());
         m_answeredAt = to;
         m_metrics = *metrics;
-        for (const Card &card : m_cards)
-            draw(card);
-        Q_EMIT answered();
+        drawInTurns();
     });
 }
 
@@ -108,8 +108,23 @@ void NodeCharts::showNodes(const ClusterReport &cluster, const QString &chosen)
         return;
     m_order = order;
     m_chosen = chosen;
-    for (const Card &card : m_cards)
-        draw(card);
+    drawInTurns();
+}
+
+void NodeCharts::drawInTurns()
+{
+    m_drawn = 0;
+    if (m_answeredAt > 0)
+        m_drawing.start(0);
+}
+
+void NodeCharts::drawNext()
+{
+    draw(m_cards.at(m_drawn++));
+    if (m_drawn < m_cards.size())
+        return m_drawing.start(5); // it is painted meanwhile
+    m_hasAnswer = true;
+    Q_EMIT answered();
 }
 
 void NodeCharts::draw(const Card &card)
@@ -132,8 +147,7 @@ void NodeCharts::draw(const Card &card)
         const double value = points.back().y() * figure.factor;
         newest = figure.kind == NodeFigure::Kind::Time ? std::max(newest.value_or(0), value) : newest.value_or(0) + value;
     }
-    if (hasAnswer())
-        card.chart->show(content);
+    card.chart->show(content);
     card.newest->setText(numberText(newest, 1));
 }
 

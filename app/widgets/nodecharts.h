@@ -3,6 +3,7 @@
 #include "client/clusterclient.h"
 #include "models/nodefigures.h"
 
+#include <QTimer>
 #include <QWidget>
 
 class QLabel;
@@ -32,7 +33,7 @@ public:
 
     /// Asks unless the last answer is younger than 15 s.
     void refresh();
-    [[nodiscard]] bool hasAnswer() const { return m_answeredAt > 0; }
+    [[nodiscard]] bool hasAnswer() const { return m_hasAnswer; }
     /// Lines take the colours of the nodes' table. That of the node named @p chosen stands out, and the numbers are its own.
     void showNodes(const ClusterReport &cluster, const QString &chosen = {});
 
@@ -49,6 +50,9 @@ private:
     };
 
     [[nodiscard]] QWidget *makeCard(const NodeFigure &figure);
+    /// A chart in each turn of the event loop: all at once would stall it.
+    void drawInTurns();
+    void drawNext();
     void draw(const Card &card);
 
     ClusterClient &m_client;
@@ -58,6 +62,9 @@ private:
     QString m_chosen;
     MetricReport m_metrics;
     qint64 m_answeredAt = 0; // epoch ms
+    bool m_hasAnswer = false; // and has drawn it
+    std::size_t m_drawn = 0; // cards, since what they show has changed
+    QTimer m_drawing;
 };
 
 } // namespace mdash::console

@@ -1,5 +1,6 @@
 #include "pages/nodes/configurationtab.h"
 
+#include "models/settingorigin.h"
 #include "widgets/filterbar.h"
 #include "widgets/rowsview.h"
 
@@ -11,26 +12,13 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-QString originText(const QString &origin)
-{
-    if (origin == "default"_L1)
-        return ConfigurationTab::tr("Default");
-    if (origin == "command line"_L1)
-        return ConfigurationTab::tr("Command line");
-    if (origin.startsWith("environment "_L1))
-        return ConfigurationTab::tr("Variable %1").arg(origin.section(u' ', 1));
-    if (origin.contains(" line "_L1))
-        return ConfigurationTab::tr("%1, line %2").arg(origin.section(u" line "_s, 0, -2), origin.section(u' ', -1));
-    return origin;
-}
-
 Row nodeSettingRow(const NodeSettingReport &setting)
 {
     QStringList others;
     for (const ValueAtOtherNode &other : setting.others)
         others.append(u"%1: %2"_s.arg(other.node, other.value));
     const QString name = setting.section == "DEFAULT"_L1 ? setting.key : setting.section + u'.' + setting.key,
-                  origin = originText(setting.origin);
+                  origin = settingOriginText(setting.origin);
     return {name,
             {{name, {}, State::None, name},
              {setting.value, {}, State::None, setting.value},

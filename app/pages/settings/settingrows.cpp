@@ -1,6 +1,7 @@
 #include "pages/settings/settingrows.h"
 
 #include "client/servertext.h"
+#include "models/settingorigin.h"
 
 #include <QCoreApplication>
 
@@ -59,7 +60,7 @@ std::vector<Row> clusterSettingRows(const NodeSettingsReport &compared, const st
                         {{setting.section, {}},
                          {setting.key, {}},
                          {setting.value, {}, State::None, setting.value},
-                         shortened(setting.origin),
+                         shortened(settingOriginText(setting.origin)),
                          differenceCell(setting, name, findings)}});
     }
     return rows;
