@@ -132,6 +132,15 @@ def test_a_browser_makes_a_code_for_the_console(node):
     assert bearer(node, token)("POST", "/api/login/code").status_code == 401
 
 
+def test_a_code_ends_with_all_sessions_of_its_user(node):
+    admin = node.api()
+    user = admin("POST", "/api/admin/users", json={"login": "robbed", "password": PASSWORD}).json()["id"]
+    for method, path, body in (("POST", "logout", None), ("PUT", "password", {"password": PASSWORD + "2"})):
+        code = bearer(node, console_token(node, user="robbed", password=PASSWORD))("POST", "/api/login/code").json()["code"]
+        assert admin(method, f"/api/admin/users/{user}/{path}", json=body).status_code == 200
+        assert requests.post(node.url + "/api/login/console", json={"code": code}, timeout=20).status_code == 401
+
+
 def test_a_code_of_the_program_signs_in_once(node):
     made = node.run("admin", "sign-in-code")
     assert made.returncode == 0 and len(made.stdout.strip()) == 32, made.stderr

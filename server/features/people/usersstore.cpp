@@ -148,8 +148,10 @@ Result<bool> UsersStore::setPassword(Transaction &transaction, UserId id, const 
         return false;
     if (const auto ended = m_database.execute(endSessions, {u"password"_s, id, kept}); !ended)
         return tl::unexpected(ended.error());
-    if (const auto gone = m_database.execute(u"DELETE FROM password_reset WHERE user_id = ?"_s, {id}); !gone)
-        return tl::unexpected(gone.error());
+    for (const QString &sql : {u"DELETE FROM password_reset WHERE user_id = ?"_s, u"DELETE FROM sign_in_code WHERE user_id = ?"_s}) {
+        if (const auto gone = m_database.execute(sql, {id}); !gone)
+            return tl::unexpected(gone.error());
+    }
     transaction.publish(u"session"_s, u"user %1"_s.arg(id.value));
     return true;
 }

@@ -154,6 +154,9 @@ Result<bool> SessionsStore::revokeOf(UserId userId, SessionId id, const QString 
 Result<qint64> SessionsStore::revokeAllOf(UserId userId, const QString &why)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<qint64> {
+        // A session can make a code, which would outlive it.
+        if (const auto gone = m_database.execute(u"DELETE FROM sign_in_code WHERE user_id = ?"_s, {userId}); !gone)
+            return gone;
         const auto ended = m_database.execute(
             u"UPDATE user_session SET revoked_at = DBNOW, revoked_why = ? WHERE user_id = ? AND revoked_at IS NULL"_s, {why, userId});
         if (ended && *ended > 0)
