@@ -96,6 +96,7 @@ struct ServerRuntime::Private
     std::unique_ptr<MoveWatch> moveWatch;
     std::atomic<bool> wasAway{false}; // the database, and those who wait have not been told that it is back
     bool isReached = false; // the database, at least once
+    bool hasBusLooked = false;
     QTimer tick;
     QTimer drainLook;
     QTimer pauseEnd; // should the program that moves the database die in the pause
@@ -112,6 +113,8 @@ ServerRuntime::ServerRuntime(NodeOptions options) : d(std::make_unique<Private>(
         d->databaseMetrics->refresh();
         d->tellOwnFindings();
         d->tellDatabaseProblem();
+        if (d->bus->position() >= 0 && !std::exchange(d->hasBusLooked, true))
+            d->moveWatch->wake(); // the bus tells of no move that began before its first look
         d->features->tick();
     });
     connect(&d->pauseEnd, &QTimer::timeout, this, [this] { d->endPause(); });
