@@ -49,7 +49,7 @@ describe('budgets', () => {
   it('opens a dashboard within the gate', () => within('script to open a dashboard', sum(scripts(dashboard)), 90))
   it('styles a dashboard within the gate', () => within('style of a dashboard', sum(styles(dashboard)), 15))
   it('ships little in all', () => within('everything but the editor and the languages', sum(all) - sum(editor()) - sum(catalogues()), 400))
-  it('has each language in one file', () => catalogues().forEach((file) => within(file, gzip(file), 50)))
+  it("has each language in one file, with the node's sentences", () => catalogues().forEach((file) => within(file, gzip(file), 85)))
   it('has the code of the dashboard page among what it preloads', () => assert.ok(dashboard.size > index.size))
   it('opens a dashboard without the code of menus, tips and the clipboard', () => {
     const code = scripts(dashboard).map((file) => readFileSync(join(DIST, file), 'utf8')).join('')
@@ -131,7 +131,8 @@ describe('the built files', () => {
   it('name no other host', () => {
     for (const file of [...all, 'index.html', 'login.html']) {
       const hosts = readFileSync(join(DIST, file), 'utf8').match(/https?:\/\/[\w.-]+/g) ?? []
-      assert.deepEqual(hosts.filter((host) => !/^https?:\/\/(www\.w3\.org|localhost)$/.test(host)), [], file)
+      const isExample = (host) => catalogues().includes(file) && /[/.]example\.org$|\/prometheus$/.test(host)
+      assert.deepEqual(hosts.filter((host) => !/^https?:\/\/(www\.w3\.org|localhost|127\.0\.0\.1)$/.test(host) && !isExample(host)), [], file)
     }
   })
 })

@@ -23,8 +23,8 @@ export const chunkGroups = [
   { name: 'core', test: CORE }, // all that signing in needs
   {
     debugName: 'frame',
-    name: (id, graph) =>
-      FRAME.test(id) || isLoadedBy(FRAME, id, graph) || (SHARED.test(id) && isLoadedBy(DASHBOARD, id, graph)) ? 'frame' : null,
+    // Without main.tsx itself: the pages beside sign-in import this file, and must not start the application by that.
+    name: (id, graph) => (isLoadedBy(FRAME, id, graph) || (SHARED.test(id) && isLoadedBy(DASHBOARD, id, graph)) ? 'frame' : null),
   },
   { debugName: 'dashboard', name: (id, graph) => (DASHBOARD.test(id) || isLoadedBy(DASHBOARD, id, graph) ? 'dashboard' : null) },
   { name: 'controls', test: CONTROLS }, // what the next shares with other pages
