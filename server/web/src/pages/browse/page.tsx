@@ -41,10 +41,13 @@ export default function BrowsePage({ params }: PageProps): JSX.Element {
   const folder = folderUid ? listing.value?.folder : undefined
   const chosen = (listing.value?.rows ?? []).filter((row) => selected.has(row.uid))
   const title = folder?.title ?? t('nav.dashboards')
-  const again = (): void => {
-    listing.again()
+  const againButListing = (): void => { // a folder that is deleted is left, and must not be asked for once more
     folders.again()
     tags.again()
+  }
+  const again = (): void => {
+    listing.again()
+    againButListing()
   }
   return (
     <Page name="dashboards" state={listing.loading && !listing.value ? 'loading' : 'ready'} title={title} said={listing.value ? t('browse.said', listing.value.rows.length, title) : ''}>
@@ -62,7 +65,7 @@ export default function BrowsePage({ params }: PageProps): JSX.Element {
           </div>
         </div>
       </div>
-      {act && <FolderDialog act={act} tree={tree} onClose={() => setAct(undefined)} onChanged={again} />}
+      {act && <FolderDialog act={act} tree={tree} onClose={() => setAct(undefined)} onChanged={act.kind === 'delete' ? againButListing : again} />}
     </Page>
   )
 }
