@@ -132,7 +132,8 @@ describe('the built files', () => {
     for (const file of [...all, 'index.html', 'login.html']) {
       const hosts = readFileSync(join(DIST, file), 'utf8').match(/https?:\/\/[\w.-]+/g) ?? []
       const isExample = (host) => catalogues().includes(file) && /[/.]example\.org$|\/prometheus$/.test(host)
-      assert.deepEqual(hosts.filter((host) => !/^https?:\/\/(www\.w3\.org|localhost|127\.0\.0\.1)$/.test(host) && !isExample(host)), [], file)
+      const isWayToConsole = (host) => file.includes('/console-') && host === 'http://127.0.0.1'
+      assert.deepEqual(hosts.filter((host) => !/^https?:\/\/(www\.w3\.org|localhost)$/.test(host) && !isExample(host) && !isWayToConsole(host)), [], file)
     }
   })
 })
