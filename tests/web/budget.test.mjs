@@ -39,7 +39,7 @@ function beyondDashboard(...texts) {
   return [...files].filter((file) => !dashboard.has(file))
 }
 
-const catalogues = () => all.filter((file) => /\/language-[\w-]+\.js$/.test(file) && !dashboard.has(file))
+const catalogues = () => all.filter((file) => /\/(language|sentences)-[\w-]+\.js$/.test(file) && !dashboard.has(file))
 const editor = () => beyondDashboard('edit.undo', 'panel-editor', 'cm-scroller', 'option.ownUnit')
 
 describe('budgets', () => {
@@ -49,7 +49,7 @@ describe('budgets', () => {
   it('opens a dashboard within the gate', () => within('script to open a dashboard', sum(scripts(dashboard)), 90))
   it('styles a dashboard within the gate', () => within('style of a dashboard', sum(styles(dashboard)), 15))
   it('ships little in all', () => within('everything but the editor and the languages', sum(all) - sum(editor()) - sum(catalogues()), 400))
-  it("has each language in one file, with the node's sentences", () => catalogues().forEach((file) => within(file, gzip(file), 85)))
+  it("has each language in one file, and the node's sentences in another", () => catalogues().forEach((file) => within(file, gzip(file), 50)))
   it('has the code of the dashboard page among what it preloads', () => assert.ok(dashboard.size > index.size))
   it('opens a dashboard without the code of menus, tips and the clipboard', () => {
     const code = scripts(dashboard).map((file) => readFileSync(join(DIST, file), 'utf8')).join('')
@@ -131,7 +131,7 @@ describe('the built files', () => {
   it('name no other host', () => {
     for (const file of [...all, 'index.html', 'login.html']) {
       const hosts = readFileSync(join(DIST, file), 'utf8').match(/https?:\/\/[\w.-]+/g) ?? []
-      const isExample = (host) => catalogues().includes(file) && /[/.]example\.org$|\/prometheus$/.test(host)
+      const isExample = (host) => file.includes('/sentences-') && /[/.]example\.org$|\/prometheus$/.test(host)
       const isWayToConsole = (host) => file.includes('/console-') && host === 'http://127.0.0.1'
       assert.deepEqual(hosts.filter((host) => !/^https?:\/\/(www\.w3\.org|localhost)$/.test(host) && !isExample(host) && !isWayToConsole(host)), [], file)
     }

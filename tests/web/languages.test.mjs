@@ -141,6 +141,21 @@ describe('what the node says', () => {
     })
   }
 
+  it('is fetched only when the node has something to say', async () => {
+    await api('PUT', '/api/user/preferences', { language: 'de' })
+    const quiet = { ...UNDRAWN, type: 'timeseries', timeShift: undefined }
+    await api('POST', '/api/dashboards/db', { dashboard: { uid: 'quiet', title: 'Still', schemaVersion: 39, panels: [quiet] } })
+    const { page, context } = await open(set, '/d/quiet')
+    const fetched = () => page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('/sentences-de-')))
+    await speaks(page, 'de')
+    await page.locator('.u-over').waitFor()
+    assert.equal(await fetched(), false)
+    await goTo(page, '/d/one')
+    await page.getByText(SAID_BY_THE_NODE.de.range).waitFor()
+    assert.equal(await fetched(), true)
+    await context.close()
+  })
+
   after(() => api('PUT', '/api/user/preferences', { language: 'de' }))
 })
 

@@ -6,7 +6,7 @@ const pseudo = (text) => (Array.isArray(text) ? text.map(pseudo) : `⟦${text}${
 
 export function speakPseudo(context) {
   const texts = Object.fromEntries([...readCatalogue(TRANSLATIONS)].map(([id, message]) => [id, pseudo(shipped(message))]))
-  const body = `export default { tag: 'de', forms: ['one', 'other'], texts: ${JSON.stringify(texts)}, sentences: (said) => said && '⟦' + said + '⟧' }`
+  const body = `export default { tag: 'de', forms: ['one', 'other'], texts: ${JSON.stringify(texts)}, sentences: async () => ({ default: (said) => said && '⟦' + said + '⟧' }) }`
   return context.route('**/language-de-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body }))
 }
 

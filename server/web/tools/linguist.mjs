@@ -48,9 +48,11 @@ export function browserPart(messages, known) {
   }
 }
 
-/** Module of one language for the build. */
-export function localeModule(tag, path, known) {
+/** The two modules of one language for the build; the first fetches the second when a page asks for it. */
+export function localeModules(tag, path, known) {
   const { texts, sentences } = browserPart(parseLinguist(readFileSync(path, 'utf8')), known)
-  return `import { sentencesOf } from '/src/ui/sentences'
-export default { ...${JSON.stringify({ tag, forms: formsOf(tag), texts })}, sentences: sentencesOf(${JSON.stringify(sentences)}) }`
+  return {
+    language: `export default { ...${JSON.stringify({ tag, forms: formsOf(tag), texts })}, sentences: () => import('virtual:locale/sentences-${tag}') }`,
+    sentences: `import { sentencesOf } from '/src/ui/sentences'\nexport default sentencesOf(${JSON.stringify(sentences)})`,
+  }
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { minifySync } from 'vite'
 import { readCatalogue, shipped, usedIds } from './catalogue.mjs'
 import { iconMarkup, iconModule } from './icons.mjs'
-import { languagesOf, localeModule } from './linguist.mjs'
+import { languagesOf, localeModules } from './linguist.mjs'
 import { ICONS_FILE, TOKENS_FILE, TRANSLATIONS, UNITS_FILE } from './paths.mjs'
 import { readTokens, tokensCss, tokensModule } from './tokens.mjs'
 
@@ -90,8 +90,8 @@ function locales() {
     resolveId: (id) => (id === 'virtual:locales' || id.startsWith('virtual:locale/') ? virtual(id) : undefined),
     load(id) {
       if (id === virtual('virtual:locales')) return `export default {${Object.keys(languages).map((tag) => `'${tag}': () => import('virtual:locale/language-${tag}')`).join(',')}}`
-      const tag = /^\0virtual:locale\/language-(.+)$/.exec(id)?.[1]
-      return tag ? localeModule(tag, languages[tag], readCatalogue(TRANSLATIONS)) : undefined
+      const [, part, tag] = /^\0virtual:locale\/(language|sentences)-(.+)$/.exec(id) ?? []
+      return tag ? localeModules(tag, languages[tag], readCatalogue(TRANSLATIONS))[part] : undefined
     },
   }
 }

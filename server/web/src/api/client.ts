@@ -1,4 +1,5 @@
 // The one place where the browser speaks to a node: credentials, repeats, waiting for a node that is away, checks.
+import { loadSentences } from '../ui/i18n'
 import { away, noteAnswer, noteAway } from './connection'
 import { ignored, isRecord, type Decoder } from './decode'
 import { fail, kindOf, ok, type ApiError, type Result } from './result'
@@ -66,6 +67,7 @@ async function problemOf(response: Response): Promise<ApiError> {
   if (messageId) error.messageId = messageId
   if (traceId) error.traceId = traceId
   if (retryAfter > 0) error.retryAfter = retryAfter
+  if (error.kind === 'refused' || error.kind === 'conflict') await loadSentences() // these are shown in the node's words
   return error
 }
 

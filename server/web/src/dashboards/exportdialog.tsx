@@ -7,7 +7,7 @@ import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { Dialog } from '../ui/dialog'
 import { SelectField } from '../ui/field'
-import { readable, t } from '../ui/i18n'
+import { t, translated } from '../ui/i18n'
 import { Failed } from '../ui/states'
 import { useData } from '../ui/usedata'
 import { downloadDashboard } from './export'
@@ -19,7 +19,8 @@ async function exported(uid: string, form: string): Promise<Result<Exported>> {
   const stored = await getDashboardAs(uid, 'stored')
   const converted = stored.ok ? await convertDashboard(stored.value.dashboard, form === 'v2' ? 'v2' : 'classic') : stored
   if (!converted.ok) return converted
-  const { dashboard, lost } = converted.value
+  const { dashboard } = converted.value
+  const lost = await Promise.all(converted.value.lost.map(translated))
   if (form === 'v2') return { ok: true, value: { form, lost, dashboard: { ...dashboard, apiVersion: 'dashboard.grafana.app/v2' } } }
   const whole = await withLibraryPanels(dashboard)
   return whole.ok ? { ok: true, value: { form, lost, dashboard: whole.value } } : whole
@@ -60,7 +61,7 @@ export default function ExportDialog({ model, onClose }: { model: DashboardModel
         {error && <Failed error={error} />}
         {file && file.lost.length > 0 && (
           <Banner state="warning" word={t('exportAs.lost')}>
-            {file.lost.map(readable).join(' ')}
+            {file.lost.join(' ')}
           </Banner>
         )}
       </div>

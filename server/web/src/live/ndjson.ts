@@ -11,8 +11,8 @@ function breath(): Promise<void> {
   })
 }
 
-/** Calls `onLine` for each non-empty line of a stream, as soon as the line is whole. Rejects as the stream does. */
-export async function readLines(body: ReadableStream<Uint8Array>, onLine: (line: string) => void): Promise<void> {
+/** Calls `onLine` for each non-empty line of a stream, as soon as the line is whole and the last call has settled. Rejects as the stream does. */
+export async function readLines(body: ReadableStream<Uint8Array>, onLine: (line: string) => unknown): Promise<void> {
   const reader = body.getReader()
   const decoder = new TextDecoder()
   let rest = ''
@@ -26,7 +26,7 @@ export async function readLines(body: ReadableStream<Uint8Array>, onLine: (line:
         const line = rest.slice(from, end).trim()
         from = end + 1
         if (!line) continue
-        onLine(line)
+        await onLine(line)
         if (performance.now() - began > stretch) {
           await breath()
           began = performance.now()
@@ -35,7 +35,7 @@ export async function readLines(body: ReadableStream<Uint8Array>, onLine: (line:
       rest = rest.slice(from)
       if (done) break
     }
-    if (rest.trim()) onLine(rest.trim())
+    if (rest.trim()) await onLine(rest.trim())
   } finally {
     reader.releaseLock()
   }

@@ -1,13 +1,12 @@
 import type { Line, PanelView } from '../api/panelview'
-import { readable } from '../ui/i18n'
+import { translated } from '../ui/i18n'
 
 /** Puts what the node says of a dashboard, panel or variable into the reader's language, in place. */
-export function readableLine(line: Line): Line {
+export async function translateLine(line: Line): Promise<void> {
   const said: Pick<PanelView, 'notices' | 'error'> | undefined =
     line.kind === 'panel' ? line.view : line.kind === 'dashboard' ? line : undefined
-  for (const notice of said?.notices ?? []) notice.text = readable(notice.text)
-  if (said?.error) said.error.message = readable(said.error.message)
-  if (line.kind === 'panel' && line.view?.timeInfo) line.view.timeInfo = readable(line.view.timeInfo)
-  if (line.kind === 'variable' && line.error) line.error = readable(line.error)
-  return line
+  for (const notice of said?.notices ?? []) notice.text = await translated(notice.text)
+  if (said?.error) said.error.message = await translated(said.error.message)
+  if (line.kind === 'panel' && line.view?.timeInfo) line.view.timeInfo = await translated(line.view.timeInfo)
+  if (line.kind === 'variable' && line.error) line.error = await translated(line.error)
 }

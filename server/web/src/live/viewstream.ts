@@ -2,7 +2,7 @@
 import type { Line, ViewRequest } from '../api/panelview'
 import type { ApiError, Result } from '../api/result'
 import { readLines } from './ndjson'
-import { readableLine } from './readableline'
+import { translateLine } from './readableline'
 
 export type StreamEnd =
   | { kind: 'end'; ms: number }
@@ -23,12 +23,12 @@ export async function readView(answer: Promise<Result<Response>>, onLine: (line:
     const response = await answer
     if (!response.ok) return endOf(response.error)
     if (!response.value.body) return end
-    await readLines(response.value.body, (text) => {
-      if (signal.aborted) return
+    await readLines(response.value.body, async (text) => {
       const line = parseLine(text)
-      if (!line) return
+      if (line) await translateLine(line)
+      if (!line || signal.aborted) return
       if (line.kind === 'end' || line.kind === 'moved') end = line
-      else onLine(readableLine(line))
+      else onLine(line)
     })
   } catch {
     return { kind: signal.aborted ? 'cancelled' : 'lost' }

@@ -9,7 +9,7 @@ import { reader } from '../app/session'
 import type { Instants, RangeText } from '../dashboards/time/range'
 import { objectsAt, textAt, type JsonObject } from '../editor/json'
 import { readView, type StreamEnd } from '../live/viewstream'
-import { readable, t } from '../ui/i18n'
+import { t, translated } from '../ui/i18n'
 import { isBlank } from './languages'
 import { sourceOfTarget } from './targets'
 
@@ -110,7 +110,7 @@ async function askPreview(question: PreviewQuestion, run: Run, signal: AbortSign
     type: textAt(question.panel, 'type'),
     title: '',
     state: 'error',
-    error: { messageId: '', message: readable(end.kind === 'refused' ? end.message : message) },
+    error: { messageId: '', message: await translated(end.kind === 'refused' ? end.message : message) },
   }
   return answer
 }

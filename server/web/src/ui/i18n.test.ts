@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { addMessages, readable, t, useCatalogue, type MessageId } from './i18n'
+import { addMessages, readable, t, translated, useCatalogue, type MessageId } from './i18n'
 import { sentencesOf } from './sentences'
 
 const say = t as (id: string, ...args: (string | number)[]) => string
-const ENGLISH = { tag: 'en', forms: ['one', 'other'], texts: {}, sentences: sentencesOf({}) }
+const ENGLISH = { tag: 'en', forms: ['one', 'other'], texts: {}, sentences: async () => ({ default: sentencesOf({}) }) }
 
 describe('t', () => {
   it('fills the places of a text', () => {
@@ -39,9 +39,16 @@ describe('readable', () => {
     ['No longer: node-a ended without a word.', 'Vorbei: Weg: node-a.'],
     ['%2 had ($&) drained.', '$& durch %2.'],
     ['Never heard of.', 'Never heard of.'],
-  ])('says %s as %s', (said, shown) => {
-    useCatalogue({ ...ENGLISH, tag: 'de', sentences })
+  ])('says %s as %s', async (said, shown) => {
+    useCatalogue({ ...ENGLISH, tag: 'de', sentences: async () => ({ default: sentences }) })
+    expect(await translated(said)).toBe(shown)
     expect(readable(said)).toBe(shown)
+    useCatalogue(ENGLISH)
+  })
+
+  it('stays English if the sentences do not come', async () => {
+    useCatalogue({ ...ENGLISH, tag: 'de', sentences: () => Promise.reject(new Error('gone')) })
+    expect(await translated('The session ended.')).toBe('The session ended.')
     useCatalogue(ENGLISH)
   })
 })

@@ -5,11 +5,13 @@ export type MessageId = keyof Messages
 /** Ids that take no arguments: for tables of labels. */
 export type PlainId = { [Id in MessageId]: Messages[Id] extends [] ? Id : never }[MessageId]
 type Text = string | string[]
-/** A language as the build makes it: `texts` by id, plural forms in the order of `forms`; `sentences` translates what a node says. */
-export type Catalogue = { tag: string; forms: string[]; texts: Record<string, Text>; sentences: (english: string) => string | undefined }
+type Sentences = (english: string) => string | undefined
+/** A language as the build makes it: `texts` by id, plural forms in the order of `forms`; `sentences` fetches the translation of what a node says. */
+export type Catalogue = { tag: string; forms: string[]; texts: Record<string, Text>; sentences: () => Promise<{ default: Sentences }> }
 
 const english = new Map<string, Text>()
 let spoken: Catalogue | undefined
+let sentences: Sentences | undefined
 let plural = new Intl.PluralRules('en')
 
 /** BCP 47 tag for Intl: numbers, dates, plural rules. */
@@ -22,6 +24,7 @@ export function addMessages(texts: Record<string, Text>): void {
 /** Replaces the language. */
 export function useCatalogue(catalogue: Catalogue): void {
   spoken = catalogue
+  sentences = undefined
   locale.value = catalogue.tag
   plural = new Intl.PluralRules(catalogue.tag)
   counts = new Intl.NumberFormat(catalogue.tag)
@@ -48,5 +51,16 @@ export function t<Id extends MessageId>(id: Id, ...args: Messages[Id]): string {
 /** Names an id whose text is shown elsewhere, so that the build ships the text and the tests find its use. */
 export const msg = <Id extends MessageId>(id: Id): Id => id
 
-/** What a node said, in the reader's language; in English if there is no translation of it. */
-export const readable = (said: string): string => spoken?.sentences(said) ?? said
+/** Fetches the node's sentences in the reader's language, which weigh as much as all other texts. If they do not come, they stay English. */
+export async function loadSentences(): Promise<void> {
+  sentences ??= (await spoken?.sentences().catch(() => undefined))?.default
+}
+
+/** What a node said, in the reader's language. For pages that app/routes.ts loads with the sentences, and for refusals, which wait for them. */
+export const readable = (said: string): string => sentences?.(said) ?? said
+
+/** As `readable`, on any page. */
+export async function translated(said: string): Promise<string> {
+  if (said) await loadSentences()
+  return readable(said)
+}

@@ -1,4 +1,4 @@
-// Knows sentences of a node by their English wording. Travels with a language's catalogue.
+// Knows sentences of a node by their English wording. Travels with their translation.
 // docs/languages.md has the rules, which shared/languages/nodesentences.cpp follows too.
 const LONGEST = 2000
 const MOST_READINGS = 200 // of one text and its parts
