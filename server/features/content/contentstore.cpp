@@ -63,10 +63,12 @@ Result<void> ContentStore::nextSequenceIfUntouched(OrgId orgId, qint64 seen, con
     if (seen == 0)
         return fail(ErrorCode::Conflict, u"the organisation has no content number yet"_s);
     return m_database.defer(u"UPDATE content_seq SET seq = seq + 1 WHERE org_id = ?"_s, {orgId}).and_then([&] {
-        return m_database.deferGuard(u"SELECT 1 FROM dashboard WHERE org_id = ? AND changed_seq > ? AND (id = ? OR title = ?)"
+        // With the folder both alternatives have an index. Else PostgreSQL would plan this anew each time, under the lock.
+        return m_database.deferGuard(u"SELECT 1 FROM dashboard WHERE org_id = ? AND changed_seq > ?"
+                                     " AND (id = ? OR (folder_uid = ? AND title = ?))"
                                      " UNION ALL SELECT 1 FROM folder WHERE org_id = ? AND changed_seq > ?"
                                      " UNION ALL SELECT 1 FROM content_deleted WHERE org_id = ? AND seq > ?"_s,
-                                     {orgId, seen, dashboard.id, dashboard.title, orgId, seen, orgId, seen});
+                                     {orgId, seen, dashboard.id, dashboard.folderUid, dashboard.title, orgId, seen, orgId, seen});
     });
 }
 

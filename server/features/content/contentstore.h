@@ -29,7 +29,7 @@ public:
     /// writers of content in order. First statement of each transaction that changes content.
     [[nodiscard]] Result<qint64> nextSequence(OrgId orgId);
     /// The same, deferred, for a save that has decided by what it read after the number @p seen. The transaction fails with Conflict if
-    /// since then something was deleted, or a folder changed, or a dashboard with the id or title of @p dashboard.
+    /// since then something was deleted, or a folder changed, or a dashboard with the id, or the folder and title, of @p dashboard.
     Result<void> nextSequenceIfUntouched(OrgId orgId, qint64 seen, const DashboardEntry &dashboard);
     Result<void> noteDeleted(OrgId orgId, qint64 seq, const ObjectRef &object);
 
