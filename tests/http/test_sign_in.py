@@ -141,6 +141,15 @@ def test_a_code_ends_with_all_sessions_of_its_user(node):
         assert requests.post(node.url + "/api/login/console", json={"code": code}, timeout=20).status_code == 401
 
 
+def test_a_code_ends_with_a_session_that_is_revoked(node):
+    admin = node.api()
+    user = admin("POST", "/api/admin/users", json={"login": "revoked", "password": PASSWORD}).json()["id"]
+    code = bearer(node, console_token(node, user="revoked", password=PASSWORD))("POST", "/api/login/code").json()["code"]
+    [session] = admin("GET", f"/api/admin/users/{user}/auth-tokens").json()
+    assert admin("POST", f"/api/admin/users/{user}/revoke-auth-token", json={"authTokenId": session["id"]}).status_code == 200
+    assert requests.post(node.url + "/api/login/console", json={"code": code}, timeout=20).status_code == 401
+
+
 def test_a_code_of_the_program_signs_in_once(node):
     made = node.run("admin", "sign-in-code")
     assert made.returncode == 0 and len(made.stdout.strip()) == 32, made.stderr

@@ -133,7 +133,8 @@ Result<bool> SessionsStore::revokeReplayed(SessionId id, const Identity &user, c
         return revoke(transaction, id, u"replay"_s).and_then([&](bool isEnded) -> Result<bool> {
             if (!isEnded)
                 return false;
-            return recordHistory(m_database, u"session-replayed"_s, {}, user.login, clientIp)
+            return endCodesOf(user.userId)
+                .and_then([&](qint64) { return recordHistory(m_database, u"session-replayed"_s, {}, user.login, clientIp); })
                 .and_then([&] { return SessionNoticesStore(m_database).insert(user.userId, clientIp, userAgent); })
                 .map([] { return true; });
         });
@@ -148,14 +149,20 @@ Result<bool> SessionsStore::revokeOf(UserId userId, SessionId id, const QString 
         return tl::unexpected(isHis.error());
     if (!*isHis)
         return false;
-    return revoke(id, why);
+    return m_database.transact(
+        [&](Transaction &transaction) { return endCodesOf(userId).and_then([&](qint64) { return revoke(transaction, id, why); }); });
+}
+
+/// A session can make a code, which would outlive it.
+Result<qint64> SessionsStore::endCodesOf(UserId userId)
+{
+    return m_database.execute(u"DELETE FROM sign_in_code WHERE user_id = ?"_s, {userId});
 }
 
 Result<qint64> SessionsStore::revokeAllOf(UserId userId, const QString &why)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<qint64> {
-        // A session can make a code, which would outlive it.
-        if (const auto gone = m_database.execute(u"DELETE FROM sign_in_code WHERE user_id = ?"_s, {userId}); !gone)
+        if (const auto gone = endCodesOf(userId); !gone)
             return gone;
         const auto ended = m_database.execute(
             u"UPDATE user_session SET revoked_at = DBNOW, revoked_why = ? WHERE user_id = ? AND revoked_at IS NULL"_s, {why, userId});

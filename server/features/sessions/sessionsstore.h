@@ -76,6 +76,7 @@ public:
     Result<qint64> removeEnded(const SessionLifetimes &lifetimes, std::chrono::milliseconds keptFor, qint64 most);
 
 private:
+    [[nodiscard]] Result<qint64> endCodesOf(UserId userId);
     Result<bool> revoke(Transaction &transaction, SessionId id, const QString &why);
 
     Database &m_database;
