@@ -172,7 +172,7 @@ if wants console; then
     QT_QPA_PLATFORM=offscreen
     export QT_QPA_PLATFORM
     run console-parts count_qt ctest --test-dir build/release/tests/unit/app -V --no-tests=error
-    run console count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider tests/app
+    run console count_pytest $PYTHON -m pytest -q -rf -p no:cacheprovider -n 2 --dist loadfile tests/app
 fi
 wait
 

@@ -23,12 +23,18 @@ def run(name, folder, database="", options=()):
     return f"== {name}\n{done.stdout} {done.stderr}", (found.get("passed", 0), failed, found.get("skipped", 0))
 
 
+def run_on(database, options):
+    """The tests of a file share nodes, so they stay together. A server has the clusters' tests too, which wait the longest."""
+    streams = ["-n", "3", "--dist", "loadfile"] if database else []
+    return run(database.split(":")[0] or "sqlite", HERE, database, [*streams, *options])
+
+
 def main():
     options = sys.argv[1:]
     servers = [os.environ.get(name, "") for name in ("MD_TEST_POSTGRES", "MD_TEST_MYSQL")]
     results = [run("kit", KIT)]
     with concurrent.futures.ThreadPoolExecutor() as side_by_side:  # they wait far more than they compute
-        results += side_by_side.map(lambda database: run(database.split(":")[0] or "sqlite", HERE, database, options), ["", *filter(None, servers)])
+        results += side_by_side.map(lambda database: run_on(database, options), ["", *filter(None, servers)])
     for output, _ in results:
         print(output)
     passed, failed, skipped = map(sum, zip(*(counts for _, counts in results)))

@@ -3,17 +3,31 @@ import random
 import socket
 import time
 
-_given = set()
+FIRST, END, BLOCK = 10000, 32000, 50
+_claims, _unused = [], []
 
 
 def free_port():
-    """A port outside the range that outgoing connections use, so that none takes it while its server is down."""
-    for _ in range(1000):
-        port = random.randint(20000, 32000)
-        if port not in _given and _is_free(port):
-            _given.add(port)
+    """A port that nobody takes while its server is down: outgoing connections use higher ones, and other tests other blocks."""
+    while True:
+        if not _unused:
+            _unused.extend(_claim_block())
+        if _is_free(port := _unused.pop()):
             return port
-    raise RuntimeError("no free port between 20000 and 32000")
+
+
+def _claim_block():
+    """The claim is the name of a socket, so it ends with this process, however that ends."""
+    for first in random.sample(range(FIRST, END, BLOCK), (END - FIRST) // BLOCK):
+        claim = socket.socket(socket.AF_UNIX)
+        try:
+            claim.bind(f"\0mdash-test-ports-{first}")
+        except OSError:
+            claim.close()
+            continue
+        _claims.append(claim)
+        return range(first, first + BLOCK)
+    raise RuntimeError(f"no free port between {FIRST} and {END}")
 
 
 def _is_free(port):
