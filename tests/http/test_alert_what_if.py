@@ -4,6 +4,7 @@ import socket
 import pytest
 
 from alertscene import AlertScene, threshold_rule
+from mailbox import Mailbox
 from node import PASSWORD
 from ports import free_port, wait_until
 from receiver import Receiver
@@ -52,7 +53,20 @@ def test_reach_connects_within_the_guard_and_sends_nothing(scene):
     for url in (f"http://127.0.0.1:{free_port()}", scene.node.url):  # the guard keeps a node from its own port
         [failed] = reach("webhook", url=url).json()["nodes"]
         assert (failed["status"], failed["message"]) == ("ERROR", "The receiver could not be reached")
-    assert reach("email", addresses="ops@example.org").status_code == 400
+    [off] = reach("email", addresses="ops@example.org").json()["nodes"]
+    assert off["status"] == "ERROR" and "smtp" in off["message"].lower()
+
+
+def test_reach_greets_the_mail_server_and_sends_nothing(make_node):
+    def reach(node):
+        return node.api()("GET", "/api/alerting/integrations/mail/reach").json()["nodes"][0]
+
+    point = {"uid": "mail", "name": "mail", "type": "email", "settings": {"addresses": "ops@example.org"}}
+    with Mailbox() as mailbox:
+        node = make_node(**mailbox.settings()).start()
+        node.api()("POST", "/api/v1/provisioning/contact-points", json=point).raise_for_status()
+        assert (reach(node)["status"], mailbox.messages) == ("OK", [])
+    assert (reach(node)["status"], reach(node)["message"]) == ("ERROR", "the mail server cannot be reached")
 
 
 def test_what_is_not_there_is_named(scene):

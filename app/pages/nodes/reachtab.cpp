@@ -119,7 +119,7 @@ void ReachTab::checkOutside()
         for (const ServerToReach &one : receivers.value_or(Servers()))
             checks.push_back({outsideRowPrefix + "receiver "_L1 + one.uid,
                               {.text = u"%1 (%2)"_s.arg(one.name, one.type), .order = {}, .icon = u"bell"_s},
-                              one.type == "email"_L1 ? QString() : u"/api/alerting/integrations/%1/reach"_s.arg(encodedUidOf(one))});
+                              u"/api/alerting/integrations/%1/reach"_s.arg(encodedUidOf(one))});
         QStringList said{tr("Data sources and receivers of this organisation as of %1. Receivers are connected to, and sent nothing.")
                              .arg(timeText(QDateTime::currentMSecsSinceEpoch()))};
         if (!sources)
@@ -137,13 +137,10 @@ void ReachTab::checkOutside()
 
 void ReachTab::begin(const std::vector<Check> &checks)
 {
-    const Cell byMail{tr("Not checked"), {}, State::None, tr("Only a test message tells whether the mail server is reached.")};
-    m_unchecked.clear();
+    m_unchecked = {checks.begin(), checks.end()};
     for (const Check &check : checks) {
         m_matrix->addRow(check.row, check.title);
-        m_matrix->setAll(check.row, check.path.isEmpty() ? byMail : Cell{u"…"_s, {}});
-        if (!check.path.isEmpty())
-            m_unchecked.append(check);
+        m_matrix->setAll(check.row, {u"…"_s, {}});
     }
     m_matrix->removeRows([&checks](const QString &key) {
         return key.startsWith(outsideRowPrefix) && std::ranges::find(checks, key, &Check::row) == checks.end();

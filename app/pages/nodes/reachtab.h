@@ -27,7 +27,7 @@ private:
     {
         QString row;
         Cell title;
-        QString path; // empty: it cannot be checked
+        QString path;
     };
 
     void showReach(const ReachAtNode &node);

@@ -31,11 +31,8 @@ Reply WhatIfRoutes::tryFromEachNode(NodeQuestion::Kind kind, const Request &requ
     auto document = m_configs.document(caller.orgId);
     if (!document)
         return Result<Response>(tl::unexpected(document.error()));
-    const StoredIntegration *integration = document->integration(uid).second;
-    if (!integration)
+    if (!document->integration(uid).second)
         return Result<Response>(fail(ErrorCode::NotFound, u"no contact point has an integration with uid \"%1\""_s.arg(uid.left(190))));
-    if (kind == NodeQuestion::Kind::ReceiverReach && integration->type == "email")
-        return Result<Response>(fail(ErrorCode::InvalidInput, u"the integration's type is email, expected one that is reached by HTTP"_s));
     return m_replies.healthOfAll({kind, caller.orgId.value, uid});
 }
 

@@ -32,11 +32,12 @@ Mailer::~Mailer()
     curl_global_cleanup();
 }
 
-QFuture<Result<void>> Mailer::send(const Mail &mail, std::function<bool()> mayBegin)
+template<class Value>
+QFuture<Result<Value>> Mailer::enqueue(std::function<Result<Value>()> talk)
 {
-    const auto promise = std::make_shared<QPromise<Result<void>>>();
+    const auto promise = std::make_shared<QPromise<Result<Value>>>();
     promise->start();
-    const auto finish = [this, promise](const Result<void> &result) {
+    const auto finish = [this, promise](const Result<Value> &result) {
         --m_waiting;
         promise->addResult(result);
         promise->finish();
@@ -46,8 +47,18 @@ QFuture<Result<void>> Mailer::send(const Mail &mail, std::function<bool()> mayBe
     else if (!isOn())
         finish(fail(ErrorCode::PreconditionFailed, u"SMTP not configured, check [smtp] in the configuration"_s, u"mail.off"_s));
     else
-        m_threads.start([this, mail, mayBegin = std::move(mayBegin), finish] { finish(transmit(mail, mayBegin)); });
+        m_threads.start([talk = std::move(talk), finish] { finish(talk()); });
     return promise->future();
+}
+
+QFuture<Result<void>> Mailer::send(const Mail &mail, std::function<bool()> mayBegin)
+{
+    return enqueue<void>([this, mail, mayBegin = std::move(mayBegin)] { return transmit(mail, mayBegin); });
+}
+
+QFuture<Result<double>> Mailer::greet()
+{
+    return enqueue<double>([this] { return SmtpTransfer(m_options, {}, m_isStopping, {}).greet(); });
 }
 
 Result<void> Mailer::transmit(const Mail &mail, const std::function<bool()> &mayBegin) const

@@ -43,10 +43,14 @@ public:
     /// PreconditionFailed if no mail is sent here, InvalidInput for an address that is none, BadGateway if the server refused the
     /// message for good, Unavailable if it surely did not take it and may do so later, Timeout if nobody knows.
     [[nodiscard]] QFuture<Result<void>> send(const Mail &mail, std::function<bool()> mayBegin = {});
+    /// Connects, encrypts and signs in as send() would, and sends nothing; gives the ms that this took. Fails as send().
+    [[nodiscard]] QFuture<Result<double>> greet();
     /// Ends what is under way within a second; from now on everything is Unavailable.
     void stop() { m_isStopping = true; }
 
 private:
+    template<class Value>
+    [[nodiscard]] QFuture<Result<Value>> enqueue(std::function<Result<Value>()> talk);
     [[nodiscard]] Result<void> transmit(const Mail &mail, const std::function<bool()> &mayBegin) const;
 
     const SmtpOptions m_options;

@@ -71,6 +71,23 @@ Result<void> SmtpTransfer::run()
     return {};
 }
 
+Result<double> SmtpTransfer::greet()
+{
+    CURL *easy = m_easy.get();
+    if (m_isStopping || !easy)
+        return tl::unexpected(notYet(m_isStopping ? u"the node is stopping"_s : u"out of memory"_s));
+    setServer();
+    curl_easy_setopt(easy, CURLOPT_CUSTOMREQUEST, "NOOP");
+    curl_easy_setopt(easy, CURLOPT_NOBODY, 1L); // or the answer would go to standard output
+    curl_easy_setopt(easy, CURLOPT_TIMEOUT, connectSeconds);
+    curl_easy_setopt(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, connectSeconds);
+    if (const CURLcode code = curl_easy_perform(easy); code != CURLE_OK)
+        return tl::unexpected(errorOf(code));
+    double seconds = 0;
+    curl_easy_getinfo(easy, CURLINFO_TOTAL_TIME, &seconds);
+    return seconds * 1000;
+}
+
 void SmtpTransfer::setServer()
 {
     using Encryption = SmtpOptions::Encryption;
@@ -82,6 +99,11 @@ void SmtpTransfer::setServer()
     curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT, connectSeconds);
     curl_easy_setopt(easy, CURLOPT_TIMEOUT, transferSeconds);
     curl_easy_setopt(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, replySeconds); // also of the goodbye, for which the other one does not count
+    curl_easy_setopt(easy, CURLOPT_HEADERFUNCTION, &SmtpTransfer::onReply);
+    curl_easy_setopt(easy, CURLOPT_HEADERDATA, this);
+    curl_easy_setopt(easy, CURLOPT_XFERINFOFUNCTION, &SmtpTransfer::onProgress);
+    curl_easy_setopt(easy, CURLOPT_XFERINFODATA, this);
+    curl_easy_setopt(easy, CURLOPT_NOPROGRESS, 0L);
     const long encryption = m_server.encryption == Encryption::Always  ? CURLUSESSL_ALL
                           : m_server.encryption == Encryption::Never ? CURLUSESSL_NONE
                                                                        : CURLUSESSL_TRY;
@@ -112,11 +134,6 @@ void SmtpTransfer::setMessage()
     addHtml(easy);
     curl_easy_setopt(easy, CURLOPT_HTTPHEADER, m_head.get());
     curl_easy_setopt(easy, CURLOPT_MIMEPOST, m_parts.get());
-    curl_easy_setopt(easy, CURLOPT_HEADERFUNCTION, &SmtpTransfer::onReply);
-    curl_easy_setopt(easy, CURLOPT_HEADERDATA, this);
-    curl_easy_setopt(easy, CURLOPT_XFERINFOFUNCTION, &SmtpTransfer::onProgress);
-    curl_easy_setopt(easy, CURLOPT_XFERINFODATA, this);
-    curl_easy_setopt(easy, CURLOPT_NOPROGRESS, 0L);
 }
 
 std::size_t SmtpTransfer::onRead(char *buffer, std::size_t, std::size_t most, void *self)

@@ -21,6 +21,8 @@ public:
 
     /// Blocks until the server has judged the message. Fails as Mailer::send().
     [[nodiscard]] Result<void> run();
+    /// Instead of run(): ends before the message would be announced. Blocks at most 10 s; gives the ms that it took.
+    [[nodiscard]] Result<double> greet();
 
 private:
     struct FreeEasy { void operator()(CURL *easy) const { curl_easy_cleanup(easy); } };

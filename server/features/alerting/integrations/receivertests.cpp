@@ -161,6 +161,8 @@ QFuture<Result<double>> ReceiverTests::connect(const Principal &caller, const Al
         return readyFuture(Result<double>(tl::unexpected(integration.error())));
     if (const QString problem = whyIntegrationFails(*integration, m_node.mailer.isOn()); !problem.isEmpty())
         return readyFuture(Result<double>(fail(ErrorCode::InvalidInput, problem)));
+    if (integration->type == "email")
+        return m_node.mailer.greet();
     const TestMessage message = testMessageOf(sampleSubject(alert, test.receiver, m_node), alert, {.orgId = caller.orgId}, *integration);
     std::vector<QFuture<Result<EgressResponse>>> tries;
     ServiceRequests requests = serviceRequests(OutgoingMessage(message.claim, *integration));
