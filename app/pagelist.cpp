@@ -6,6 +6,7 @@
 #include "pages/access/userspage.h"
 #include "pages/alerting/contactpoints/contactpointspage.h"
 #include "pages/alerting/ha/hapage.h"
+#include "pages/alerting/instances/instancespage.h"
 #include "pages/alerting/policies/policiespage.h"
 #include "pages/alerting/rules/alertrulespage.h"
 #include "pages/alerting/silences/silencespage.h"
@@ -36,6 +37,7 @@ const std::vector<PageKind> &pageKinds()
         {u"dashboards"_s, [](const PageNeeds &of) -> Page * { return new DashboardsPage(of.client, of.jobs, of.draftsFolder); }},
         {u"data-sources"_s, [](const PageNeeds &of) -> Page * { return new DataSourcesPage(of.client, of.jobs); }},
         {u"alerting/rules"_s, [](const PageNeeds &of) -> Page * { return new AlertRulesPage(of.client, of.jobs); }},
+        {u"alerting/instances"_s, [](const PageNeeds &of) -> Page * { return new InstancesPage(of.client, of.jobs); }},
         {u"alerting/silences"_s, [](const PageNeeds &of) -> Page * { return new SilencesPage(of.client, of.jobs); }},
         {u"alerting/contact-points"_s, [](const PageNeeds &of) -> Page * { return new ContactPointsPage(of.client, of.jobs); }},
         {u"alerting/policies"_s, [](const PageNeeds &of) -> Page * { return new PoliciesPage(of.client, of.jobs); }},

@@ -1130,7 +1130,6 @@ QT_TRANSLATE_NOOP("Server", "cannot delete last server administrator"),
 // server/features/whatif
 QT_TRANSLATE_NOOP("Server", "the integration was deleted"),
 QT_TRANSLATE_NOOP("Server", "no contact point has an integration with uid \"%1\""),
-QT_TRANSLATE_NOOP("Server", "the integration's type is email, expected one that is reached by HTTP"),
 
 // server/features/yaml
 QT_TRANSLATE_NOOP("Server", "%L1; the file begins with the ``` of Markdown"),

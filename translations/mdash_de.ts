@@ -12720,6 +12720,18 @@ Browser: %3</translation>
         <source>%1 goes back from “%2” to “%3”.</source>
         <translation>%1 wird von „%2“ auf „%3“ zurückgesetzt.</translation>
     </message>
+    <message>
+        <source>It is no longer in the bin.</source>
+        <translation>Sie ist nicht mehr im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>The rule comes back from the bin, and is evaluated again.</source>
+        <translation>Die Regel kommt aus dem Papierkorb zurück und wird wieder ausgewertet.</translation>
+    </message>
+    <message>
+        <source>The bin opens, and says what would come back with it.</source>
+        <translation>Der Papierkorb öffnet sich und nennt, was mit zurückkäme.</translation>
+    </message>
 </context>
 <context>
     <name>Routing</name>
@@ -17211,10 +17223,6 @@ Browser: %3</translation>
         <translation>kein Kontaktpunkt hat eine Integration mit der uid „%1“</translation>
     </message>
     <message>
-        <source>the integration&apos;s type is email, expected one that is reached by HTTP</source>
-        <translation>die Integration ist vom Typ email; erwartet wird eine, die über HTTP erreicht wird</translation>
-    </message>
-    <message>
         <source>%L1; the file begins with the ``` of Markdown</source>
         <translation>%L1; die Datei beginnt mit dem ``` von Markdown</translation>
     </message>
@@ -20010,6 +20018,10 @@ Browser: %3</translation>
         <source>Delete %1?</source>
         <translation>%1 löschen?</translation>
     </message>
+    <message>
+        <source>New…</source>
+        <translation>Neu…</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AlertingNotice</name>
@@ -20259,6 +20271,10 @@ Browser: %3</translation>
     <message>
         <source>Bring back</source>
         <translation>Zurückholen</translation>
+    </message>
+    <message>
+        <source>%1 is not in the bin.</source>
+        <translation>%1 ist nicht im Papierkorb.</translation>
     </message>
 </context>
 <context>
@@ -20510,6 +20526,33 @@ Browser: %3</translation>
     <message>
         <source>%1 runs %2, and this program is %3. What one of them does not know is left out.</source>
         <translation>Auf %1 läuft %2, dieses Programm ist %3. Was eines von beiden nicht kennt, wird ausgelassen.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ClusterSummary</name>
+    <message>
+        <source>No rules</source>
+        <translation>Keine Regeln</translation>
+    </message>
+    <message>
+        <source>%1 firing, %2 pending, %3 failing, %4 normal</source>
+        <translation>%1 ausgelöst, %2 ausstehend, %3 gestört, %4 normal</translation>
+    </message>
+    <message>
+        <source>Licence</source>
+        <translation>Lizenz</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>Sitzungen</translation>
+    </message>
+    <message>
+        <source>Not known</source>
+        <translation>Nicht bekannt</translation>
     </message>
 </context>
 <context>
@@ -21510,6 +21553,21 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::DifferenceLines</name>
+    <message>
+        <source>Difference by line</source>
+        <translation>Unterschied nach Zeile</translation>
+    </message>
+    <message>
+        <source>Side by side</source>
+        <translation>Nebeneinander</translation>
+    </message>
+    <message>
+        <source>Added lines of the difference</source>
+        <translation>Hinzugefügte Zeilen des Unterschieds</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::DifferenceView</name>
     <message>
         <source>Added</source>
@@ -21538,10 +21596,6 @@ Browser: %3</translation>
     <message>
         <source>Difference by panel</source>
         <translation>Unterschied nach Panel</translation>
-    </message>
-    <message>
-        <source>Difference by line</source>
-        <translation>Unterschied nach Zeile</translation>
     </message>
     <message>
         <source>Comparing</source>
@@ -22073,6 +22127,49 @@ Browser: %3</translation>
     <message>
         <source>Choose a row to see all that is known of it.</source>
         <translation>Wählen Sie eine Zeile, um alles über sie zu sehen.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::InstancesPage</name>
+    <message>
+        <source>Rule</source>
+        <translation>Regel</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instanzen</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>Alarmierung</translation>
+    </message>
+    <message>
+        <source>Instances of all rules</source>
+        <translation>Instanzen aller Regeln</translation>
+    </message>
+    <message>
+        <source>No alert fires or is pending.</source>
+        <translation>Kein Alarm ist ausgelöst oder ausstehend.</translation>
+    </message>
+    <message>
+        <source>Filter, such as state:firing team=db</source>
+        <translation>Filtern, etwa state:ausgelöst team=db</translation>
+    </message>
+    <message>
+        <source>Silence…</source>
+        <translation>Stummschalten…</translation>
+    </message>
+    <message>
+        <source>Show the rule</source>
+        <translation>Regel zeigen</translation>
+    </message>
+    <message>
+        <source>Copy labels</source>
+        <translation>Labels kopieren</translation>
+    </message>
+    <message>
+        <source>Of each rule, only the first %1 instances are listed.</source>
+        <translation>Von jeder Regel stehen hier nur die ersten %1 Instanzen.</translation>
     </message>
 </context>
 <context>
@@ -22784,6 +22881,85 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
+    <name>mdash::console::NewRuleForm</name>
+    <message>
+        <source>Make the rule</source>
+        <translation>Regel anlegen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>New rule</source>
+        <translation>Neue Regel</translation>
+    </message>
+    <message>
+        <source>Labels, by which policies route its alerts</source>
+        <translation>Labels, nach denen Richtlinien ihre Alarme leiten</translation>
+    </message>
+    <message>
+        <source>is above</source>
+        <translation>liegt über</translation>
+    </message>
+    <message>
+        <source>is below</source>
+        <translation>liegt unter</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Titel</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Data source</source>
+        <translation>Datenquelle</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>Abfrage</translation>
+    </message>
+    <message>
+        <source>Its last value</source>
+        <translation>Ihr letzter Wert</translation>
+    </message>
+    <message>
+        <source>Threshold</source>
+        <translation>Schwellenwert</translation>
+    </message>
+    <message>
+        <source>For</source>
+        <translation>Wartezeit</translation>
+    </message>
+    <message>
+        <source>%1 is empty.</source>
+        <translation>%1 ist leer.</translation>
+    </message>
+    <message>
+        <source>A rule needs a folder and a data source. Make them on their pages first.</source>
+        <translation>Eine Regel braucht einen Ordner und eine Datenquelle. Legen Sie diese zuerst auf ihren Seiten an.</translation>
+    </message>
+    <message>
+        <source>The threshold is “%1”, expected a number such as 90 or 0.5.</source>
+        <translation>Der Schwellenwert ist „%1“, erwartet wird eine Zahl wie 90 oder 0,5.</translation>
+    </message>
+    <message>
+        <source>Make the rule %1</source>
+        <translation>Regel %1 anlegen</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Abgebrochen</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::NodeCharts</name>
     <message>
         <source>Requests/s</source>
@@ -22808,6 +22984,14 @@ Browser: %3</translation>
     <message>
         <source>Connections</source>
         <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>Query errors, %</source>
+        <translation>Abfragefehler, %</translation>
+    </message>
+    <message>
+        <source>Notifications/min</source>
+        <translation>Benachrichtigungen/min</translation>
     </message>
 </context>
 <context>
@@ -23819,10 +24003,6 @@ Browser: %3</translation>
     <message>
         <source>Receivers are not checked: %1</source>
         <translation>Empfänger werden nicht geprüft: %1</translation>
-    </message>
-    <message>
-        <source>Only a test message tells whether the mail server is reached.</source>
-        <translation>Ob der Mailserver erreicht wird, zeigt nur eine Testnachricht.</translation>
     </message>
 </context>
 <context>

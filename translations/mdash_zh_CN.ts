@@ -12660,6 +12660,18 @@ Browser: %3</source>
         <source>%1 goes back from “%2” to “%3”.</source>
         <translation>%1 将从“%2”改回“%3”。</translation>
     </message>
+    <message>
+        <source>It is no longer in the bin.</source>
+        <translation>它已不在回收站中。</translation>
+    </message>
+    <message>
+        <source>The rule comes back from the bin, and is evaluated again.</source>
+        <translation>规则将从回收站恢复并重新评估。</translation>
+    </message>
+    <message>
+        <source>The bin opens, and says what would come back with it.</source>
+        <translation>将打开回收站，并说明会一同恢复的内容。</translation>
+    </message>
 </context>
 <context>
     <name>Routing</name>
@@ -17151,10 +17163,6 @@ Browser: %3</source>
         <translation>没有任何联络点含有 uid 为“%1”的集成</translation>
     </message>
     <message>
-        <source>the integration&apos;s type is email, expected one that is reached by HTTP</source>
-        <translation>该集成的类型为 email，应为通过 HTTP 访问的集成</translation>
-    </message>
-    <message>
         <source>%L1; the file begins with the ``` of Markdown</source>
         <translation>%L1；文件以 Markdown 的 ``` 开头</translation>
     </message>
@@ -19950,6 +19958,10 @@ Browser: %3</source>
         <source>Delete %1?</source>
         <translation>删除 %1？</translation>
     </message>
+    <message>
+        <source>New…</source>
+        <translation>新建…</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::AlertingNotice</name>
@@ -20199,6 +20211,10 @@ Browser: %3</source>
     <message>
         <source>Bring back</source>
         <translation>找回</translation>
+    </message>
+    <message>
+        <source>%1 is not in the bin.</source>
+        <translation>%1 不在回收站中。</translation>
     </message>
 </context>
 <context>
@@ -20450,6 +20466,33 @@ Browser: %3</source>
     <message>
         <source>%1 runs %2, and this program is %3. What one of them does not know is left out.</source>
         <translation>%1 的版本是 %2，本程序是 %3。任何一方不支持的内容都将被略去。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ClusterSummary</name>
+    <message>
+        <source>No rules</source>
+        <translation>没有规则</translation>
+    </message>
+    <message>
+        <source>%1 firing, %2 pending, %3 failing, %4 normal</source>
+        <translation>%1 条告警中，%2 条待触发，%3 条出错，%4 条正常</translation>
+    </message>
+    <message>
+        <source>Licence</source>
+        <translation>许可证</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Not known</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -21450,6 +21493,21 @@ Browser: %3</source>
     </message>
 </context>
 <context>
+    <name>mdash::console::DifferenceLines</name>
+    <message>
+        <source>Difference by line</source>
+        <translation>按行比较</translation>
+    </message>
+    <message>
+        <source>Side by side</source>
+        <translation>并排显示</translation>
+    </message>
+    <message>
+        <source>Added lines of the difference</source>
+        <translation>差异中新增的行</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::DifferenceView</name>
     <message>
         <source>Added</source>
@@ -21478,10 +21536,6 @@ Browser: %3</source>
     <message>
         <source>Difference by panel</source>
         <translation>按面板比较</translation>
-    </message>
-    <message>
-        <source>Difference by line</source>
-        <translation>按行比较</translation>
     </message>
     <message>
         <source>Comparing</source>
@@ -22013,6 +22067,49 @@ Browser: %3</source>
     <message>
         <source>Choose a row to see all that is known of it.</source>
         <translation>选择一行以查看其全部信息。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::InstancesPage</name>
+    <message>
+        <source>Rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Alerting</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Instances of all rules</source>
+        <translation>所有规则的实例</translation>
+    </message>
+    <message>
+        <source>No alert fires or is pending.</source>
+        <translation>没有告警中或待触发的告警。</translation>
+    </message>
+    <message>
+        <source>Filter, such as state:firing team=db</source>
+        <translation>筛选，例如 state:告警中 team=db</translation>
+    </message>
+    <message>
+        <source>Silence…</source>
+        <translation>静默…</translation>
+    </message>
+    <message>
+        <source>Show the rule</source>
+        <translation>显示规则</translation>
+    </message>
+    <message>
+        <source>Copy labels</source>
+        <translation>复制标签</translation>
+    </message>
+    <message>
+        <source>Of each rule, only the first %1 instances are listed.</source>
+        <translation>每条规则仅列出前 %1 个实例。</translation>
     </message>
 </context>
 <context>
@@ -22724,6 +22821,85 @@ Browser: %3</source>
     </message>
 </context>
 <context>
+    <name>mdash::console::NewRuleForm</name>
+    <message>
+        <source>Make the rule</source>
+        <translation>创建规则</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>New rule</source>
+        <translation>新建规则</translation>
+    </message>
+    <message>
+        <source>Labels, by which policies route its alerts</source>
+        <translation>标签，策略据此路由其告警</translation>
+    </message>
+    <message>
+        <source>is above</source>
+        <translation>大于</translation>
+    </message>
+    <message>
+        <source>is below</source>
+        <translation>小于</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>标题</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>Data source</source>
+        <translation>数据源</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>查询</translation>
+    </message>
+    <message>
+        <source>Its last value</source>
+        <translation>其最新值</translation>
+    </message>
+    <message>
+        <source>Threshold</source>
+        <translation>阈值</translation>
+    </message>
+    <message>
+        <source>For</source>
+        <translation>持续时间</translation>
+    </message>
+    <message>
+        <source>%1 is empty.</source>
+        <translation>%1为空。</translation>
+    </message>
+    <message>
+        <source>A rule needs a folder and a data source. Make them on their pages first.</source>
+        <translation>规则需要文件夹和数据源。请先在相应页面中创建。</translation>
+    </message>
+    <message>
+        <source>The threshold is “%1”, expected a number such as 90 or 0.5.</source>
+        <translation>阈值为“%1”，应为数字，例如 90 或 0.5。</translation>
+    </message>
+    <message>
+        <source>Make the rule %1</source>
+        <translation>创建规则 %1</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>已取消</translation>
+    </message>
+</context>
+<context>
     <name>mdash::console::NodeCharts</name>
     <message>
         <source>Requests/s</source>
@@ -22748,6 +22924,14 @@ Browser: %3</source>
     <message>
         <source>Connections</source>
         <translation>连线</translation>
+    </message>
+    <message>
+        <source>Query errors, %</source>
+        <translation>查询错误，%</translation>
+    </message>
+    <message>
+        <source>Notifications/min</source>
+        <translation>通知/分钟</translation>
     </message>
 </context>
 <context>
@@ -23759,10 +23943,6 @@ Browser: %3</source>
     <message>
         <source>Receivers are not checked: %1</source>
         <translation>未检查接收方：%1</translation>
-    </message>
-    <message>
-        <source>Only a test message tells whether the mail server is reached.</source>
-        <translation>只有测试消息才能确认邮件服务器是否可达。</translation>
     </message>
 </context>
 <context>

@@ -215,4 +215,25 @@ QString lineDifference(const QString &before, const QString &after)
     return shown.join(u'\n');
 }
 
+std::pair<QString, QString> sidesOf(const QString &lines)
+{
+    QStringList before, after;
+    const auto level = [&] {
+        const qsizetype count = std::max(before.size(), after.size());
+        before.resize(count);
+        after.resize(count);
+    };
+    for (const QString &line : lines.split(u'\n')) {
+        const bool isRemoved = line.startsWith(u'-'), isAdded = line.startsWith(u'+');
+        if (!isRemoved && !isAdded)
+            level();
+        if (!isAdded)
+            before.append(line);
+        if (!isRemoved)
+            after.append(line);
+    }
+    level();
+    return {before.join(u'\n'), after.join(u'\n')};
+}
+
 } // namespace mdash::console

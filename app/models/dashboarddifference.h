@@ -28,5 +28,7 @@ struct PartChange
 
 /// Lines that begin with `-`, `+` or a space; `…` stands for equal ones that are left out, and for all beyond 2,000.
 [[nodiscard]] QString lineDifference(const QString &before, const QString &after);
+/// Such lines as the text before and the text after, with empty lines so that what is equal stands level.
+[[nodiscard]] std::pair<QString, QString> sidesOf(const QString &lines);
 
 } // namespace mdash::console

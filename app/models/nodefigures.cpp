@@ -63,4 +63,18 @@ NodePoints growthOf(const NodePoints &counters)
     return growth;
 }
 
+NodePoints sharesOf(const NodePoints &parts, NodePoints wholes)
+{
+    NodePoints shares = parts;
+    for (auto &[node, points] : shares) {
+        const std::vector<QPointF> &all = wholes[node];
+        for (QPointF &point : points) {
+            const auto whole = std::ranges::lower_bound(all, point.x(), {}, &QPointF::x);
+            const bool isThere = whole != all.end() && whole->x() == point.x() && whole->y() > 0;
+            point.setY(isThere ? std::min(1.0, point.y() / whole->y()) : 0); // a query may be counted before its failure is
+        }
+    }
+    return shares;
+}
+
 } // namespace mdash::console

@@ -13,5 +13,7 @@ using NodePoints = std::map<QString, std::vector<QPointF>>;
 
 /// Growth a second of counters; one that fell began anew with its node.
 [[nodiscard]] NodePoints growthOf(const NodePoints &counters);
+/// Each of @p parts over what @p wholes has at its node and time; 0 where that is nothing.
+[[nodiscard]] NodePoints sharesOf(const NodePoints &parts, NodePoints wholes);
 
 } // namespace mdash::console

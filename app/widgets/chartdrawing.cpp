@@ -173,8 +173,19 @@ private:
         for (const double number : numbers)
             ticks.push_back({number, QString::fromStdString(format.format(number).joined())});
         setTicks(*m_value, ticks, m_content.min.value_or(numbers.front()), m_content.max.value_or(numbers.back()));
-        setTicks(*m_time, drawing::timeTicks(m_content.from, m_content.to, std::clamp(width() / 75, 1, 10)),
-                 static_cast<double>(m_content.from), static_cast<double>(m_content.to));
+        placeTimeTicks();
+    }
+    /// Without one whose text would stand out at the right.
+    void placeTimeTicks()
+    {
+        const auto from = static_cast<double>(m_content.from), to = static_cast<double>(m_content.to);
+        auto ticks = drawing::timeTicks(m_content.from, m_content.to, std::clamp(width() / 75, 1, 10));
+        std::erase_if(ticks, [&](const drawing::Tick &tick) {
+            const double room =
+                (to - tick.at) / (to - from) * width() * 0.8 + m_chart->margins().right(); // the values' axis takes the rest
+            return room < fontMetrics().horizontalAdvance(tick.text) / 2.0;
+        });
+        setTicks(*m_time, ticks, from, to);
     }
     void paintAnew()
     {

@@ -29,24 +29,46 @@ ChartLine lineOfNode(const QString &name, int number, const std::vector<QPointF>
     return line;
 }
 
-} // namespace
+const QString messagesMetric = u"md_notify_sent_total"_s; // nodes of older releases refuse the name
 
-NodeCharts::NodeCharts(ClusterClient &client, bool areAll, QWidget *parent) : QWidget(parent), m_client(client), m_hasLegends(areAll)
+std::vector<NodeFigure> figuresFor(NodeCharts::Choice choice)
 {
     using Kind = NodeFigure::Kind;
-    std::vector<NodeFigure> figures{{tr("Requests/s"), "md_http_requests_total", 1, Kind::Counter},
-                                    {tr("Latency p95, ms"), "md_http_request_p95_seconds", 1000, Kind::Time},
-                                    {tr("CPU, %"), "process_cpu_seconds_total", 100, Kind::Counter},
-                                    {tr("Memory, MB"), "process_resident_memory_bytes", 1e-6, Kind::Level}};
-    if (areAll) {
-        figures.push_back({tr("Database statements/s"), "md_db_statements_total", 1, Kind::Counter});
-        figures.push_back({tr("Connections"), "md_http_connections", 1, Kind::Level});
+    const NodeFigure requests{NodeCharts::tr("Requests/s"), "md_http_requests_total", 1, Kind::Counter};
+    const NodeFigure latency{NodeCharts::tr("Latency p95, ms"), "md_http_request_p95_seconds", 1000, Kind::Time};
+    if (choice == NodeCharts::Choice::Overview)
+        return {requests,
+                latency,
+                {NodeCharts::tr("Query errors, %"), "md_query_errors_total", 100, Kind::Share, "md_queries_total"},
+                {NodeCharts::tr("Notifications/min"), messagesMetric.toStdString(), 60, Kind::Counter}};
+    return {requests,
+            latency,
+            {NodeCharts::tr("CPU, %"), "process_cpu_seconds_total", 100, Kind::Counter},
+            {NodeCharts::tr("Memory, MB"), "process_resident_memory_bytes", 1e-6, Kind::Level},
+            {NodeCharts::tr("Database statements/s"), "md_db_statements_total", 1, Kind::Counter},
+            {NodeCharts::tr("Connections"), "md_http_connections", 1, Kind::Level}};
+}
+
+NodePoints pointsOfFigure(const MetricReport &metrics, const NodeFigure &figure)
+{
+    NodePoints points = pointsOf(metrics, figure.metric);
+    switch (figure.kind) {
+    case NodeFigure::Kind::Counter: return growthOf(points);
+    case NodeFigure::Kind::Share: return sharesOf(growthOf(points), growthOf(pointsOf(metrics, figure.whole)));
+    default: return points;
     }
+}
+
+} // namespace
+
+NodeCharts::NodeCharts(ClusterClient &client, Choice choice, QWidget *parent)
+    : QWidget(parent), m_client(client), m_hasLegends(choice == Choice::Node)
+{
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins({});
     grid->setSpacing(10);
-    const int columns = areAll ? 3 : 4;
-    for (int place = 0; const NodeFigure &figure : figures) {
+    const int columns = choice == Choice::Node ? 3 : 4;
+    for (int place = 0; const NodeFigure &figure : figuresFor(choice)) {
         grid->addWidget(makeCard(figure), place / columns, place % columns);
         grid->setColumnStretch(place++ % columns, 1);
     }
@@ -83,14 +105,23 @@ QWidget *NodeCharts::makeCard(const NodeFigure &figure)
 
 void NodeCharts::refresh()
 {
-    const qint64 to = QDateTime::currentMSecsSinceEpoch(), from = to - chartedMs;
+    const qint64 to = QDateTime::currentMSecsSinceEpoch();
     if (to - m_answeredAt < chartStepMs)
         return;
     QStringList names;
     for (const Card &card : m_cards)
-        names.append(QString::fromStdString(card.figure.metric));
-    const QString path = u"/api/cluster/metrics?names=%1&from=%2&to=%3&step=%4"_s.arg(names.join(u',')).arg(from).arg(to).arg(chartStepMs);
-    m_client.ask<MetricReport>({.path = path}, this, [this, to](const Result<MetricReport> &metrics) {
+        names << QString::fromStdString(card.figure.metric) << QString::fromStdString(card.figure.whole);
+    names.removeAll(QString());
+    ask(names, to);
+}
+
+void NodeCharts::ask(const QStringList &names, qint64 to)
+{
+    const QString path =
+        u"/api/cluster/metrics?names=%1&from=%2&to=%3&step=%4"_s.arg(names.join(u',')).arg(to - chartedMs).arg(to).arg(chartStepMs);
+    m_client.ask<MetricReport>({.path = path}, this, [this, names, to](const Result<MetricReport> &metrics) {
+        if (QStringList older = names; !metrics && metrics.error().code == ErrorCode::InvalidInput && older.removeOne(messagesMetric))
+            return ask(older, to);
         if (!metrics)
             return Q_EMIT failed(metrics.error());
         m_answeredAt = to;
@@ -130,9 +161,8 @@ void NodeCharts::drawNext()
 void NodeCharts::draw(const Card &card)
 {
     const NodeFigure &figure = card.figure;
-    NodePoints nodes = pointsOf(m_metrics, figure.metric);
-    if (figure.kind == NodeFigure::Kind::Counter)
-        nodes = growthOf(nodes);
+    const NodePoints nodes = pointsOfFigure(m_metrics, figure);
+    const bool addsUp = figure.kind == NodeFigure::Kind::Level || figure.kind == NodeFigure::Kind::Counter;
     ChartContent content{.from = m_answeredAt - chartedMs, .to = m_answeredAt, .lines = {}, .unit = {.id = "short"}, .min = 0};
     content.hasLegend = m_hasLegends && nodes.size() > 1;
     std::optional<double> newest;
@@ -145,7 +175,7 @@ void NodeCharts::draw(const Card &card)
         if (!isNow || (!m_chosen.isEmpty() && name != m_chosen))
             continue;
         const double value = points.back().y() * figure.factor;
-        newest = figure.kind == NodeFigure::Kind::Time ? std::max(newest.value_or(0), value) : newest.value_or(0) + value;
+        newest = addsUp ? newest.value_or(0) + value : std::max(newest.value_or(0), value);
     }
     card.chart->show(content);
     card.newest->setText(numberText(newest, 1));

@@ -14,12 +14,15 @@ class Chart;
 
 struct NodeFigure
 {
-    enum class Kind { Level, Counter, Time }; // a counter is drawn as its growth a second; times of nodes do not add up
+    /// A counter is drawn as its growth a second, a share as that growth over the growth of `whole`. Times and shares of nodes do not add
+    /// up.
+    enum class Kind { Level, Counter, Time, Share };
 
     QString title;
     std::string metric;
     double factor = 1;
     Kind kind = Kind::Level;
+    std::string whole = {};
 };
 
 /// Key figures of the last hour, a chart each with a line for each node. They share crosshair and zoom.
@@ -28,8 +31,9 @@ class NodeCharts final : public QWidget
     Q_OBJECT
 
 public:
-    /// The four of the overview, and with @p areAll two more in a second row, and legends.
-    NodeCharts(ClusterClient &client, bool areAll, QWidget *parent = nullptr);
+    /// Four of the work that is done, in a row; or six of what it costs a node, in two rows and with legends.
+    enum class Choice { Overview, Node };
+    NodeCharts(ClusterClient &client, Choice choice, QWidget *parent = nullptr);
 
     /// Asks unless the last answer is younger than 15 s.
     void refresh();
@@ -49,6 +53,7 @@ private:
         QLabel *newest = nullptr;
     };
 
+    void ask(const QStringList &names, qint64 to);
     [[nodiscard]] QWidget *makeCard(const NodeFigure &figure);
     /// A chart in each turn of the event loop: all at once would stall it.
     void drawInTurns();

@@ -5,6 +5,7 @@
 #include "widgets/chart.h"
 #include "widgets/colours.h"
 
+#include <QEvent>
 #include <QGridLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -57,11 +58,47 @@ QWidget *drawn(const view::TimeSeriesBody &body, QWidget *parent)
     return chart;
 }
 
-/// A large value whose letters shrink until it fits: with a digit cut off it would be another number.
-class StatLabel : public QLabel
+/// Plain text in the middle, whose colour follows the look.
+class InkedLabel : public QLabel
 {
 public:
-    StatLabel(const QString &value, double scale, QWidget *parent) : QLabel(value, parent), m_largest(font())
+    using Ink = std::function<QColor(const QPalette &)>;
+
+    InkedLabel(const QString &words, Ink ink, QWidget *parent) : QLabel(words, parent), m_ink(std::move(ink))
+    {
+        setTextFormat(Qt::PlainText);
+        setAlignment(Qt::AlignCenter);
+        setForegroundRole(QPalette::WindowText);
+        takeInk();
+    }
+
+protected:
+    void changeEvent(QEvent *event) override
+    {
+        if (event->type() == QEvent::PaletteChange)
+            takeInk();
+        QLabel::changeEvent(event);
+    }
+
+private:
+    void takeInk()
+    {
+        const QColor ink = m_ink(parentWidget()->palette());
+        if (palette().color(QPalette::WindowText) == ink)
+            return;
+        QPalette own;
+        own.setColor(QPalette::WindowText, ink);
+        setPalette(own);
+    }
+
+    Ink m_ink;
+};
+
+/// A large value whose letters shrink until it fits: with a digit cut off it would be another number.
+class StatLabel : public InkedLabel
+{
+public:
+    StatLabel(const QString &value, Ink ink, double scale, QWidget *parent) : InkedLabel(value, std::move(ink), parent), m_largest(font())
     {
         m_largest.setPointSizeF(m_largest.pointSizeF() * scale);
         m_largest.setWeight(QFont::DemiBold);
@@ -88,14 +125,9 @@ QWidget *drawn(const view::StatsBody &body, QWidget *parent)
     const int columns = std::max(1, static_cast<int>(std::ceil(std::sqrt(static_cast<double>(body.items.size())))));
     int place = 0;
     for (const view::StatItem &item : body.items) {
-        auto *label = new StatLabel(text(item.prefix + item.text + item.suffix), body.items.size() > 4 ? 1.3 : 2, stats);
-        label->setTextFormat(Qt::PlainText);
-        label->setAlignment(Qt::AlignCenter);
+        const auto ink = [name = text(item.colour)](const QPalette &palette) { return panelColour(palette, name, true); };
+        auto *label = new StatLabel(text(item.prefix + item.text + item.suffix), ink, body.items.size() > 4 ? 1.3 : 2, stats);
         label->setToolTip(plainTip(text(item.name)));
-        QPalette palette = label->palette();
-        palette.setColor(QPalette::WindowText, panelColour(palette, text(item.colour), true));
-        label->setPalette(palette);
-        label->setForegroundRole(QPalette::WindowText);
         grid->addWidget(label, place / columns, place % columns);
         ++place;
     }
@@ -223,14 +255,11 @@ void PanelCard::setContent(QWidget *content)
 
 void PanelCard::say(const QString &sentence, bool isError)
 {
-    auto *label = new QLabel(sentence, this);
-    label->setTextFormat(Qt::PlainText);
+    const auto ink = [isError](const QPalette &palette) {
+        return isError ? stateColours(palette, State::Down).text : palette.color(QPalette::PlaceholderText);
+    };
+    auto *label = new InkedLabel(sentence, ink, this);
     label->setWordWrap(true);
-    label->setAlignment(Qt::AlignCenter);
-    QPalette palette = label->palette();
-    palette.setColor(QPalette::WindowText, isError ? stateColours(palette, State::Down).text : palette.color(QPalette::PlaceholderText));
-    label->setPalette(palette);
-    label->setForegroundRole(QPalette::WindowText);
     setContent(label);
 }
 

@@ -72,7 +72,7 @@ inline constexpr auto members<ListedInstance> =
 
 struct ListedRuleState
 {
-    QString uid, lastEvaluation;
+    QString uid, title, lastEvaluation;
     double pendingSeconds = 0;
     std::vector<ListedInstance> alerts;
     std::map<QString, qint64> totals; // instances by state
@@ -80,6 +80,7 @@ struct ListedRuleState
 };
 template<>
 inline constexpr auto members<ListedRuleState> = std::tuple{member("uid", &ListedRuleState::uid),
+                                                            member("name", &ListedRuleState::title),
                                                             member("lastEvaluation", &ListedRuleState::lastEvaluation),
                                                             sparse("duration", &ListedRuleState::pendingSeconds),
                                                             sparse("alerts", &ListedRuleState::alerts),

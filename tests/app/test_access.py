@@ -9,6 +9,7 @@ import types
 import pytest
 import requests
 
+from alertscene import threshold_rule
 from cluster import Cluster, own_database_server
 from conftest import begin_step, finish
 from node import PASSWORD, Node
@@ -86,7 +87,12 @@ def test_changes_of_the_audit_log_are_reverted(peopled, tmp_path):
     change("PUT", "/api/folders/named", {"title": "new", "description": "More", "overwrite": True})
     change("POST", "/api/folders/moved/move", {"parentUid": "named"})
     change("PUT", "/api/folders/gone", {"title": "going", "overwrite": True}, "It has been deleted since.")
-    change("DELETE", "/api/folders/gone", None, "")
+    api("DELETE", "/api/folders/gone").raise_for_status()
+    change("POST", "/api/datasources", {"name": "prom", "uid": "prom", "type": "testdata", "access": "proxy"}, "")
+    for uid, outcome in [("back", "Reverted."), ("purged", "It is no longer in the bin.")]:
+        change("POST", "/api/alerting/rules", {"rule": threshold_rule(uid, folderUID="named", isPaused=True)}, "")
+        change("DELETE", f"/api/alerting/rules/{uid}", None, outcome)
+    change("DELETE", "/api/alerting/bin/purged", None, "")
     finish(begin_step("access", "changesOfTheAuditLogAreReverted", peopled, tmp_path, MDASH_REVERTS="\n".join(reverts)))
 
     def stored(path, *names):
@@ -100,6 +106,18 @@ def test_changes_of_the_audit_log_are_reverted(peopled, tmp_path):
     assert stored(f"/api/serviceaccounts/{account}", "role", "isDisabled") == ["Viewer", False]
     assert stored(f"/api/orgs/{org}", "name") == ["Far"]
     assert stored("/api/folders/named", "title", "description") + stored("/api/folders/moved", "parentUid") == ["named", None, None]
+    assert api("GET", "/api/alerting/rules/back").ok
+
+
+def test_a_deletion_of_the_audit_log_leads_to_the_bin(peopled, tmp_path):
+    api = peopled.api()
+    api("POST", "/api/folders", json={"uid": "outer", "title": "Outer"}).raise_for_status()
+    api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "inner", "title": "Inner"}, "folderUid": "outer"}).raise_for_status()
+    api("DELETE", "/api/dashboards/uid/inner").raise_for_status()
+    event = api("GET", "/api/audit?limit=1").json()["events"][0]["id"]
+    api("DELETE", "/api/folders/outer").raise_for_status()
+    finish(begin_step("access", "aDeletedDashboardComesBackWithItsFolder", peopled, tmp_path, MDASH_EVENT=str(event)))
+    assert api("GET", "/api/dashboards/uid/inner").json()["meta"]["folderUid"] == "outer"
 
 
 def test_a_new_user_signs_in_with_the_password_that_was_set(peopled, tmp_path):

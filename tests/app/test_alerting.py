@@ -45,6 +45,20 @@ def test_rules_are_found_paused_deleted_and_edited(scene, tmp_path):
     assert (rule["title"], rule["isPaused"]) == ("Mine", False)
 
 
+def test_instances_of_all_rules_are_listed(scene, tmp_path):
+    run("instancesOfAllRules", scene.node, tmp_path)
+
+
+def test_a_rule_is_made(scene, tmp_path):
+    run("aRuleIsMade", scene.node, tmp_path)
+    [made] = scene.call("GET", "/api/alerting/rules", group="zz")["rules"]
+    rule = scene.call("GET", f"/api/alerting/rules/{made['uid']}")["rule"]
+    scene.call("DELETE", f"/api/alerting/rules/{made['uid']}")
+    assert (rule["labels"], rule["for"]) == ({"team": "new"}, "5m")
+    [instance] = scene.call("POST", "/api/alerting/preview", {"rule": rule})["instances"]
+    assert instance["state"] == "Alerting"
+
+
 def test_a_silence_is_made_extended_and_expired(scene, tmp_path):
     run("silences", scene.node, tmp_path)
     [silence] = scene.call("GET", f"{ALERTMANAGER}/api/v2/silences")

@@ -1,6 +1,7 @@
 """The steps of tst_nodes.cpp."""
 import concurrent.futures
 import socket
+import time
 
 import pytest
 
@@ -35,6 +36,13 @@ def cluster(source):
 
 
 def test_another_node_is_looked_at_drained_and_resumed(cluster, tmp_path):
+    def has_rates():  # which the first chart draws between two points
+        now = int(time.time() * 1000)
+        asked = {"names": "md_http_requests_total", "from": now - 3_600_000, "to": now, "step": 15_000}
+        frames = cluster.nodes[0].api()("GET", "/api/cluster/metrics", params=asked).json()["frames"]
+        return any(len(frame["data"]["values"][0]) > 1 for frame in frames)
+
+    wait_until(has_rates, 60, "two points of a counter", 0.5)
     finish(begin_step("nodes", "anotherNodeIsLookedAtDrainedAndResumed", cluster.nodes[0], tmp_path))
 
 

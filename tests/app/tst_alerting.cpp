@@ -1,6 +1,7 @@
 // The pages of alerting, used as a person does. test_alerting.py sets the scene, and looks at what the nodes stored.
 #include "windowkit.h"
 
+#include <QClipboard>
 #include <QDateTime>
 #include <QFileDialog>
 #include <QListWidget>
@@ -21,7 +22,7 @@ struct Opened : Started
     explicit Opened(const QString &id) : Started({.name = u"lab"_s, .nodes = {nodeUrl()}}, id), window(cluster->window())
     {
         window.resize(1400, 900);
-        for (const char *each : {"rules", "silences", "contact-points", "policies", "ha"}) {
+        for (const char *each : {"rules", "instances", "silences", "contact-points", "policies", "ha"}) {
             for (const RowsView *view : page(QString::fromLatin1(each)).findChildren<RowsView *>())
                 testers.push_back(std::make_unique<QAbstractItemModelTester>(view->model()));
         }
@@ -172,6 +173,50 @@ private Q_SLOTS:
         savePictures(console.window, u"alert-conflict"_s);
         press(page, u"Save over it"_s);
         WAIT_TO_SEE(page, u"|Mine|"_s);
+    }
+
+    void instancesOfAllRules()
+    {
+        const Opened console(u"alerting/instances"_s);
+        Page &page = console.page(u"instances"_s);
+        WAIT_TO_SEE(page, u"Firing|Disk is full|alertname=Disk is full, "_s);
+        QCOMPARE(part<RowsView>(page, u"Instances of all rules"_s).model()->rowCount(), 2);
+        QVERIFY(!action(page, u"Silence…"_s).isEnabled());
+        QVERIFY(choose(page, u"Instances of all rules"_s, u"<b>CPU</b> & more"_s));
+        press(page, u"Copy labels"_s);
+        QVERIFY(QGuiApplication::clipboard()->text().startsWith("alertname=<b>CPU</b> & more, "_L1));
+        press(page, u"Silence…"_s);
+        WAIT_TO_SEE(page, u"Matches one alert now."_s);
+        savePictures(console.window, u"alert-instances"_s);
+        press(page, u"Show the rule"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(part<RowsView>(console.page(u"rules"_s), u"Alert rules"_s).selectedKeys(), QStringList{u"cpu"_s}, 15'000);
+    }
+
+    void aRuleIsMade()
+    {
+        const Opened console(u"alerting/rules"_s);
+        Page &page = console.page(u"rules"_s);
+        WAIT_TO_SEE(page, u"1–100 of 104"_s);
+        press(page, u"New…"_s);
+        WAIT_UNTIL(part<QComboBox>(page, u"Folder"_s).currentText() == "Ops"_L1 && part<QComboBox>(page, u"Data source"_s).count() > 0);
+        part<QComboBox>(page, u"Data source"_s).setCurrentText(u"PROM"_s);
+        press(page, u"Make the rule"_s);
+        WAIT_TO_SEE(page, u"Title is empty."_s);
+        for (const auto &[name, text] : {std::pair("Title", "Lag"), {"Group", "zz"}, {"Query", "memory"}, {"Threshold", "1,000"}})
+            fill(page, QString::fromLatin1(name), QString::fromLatin1(text));
+        press(page, u"Make the rule"_s);
+        WAIT_TO_SEE(page, u"The threshold is “1,000”, expected a number"_s);
+        fill(page, u"Threshold"_s, u"1.5"_s);
+        part<QComboBox>(page, u"Its last value"_s).setCurrentText(u"is below"_s);
+        field(page, u"Label"_s).setText(u"team"_s);
+        field(page, u"Value"_s).setText(u"new"_s);
+        press(page, u"Make the rule"_s);
+        WAIT_TO_SEE(page, u"title"_s); // is taken
+        savePictures(console.window, u"alert-new-rule"_s);
+        fill(page, u"Title"_s, u"<i>Little</i> memory"_s);
+        press(page, u"Make the rule"_s);
+        WAIT_TO_SEE(page, u"|<i>Little</i> memory|Ops › zz|5 min|"_s);
+        QCOMPARE(part<RowsView>(page, u"Alert rules"_s).selectedKeys().size(), 1);
     }
 
     void silences()

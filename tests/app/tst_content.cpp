@@ -165,6 +165,11 @@ private Q_SLOTS:
         versions.selectionModel()->select(versions.rows().index(2, 0), QItemSelectionModel::Select | QItemSelectionModel::Rows);
         WAIT_TO_SEE(console.page, u"Panel <i>CPU</i>|Changed|query A|"_s);
         savePictures(console.window, u"dashboard-versions"_s);
+        const auto &left = part<QPlainTextEdit>(
+            console.page, [](const QPlainTextEdit &each) { return each.isVisible() && each.accessibleName() == "Difference by line"_L1; });
+        QVERIFY(left.toPlainText().contains("\n-"_L1) && !left.toPlainText().contains("\n+"_L1));
+        press(console.page, u"Side by side"_s);
+        QVERIFY(left.toPlainText().contains("\n+"_L1));
         versions.setCurrentIndex(versions.rows().index(2, 0));
         press(console.page, u"Restore…"_s);
         press(console.page, u"Restore"_s);

@@ -121,6 +121,8 @@ private Q_SLOTS:
         auto &page = part<OverviewPage>(console.cluster->window(), [](const OverviewPage &) { return true; });
         QTRY_COMPARE_WITH_TIMEOUT(page.progress(), Page::Progress::Ready, 30'000);
         savePictures(console.cluster->window(), u"overview"_s);
+        for (const QString &said : {u"No licence."_s, u"No rules"_s, u"Query errors, %"_s, u"Notifications/min"_s})
+            WAIT_TO_SEE(page, said);
         const QString file = qEnvironmentVariable("MDASH_PICTURES", console.folder.path()) + u"/overview.pdf"_s;
         page.savePdf(file);
         QTRY_VERIFY_WITH_TIMEOUT(readSmall(file).value_or(QByteArray()).contains("/Subtype /Image"), 30'000);
@@ -129,6 +131,9 @@ private Q_SLOTS:
         auto &map = part<ClusterMap>(page, [](const ClusterMap &) { return true; });
         QTest::mouseClick(&map, Qt::LeftButton, {}, {map.width() / 4, 30});
         QCOMPARE(wanted.value(0), (QVariantList{u"nodes"_s, u"<b>two"_s}));
+        console.cluster->window().go(u"overview"_s);
+        press(page, u"Sessions"_s);
+        QCOMPARE(wanted.value(1), (QVariantList{u"sessions"_s, QString()}));
     }
 
     void aQueryOfAnotherNodeIsCancelled()

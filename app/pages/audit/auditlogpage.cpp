@@ -45,6 +45,7 @@ AuditLogPage::AuditLogPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     body().addWidget(m_revert->banner());
     body().addWidget(splitter, 1);
     connect(m_revert, &RevertQuestion::ended, this, &AuditLogPage::refresh);
+    connect(m_revert, &RevertQuestion::pageWanted, this, &Page::pageWanted);
     connect(m_form, &AuditFilterForm::changed, this, &AuditLogPage::applyFilter);
     connect(m_view, &RowsView::selectionMoved, this, &AuditLogPage::showSelected);
     showEvents();

@@ -1,5 +1,7 @@
 #include "pages/audit/reversal.h"
 
+#include "api/alertrules.h"
+
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -130,11 +132,39 @@ QString reversalImpact(const Revertible &kind, const QStringList &changed, const
     return sentences.join(u' ');
 }
 
+Result<Order> orderToRestoreRule(const QString &uid, const ApiAnswer &answer)
+{
+    return readAnswer<RuleBin>(answer.body.toStdString()).and_then([&uid](const RuleBin &bin) -> Result<Order> {
+        if (std::ranges::find(bin.rules, uid, &RuleBinEntry::uid) == bin.rules.end())
+            return fail(ErrorCode::NotFound, ReversalTexts::tr("It is no longer in the bin."));
+        const QString path = u"/api/alerting/bin/%1/restore"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(uid)));
+        return Order{.about = ReversalTexts::tr("Revert"), .call = ApiCall::order("POST", path), .twice = Order::Twice::FindsNothing};
+    });
+}
+
+/// Of what goes to a bin.
+std::optional<Reversal> reversalOfDeletion(const AuditEvent &event)
+{
+    static const QRegularExpression ofRule(u"^DELETE /api/(alerting/rules|v1/provisioning/alert-rules)/[^/]+$"_s);
+    static const QRegularExpression ofContent(u"^DELETE (/api/dashboards/uid|/api/folders|/apis/.*/(dashboards|folders))/[^/]+$"_s);
+    if (event.action.contains(ofRule))
+        return Reversal{u"/api/alerting/bin"_s, event.orgId, ReversalTexts::tr("The rule comes back from the bin, and is evaluated again."),
+                        [uid = event.object](const ApiAnswer &bin) { return orderToRestoreRule(uid, bin); }};
+    if (event.action.contains(ofContent))
+        return Reversal{
+            {}, event.orgId, ReversalTexts::tr("The bin opens, and says what would come back with it."), {}, u"bin/"_s + event.object};
+    return {};
+}
+
 } // namespace
 
 std::optional<Reversal> reversalOf(const AuditEvent &event)
 {
-    if (event.result != "ok"_L1 || event.object.isEmpty() || !event.before || !event.after)
+    if (event.result != "ok"_L1 || event.object.isEmpty())
+        return {};
+    if (event.action.startsWith("DELETE "_L1))
+        return reversalOfDeletion(event);
+    if (!event.before || !event.after)
         return {};
     const auto kind = std::ranges::find_if(revertibles(), [&event](const Revertible &each) {
         return each.kind == event.kind && event.action.contains(QRegularExpression(QRegularExpression::anchoredPattern(each.action)));

@@ -13,6 +13,8 @@ struct Reversal
     QString impact; // sentences
     /// Of the answer to statePath. Fails if the object has changed since.
     std::function<Result<Order>(const ApiAnswer &)> orderFor;
+    /// Instead of an order: what the page of dashboards shows. Its bin knows which folders and dashboards have to come back, too.
+    QString inBin = {};
 };
 
 /// Nothing unless @p event was done, changed something, and its inverse is known.

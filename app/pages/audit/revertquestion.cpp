@@ -59,7 +59,12 @@ void RevertQuestion::onAnswer()
         if (reversal.orgId != 0 && reversal.orgId != own->id) // the same uid may be another thing there
             return end(
                 fail(ErrorCode::Conflict, tr("It belongs to organisation %1, and you work in %2.").arg(reversal.orgId).arg(own->id)));
-        compareAndOrder(reversal, title);
+        if (reversal.inBin.isEmpty())
+            return compareAndOrder(reversal, title);
+        m_stage = Stage::Idle;
+        m_action->setEnabled(m_reversal.has_value());
+        m_banner->clear();
+        Q_EMIT pageWanted(u"dashboards"_s, reversal.inBin);
     });
 }
 

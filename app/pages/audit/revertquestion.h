@@ -27,6 +27,7 @@ public:
 
 Q_SIGNALS:
     void ended();
+    void pageWanted(const QString &id, const QString &object);
 
 private:
     enum class Stage { Idle, Asking, Working };

@@ -80,7 +80,24 @@ void BinPane::read()
         list(items.value_or(std::vector<BinItem>()));
         if (m_isStale)
             read();
+        else if (items && !m_wanted.isEmpty())
+            askAboutWanted();
     });
+}
+
+void BinPane::offer(const QString &uid)
+{
+    m_wanted = uid;
+    read();
+}
+
+void BinPane::askAboutWanted()
+{
+    const QString uid = std::exchange(m_wanted, {});
+    if (m_view->selectKey(u"dash-db/"_s + uid) || m_view->selectKey(u"dash-folder/"_s + uid))
+        m_restore->click();
+    else
+        m_question->say(State::Warning, {}, tr("%1 is not in the bin.").arg(uid));
 }
 
 void BinPane::list(const std::vector<BinItem> &items)

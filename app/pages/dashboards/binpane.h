@@ -21,6 +21,8 @@ public:
 
     /// All that the cluster has. While it is shown, it reads the bin anew.
     void follow(const std::vector<ContentHit> &hits);
+    /// Selects it once the bin is read, and asks whether to bring it back.
+    void offer(const QString &uid);
 
 Q_SIGNALS:
     void restored();
@@ -33,6 +35,7 @@ protected:
 private:
     void read();
     void list(const std::vector<BinItem> &items);
+    void askAboutWanted();
     void ask();
     void restore();
 
@@ -43,6 +46,7 @@ private:
     Banner *m_question;
     QPushButton *m_restore;
     std::vector<ContentHit> m_hits, m_deleted, m_chosen;
+    QString m_wanted; // uid
     bool m_isReading = false, m_isStale = false;
 };
 

@@ -190,6 +190,10 @@ void DashboardsPage::showTree()
 
 void DashboardsPage::showObject(const QString &object)
 {
+    if (object.startsWith("bin/"_L1)) {
+        showInstead(m_bin);
+        return m_bin->offer(object.section(u'/', 1));
+    }
     const bool isShown = m_view->selectKey(u"dashboard/"_s + object) || m_view->selectKey(u"folder/"_s + object);
     m_wanted = isShown ? QString() : object;
 }

@@ -2,12 +2,8 @@
 
 #include "models/dashboarddifference.h"
 #include "models/offthread.h"
-#include "widgets/colours.h"
+#include "pages/dashboards/differencelines.h"
 #include "widgets/rowsview.h"
-
-#include <QFontDatabase>
-#include <QPlainTextEdit>
-#include <QTextBlock>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -27,19 +23,14 @@ Row changeRow(const PartChange &change)
 
 DifferenceView::DifferenceView(QWidget *parent)
     : QSplitter(Qt::Vertical, parent), m_changes({{u"part"_s, tr("Part")}, {u"change"_s, tr("Change")}, {u"what"_s, tr("What differs")}}),
-      m_view(new RowsView(m_changes, this)), m_lines(new QPlainTextEdit(this))
+      m_view(new RowsView(m_changes, this)), m_lines(new DifferenceLines(this))
 {
     setChildrenCollapsible(false);
     setStretchFactor(1, 1);
     setSizes({130, 200});
     m_view->setAccessibleName(tr("Difference by panel"));
     m_view->setWideColumn(2);
-    m_lines->setAccessibleName(tr("Difference by line"));
-    m_lines->setReadOnly(true);
-    m_lines->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_lines->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_lines->setFont(QFont(QFontDatabase::systemFont(QFontDatabase::FixedFont).family()));
-    connect(m_view, &RowsView::selectionMoved, this, &DifferenceView::showLines);
+    connect(m_view, &RowsView::selectionMoved, this, [this] { m_lines->setLines(m_view->selectedValues().value(0).toString()); });
 }
 
 void DifferenceView::say(const QString &sentence)
@@ -47,7 +38,7 @@ void DifferenceView::say(const QString &sentence)
     ++m_question;
     m_changes.setRows({});
     m_view->setEmptyText(sentence);
-    m_lines->clear();
+    m_lines->setLines({});
 }
 
 void DifferenceView::compare(std::string before, std::string after)
@@ -72,29 +63,6 @@ void DifferenceView::list(const std::vector<Row> &rows)
     m_changes.setRows(rows);
     if (m_view->selectedKeys().isEmpty())
         m_view->selectKey(m_view->rows().index(0, 0).data(KeyedModel::KeyRole).toString());
-}
-
-void DifferenceView::showLines()
-{
-    m_lines->setPlainText(m_view->selectedValues().value(0).toString());
-    QList<QTextEdit::ExtraSelection> marks;
-    for (QTextBlock block = m_lines->document()->begin(); block.isValid(); block = block.next()) {
-        const bool isAdded = block.text().startsWith(u'+');
-        if (!isAdded && !block.text().startsWith(u'-'))
-            continue;
-        QTextCharFormat format;
-        format.setBackground(stateColours(palette(), isAdded ? State::Ok : State::Down).ground);
-        format.setProperty(QTextFormat::FullWidthSelection, true);
-        marks.append({QTextCursor(block), format});
-    }
-    m_lines->setExtraSelections(marks);
-}
-
-void DifferenceView::changeEvent(QEvent *event)
-{
-    if (event->type() == QEvent::PaletteChange)
-        showLines();
-    QSplitter::changeEvent(event);
 }
 
 } // namespace mdash::console

@@ -4,10 +4,9 @@
 
 #include <QSplitter>
 
-class QPlainTextEdit;
-
 namespace mdash::console {
 
+class DifferenceLines;
 class RowsView;
 
 /// How two dashboards differ: panel by panel, and the lines of the one that is selected.
@@ -25,15 +24,10 @@ public:
     /// Instead of a difference.
     void say(const QString &sentence);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
-    void showLines();
-
     KeyedModel m_changes;
     RowsView *m_view;
-    QPlainTextEdit *m_lines;
+    DifferenceLines *m_lines;
     int m_question = 0; // the newest; results of older ones are dropped
 };
 

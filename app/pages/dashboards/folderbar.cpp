@@ -2,8 +2,8 @@
 
 #include "api/contentdetails.h"
 #include "models/dashboardfolders.h"
-#include "pages/dashboards/folderchoice.h"
 #include "widgets/banner.h"
+#include "widgets/folderchoice.h"
 #include "widgets/page.h"
 
 #include <QComboBox>

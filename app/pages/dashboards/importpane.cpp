@@ -1,8 +1,8 @@
 #include "pages/dashboards/importpane.h"
 
 #include "models/offthread.h"
-#include "pages/dashboards/folderchoice.h"
 #include "widgets/banner.h"
+#include "widgets/folderchoice.h"
 #include "widgets/page.h"
 #include "widgets/rowsview.h"
 

@@ -3,7 +3,7 @@
 #include "models/dashboardfolders.h"
 #include "models/dashboardrows.h"
 #include "models/dashboardtext.h"
-#include "pages/dashboards/folderchoice.h"
+#include "widgets/folderchoice.h"
 #include "widgets/page.h"
 
 #include <QComboBox>

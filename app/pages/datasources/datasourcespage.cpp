@@ -1,9 +1,9 @@
 #include "pages/datasources/datasourcespage.h"
 
 #include "models/orders.h"
+#include "models/sourcekinds.h"
 #include "pages/datasources/querybox.h"
 #include "pages/datasources/sourceform.h"
-#include "pages/datasources/sourcekinds.h"
 #include "widgets/banner.h"
 #include "widgets/filterbar.h"
 #include "widgets/icons.h"

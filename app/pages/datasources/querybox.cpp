@@ -2,7 +2,7 @@
 
 #include "client/servertext.h"
 #include "models/offthread.h"
-#include "pages/datasources/sourcekinds.h"
+#include "models/sourcekinds.h"
 #include "panels/upgrade/jsontree.h"
 #include "widgets/panelcard.h"
 #include "widgets/rangechoice.h"
@@ -59,14 +59,12 @@ std::string QueryBox::requestBody() const
     const SourceKind kind = sourceKindOf(m_source.type);
     const std::string form = m_form->currentData().toString().toStdString();
     const QString text = m_query->text().isEmpty() ? kind.queryExample : m_query->text();
-    const JsonTree source = JsonTree::object({{"uid", m_source.uid.toStdString()}, {"type", m_source.type.toStdString()}});
-    JsonTree query = JsonTree::object({{"refId", "A"}, {"datasource", source}, {"rawQuery", true}, {kind.queryMember, text.toStdString()}});
-    query.set("format", form == "table" ? "table" : "time_series");
+    JsonTree query = sourceQuery(m_source, text, form == "table" ? "table" : "time_series");
     if (form == "logs" && kind.queryMember == "query")
         query.set("metrics", JsonTree::array({JsonTree::object({{"id", "1"}, {"type", "logs"}})}));
     const JsonTree place = JsonTree::object({{"x", 0}, {"y", 0}, {"w", 24}, {"h", 8}});
-    const JsonTree panel =
-        JsonTree::object({{"id", 1}, {"type", form}, {"gridPos", place}, {"datasource", source}, {"targets", JsonTree::array({query})}});
+    const JsonTree panel = JsonTree::object(
+        {{"id", 1}, {"type", form}, {"gridPos", place}, {"datasource", query["datasource"]}, {"targets", JsonTree::array({query})}});
     return JsonTree::object(
                {{"from", m_range->currentData().toString().toStdString()},
                 {"to", "now"},

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/datasources/sourcekinds.h"
+#include "models/sourcekinds.h"
 #include "panels/upgrade/jsontree.h"
 
 #include <QWidget>

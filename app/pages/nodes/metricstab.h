@@ -9,7 +9,7 @@ namespace mdash::console {
 class MetricsTab final : public NodeTab
 {
 public:
-    MetricsTab(ClusterClient &client, QWidget *parent) : NodeTab(parent), m_charts(new NodeCharts(client, true, this))
+    MetricsTab(ClusterClient &client, QWidget *parent) : NodeTab(parent), m_charts(new NodeCharts(client, NodeCharts::Choice::Node, this))
     {
         body().addWidget(m_charts, 1);
         connect(m_charts, &NodeCharts::failed, this, &MetricsTab::sayProblem);

@@ -2,6 +2,7 @@
 
 #include "client/servertext.h"
 #include "models/clusterrows.h"
+#include "pages/overview/clustersummary.h"
 #include "pages/overview/paperreport.h"
 #include "widgets/banner.h"
 #include "widgets/clustermap.h"
@@ -20,9 +21,10 @@ namespace mdash::console {
 
 OverviewPage::OverviewPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent)
     : Page({u"overview"_s, tr("Overview"), {}, u"gauge"_s}, parent), m_client(client), m_news(news), m_jobs(jobs),
-      m_health(new Banner(this)), m_map(new ClusterMap(this)), m_charts(new NodeCharts(client, false, this)), m_nodes(nodeColumns()),
-      m_findings(findingColumns()), m_events(eventColumns()), m_nodesView(new RowsView(m_nodes, this)),
-      m_findingsView(new RowsView(m_findings, this)), m_eventsView(new RowsView(m_events, this))
+      m_health(new Banner(this)), m_map(new ClusterMap(this)), m_summary(new ClusterSummary(client, this)),
+      m_charts(new NodeCharts(client, NodeCharts::Choice::Overview, this)), m_nodes(nodeColumns()), m_findings(findingColumns()),
+      m_events(eventColumns()), m_nodesView(new RowsView(m_nodes, this)), m_findingsView(new RowsView(m_findings, this)),
+      m_eventsView(new RowsView(m_events, this))
 {
     m_nodesView->setWideColumn(1);
     m_nodesView->setAccessibleName(tr("Nodes"));
@@ -36,17 +38,23 @@ OverviewPage::OverviewPage(ClusterClient &client, ClusterNews &news, Jobs &jobs,
         view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
     m_findingsView->hide();
     body().addLayout(makeHead());
-    body().addWidget(m_map);
+    auto *top = new QHBoxLayout;
+    top->setSpacing(16);
+    top->addWidget(m_map, 1);
+    top->addWidget(m_summary);
+    body().addLayout(top);
     body().addWidget(m_charts);
     body().addWidget(m_nodesView);
     body().addWidget(m_findingsView);
     body().addWidget(m_eventsView, 1);
     connect(&news, &ClusterNews::changed, this, &OverviewPage::follow);
     connect(m_charts, &NodeCharts::failed, this, &OverviewPage::setFailed);
-    connect(m_charts, &NodeCharts::answered, this, [this] {
-        if (m_news.cluster())
-            setReady();
+    connect(m_charts, &NodeCharts::answered, this, &OverviewPage::noteAnswer);
+    connect(m_summary, &ClusterSummary::answered, this, [this] {
+        if (progress() == Progress::Loading)
+            noteAnswer();
     });
+    connect(m_summary, &ClusterSummary::pageWanted, this, [this](const QString &id) { Q_EMIT pageWanted(id, {}); });
     followNodes();
 }
 
@@ -72,6 +80,7 @@ void OverviewPage::savePdf(const QString &path)
     report.addText(answeredAt() > 0 ? tr("As %1 saw it on %2.").arg(m_client.state().nodeName, time) : tr("No answer."));
     report.addText(m_health->accessibleName());
     report.addPicture(*m_map);
+    report.addPicture(*m_summary);
     report.addPicture(*m_charts);
     for (const RowsView *view : {m_nodesView, m_findingsView, m_eventsView})
         report.addTable(view->accessibleName(), view->rows());
@@ -106,6 +115,7 @@ void OverviewPage::refresh()
 {
     m_news.refresh();
     m_charts->refresh();
+    m_summary->refresh();
     m_client.ask<EventList>({.path = u"/api/cluster/events?limit=50"_s}, this, [this](const Result<EventList> &events) {
         if (events)
             m_events.setRows(eventRows(*events));
@@ -117,7 +127,12 @@ void OverviewPage::follow()
     if (m_news.error())
         return setFailed(*m_news.error());
     showCluster(*m_news.cluster());
-    if (m_charts->hasAnswer())
+    noteAnswer();
+}
+
+void OverviewPage::noteAnswer()
+{
+    if (m_news.cluster() && m_charts->hasAnswer() && m_summary->hasAnswers())
         setReady();
 }
 

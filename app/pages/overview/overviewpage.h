@@ -7,10 +7,11 @@
 namespace mdash::console {
 
 class ClusterMap;
+class ClusterSummary;
 class NodeCharts;
 class RowsView;
 
-/// How the cluster is: a sentence, its nodes, their figures over the last hour, and what happened last.
+/// How the cluster is: a sentence, its nodes, a summary, their figures over the last hour, and what happened last.
 class OverviewPage final : public Page
 {
     Q_OBJECT
@@ -27,6 +28,7 @@ public:
 private:
     [[nodiscard]] QLayout *makeHead();
     void follow();
+    void noteAnswer();
     void followNodes();
     void showCluster(const ClusterReport &cluster);
 
@@ -35,6 +37,7 @@ private:
     Jobs &m_jobs;
     Banner *m_health;
     ClusterMap *m_map;
+    ClusterSummary *m_summary;
     NodeCharts *m_charts;
     KeyedModel m_nodes, m_findings, m_events;
     RowsView *m_nodesView, *m_findingsView, *m_eventsView;

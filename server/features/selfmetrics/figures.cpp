@@ -35,6 +35,7 @@ constexpr std::array table{
     Figure{23, "md_worker_queue_length", "", "Requests that wait for a worker.", "md_worker_queue_length", Sum},
     Figure{24, "md_http_refused_connections_total", "", "Connections closed at once because a limit was reached.",
            "md_http_refused_connections_total", Sum},
+    Figure{25, "md_notify_sent_total", "", "Messages that receivers took from this node.", "md_notify_sent_total", Sum},
 };
 
 } // namespace

@@ -103,6 +103,11 @@ private Q_SLOTS:
         QVERIFY(changesBetween(R"({"title":"t","panels":[]})", with("New")));
     }
 
+    void sidesOf_keepsEqualLinesLevel()
+    {
+        QCOMPARE(sidesOf(u"…\n 1\n-2\n-3\n+x\n 4\n+y"_s), std::pair(u"…\n 1\n-2\n-3\n 4\n"_s, u"…\n 1\n+x\n\n 4\n+y"_s));
+    }
+
     void lineDifference_leavesOutWhatIsFarAway()
     {
         QCOMPARE(lineDifference(u"1\n2\n3\n4\n5\n6"_s, u"1\n2\n3\n4\nx\n6"_s), u"…\n 2\n 3\n 4\n-5\n+x\n 6"_s);

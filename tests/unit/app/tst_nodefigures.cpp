@@ -47,6 +47,13 @@ private Q_SLOTS:
         QCOMPARE(growth.at(u"a"_s), (std::vector<QPointF>{{10'000, 5}, {20'000, 3}}));
     }
 
+    void sharesOf_isNothingWhereNothingHappened()
+    {
+        const NodePoints shares = sharesOf({{u"a"_s, {{1, 1}, {2, 0}, {3, 9}, {4, 1}}}}, {{u"a"_s, {{1, 4}, {2, 0}, {3, 8}}}});
+
+        QCOMPARE(shares.at(u"a"_s), (std::vector<QPointF>{{1, 0.25}, {2, 0}, {3, 1}, {4, 0}}));
+    }
+
     void growthOf_leavesOutAStepThatIsNotOver()
     {
         const NodePoints growth = growthOf({{u"a"_s, {{0, 0}, {10'000, 10}, {11'000, 10}}}});

@@ -26,6 +26,14 @@ QString matcherSignOf(const ListedMatcher &matcher)
     return matcher.isRegex ? (matcher.isEqual ? u"=~"_s : u"!~"_s) : (matcher.isEqual ? u"="_s : u"!="_s);
 }
 
+std::vector<ListedMatcher> matchersOfLabels(const std::map<std::string, std::string> &labels)
+{
+    std::vector<ListedMatcher> all;
+    for (const auto &[name, value] : labels)
+        all.push_back({QString::fromStdString(name), QString::fromStdString(value)});
+    return all;
+}
+
 ListedMatcher listedMatcherOf(const QString &name, const QString &sign, const QString &value)
 {
     return {name, value, sign.endsWith(u'~'), !sign.startsWith(u'!')};

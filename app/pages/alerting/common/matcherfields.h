@@ -13,6 +13,8 @@ namespace mdash::console {
 /// `=`, `!=`, `=~` or `!~`.
 [[nodiscard]] QString matcherSignOf(const ListedMatcher &matcher);
 [[nodiscard]] ListedMatcher listedMatcherOf(const QString &name, const QString &sign, const QString &value);
+/// Those that take an alert with all of @p labels.
+[[nodiscard]] std::vector<ListedMatcher> matchersOfLabels(const std::map<std::string, std::string> &labels);
 /// `team=~"db|web"`, for people and for the `filter` of a request.
 [[nodiscard]] QString listedMatcherText(const ListedMatcher &matcher);
 

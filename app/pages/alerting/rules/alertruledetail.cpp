@@ -3,6 +3,7 @@
 #include "client/servertext.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingwidgets.h"
+#include "pages/alerting/common/matcherfields.h"
 #include "pages/alerting/rules/alertrulehistory.h"
 #include "widgets/banner.h"
 
@@ -131,10 +132,7 @@ std::vector<ListedMatcher> AlertRuleDetail::matchers() const
 {
     if (!instance())
         return {{u"__alert_rule_uid__"_s, m_rule.uid}};
-    std::vector<ListedMatcher> all;
-    for (const auto &[name, value] : labels())
-        all.push_back({QString::fromStdString(name), QString::fromStdString(value)});
-    return all;
+    return matchersOfLabels(labels());
 }
 
 } // namespace mdash::console

@@ -7,6 +7,7 @@
 #include "pages/alerting/rules/alertruledetail.h"
 #include "pages/alerting/rules/alertruleeditor.h"
 #include "pages/alerting/rules/alertrulesearch.h"
+#include "pages/alerting/rules/newruleform.h"
 #include "pages/alerting/silences/silenceform.h"
 #include "widgets/icons.h"
 
@@ -43,8 +44,8 @@ QString titlesOf(const std::vector<RuleListEntry> &rules)
 AlertRulesPage::AlertRulesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"alerting/rules"_s, tr("Rules"), tr("Alerting"), u"bell"_s}, parent), m_client(client), m_jobs(jobs),
       m_search(new AlertRuleSearch(this)), m_notice(new AlertingNotice(this)), m_silence(new SilenceForm(client, jobs, this)),
-      m_list(new AlertRuleList(this)), m_below(new QStackedWidget(this)), m_detail(new AlertRuleDetail(client, this)),
-      m_editor(new AlertRuleEditor(client, jobs, this))
+      m_newRule(new NewRuleForm(client, jobs, this)), m_list(new AlertRuleList(this)), m_below(new QStackedWidget(this)),
+      m_detail(new AlertRuleDetail(client, this)), m_editor(new AlertRuleEditor(client, jobs, this))
 {
     m_below->addWidget(m_detail);
     m_below->addWidget(m_editor);
@@ -57,9 +58,16 @@ AlertRulesPage::AlertRulesPage(ClusterClient &client, Jobs &jobs, QWidget *paren
     makeActs();
     body().addWidget(m_notice);
     body().addWidget(m_silence);
+    body().addWidget(m_newRule);
     body().addWidget(splitter, 1);
     connect(m_search, &AlertRuleSearch::changed, this, &AlertRulesPage::refresh);
     connect(m_silence, &SilenceForm::made, this, &AlertRulesPage::refresh);
+    connect(m_newRule, &NewRuleForm::made, this, [this](const QString &uid) {
+        m_list->view().setFocus();
+        m_wanted = uid;
+        m_wasSought = false;
+        refresh();
+    });
     connect(m_detail, &AlertRuleDetail::messageWanted, this, [this](const QString &nkey) { Q_EMIT pageWanted(u"alerting/ha"_s, nkey); });
     connect(m_list, &AlertRuleList::selectionMoved, this, [this] {
         const auto rules = selected();
@@ -76,6 +84,11 @@ AlertRulesPage::AlertRulesPage(ClusterClient &client, Jobs &jobs, QWidget *paren
 
 void AlertRulesPage::makeActs()
 {
+    QAction *make = changesCluster(addAction(icon(u"plus"_s), tr("New…"), this, [this] {
+        const auto rules = selected();
+        const RuleListEntry beside = rules.empty() ? RuleListEntry() : rules.front();
+        m_newRule->open(beside.folderUid, beside.group);
+    }));
     m_makeSilence = changesCluster(addAction(icon(u"bell-off"_s), tr("Silence…"), this, [this] { m_silence->open(m_detail->matchers()); }));
     m_pause = changesCluster(addAction(icon(u"pause"_s), tr("Pause"), this, [this] { setPaused(true); }));
     m_resume = changesCluster(addAction(icon(u"play"_s), tr("Resume"), this, [this] { setPaused(false); }));
@@ -86,7 +99,7 @@ void AlertRulesPage::makeActs()
     m_copyLabels = addAction(icon(u"copy"_s), tr("Copy labels"), this,
                              [this] { QGuiApplication::clipboard()->setText(alertLabelsText(m_detail->labels())); });
     auto *row = new QHBoxLayout;
-    addAlertingButtons(*row, {m_makeSilence, m_pause, m_resume, m_edit, m_delete, m_dashboard, m_copyLabels});
+    addAlertingButtons(*row, {make, m_makeSilence, m_pause, m_resume, m_edit, m_delete, m_dashboard, m_copyLabels});
     row->addStretch();
     body().addLayout(row);
 }

@@ -13,6 +13,7 @@ class AlertRuleDetail;
 class AlertRuleEditor;
 class AlertRuleList;
 class AlertRuleSearch;
+class NewRuleForm;
 class SilenceForm;
 
 /// The alert rules, a page at a time, and what is done with them. Its objects are their uids.
@@ -50,6 +51,7 @@ private:
     AlertRuleSearch *m_search;
     AlertingNotice *m_notice;
     SilenceForm *m_silence;
+    NewRuleForm *m_newRule;
     AlertRuleList *m_list;
     QStackedWidget *m_below;
     AlertRuleDetail *m_detail;

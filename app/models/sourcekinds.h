@@ -1,5 +1,8 @@
 #pragma once
 
+#include "api/contentdetails.h"
+#include "panels/upgrade/jsontree.h"
+
 #include <QStringList>
 
 #include <vector>
@@ -31,6 +34,9 @@ struct SourceKind
 [[nodiscard]] std::vector<SourceKind> sourceKinds();
 /// Also by another name of the type; one with an address alone for an unknown type.
 [[nodiscard]] SourceKind sourceKindOf(const QString &type);
+
+/// The query A of @p source that one line of @p text makes. @p format: `time_series` or `table`.
+[[nodiscard]] JsonTree sourceQuery(const ListedSource &source, const QString &text, const char *format);
 
 [[nodiscard]] QString dataSourcePath(const QString &uid);
 

@@ -1,4 +1,4 @@
-#include "pages/datasources/sourcekinds.h"
+#include "models/sourcekinds.h"
 
 #include "panels/queries/datasourcelist.h"
 
@@ -76,6 +76,15 @@ SourceKind sourceKindOf(const QString &type)
             return kind;
     }
     return {type, type, "expr", {}, KindTable::fieldsAt({}, {}, {})};
+}
+
+JsonTree sourceQuery(const ListedSource &source, const QString &text, const char *format)
+{
+    return JsonTree::object({{"refId", "A"},
+                             {"datasource", JsonTree::object({{"uid", source.uid.toStdString()}, {"type", source.type.toStdString()}})},
+                             {"rawQuery", true},
+                             {sourceKindOf(source.type).queryMember, text.toStdString()},
+                             {"format", format}});
 }
 
 QString dataSourcePath(const QString &uid)

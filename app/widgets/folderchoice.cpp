@@ -1,4 +1,4 @@
-#include "pages/dashboards/folderchoice.h"
+#include "widgets/folderchoice.h"
 
 #include "models/dashboardfolders.h"
 

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "api/alertmanageranswers.h"
+#include "client/clusterclient.h"
+#include "models/jobs.h"
+#include "widgets/page.h"
+
+namespace mdash::console {
+
+class FilterBar;
+class RowsView;
+class SilenceForm;
+
+/// What is not normal, of all rules in one list.
+class InstancesPage final : public Page
+{
+    Q_OBJECT
+
+public:
+    InstancesPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
+
+    void refresh() override;
+
+private:
+    void makeActs(FilterBar &bar);
+    void showInstances(const ListedRuleStates &states, const std::vector<ListedAlert> &quiet);
+    void enableActs();
+
+    ClusterClient &m_client;
+    KeyedModel m_rows;
+    RowsView *m_view;
+    SilenceForm *m_silence;
+    Banner *m_cut;
+    QList<QAction *> m_actsOnOne;
+    bool m_isAsking = false, m_isStale = false;
+};
+
+} // namespace mdash::console

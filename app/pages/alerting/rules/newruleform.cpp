@@ -1,0 +1,202 @@
+#include "pages/alerting/rules/newruleform.h"
+
+#include "models/orders.h"
+#include "models/sourcekinds.h"
+#include "pages/alerting/common/alertingpaths.h"
+#include "pages/alerting/common/alertingwidgets.h"
+#include "pages/alerting/common/matcherfields.h"
+#include "widgets/banner.h"
+#include "widgets/folderchoice.h"
+#include "widgets/icons.h"
+#include "widgets/page.h"
+
+#include <QComboBox>
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QShortcut>
+#include <QUuid>
+
+#include <cmath>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash::console {
+namespace {
+
+JsonTree ruleStep(const char *refId, const std::string &sourceUid, const JsonTree &model)
+{
+    const JsonTree tenMinutes = JsonTree::object({{"from", 600}, {"to", 0}});
+    return JsonTree::object({{"refId", refId}, {"datasourceUid", sourceUid}, {"relativeTimeRange", tenMinutes}, {"model", model}});
+}
+
+/// With a point, or with the decimal sign of the language. Separators of thousands are refused: `1,000` would have two meanings.
+std::optional<double> typedThreshold(const QString &text)
+{
+    for (QLocale locale : {QLocale::c(), QLocale()}) {
+        locale.setNumberOptions(QLocale::RejectGroupSeparator);
+        bool isNumber = false;
+        if (const double value = locale.toDouble(text, &isNumber); isNumber && std::isfinite(value))
+            return value;
+    }
+    return {};
+}
+
+} // namespace
+
+NewRuleForm::NewRuleForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
+    : QFrame(parent), m_client(client), m_jobs(jobs), m_title(new QLineEdit(this)), m_group(new QLineEdit(this)),
+      m_query(new QLineEdit(this)), m_threshold(new QLineEdit(this)), m_pending(new QLineEdit(u"5m"_s, this)),
+      m_folder(new QComboBox(this)), m_source(new QComboBox(this)), m_comparison(new QComboBox(this)),
+      m_labels(new MatcherFields(MatcherFields::Kind::Labels, this)), m_problem(new Banner(this)),
+      m_submit(changesCluster(new QPushButton(icon(u"save"_s), tr("Make the rule"), this)))
+{
+    auto *cancel = new QPushButton(tr("Cancel"), this);
+    auto *buttons = new QHBoxLayout;
+    buttons->addStretch();
+    buttons->addWidget(m_submit);
+    buttons->addWidget(cancel);
+    auto *layout = new QGridLayout(this);
+    layout->addWidget(alertingHeading(tr("New rule"), this), 0, 0);
+    layout->addWidget(alertingText(tr("Labels, by which policies route its alerts"), this), 0, 1);
+    layout->addLayout(makeFields(), 1, 0, 2, 1);
+    layout->addWidget(m_labels, 1, 1, Qt::AlignTop);
+    layout->addLayout(buttons, 2, 1, Qt::AlignBottom);
+    layout->addWidget(m_problem, 3, 0, 1, 2);
+    layout->setColumnStretch(0, 1);
+    layout->setColumnStretch(1, 1);
+    layout->setHorizontalSpacing(16);
+    setFrameShape(StyledPanel);
+    m_labels->setMatchers({});
+    connect(m_submit, &QPushButton::clicked, this, &NewRuleForm::submit);
+    connect(cancel, &QPushButton::clicked, this, &QWidget::hide);
+    connect(m_source, &QComboBox::currentIndexChanged, this,
+            [this] { m_query->setPlaceholderText(sourceKindOf(m_source->currentData().toString()).queryExample); });
+    new QShortcut(Qt::Key_Escape, this, this, &QWidget::hide, Qt::WidgetWithChildrenShortcut);
+    new QShortcut(QKeySequence::Save, this, m_submit, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
+    hide();
+}
+
+QLayout *NewRuleForm::makeFields()
+{
+    m_comparison->addItem(tr("is above"), u"gt"_s);
+    m_comparison->addItem(tr("is below"), u"lt"_s);
+    const std::pair<QString, QWidget *> fields[] = {{tr("Title"), m_title},         {tr("Folder"), m_folder},
+                                                    {tr("Group"), m_group},         {tr("Data source"), m_source},
+                                                    {tr("Query"), m_query},         {tr("Its last value"), m_comparison},
+                                                    {tr("Threshold"), m_threshold}, {tr("For"), m_pending}};
+    auto *form = new QFormLayout;
+    form->setSpacing(6);
+    QWidget *before = nullptr;
+    for (const auto &[name, field] : fields) {
+        field->setAccessibleName(name);
+        form->addRow(name, field);
+        if (before)
+            setTabOrder(before, field);
+        before = field;
+    }
+    return form;
+}
+
+void NewRuleForm::open(const QString &folderUid, const QString &group)
+{
+    if (m_uid.isEmpty())
+        m_uid = QUuid::createUuid().toString(QUuid::Id128);
+    if (!group.isEmpty())
+        m_group->setText(group);
+    m_problem->clear();
+    show();
+    m_title->setFocus();
+    askChoices(folderUid);
+}
+
+void NewRuleForm::askChoices(const QString &folderUid)
+{
+    using Hits = std::vector<ContentHit>;
+    using Sources = std::vector<ListedSource>;
+    m_client.ask<Hits>({.path = u"/api/search?type=dash-folder&limit=5000"_s}, this, [this, folderUid](const Result<Hits> &folders) {
+        if (!folders)
+            return refuse(folders.error().detail, m_folder);
+        offerFolders(*m_folder, *folders);
+        m_folder->removeItem(0); // no rule stands at the top level
+        if (const int proposed = m_folder->findData(folderUid); proposed >= 0)
+            m_folder->setCurrentIndex(proposed);
+    });
+    m_client.ask<Sources>({.path = u"/api/datasources"_s}, this, [this](const Result<Sources> &sources) {
+        sources ? offerSources(*sources) : refuse(sources.error().detail, m_source);
+    });
+}
+
+void NewRuleForm::offerSources(const std::vector<ListedSource> &sources)
+{
+    const QString chosen = m_source->currentText();
+    m_sources = sources;
+    m_source->clear();
+    for (const ListedSource &source : sources) {
+        m_source->addItem(source.name, source.type);
+        if (chosen.isEmpty() ? source.isDefault : source.name == chosen)
+            m_source->setCurrentIndex(m_source->count() - 1);
+    }
+}
+
+std::string NewRuleForm::definition(double threshold) const
+{
+    const ListedSource &source = m_sources.at(static_cast<std::size_t>(m_source->currentIndex()));
+    const JsonTree evaluator =
+        JsonTree::object({{"type", m_comparison->currentData().toString().toStdString()}, {"params", JsonTree::array({threshold})}});
+    const JsonTree conditions = JsonTree::array({JsonTree::object({{"evaluator", evaluator}})});
+    const JsonTree steps = JsonTree::array(
+        {ruleStep("A", source.uid.toStdString(), sourceQuery(source, m_query->text(), "time_series")),
+         ruleStep("B", "__expr__", JsonTree::object({{"type", "reduce"}, {"expression", "A"}, {"reducer", "last"}})),
+         ruleStep("C", "__expr__", JsonTree::object({{"type", "threshold"}, {"expression", "B"}, {"conditions", conditions}}))});
+    JsonTree labels = JsonTree::object();
+    for (const ListedMatcher &label : m_labels->matchers())
+        labels.set(label.name.toStdString(), label.value.toStdString());
+    const JsonTree rule = JsonTree::object({{"uid", m_uid.toStdString()},
+                                            {"title", m_title->text().trimmed().toStdString()},
+                                            {"folderUID", m_folder->currentData().toString().toStdString()},
+                                            {"ruleGroup", m_group->text().trimmed().toStdString()},
+                                            {"for", m_pending->text().trimmed().toStdString()},
+                                            {"labels", labels},
+                                            {"condition", "C"},
+                                            {"data", steps}});
+    return JsonTree::object({{"rule", rule}}).json();
+}
+
+void NewRuleForm::submit()
+{
+    for (QLineEdit *field : {m_title, m_group, m_query}) {
+        if (field->text().trimmed().isEmpty())
+            return refuse(tr("%1 is empty.").arg(field->accessibleName()), field);
+    }
+    if (m_folder->currentIndex() < 0 || m_source->currentIndex() < 0)
+        return refuse(tr("A rule needs a folder and a data source. Make them on their pages first."), m_folder);
+    const auto threshold = typedThreshold(m_threshold->text());
+    if (!threshold)
+        return refuse(tr("The threshold is “%1”, expected a number such as 90 or 0.5.").arg(m_threshold->text()), m_threshold);
+    if (std::exchange(m_isSending, true))
+        return;
+    m_problem->clear();
+    const Order order{.about = m_title->text(),
+                      .call = ApiCall::order("POST", u"/api/alerting/rules"_s, definition(*threshold)),
+                      .proof = OrderProof{alertRulePath(m_uid), [](const ApiAnswer &) { return true; }, OrderProof::Before::Welcome}};
+    runOrders(m_client, m_jobs, this, tr("Make the rule %1").arg(m_title->text()), {order}, [this](const OrderResults &results) {
+        m_isSending = false;
+        if (results.empty() || !results.front())
+            return refuse(results.empty() ? tr("Cancelled") : results.front().error().detail, m_submit);
+        m_title->clear();
+        hide();
+        Q_EMIT made(std::exchange(m_uid, {}));
+    });
+}
+
+void NewRuleForm::refuse(const QString &sentence, QWidget *field)
+{
+    m_problem->say(State::Down, {}, sentence);
+    field->setFocus();
+}
+
+} // namespace mdash::console
+
+#include "moc_newruleform.cpp"
