@@ -211,7 +211,7 @@ private Q_SLOTS:
         field(page, u"Label"_s).setText(u"team"_s);
         field(page, u"Value"_s).setText(u"new"_s);
         press(page, u"Make the rule"_s);
-        WAIT_TO_SEE(page, u"title"_s); // is taken
+        WAIT_TO_SEE(page, u"a rule \"Lag\" exists in this folder already"_s);
         savePictures(console.window, u"alert-new-rule"_s);
         fill(page, u"Title"_s, u"<i>Little</i> memory"_s);
         press(page, u"Make the rule"_s);

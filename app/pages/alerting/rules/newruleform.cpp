@@ -54,6 +54,7 @@ NewRuleForm::NewRuleForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
 {
     auto *cancel = new QPushButton(tr("Cancel"), this);
     auto *buttons = new QHBoxLayout;
+    buttons->setSpacing(6);
     buttons->addStretch();
     buttons->addWidget(m_submit);
     buttons->addWidget(cancel);
@@ -101,7 +102,7 @@ QLayout *NewRuleForm::makeFields()
 
 void NewRuleForm::open(const QString &folderUid, const QString &group)
 {
-    if (m_uid.isEmpty())
+    if (isHidden() && !m_isSending)
         m_uid = QUuid::createUuid().toString(QUuid::Id128);
     if (!group.isEmpty())
         m_group->setText(group);
@@ -180,14 +181,14 @@ void NewRuleForm::submit()
     m_problem->clear();
     const Order order{.about = m_title->text(),
                       .call = ApiCall::order("POST", u"/api/alerting/rules"_s, definition(*threshold)),
-                      .proof = OrderProof{alertRulePath(m_uid), [](const ApiAnswer &) { return true; }, OrderProof::Before::Welcome}};
+                      .proof = OrderProof{alertRulePath(m_uid), [](const ApiAnswer &) { return true; }}};
     runOrders(m_client, m_jobs, this, tr("Make the rule %1").arg(m_title->text()), {order}, [this](const OrderResults &results) {
         m_isSending = false;
         if (results.empty() || !results.front())
             return refuse(results.empty() ? tr("Cancelled") : results.front().error().detail, m_submit);
         m_title->clear();
         hide();
-        Q_EMIT made(std::exchange(m_uid, {}));
+        Q_EMIT made(m_uid);
     });
 }
 
