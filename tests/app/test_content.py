@@ -55,6 +55,10 @@ def test_the_preview(filled, tmp_path):
     run("thePreviewFollowsVariablesAndItsChartIsRead", filled, tmp_path)
 
 
+def test_a_switch_of_the_look(filled, tmp_path):
+    run("wordsOfAPanelFollowTheLook", filled, tmp_path)
+
+
 def test_a_draft(filled, tmp_path):
     run("aDraftOutlivesMistakesAndAConflict", filled, tmp_path)
     assert stored(filled, "edited")["dashboard"]["panels"][0]["targets"][0]["scenarioId"] == "logs"

@@ -7,6 +7,7 @@
 #include "pages/dashboards/treedragging.h"
 #include "widgets/chart.h"
 #include "widgets/chartcursor.h"
+#include "widgets/panelcard.h"
 #include "windowkit.h"
 
 #include <QDirIterator>
@@ -100,6 +101,17 @@ class tst_Content : public QObject
 
 private Q_SLOTS:
     void initTestCase() { prepareApplication(); }
+
+    void wordsOfAPanelFollowTheLook()
+    {
+        PanelCard card(u"Load"_s, nullptr);
+        card.say(u"It failed."_s, true);
+        const auto &words = part<QLabel>(card, [](const QLabel &each) { return each.text() == "It failed."_L1; });
+        for (const Look look : {Look::Dark, Look::Light}) {
+            QApplication::setPalette(paletteOf(look));
+            QTRY_COMPARE(words.palette().color(QPalette::WindowText), stateColours(paletteOf(look), State::Down).text);
+        }
+    }
 
     void thePreviewFollowsVariablesAndItsChartIsRead()
     {
