@@ -1,4 +1,5 @@
 // The pages of alerting, used as a person does. test_alerting.py sets the scene, and looks at what the nodes stored.
+#include "keyboardreach.h"
 #include "windowkit.h"
 
 #include <QClipboard>
@@ -200,6 +201,7 @@ private Q_SLOTS:
         press(page, u"New…"_s);
         WAIT_UNTIL(part<QComboBox>(page, u"Folder"_s).currentText() == "Ops"_L1 && part<QComboBox>(page, u"Data source"_s).count() > 0);
         part<QComboBox>(page, u"Data source"_s).setCurrentText(u"PROM"_s);
+        QCOMPARE(keyboardFaultsFrom(field(page, u"Title"_s)), QStringList());
         press(page, u"Make the rule"_s);
         WAIT_TO_SEE(page, u"Title is empty."_s);
         for (const auto &[name, text] : {std::pair("Title", "Lag"), {"Group", "zz"}, {"Query", "memory"}, {"Threshold", "1,000"}})
@@ -211,7 +213,7 @@ private Q_SLOTS:
         field(page, u"Label"_s).setText(u"team"_s);
         field(page, u"Value"_s).setText(u"new"_s);
         press(page, u"Make the rule"_s);
-        WAIT_TO_SEE(page, u"a rule \"Lag\" exists in this folder already"_s);
+        WAIT_TO_SEE(page, u"a rule &quot;Lag&quot; exists in this folder already"_s);
         savePictures(console.window, u"alert-new-rule"_s);
         fill(page, u"Title"_s, u"<i>Little</i> memory"_s);
         press(page, u"Make the rule"_s);

@@ -144,7 +144,7 @@ describe('what the node says', () => {
   it('is fetched only when the node has something to say', async () => {
     await api('PUT', '/api/user/preferences', { language: 'de' })
     const quiet = { ...UNDRAWN, type: 'timeseries', timeShift: undefined }
-    await api('POST', '/api/dashboards/db', { dashboard: { uid: 'quiet', title: 'Still', schemaVersion: 39, panels: [quiet] } })
+    await api('POST', '/api/dashboards/db', { dashboard: { uid: 'quiet', title: '№3', schemaVersion: 39, panels: [quiet] } })
     const { page, context } = await open(set, '/d/quiet')
     const fetched = () => page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('/sentences-de-')))
     await speaks(page, 'de')
