@@ -207,7 +207,6 @@ bool HttpSession::readBody()
     m_buffer.consume(consumed);
     if (!reserveBody()) {
         m_request.body = {};
-        releaseBody(); // at once, so that the others still fit
         refuse(ErrorCode::Unavailable, "too many request bodies at once");
         return true;
     }
@@ -223,12 +222,16 @@ bool HttpSession::readBody()
     return false;
 }
 
-/// False if all bodies together are more than the process may hold.
+/// False if all bodies together are more than the process may hold. Its share is then given back in the same step: else a body on
+/// another thread could be refused for it, too.
 bool HttpSession::reserveBody()
 {
-    const std::size_t added = m_request.body.size() - m_bodyReserved;
-    m_bodyReserved += added;
-    return m_context.bodyBytes.fetch_add(added, std::memory_order_relaxed) + added <= limits().bodiesInFlight;
+    const std::size_t before = m_bodyReserved, wanted = m_request.body.size();
+    std::size_t all = m_context.bodyBytes.load(std::memory_order_relaxed);
+    do
+        m_bodyReserved = all - before + wanted <= limits().bodiesInFlight ? wanted : 0;
+    while (!m_context.bodyBytes.compare_exchange_weak(all, all - before + m_bodyReserved, std::memory_order_relaxed));
+    return m_bodyReserved == wanted;
 }
 
 void HttpSession::releaseBody()
