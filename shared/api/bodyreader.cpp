@@ -1,5 +1,6 @@
 #include "api/bodyreader.h"
 
+#include <cmath>
 #include <limits>
 
 using namespace Qt::Literals::StringLiterals;
@@ -29,7 +30,31 @@ QString shownValue(std::string_view name, const JsonValue &value)
     return text.size() > longest ? text.left(longest) + u'…' : text;
 }
 
-BodyReader::BodyReader(JsonValue object, QString place) : m_object(object), m_place(std::move(place))
+std::optional<double> asNumber(const JsonValue &value)
+{
+    if (value.isNumber())
+        return value.number();
+    bool isNumber = false;
+    const double number = value.text().toDouble(&isNumber);
+    return isNumber && std::isfinite(number) ? std::optional(number) : std::nullopt;
+}
+
+std::optional<bool> asBoolean(const JsonValue &value)
+{
+    if (value.isBool())
+        return value.boolean();
+    const QString text = value.text().trimmed().toLower();
+    return text == "true"_L1 || text == "false"_L1 ? std::optional(text == "true"_L1) : std::nullopt;
+}
+
+std::optional<QString> asText(const JsonValue &value)
+{
+    if (value.isString())
+        return value.text();
+    return value.isNumber() || value.isBool() ? std::optional(toText(value.json())) : std::nullopt;
+}
+
+BodyReader::BodyReader(JsonValue object, QString place, Types types) : m_object(object), m_place(std::move(place)), m_types(types)
 {
     if (!object.isObject())
         m_problem = u"%1: expected an object, got %2"_s.arg(m_place.isEmpty() ? u"the body"_s : m_place, shownValue({}, object));
@@ -51,12 +76,12 @@ std::optional<QString> BodyReader::optionalText(std::string_view name)
     const JsonValue value = m_object.member(name);
     if (value.isNull())
         return std::nullopt;
-    const QString text = value.text();
-    if (!value.isString())
+    const std::optional<QString> text = value.isString() || m_types == Types::Converted ? asText(value) : std::nullopt;
+    if (!text)
         refuse(name, u"text"_s);
-    else if (text.contains(QChar(u'\0')))
+    else if (text->contains(QChar(u'\0')))
         refuse(name, u"text without NUL characters"_s);
-    return text;
+    return text.value_or(QString());
 }
 
 QString BodyReader::requiredText(std::string_view name)
@@ -81,10 +106,22 @@ std::optional<qint64> BodyReader::optionalInteger(std::string_view name)
     const JsonValue value = m_object.member(name);
     if (value.isNull())
         return std::nullopt;
-    const qint64 number = value.integer(0);
-    if (!value.isNumber() || (number == 0 && value.number() != 0.0))
+    bool isWhole = value.isNumber() && (value.integer(0) != 0 || value.number() == 0.0);
+    const qint64 number = value.isString() && m_types == Types::Converted ? value.text().toLongLong(&isWhole) : value.integer(0);
+    if (!isWhole)
         refuse(name, u"a whole number"_s);
     return number;
+}
+
+std::optional<double> BodyReader::optionalNumber(std::string_view name)
+{
+    const JsonValue value = m_object.member(name);
+    if (value.isNull())
+        return std::nullopt;
+    const std::optional<double> number = value.isNumber() || m_types == Types::Converted ? asNumber(value) : std::nullopt;
+    if (!number)
+        refuse(name, u"a number"_s);
+    return number.value_or(0);
 }
 
 qint64 BodyReader::requiredId(std::string_view name)
@@ -109,9 +146,10 @@ std::optional<bool> BodyReader::optionalBoolean(std::string_view name)
     const JsonValue value = m_object.member(name);
     if (value.isNull())
         return std::nullopt;
-    if (!value.isBool())
+    const std::optional<bool> truth = value.isBool() || m_types == Types::Converted ? asBoolean(value) : std::nullopt;
+    if (!truth)
         refuse(name, u"true or false"_s);
-    return value.boolean();
+    return truth.value_or(false);
 }
 
 JsonValue BodyReader::object(std::string_view name)
@@ -144,9 +182,10 @@ QStringList BodyReader::texts(std::string_view name)
 {
     QStringList all;
     for (const JsonValue &value : elements(name)) {
-        if (!value.isString())
+        const std::optional<QString> text = value.isString() || m_types == Types::Converted ? asText(value) : std::nullopt;
+        if (!text)
             refuse(name, u"a list of texts"_s);
-        all.append(value.text());
+        all.append(text.value_or(QString()));
     }
     return all;
 }

@@ -13,6 +13,11 @@ namespace mdash {
 /// @p value of the member @p name as an answer repeats it: short, and never a password.
 [[nodiscard]] QString shownValue(std::string_view name, const JsonValue &value);
 
+/// The value as the other JSON type, where that is unambiguous: "90" is 90, "true" is true, 500 is "500". Nothing otherwise.
+[[nodiscard]] std::optional<double> asNumber(const JsonValue &value);
+[[nodiscard]] std::optional<bool> asBoolean(const JsonValue &value);
+[[nodiscard]] std::optional<QString> asText(const JsonValue &value);
+
 /// Reads the members of a request's JSON object. Names match without ASCII case, what is absent or null gives the zero
 /// value, and a member of another JSON type (or text with a NUL) makes the whole body bad:
 ///
@@ -23,8 +28,14 @@ namespace mdash {
 class BodyReader
 {
 public:
+    enum class Types {
+        Exact,
+        /// For what people also write in YAML: "90" is read as a number, "true" as a boolean, and 500 or true as text.
+        Converted,
+    };
+
     /// @p object must outlive the reader. @p place is where it is in the body, such as "items[2]"; empty for the body itself.
-    explicit BodyReader(JsonValue object, QString place = {});
+    explicit BodyReader(JsonValue object, QString place = {}, Types types = Types::Exact);
 
     [[nodiscard]] QString text(std::string_view name) { return optionalText(name).value_or(QString()); }
     /// For PATCH: absent is another thing than empty.
@@ -35,6 +46,7 @@ public:
     [[nodiscard]] Secret secret(std::string_view name);
     [[nodiscard]] qint64 integer(std::string_view name) { return optionalInteger(name).value_or(0); }
     [[nodiscard]] std::optional<qint64> optionalInteger(std::string_view name);
+    [[nodiscard]] std::optional<double> optionalNumber(std::string_view name);
     /// The body is bad unless the number is positive.
     [[nodiscard]] qint64 requiredId(std::string_view name);
     /// A version of something: 0 if absent, bad unless it fits 32 bits.
@@ -63,6 +75,7 @@ public:
 private:
     JsonValue m_object;
     QString m_place;
+    Types m_types;
     QString m_problem; // empty: the body is good so far
 };
 

@@ -1,8 +1,8 @@
 mdash_add_library(mdash_base
     SOURCES badrequest.cpp duration.cpp error.cpp failpoint.cpp json.cpp jsonsplice.cpp network.cpp queryinterval.cpp regex.cpp
-            textfile.cpp timeformat.cpp timestamp.cpp timerange.cpp
+            textfile.cpp timeformat.cpp timestamp.cpp timerange.cpp timezone.cpp
     LINKS Qt6::Core simdjson::simdjson tl::expected
-    PRIVATE_LINKS pcre2-8)
+    PRIVATE_LINKS pcre2-8 re2)
 mdash_precompile(<QByteArray> <QDateTime> <QFuture> <QHash> <QLoggingCategory> <QMap> <QPromise> <QSet> <QString> <QStringList> <QTimeZone>
     <QUrl> <QVariant> <algorithm> <chrono> <condition_variable> <deque> <functional> <map> <memory> <mutex> <optional> <ranges> <set> <span>
     <string> <string_view> <thread> <unordered_map> <utility> <variant> <vector> <tl/expected.hpp> <simdjson.h>)

@@ -34,6 +34,7 @@ struct Error
     QString detail;
     QString messageId; // "area.kind"; empty means the code's own, see defaultMessageId()
     std::string extra;  // more members of the answer's JSON object, without braces, e.g. `"status":"not-found"`; may be empty
+    QString reason; // why a connection failed (refused, unknown host, TLS, the SMTP reply); for server administrators only
 
     friend bool operator==(const Error &, const Error &) = default;
 };

@@ -33,6 +33,26 @@ private Q_SLOTS:
         QVERIFY(body.done());
     }
 
+    void converted_readsUnambiguousValuesOfOtherTypes()
+    {
+        const auto document = JsonDocument::parse(R"({"limit":"90.5","from":"600","isRegex":"True","code":500,"codes":[404,"5xx",true]})");
+        BodyReader body(document->root(), {}, BodyReader::Types::Converted);
+        QCOMPARE(body.optionalNumber("limit"), 90.5);
+        QCOMPARE(body.integer("from"), 600);
+        QVERIFY(body.boolean("isRegex"));
+        QCOMPARE(body.text("code"), u"500"_s);
+        QCOMPARE(body.texts("codes"), (QStringList{u"404"_s, u"5xx"_s, u"true"_s}));
+        QVERIFY(body.done());
+    }
+
+    void converted_refusesTheRestWithItsPath()
+    {
+        const auto document = JsonDocument::parse(R"({"limit":"1,5"})");
+        BodyReader body(document->root(), u"conditions[0]"_s, BodyReader::Types::Converted);
+        QVERIFY(body.optionalNumber("limit"));
+        QCOMPARE(body.problem(), u"conditions[0].limit: expected a number, got \"1,5\""_s);
+    }
+
     void wrongType_makesTheBodyBadAndIsNamed_data()
     {
         QTest::addColumn<QByteArray>("json");

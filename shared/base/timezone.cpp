@@ -1,0 +1,47 @@
+#include "base/timezone.h"
+
+#include <QDir>
+#include <QDirIterator>
+#include <QFile>
+#include <QHash>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// The names of the machine's zone files, by their lower case. Qt's own list lacks links, and its constructor takes any word
+/// for a POSIX rule.
+QHash<QByteArray, QByteArray> installedZoneNames()
+{
+    const QDir root(u"/usr/share/zoneinfo"_s);
+    QHash<QByteArray, QByteArray> names;
+    for (QDirIterator files(root.path(), QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
+        QFile file(files.next());
+        const QByteArray name = root.relativeFilePath(file.fileName()).toUtf8();
+        const bool isZoneName = name.front() >= 'A' && name.front() <= 'Z'; // not localtime, posix/ or right/
+        if (isZoneName && file.open(QIODevice::ReadOnly) && file.read(4) == "TZif")
+            names.insert(name.toLower(), name);
+    }
+    return names;
+}
+
+} // namespace
+
+Result<QTimeZone> parseTimeZone(std::string_view name)
+{
+    const QByteArray lowerCase = QByteArray(name.data(), static_cast<qsizetype>(name.size())).toLower();
+    if (lowerCase == "utc")
+        return QTimeZone::utc();
+    if (lowerCase == "local")
+        return QTimeZone::systemTimeZone();
+    static const QHash<QByteArray, QByteArray> names = installedZoneNames();
+    if (const auto known = names.constFind(lowerCase); known != names.cend()) {
+        if (QTimeZone zone(*known); zone.isValid())
+            return zone;
+    }
+    const QString shown = QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())).left(60);
+    return fail(ErrorCode::InvalidInput, u"expected a time zone such as Europe/Berlin or UTC, got \"%1\""_s.arg(shown));
+}
+
+} // namespace mdash

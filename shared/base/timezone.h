@@ -1,0 +1,15 @@
+#pragma once
+
+#include "base/error.h"
+
+#include <QTimeZone>
+
+#include <string_view>
+
+namespace mdash {
+
+/// The zone of an IANA name or link, such as Europe/Berlin, US/Eastern, CET or Etc/GMT+5, in any letter case. "Local" is the zone
+/// of this machine. Fails with InvalidInput that repeats @p name. Any thread.
+[[nodiscard]] Result<QTimeZone> parseTimeZone(std::string_view name);
+
+} // namespace mdash
