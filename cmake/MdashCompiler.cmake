@@ -4,7 +4,8 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g1")
-set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG -DQT_NO_DEBUG")
+set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG -DQT_NO_DEBUG")
+set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "${CMAKE_CXX_FLAGS_RELEASE} -g1")
 include(CheckPIESupported)
 check_pie_supported()
 
@@ -27,6 +28,9 @@ else()
         "SHELL:-Xclang -fno-pch-timestamp")
     # CMake also names the header's source, by an absolute path that would keep checkouts from sharing the cache.
     set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
+    # Most code waits for the database or the network. Inlining only its smallest functions halves the optimiser's time.
+    set(littleInlining "SHELL:-mllvm -inline-threshold=20" "SHELL:-mllvm -inlinehint-threshold=20")
+    target_compile_options(mdash_options INTERFACE "$<$<NOT:$<OR:$<CONFIG:Debug>,$<BOOL:$<TARGET_PROPERTY:MDASH_HOT>>>>:${littleInlining}>")
 endif()
 target_compile_definitions(mdash_options INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS
     QT_DISABLE_DEPRECATED_BEFORE=0x060400 _GLIBCXX_ASSERTIONS)
@@ -46,6 +50,6 @@ if(MDASH_SANITIZE)
         target_compile_options(mdash_options INTERFACE -Wno-tsan) # Asio uses fences, which the sanitizer does not follow
     endif()
     target_link_options(mdash_options INTERFACE -fsanitize=${MDASH_SANITIZE})
-elseif(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
+elseif(CMAKE_BUILD_TYPE MATCHES "^Rel")
     target_compile_definitions(mdash_options INTERFACE _FORTIFY_SOURCE=2)
 endif()

@@ -26,7 +26,12 @@ function(mdash_batches out name)
         cmake_path(GET source FILENAME file)
         string(MAKE_C_IDENTIFIER ${place} id)
         if(MDASH_SANITIZE OR NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
-            set(id all) # built once rather than again and again: fewer, fuller batches cost less
+            # Built once, not edited: a large batch reads its headers and instantiates its templates once. The files that wire
+            # features together include most headers, so they get a batch of their own.
+            set(id all)
+            if(file MATCHES "feature\\.cpp$")
+                set(id wiring)
+            endif()
         endif()
         list(APPEND folders ${id})
         list(APPEND files_${id} "#include \"${place}/${file}\"\n")
@@ -34,10 +39,13 @@ function(mdash_batches out name)
     list(REMOVE_DUPLICATES folders)
     set(batches "")
     foreach(id IN LISTS folders)
+        list(LENGTH files_${id} count)
+        math(EXPR parts "(${count} + ${CMAKE_UNITY_BUILD_BATCH_SIZE} - 1) / ${CMAKE_UNITY_BUILD_BATCH_SIZE}")
+        math(EXPR size "(${count} + ${parts} - 1) / ${parts}")
         set(number 0)
         while(files_${id})
             set(text "")
-            foreach(i RANGE 1 ${CMAKE_UNITY_BUILD_BATCH_SIZE})
+            foreach(i RANGE 1 ${size})
                 list(POP_FRONT files_${id} include)
                 string(APPEND text "${include}")
             endforeach()
@@ -62,12 +70,13 @@ function(mdash_precompile)
     endif()
 endfunction()
 
-# mdash_add_library(<name> SOURCES … LINKS …): a static library with our options and the shared precompiled header.
+# mdash_add_library(<name> [HOT] SOURCES … LINKS …): a static library with our options and the shared precompiled header. HOT is for
+# code that runs for each byte or data point: the optimiser inlines as much as it likes there.
 function(mdash_add_library name)
-    cmake_parse_arguments(ARG "" "" "SOURCES;LINKS;PRIVATE_LINKS" ${ARGN})
+    cmake_parse_arguments(ARG "HOT" "" "SOURCES;LINKS;PRIVATE_LINKS" ${ARGN})
     mdash_batches(sources ${name} ${ARG_SOURCES})
     add_library(${name} STATIC ${sources})
-    set_target_properties(${name} PROPERTIES UNITY_BUILD OFF) # it is one already
+    set_target_properties(${name} PROPERTIES MDASH_HOT ${ARG_HOT} UNITY_BUILD OFF) # it is one already
     target_include_directories(${name} PUBLIC ${PROJECT_SOURCE_DIR}/shared ${PROJECT_SOURCE_DIR}/server)
     target_link_libraries(${name} PUBLIC mdash_options ${ARG_LINKS} PRIVATE ${ARG_PRIVATE_LINKS})
     if(NOT name STREQUAL "mdash_base")
@@ -129,14 +138,6 @@ function(mdash_add_tests)
             mdash_add_test(${name} ${ARGN})
         endif()
     endforeach()
-endfunction()
-
-# mdash_build_quickly(): the tests of this folder are barely optimised, which saves a third of their build. GCC's guesses at uninitialised
-# values are wrong then. Not -O0: that would not fit the precompiled header.
-function(mdash_build_quickly)
-    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
-        add_compile_options(-Og -Wno-maybe-uninitialized)
-    endif()
 endfunction()
 
 function(mdash_add_test_program name)

@@ -42,12 +42,18 @@ npm_package() {
     command -v npm >/dev/null || echo npm
 }
 
+configure_preset() {
+    cmake --preset "$1" >"$LOGS/configure-$1.log" 2>&1 ||
+        { tail -n 30 "$LOGS/configure-$1.log"; die "cmake --preset $1 failed. The whole output: $LOGS/configure-$1.log"; }
+}
+
 # build_preset PRESET [TARGET …]: configures and builds with all processors, after whatever else wants them.
 build_preset() {
     preset=$1
     shift
-    cmake --preset "$preset" >"$LOGS/configure-$preset.log" 2>&1 ||
-        { tail -n 30 "$LOGS/configure-$preset.log"; die "cmake --preset $preset failed. The whole output: $LOGS/configure-$preset.log"; }
+    configure_preset "$preset"
+    # In a directory that another compiler has built, CMake deletes its cache, and with it the settings of the preset.
+    if grep -q 'cache to be deleted' "$LOGS/configure-$preset.log"; then configure_preset "$preset"; fi
     if [ $# -gt 0 ]; then set -- --target "$@"; fi
     nice -n 19 cmake --build --preset "$preset" "$@" || die "the build failed. Read the first error above; cmake --build --preset $preset repeats it."
 }

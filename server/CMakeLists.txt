@@ -23,9 +23,11 @@ qt_add_resources(mdash_routes mdash_openapi_files PREFIX /openapi BASE features/
 add_subdirectory(runtime)
 add_subdirectory(issuer)
 
-add_executable(metrics-dashboard-server main.cpp commandline.cpp)
-target_link_libraries(metrics-dashboard-server PRIVATE mdash_runtime)
-target_precompile_headers(metrics-dashboard-server REUSE_FROM mdash_base)
+add_library(mdash_main OBJECT main.cpp commandline.cpp) # tests/support/nextrelease links it too
+target_link_libraries(mdash_main PUBLIC mdash_runtime)
+target_precompile_headers(mdash_main REUSE_FROM mdash_base)
+add_executable(metrics-dashboard-server)
+target_link_libraries(metrics-dashboard-server PRIVATE mdash_main)
 if(MDASH_RENDERER)
     add_subdirectory(renderer)
 endif()

@@ -1,11 +1,11 @@
 # JSON codecs of the HTTP API that both ends use.
-mdash_add_library(mdash_api
+mdash_add_library(mdash_api HOT
     SOURCES bodyreader.cpp describedjson.cpp framejson.cpp panelviewjson.cpp plotnumbers.cpp typescript.cpp
     LINKS mdash_frames mdash_model)
 
 add_executable(mdash_write_types writetypes.cpp)
 target_link_libraries(mdash_write_types PRIVATE mdash_api)
-target_precompile_headers(mdash_write_types REUSE_FROM mdash_base)
+target_compile_options(mdash_write_types PRIVATE -O0 -U_FORTIFY_SOURCE) # it runs once, for a few milliseconds
 
 # The browser's types: only its compiler needs them, not the bundle, so they are made where tests are.
 if(MDASH_TESTS)

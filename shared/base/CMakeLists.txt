@@ -1,4 +1,4 @@
-mdash_add_library(mdash_base
+mdash_add_library(mdash_base HOT
     SOURCES badrequest.cpp duration.cpp error.cpp failpoint.cpp json.cpp jsonsplice.cpp network.cpp queryinterval.cpp regex.cpp
             textfile.cpp timeformat.cpp timestamp.cpp timerange.cpp timezone.cpp
     LINKS Qt6::Core simdjson::simdjson tl::expected

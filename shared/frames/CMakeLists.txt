@@ -6,7 +6,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_
 file(READ ${PROJECT_SOURCE_DIR}/resources/world/places.json MDASH_PLACES_JSON)
 configure_file(placesjson.h.in ${CMAKE_CURRENT_BINARY_DIR}/generated/frames/placesjson.h @ONLY)
 
-mdash_add_library(mdash_frames
+mdash_add_library(mdash_frames HOT
     SOURCES
         durationtext.cpp fieldmatcher.cpp fieldnames.cpp frame.cpp numbertext.cpp reducers.cpp unittable.cpp valueformat.cpp
         transformations.cpp transformcalculate.cpp transformconfig.cpp transformcontext.cpp transformconvert.cpp transformextract.cpp transformfields.cpp transformjoin.cpp transformmerge.cpp

@@ -1,4 +1,4 @@
-mdash_add_library(mdash_panels
+mdash_add_library(mdash_panels HOT
     SOURCES
         capabilities.cpp layout.cpp placedpanels.cpp sectionlayout.cpp showrule.cpp
         schemav2/classicchanges.cpp schemav2/dialects.cpp schemav2/fromclassic.cpp schemav2/toclassic.cpp schemav2/v2controls.cpp

@@ -1,5 +1,4 @@
 # Qt Tests that need real nodes: test_<name>.py starts them, and console-<name>, which is made of tst_<name>.cpp.
-mdash_build_quickly()
 add_custom_target(console-steps)
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS tst_*.cpp)
 foreach(source IN LISTS sources)

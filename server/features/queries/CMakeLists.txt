@@ -2,7 +2,7 @@
 find_package(PostgreSQL REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
-mdash_add_library(mdash_queries
+mdash_add_library(mdash_queries HOT
     SOURCES answeredqueries.cpp builtinbackend.cpp countedbackend.cpp csvrow.cpp datasourcehttp.cpp proxyrules.cpp queryservice.cpp
         expressions/classicconditions.cpp expressions/expressionengine.cpp expressions/mathparser.cpp expressions/mathvalue.cpp
         expressions/querymath.cpp expressions/reduction.cpp

@@ -14,7 +14,7 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
 # Stands alone, so that a program can be linked with another release number (tests/support/nextrelease).
 set_source_files_properties(schemarelease.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-mdash_add_library(mdash_storage
+mdash_add_library(mdash_storage HOT
     SOURCES backoff.cpp connection.cpp connectionsockets.cpp database.cpp databasegate.cpp databaseprivate.cpp databaseurl.cpp dialect.cpp
             drivers/driver.cpp drivers/mysqldriver.cpp drivers/mysqlstatement.cpp
             drivers/postgresdriver.cpp drivers/postgresstatement.cpp drivers/qtstatement.cpp

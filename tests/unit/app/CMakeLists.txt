@@ -1,4 +1,3 @@
-mdash_build_quickly()
 foreach(name IN ITEMS tst_alarms tst_audittrail tst_clusterclient tst_dashboardtext tst_filteredrows tst_keyedmodel tst_lookout tst_nodefigures tst_orders
         tst_profilestore tst_writeguard)
     mdash_add_test(${name} LINKS mdash_console_models)
