@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/id.h"
+#include "features/compatibility/behaviour.h"
 #include "frames/frame.h"
 
 #include <QString>
@@ -50,6 +51,9 @@ struct AlertRule
     int version = 1; // grows with each change
     qint64 updatedAt = 0; // ms
     std::string otherSettings = "{}"; // members of the API as they came; settingsOf() reads them
+    // Read with the rule and not stored with it:
+    Behaviour behaviour = Behaviour::Current;
+    QString folderPath{}; // titles from the top folder down, joined by '/'; a '/' in a title is escaped by a backslash
 };
 
 } // namespace mdash

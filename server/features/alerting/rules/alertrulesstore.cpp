@@ -4,6 +4,7 @@
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/rulerows.h"
 #include "features/alerting/rules/ruleversionsstore.h"
+#include "features/compatibility/compatibilitystore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -11,6 +12,18 @@ namespace mdash {
 namespace {
 
 const QString inOrder = u" ORDER BY r.org_id, r.folder_uid, r.rule_group, r.group_index, r.id"_s;
+
+QString selectLiveRules()
+{
+    return selectRuleRows(u", "_s + CompatibilityStore::column);
+}
+
+AlertRule readLiveRule(const Row &row)
+{
+    AlertRule rule = readRuleRow(row);
+    rule.behaviour = CompatibilityStore::behaviourIn(row, 16);
+    return rule;
+}
 
 /// Of the columns that insert() and update() write alike.
 SqlValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
@@ -35,12 +48,12 @@ SqlValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
 
 Result<std::vector<AlertRule>> AlertRulesStore::select(const QString &conditions, const SqlValues &values)
 {
-    return m_database.select(selectRuleRows() + conditions + inOrder, values, readRuleRow);
+    return m_database.select(selectLiveRules() + conditions + inOrder, values, readLiveRule);
 }
 
 Result<std::optional<AlertRule>> AlertRulesStore::selectOne(const QString &conditions, const SqlValues &values)
 {
-    return m_database.selectOne(selectRuleRows() + conditions, values, readRuleRow);
+    return m_database.selectOne(selectLiveRules() + conditions, values, readLiveRule);
 }
 
 Result<qint64> AlertRulesStore::lastChange()
@@ -95,13 +108,13 @@ Result<std::optional<AlertRule>> AlertRulesStore::find(OrgId orgId, const QStrin
 Result<std::vector<AlertRule>> AlertRulesStore::findEach(OrgId orgId, const QStringList &uids)
 {
     constexpr qsizetype atOnce = 50;
-    const QString sql = selectRuleRows() + u" WHERE r.org_id = ? AND r.uid IN (?%1)"_s.arg(u", ?"_s.repeated(atOnce - 1));
+    const QString sql = selectLiveRules() + u" WHERE r.org_id = ? AND r.uid IN (?%1)"_s.arg(u", ?"_s.repeated(atOnce - 1));
     std::vector<AlertRule> rules;
     for (qsizetype first = 0; first < uids.size(); first += atOnce) {
         SqlValues values{orgId};
         for (qsizetype i = first; i < first + atOnce; ++i)
             values.emplace_back(uids.value(i, uids.last()));
-        if (const auto done = m_database.forEach(sql, values, [&](const Row &row) { rules.push_back(readRuleRow(row)); }); !done)
+        if (const auto done = m_database.forEach(sql, values, [&](const Row &row) { rules.push_back(readLiveRule(row)); }); !done)
             return tl::unexpected(done.error());
     }
     return rules;

@@ -1,0 +1,25 @@
+#include "features/compatibility/compatibilitystore.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+Result<Behaviour> CompatibilityStore::behaviour()
+{
+    static const QString sql = u"SELECT "_s + column;
+    return m_database.selectOne(sql, {}, [](const Row &row) { return behaviourIn(row, 0); }).map([](std::optional<Behaviour> found) {
+        return found.value_or(Behaviour::Current);
+    });
+}
+
+Result<void> CompatibilityStore::setBehaviour(Behaviour behaviour)
+{
+    return m_database.execute(u"UPDATE compatibility SET is_legacy = ? WHERE one = 1"_s, {behaviour == Behaviour::Legacy}).map([](qint64) {});
+}
+
+Behaviour CompatibilityStore::behaviourIn(const Row &row, int index)
+{
+    return row.integer(index) != 0 ? Behaviour::Legacy : Behaviour::Current;
+}
+
+} // namespace mdash

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "features/compatibility/behaviour.h"
+#include "platform/storage/database.h"
+
+namespace mdash {
+
+/// The one row of the table `compatibility`. Any thread creates a store on its own connection.
+class CompatibilityStore
+{
+public:
+    explicit CompatibilityStore(Database &database) : m_database(database) {}
+
+    /// One read by primary key. A change also raises both counters of `alert_change`, so the result may be cached with the rules or with
+    /// the notification configuration.
+    [[nodiscard]] Result<Behaviour> behaviour();
+    Result<void> setBehaviour(Behaviour behaviour);
+
+    /// An SQL expression that reads the switch as a column of another SELECT; behaviourIn() decodes it.
+    static constexpr QLatin1StringView column{"(SELECT is_legacy FROM compatibility WHERE one = 1)"};
+    [[nodiscard]] static Behaviour behaviourIn(const Row &row, int index);
+
+private:
+    Database &m_database;
+};
+
+} // namespace mdash
