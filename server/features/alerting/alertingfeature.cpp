@@ -4,7 +4,7 @@ namespace mdash {
 
 AlertingWorker::AlertingWorker(WorkerBase &worker, Needs needs)
     : rulesStore(worker.database),
-      folders(needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<PermissionsWorker>().service),
+      folders(worker.database, needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<PermissionsWorker>().service),
       configs(worker.database, needs.get<SecretsWorker>().box), receivers(worker.database, rulesStore, folders, configs),
       rules(worker.database, rulesStore, folders, receivers),
       groups(worker.database, rulesStore, rules, folders, needs.get<QuotasWorker>().service, receivers), contents(rulesStore),
@@ -12,7 +12,7 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Needs needs)
       silencesStore(worker.database), silences(worker.database, silencesStore), statesStore(worker.database), attempts(worker.database),
       states(rules, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, needs.get<FoldersWorker>().service), notificationFiles(notifications),
-      m_alertmanager(states, notifications, attempts, worker.node.rootUrl.toString().toStdString())
+      m_compatibility(worker.database), m_alertmanager(states, notifications, attempts, worker.node.rootUrl.toString().toStdString())
 {
     needs.get<FoldersWorker>().service.add(contents);
     needs.get<ProvisioningWorker>().add(notificationFiles);
@@ -21,6 +21,7 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Needs needs)
 
 void AlertingWorker::declare(Router &router)
 {
+    m_compatibility.declare(router);
     m_provisionedRules.declare(router);
     m_ruler.declare(router);
     m_notifications.declare(router);

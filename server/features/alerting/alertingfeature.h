@@ -9,6 +9,7 @@
 #include "features/alerting/routing/alertmanagerconfigroutes.h"
 #include "features/alerting/routing/notificationsroutes.h"
 #include "features/alerting/rules/alertrulefolders.h"
+#include "features/alerting/rules/compatibilityroutes.h"
 #include "features/alerting/rules/provisionedrulesroutes.h"
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerroutes.h"
@@ -43,6 +44,7 @@ struct AlertingWorker
     NotificationFiles notificationFiles;
 
 private:
+    CompatibilityRoutes m_compatibility;
     ProvisionedRulesRoutes m_provisionedRules{rules, groups};
     RulerRoutes m_ruler{rules, groups};
     NotificationsRoutes m_notifications{notifications};

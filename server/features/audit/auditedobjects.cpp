@@ -26,6 +26,7 @@ constexpr std::string_view trifles[] = {
 /// The first that fits counts.
 constexpr AuditedObject auditedObjects[] = {
     {"/api/access-control", "permissions", "id", "/api/access-control/:resource/:id"},
+    {"/api/admin/compatibility", "alerting", "", "/api/admin/compatibility"},
     {"/api/admin/database", "database", "", "/api/admin/database"},
     {"/api/admin/provisioning", "provisioning"},
     {"/api/admin/users/:id/quotas", "user", "id", "/api/admin/users/:id/quotas"},

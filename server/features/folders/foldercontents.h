@@ -13,7 +13,7 @@ public:
     /// Without what is part of a dashboard, though remove() takes that too.
     [[nodiscard]] virtual Result<qint64> count(OrgId orgId, const QString &folderUid) = 0;
     virtual Result<void> remove(Transaction &transaction, OrgId orgId, const QString &folderUid, const QString &by) = 0;
-    /// The folder has another uid or title.
+    /// The folder has another uid, title or parent.
     virtual Result<void> rename(Transaction &transaction, OrgId orgId, const QString &formerUid, const QString &uid) = 0;
 };
 

@@ -1,6 +1,30 @@
 #include "features/provisioning/provisionedkind.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
+
+void UnreadItems::add(const Error &error, const QString &path, const YamlValue &item, const QString &name)
+{
+    m_names.insert(name);
+    const QString which = name.isEmpty() ? item.field() : u"%1 \"%2\""_s.arg(item.field(), name);
+    const QString why = error.detail.startsWith(path + u": "_s) ? error.detail.mid(path.size() + 2) : error.detail;
+    m_rules.report(u"%1 was not applied: %2"_s.arg(path + u": "_s + which, why));
+}
+
+std::vector<YamlValue> UnreadItems::list(const QString &path, const YamlValue &value)
+{
+    auto elements = value.list();
+    if (!elements)
+        add(elements.error(), path, value, {});
+    return std::move(elements).value_or(std::vector<YamlValue>());
+}
+
+void UnreadItems::addFile(const Error &error)
+{
+    m_names.insert(QString());
+    m_rules.reportFile(error.detail);
+}
 
 QStringList foldersOf(const ProvisionedKinds &kinds)
 {

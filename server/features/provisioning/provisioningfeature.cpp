@@ -26,6 +26,20 @@ QMap<QString, QString> environmentOfProcess()
     return variables;
 }
 
+Finding provisioningFaultsFinding(const QStringList &faults)
+{
+    constexpr qsizetype mostNamed = 10, longest = 400; // it travels in each heartbeat
+    QStringList named;
+    for (const QString &fault : faults.mid(0, mostNamed))
+        named.append(fault.section(u", got \""_s, 0, 0).left(longest)); // a misplaced value may be a secret
+    return {u"provisioning-faults"_s,
+            FindingLevel::Yellow,
+            {},
+            {},
+            u"Items of the provisioning files were not applied (%1): %2"_s.arg(QString::number(faults.size()), named.join("; "_L1)),
+            u"Correct the files. The log lists every item."_s};
+}
+
 } // namespace
 
 Result<void> ProvisioningNode::start()
@@ -57,11 +71,12 @@ Result<ProvisioningTurn::Outcome> ProvisioningNode::look(Worker &worker, bool ar
     return isChanged || areDashboardsDue ? worker.turn.run() : worker.turn.resume();
 }
 
-/// A file that is wrong by now is reported and stays as it was.
 void ProvisioningNode::tick()
 {
     if (m_ticks == 0)
         return;
+    const QStringList faults = hash.faults().texts;
+    m_node.findings.set(provisioningFaultsFinding(faults), !faults.isEmpty());
     const bool areDashboardsDue = ++m_ticks % m_updateSeconds == 0;
     if (!areDashboardsDue && m_ticks % usualUpdateSeconds != 0)
         return;

@@ -99,19 +99,32 @@ Result<void> checkKeys(const YamlValue &document, const QString &path, const QSt
     return fail(ErrorCode::InvalidInput, u"%1: expected the key %2, got only %3"_s.arg(path, known.join(u" or "_s), others.join(u", "_s)));
 }
 
-Result<DataSourcesFile> readDataSources(const YamlValue &document, const QString &path)
+/// The document of the file @p path, if it can be read and has one of @p keys.
+std::optional<YamlValue> readDocumentWith(const QStringList &keys, const QString &path, const QMap<QString, QString> &environment,
+                                          UnreadItems &unread)
 {
-    if (const auto good = checkKeys(document, path, {u"datasources"_s, u"deleteDatasources"_s}); !good)
-        return tl::unexpected(good.error());
-    YamlFields lists(document);
-    DataSourcesFile file{.path = path, .prunes = lists.boolean("prune")};
-    for (const YamlValue &each : lists.list("deleteDatasources")) {
+    const auto document = YamlValue::parseFile(path, environment);
+    const auto good = document.and_then([&](const YamlValue &root) { return checkKeys(root, path, keys); });
+    if (good)
+        return *document;
+    unread.addFile(good.error());
+    return std::nullopt;
+}
+
+DataSourcesFile readDataSources(const YamlValue &document, const QString &path, UnreadItems &unread)
+{
+    DataSourcesFile file{.path = path, .prunes = unread.take(document["prune"].boolean(false), path, document["prune"], "").value_or(false)};
+    for (const YamlValue &each : unread.list(path, document["deleteDatasources"])) {
         YamlFields fields(each);
-        file.deleted.push_back(lists.take(fields.finish(DeletedSource{OrgId{fields.integer("orgId", 1)}, fields.required("name")}), {}));
+        const DeletedSource source{OrgId{fields.integer("orgId", 1)}, fields.required("name")};
+        if (const auto read = unread.take(fields.finish(source), path, each, "name"))
+            file.deleted.push_back(*read);
     }
-    for (const YamlValue &each : lists.list("datasources"))
-        file.sources.push_back(lists.take(readSource(each), {}));
-    return lists.finish(std::move(file));
+    for (const YamlValue &each : unread.list(path, document["datasources"])) {
+        if (auto read = unread.take(readSource(each), path, each, "name"))
+            file.sources.push_back(*std::move(read));
+    }
+    return file;
 }
 
 QByteArray bytesOfFile(const QString &path)
@@ -139,34 +152,26 @@ void addYamlFiles(QCryptographicHash &hash, const QString &root, const QMap<QStr
 
 } // namespace
 
-Result<std::vector<DataSourcesFile>> readDataSourceFiles(const QString &root, const QMap<QString, QString> &environment)
+std::vector<DataSourcesFile> readDataSourceFiles(const QString &root, const QMap<QString, QString> &environment, UnreadItems &unread)
 {
     std::vector<DataSourcesFile> files;
     for (const QString &path : yamlFilesIn(root + u"/datasources"_s)) {
-        auto file = YamlValue::parseFile(path, environment).and_then([&](const YamlValue &document) { return readDataSources(document, path); });
-        if (!file)
-            return tl::unexpected(file.error());
-        files.push_back(std::move(*file));
+        if (const auto document = readDocumentWith({u"datasources"_s, u"deleteDatasources"_s}, path, environment, unread))
+            files.push_back(readDataSources(*document, path, unread));
     }
     return files;
 }
 
-Result<std::vector<DashboardProvider>> readDashboardProviders(const QString &root, const QMap<QString, QString> &environment)
+std::vector<DashboardProvider> readDashboardProviders(const QString &root, const QMap<QString, QString> &environment, UnreadItems &unread)
 {
     std::vector<DashboardProvider> providers;
     for (const QString &path : yamlFilesIn(root + u"/dashboards"_s)) {
         if (isYamlDashboard(path).value_or(false))
             continue;
-        const auto entries = YamlValue::parseFile(path, environment).and_then([&](const YamlValue &document) {
-            return checkKeys(document, path, {u"providers"_s}).and_then([&] { return document["providers"].list(); });
-        });
-        if (!entries)
-            return tl::unexpected(entries.error());
-        for (const YamlValue &each : *entries) {
-            auto provider = readProvider(each, path);
-            if (!provider)
-                return tl::unexpected(provider.error());
-            providers.push_back(std::move(*provider));
+        const auto document = readDocumentWith({u"providers"_s}, path, environment, unread);
+        for (const YamlValue &each : document ? unread.list(path, (*document)["providers"]) : std::vector<YamlValue>()) {
+            if (auto provider = unread.take(readProvider(each, path), path, each, "name"))
+                providers.push_back(*std::move(provider));
         }
     }
     return providers;
@@ -184,21 +189,24 @@ QStringList dashboardFilesOf(const DashboardProvider &provider)
     return paths;
 }
 
-Result<std::vector<ProvisioningFile>> readProvisioningFiles(const QString &folder, const QStringList &keys,
-                                                            const QMap<QString, QString> &environment, const ProvisioningRules &rules)
+std::vector<ProvisioningFile> readProvisioningFiles(const QString &folder, const QStringList &keys,
+                                                    const QMap<QString, QString> &environment, UnreadItems &unread,
+                                                    const ProvisioningRules &rules)
 {
     std::vector<ProvisioningFile> files;
     for (const QString &path : yamlFilesIn(folder)) {
         const auto documents = YamlValue::parseDocuments(path, environment);
-        if (!documents)
-            return tl::unexpected(documents.error());
+        if (!documents) {
+            unread.addFile(documents.error());
+            continue;
+        }
         for (const YamlValue &document : *documents) {
             if (const auto good = checkKeys(document, path, keys); good)
                 files.push_back({path, document});
             else if (path.endsWith(".json"_L1)) // people keep answers of the API beside their files
                 rules.tell(u"a file is left out: "_s + good.error().detail);
             else
-                return tl::unexpected(good.error());
+                unread.addFile(good.error());
         }
     }
     return files;
@@ -211,17 +219,16 @@ QString hashOfYamlFiles(const QString &root, const QMap<QString, QString> &envir
     return QString::fromLatin1(hash.result().toHex());
 }
 
-Result<QString> hashOfFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
+QString hashOfFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders)
 {
     QCryptographicHash hash(QCryptographicHash::Sha256);
     addYamlFiles(hash, root, environment, otherFolders);
-    return readDashboardProviders(root, environment).map([&](const std::vector<DashboardProvider> &providers) {
-        for (const DashboardProvider &provider : providers) {
-            for (const QString &path : dashboardFilesOf(provider))
-                addLabelled(hash, provider.name + u'/' + path, bytesOfFile(QDir(provider.path).filePath(path)));
-        }
-        return QString::fromLatin1(hash.result().toHex());
-    });
+    UnreadItems unread;
+    for (const DashboardProvider &provider : readDashboardProviders(root, environment, unread)) {
+        for (const QString &path : dashboardFilesOf(provider))
+            addLabelled(hash, provider.name + u'/' + path, bytesOfFile(QDir(provider.path).filePath(path)));
+    }
+    return QString::fromLatin1(hash.result().toHex());
 }
 
 } // namespace mdash

@@ -52,24 +52,25 @@ struct DashboardProvider
 
 /// Read every YAML file of `<root>/datasources` and `<root>/dashboards`. Values may hold $NAME, ${NAME}, $__env{NAME} and
 /// $__file{/path}; `$$` is a dollar sign. Relative paths of providers count from the file's folder.
-/// Fails with InvalidInput that names the file, the field and what was expected. A missing folder is no failure.
-[[nodiscard]] Result<std::vector<DataSourcesFile>> readDataSourceFiles(const QString &root, const QMap<QString, QString> &environment);
-[[nodiscard]] Result<std::vector<DashboardProvider>> readDashboardProviders(const QString &root, const QMap<QString, QString> &environment);
+/// Files and items that cannot be read are added to @p unread. A missing folder is no failure.
+[[nodiscard]] std::vector<DataSourcesFile> readDataSourceFiles(const QString &root, const QMap<QString, QString> &environment,
+                                                               UnreadItems &unread);
+[[nodiscard]] std::vector<DashboardProvider> readDashboardProviders(const QString &root, const QMap<QString, QString> &environment,
+                                                                    UnreadItems &unread);
 
 /// The dashboard files of a provider, sorted; relative to its path, so that they are called alike on all nodes.
 [[nodiscard]] QStringList dashboardFilesOf(const DashboardProvider &provider);
 /// SHA-256 over the paths and bytes of all files that provisioning reads, 64 hexadecimal digits: equal on nodes with equal files,
 /// wherever their folders lie. It changes with the environment variables and files that the YAML files refer to.
 /// @p otherFolders of @p root hold YAML files of other kinds.
-[[nodiscard]] Result<QString> hashOfFiles(const QString &root, const QMap<QString, QString> &environment,
-                                          const QStringList &otherFolders = {});
+[[nodiscard]] QString hashOfFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders = {});
 
 /// The same without the dashboards, which may be many.
 [[nodiscard]] QString hashOfYamlFiles(const QString &root, const QMap<QString, QString> &environment, const QStringList &otherFolders);
 
-/// Every YAML file of @p folder, sorted by name. Fails as those above, also for a file that has none of @p keys.
-[[nodiscard]] Result<std::vector<ProvisioningFile>> readProvisioningFiles(const QString &folder, const QStringList &keys,
-                                                                          const QMap<QString, QString> &environment,
-                                                                          const ProvisioningRules &rules = {});
+/// Every YAML file of @p folder, sorted by name. One that has none of @p keys is unread too.
+[[nodiscard]] std::vector<ProvisioningFile> readProvisioningFiles(const QString &folder, const QStringList &keys,
+                                                                  const QMap<QString, QString> &environment, UnreadItems &unread,
+                                                                  const ProvisioningRules &rules = {});
 
 } // namespace mdash

@@ -3,19 +3,36 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+namespace {
+
+Response reloadResponse(const QString &kind, const QStringList &faults)
+{
+    return Response::json(jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("message", kind + u" config reloaded"_s);
+        if (!faults.isEmpty()) {
+            json.key("warnings").beginArray();
+            for (const QString &fault : faults)
+                json.value(fault);
+            json.endArray();
+        }
+        json.endObject();
+    }));
+}
+
+} // namespace
 
 void ProvisioningRoutes::declare(Router &router)
 {
     for (const QString &kind : {u"Alerting"_s, u"Dashboards"_s, u"Datasources"_s, u"Notifications"_s, u"Plugins"_s}) {
         const auto answer = [this, kind](const Request &, const Principal &) -> Reply {
-            return reload().map([&] { return Response::message(kind.toStdString() + " config reloaded"); });
+            return reload().map([&] { return reloadResponse(kind, m_provisioning.faults().texts); });
         };
         router.add(
             {Method::Post, u"/api/admin/provisioning/%1/reload"_s.arg(kind.toLower()).toStdString(), Access::serverAdmin(), 1_KiB, answer});
     }
 }
 
-/// All kinds at once: their files are one set.
+/// All kinds at once: their files are one set. Fails for a file that cannot be read, though the others are applied.
 Result<void> ProvisioningRoutes::reload()
 {
     const auto outcome = m_provisioning.run(true);
@@ -27,6 +44,8 @@ Result<void> ProvisioningRoutes::reload()
     case ProvisioningTurn::Outcome::Outvoted:
         return fail(ErrorCode::Conflict, u"Most nodes have other provisioning files than this one"_s, u"provisioning.outvoted"_s);
     }
+    if (const QString unreadFile = m_provisioning.faults().ofFile; !unreadFile.isEmpty())
+        return fail(ErrorCode::InvalidInput, unreadFile);
     return {};
 }
 

@@ -72,7 +72,7 @@ ProvisioningService::ProvisioningService(Database &database, DataSourcesService 
       m_folders(folders), m_foldersStore(database), m_others(others), m_root(std::move(root)), m_environment(std::move(environment))
 {}
 
-Result<QString> ProvisioningService::filesHash() const
+QString ProvisioningService::filesHash() const
 {
     return hashOfFiles(m_root, m_environment, foldersOf(m_others));
 }
@@ -84,18 +84,18 @@ QString ProvisioningService::yamlHash() const
 
 qint64 ProvisioningService::updateSeconds() const
 {
-    const auto providers = readDashboardProviders(m_root, m_environment);
-    if (!providers || providers->empty())
-        return usualUpdateSeconds;
-    return std::ranges::min_element(*providers, {}, &DashboardProvider::updateSeconds)->updateSeconds;
+    UnreadItems unread;
+    const auto providers = readDashboardProviders(m_root, m_environment, unread);
+    return providers.empty() ? usualUpdateSeconds : std::ranges::min_element(providers, {}, &DashboardProvider::updateSeconds)->updateSeconds;
 }
 
 Result<bool> ProvisioningService::applyOthers(const Rules &rules)
 {
     bool isComplete = true;
     for (ProvisionedKind *kind : m_others) {
-        const auto done = readProvisioningFiles(m_root + u'/' + kind->folder(), keysIn(m_others, kind->folder()), m_environment, rules)
-                              .and_then([&](const std::vector<ProvisioningFile> &files) { return kind->apply(files, rules); });
+        UnreadItems unread(rules);
+        const auto files = readProvisioningFiles(m_root + u'/' + kind->folder(), keysIn(m_others, kind->folder()), m_environment, unread, rules);
+        const auto done = kind->apply(files, unread, rules);
         if (!done)
             return done;
         isComplete = isComplete && *done;
@@ -113,27 +113,26 @@ Result<void> ProvisioningService::checkOrganisation(OrgId orgId)
 
 Result<bool> ProvisioningService::applyDataSources(const Rules &rules)
 {
-    auto files = readDataSourceFiles(m_root, m_environment);
-    if (!files)
-        return tl::unexpected(files.error());
-    keepOneDefault(*files, rules.tell);
+    UnreadItems unread(rules);
+    auto files = readDataSourceFiles(m_root, m_environment, unread);
+    keepOneDefault(files, rules.tell);
     bool isComplete = true;
     const auto note = [&](const QString &what, const Result<void> &done) {
         if (!done)
-            rules.tell(notApplied(what, done.error()));
+            rules.report(notApplied(what, done.error()));
         isComplete = isComplete && done;
     };
-    for (const DataSourcesFile &file : *files) {
+    for (const DataSourcesFile &file : files) {
         for (const DeletedSource &gone : file.deleted) {
-            if (isProvided(*files, gone))
+            if (isProvided(files, gone) || unread.mayInclude(gone.name))
                 continue;
             if (const auto source = m_sources.byName(gone.orgId, gone.name))
                 note(gone.name, m_sources.remove(gone.orgId, *source, true));
         }
         for (const ProvisionedSource &source : file.sources)
-            note(file.path + u": "_s + source.draft.source.name, applySource(source, *files));
+            note(file.path + u": "_s + source.draft.source.name, applySource(source, files));
     }
-    note(u"prune"_s, prune(*files, rules.mayDelete));
+    note(u"prune"_s, prune(files, rules.mayDelete && unread.isEmpty()));
     return isComplete;
 }
 
@@ -215,23 +214,22 @@ Result<void> ProvisioningService::applySource(ProvisionedSource provisioned, con
 
 Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
 {
-    const auto providers = readDashboardProviders(m_root, m_environment);
-    if (!providers)
-        return tl::unexpected(providers.error());
+    UnreadItems unread(rules);
+    const auto providers = readDashboardProviders(m_root, m_environment, unread);
     bool isComplete = true;
     std::set<std::pair<OrgId, QString>> names;
-    for (const DashboardProvider &provider : *providers) {
+    for (const DashboardProvider &provider : providers) {
         // Each would delete what only the other has files for.
         const bool isNew = names.emplace(provider.orgId, provider.name).second;
         const auto done = isNew ? applyProvider(provider, rules)
                                 : Result<bool>(fail(ErrorCode::InvalidInput, u"name: another provider is called so too, expected one of its own"_s));
         if (!done)
-            rules.tell(notApplied(u"dashboard provider "_s + provider.name, done.error()));
+            rules.report(notApplied(u"dashboard provider "_s + provider.name, done.error()));
         isComplete = isComplete && done && *done;
     }
-    if (!rules.mayDelete || !rules.goesOn())
+    if (!rules.mayDelete || !unread.isEmpty() || !rules.goesOn())
         return isComplete;
-    return releaseOthers(*providers).map([&] { return isComplete; });
+    return releaseOthers(providers).map([&] { return isComplete; });
 }
 
 Result<bool> ProvisioningService::applyProvider(const DashboardProvider &provider, const Rules &rules)
@@ -298,7 +296,7 @@ Result<bool> ProvisioningService::applyFiles(const DashboardProvider &provider, 
             return false;
         const auto done = readFile(provider, path).and_then([&](const File &file) { return applyFile(provider, file, *known); });
         if (!done)
-            rules.tell(notApplied(QDir(provider.path).filePath(path), done.error()));
+            rules.report(notApplied(QDir(provider.path).filePath(path), done.error()));
         isComplete = isComplete && done;
     }
     return isComplete;

@@ -18,13 +18,13 @@ public:
                         const ProvisionedKinds &others, QString root, QMap<QString, QString> environment);
 
     /// See hashOfFiles().
-    [[nodiscard]] Result<QString> filesHash() const;
+    [[nodiscard]] QString filesHash() const;
     [[nodiscard]] QString yamlHash() const;
     /// The shortest `updateIntervalSeconds` of the providers: the cluster agrees on all files at once.
     [[nodiscard]] qint64 updateSeconds() const;
 
     using Rules = ProvisioningRules;
-    /// True if all of it was applied. Fails only if a file cannot be understood; that is then for the operator to mend.
+    /// False if something could not be saved, and is to be tried again. What cannot be read is only reported.
     Result<bool> applyDataSources(const Rules &rules);
     Result<bool> applyDashboards(const Rules &rules);
     /// What features brought files for.

@@ -1,5 +1,6 @@
 #include "features/provisioning/provisioningturn.h"
 
+#include "features/compatibility/compatibilitystore.h"
 #include "platform/cluster/mustmatch.h"
 #include "platform/crypto/digest.h"
 
@@ -14,6 +15,12 @@ namespace {
 
 const QString leaseName = u"provisioning"_s;
 constexpr std::chrono::milliseconds leaseTime{60'000};
+
+/// What provisioning_state holds instead of @p hash while not all of those files is applied.
+QString hashWithFaults(const QString &hash)
+{
+    return QString::fromLatin1(sha256Hex(hash.toLatin1() + " with faults"));
+}
 
 } // namespace
 
@@ -47,21 +54,31 @@ Result<ProvisioningTurn::Votes> ProvisioningTurn::votes(const QString &print)
 
 Result<ProvisioningTurn::Outcome> ProvisioningTurn::run(bool again)
 {
-    const auto hash = m_provisioning.filesHash();
-    if (!hash)
-        return tl::unexpected(hash.error());
-    m_hash.set(*hash);
+    m_hash.set(m_provisioning.filesHash());
     return resume(again);
+}
+
+/// Of the print, since the files may name secrets. The compatibility switch changes what files mean, so it is part of the hash.
+Result<QString> ProvisioningTurn::hashToKeep(const QString &print)
+{
+    return CompatibilityStore(m_database).behaviour().map([&](Behaviour behaviour) {
+        return QString::fromLatin1(sha256Hex(print.toUtf8() + (behaviour == Behaviour::Legacy ? "" : " current")));
+    });
 }
 
 Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
 {
     const QString print = m_print(m_hash.value());
-    const QString kept = QString::fromLatin1(sha256Hex(print.toUtf8())); // of the print, since the files may name secrets
-    const auto applied = m_store.applied();
+    const auto kept = hashToKeep(print);
+    const auto applied = kept.and_then([&](const QString &) { return m_store.applied(); });
     if (!applied)
         return tl::unexpected(applied.error());
-    if (!again && applied->hash == kept && applied->hasDeleted)
+    // Each node tries files with faults once, so that each logs them and raises the cluster warning.
+    const bool isSettled = applied->hash == hashWithFaults(*kept) && applied->hash == m_hash.faults().settledHash;
+    const bool isDone = !again && (applied->hash == *kept || isSettled);
+    if (isDone && !isSettled)
+        m_hash.setFaults({});
+    if (isDone && applied->hasDeleted)
         return Outcome::Applied;
     const auto votes = this->votes(print);
     if (!votes)
@@ -69,24 +86,39 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
     if (votes->mine <= votes->most)
         return Outcome::Outvoted;
     const bool mayDelete = votes->mine == votes->all;
-    if (!again && applied->hash == kept && !mayDelete)
+    if (isDone && !mayDelete)
         return Outcome::Applied;
     const auto lease = m_leases.take(m_database, leaseName, leaseTime);
     if (!lease || !*lease)
         return lease.map([](const auto &) { return Outcome::Busy; });
-    auto outcome = apply({kept, mayDelete}, **lease);
+    auto outcome = apply({*kept, mayDelete}, **lease);
     const auto released = m_leases.release(m_database, **lease);
     return outcome && !released ? tl::unexpected(released.error()) : outcome;
 }
 
-/// What was not applied completely is not recorded, so that it is tried again.
+/// What could not be saved is tried again; what could not be read waits for other files.
 Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStore::Applied &wanted, const Lease &lease)
 {
+    ProvisioningHash::Faults faults;
     const auto tell = [&](const QString &sentence) {
         if (m_hash.isNews(sentence))
             qCWarning(lcProvisioning).noquote() << sentence;
     };
-    const ProvisioningService::Rules rules{wanted.hasDeleted, m_hash.hasChanged(), [&] { return m_leases.isHeld(lease); }, tell};
+    const auto report = [&](const QString &text) {
+        tell(text);
+        faults.texts.append(text);
+    };
+    const auto reportFile = [&](const QString &text) {
+        report(text);
+        if (faults.ofFile.isEmpty())
+            faults.ofFile = text;
+    };
+    const ProvisioningService::Rules rules{.mayDelete = wanted.hasDeleted,
+                                           .mayDeleteAll = m_hash.hasChanged(),
+                                           .goesOn = [&] { return m_leases.isHeld(lease); },
+                                           .tell = tell,
+                                           .report = report,
+                                           .reportFile = reportFile};
     const auto hasSources = m_provisioning.applyDataSources(rules);
     if (!hasSources)
         return tl::unexpected(hasSources.error());
@@ -96,13 +128,22 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
     const auto hasOthers = m_provisioning.applyOthers(rules);
     if (!hasOthers)
         return tl::unexpected(hasOthers.error());
-    if (!*hasSources || !*hasDashboards || !*hasOthers)
+    const bool isSaved = *hasSources && *hasDashboards && *hasOthers;
+    const QString hash = isSaved && faults.texts.isEmpty() ? wanted.hash : hashWithFaults(wanted.hash);
+    faults.texts.removeDuplicates();
+    faults.settledHash = isSaved ? hash : QString();
+    m_hash.setFaults(faults);
+    if (!isSaved && !rules.goesOn())
         return Outcome::Applied;
-    return m_database
-        .transact([&](Transaction &) {
-            return m_leases.guard(m_database, lease).and_then([&] { return m_store.record(wanted); }).and_then(onApplied);
-        })
-        .map([] { return Outcome::Applied; });
+    return record({hash, wanted.hasDeleted}, lease, isSaved).map([] { return Outcome::Applied; });
+}
+
+Result<void> ProvisioningTurn::record(const ProvisioningStore::Applied &applied, const Lease &lease, bool isAudited)
+{
+    return m_database.transact([&](Transaction &) {
+        const auto recorded = m_leases.guard(m_database, lease).and_then([&] { return m_store.record(applied); });
+        return recorded && isAudited ? onApplied() : recorded;
+    });
 }
 
 } // namespace mdash

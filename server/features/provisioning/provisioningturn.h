@@ -33,6 +33,23 @@ public:
         m_told.insert(sentence);
         return isNew;
     }
+    /// What this node could not apply when it last tried.
+    struct Faults
+    {
+        QStringList texts;
+        QString ofFile; // the first one about a whole file
+        QString settledHash; // as in provisioning_state, if trying the same files again cannot help
+    };
+    void setFaults(Faults faults)
+    {
+        const std::lock_guard lock(m_mutex);
+        m_faults = std::move(faults);
+    }
+    [[nodiscard]] Faults faults() const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_faults;
+    }
     /// The files are others than at the start.
     [[nodiscard]] bool hasChanged() const
     {
@@ -47,8 +64,9 @@ public:
 
 private:
     mutable std::mutex m_mutex;
-    QString m_hash, m_first; // guarded by m_mutex, as m_told
+    QString m_hash, m_first; // guarded by m_mutex, as all below
     QSet<QString> m_told;
+    Faults m_faults;
 };
 
 /// Has one node of the cluster apply the provisioning files, so that a set may be rolled out node by node: the
@@ -69,10 +87,11 @@ public:
         Outvoted, // most nodes have other files, or no set has most
         Busy,     // another node is applying
     };
-    /// @p again: also what was applied before. Fails only if a file cannot be understood, or the database does not answer.
+    /// @p again: also what was applied before. Fails only if the database does.
     [[nodiscard]] Result<Outcome> run(bool again = false);
     /// As run(), for the files as they were when it last read them: others may have got them since.
     [[nodiscard]] Result<Outcome> resume(bool again = false);
+    [[nodiscard]] ProvisioningHash::Faults faults() const { return m_hash.faults(); }
 
 private:
     struct Votes
@@ -82,7 +101,9 @@ private:
         int all = 1;  // live nodes
     };
     [[nodiscard]] Result<Votes> votes(const QString &print);
+    [[nodiscard]] Result<QString> hashToKeep(const QString &print);
     Result<Outcome> apply(const ProvisioningStore::Applied &wanted, const Lease &lease);
+    Result<void> record(const ProvisioningStore::Applied &applied, const Lease &lease, bool isAudited);
 
     Database &m_database;
     ProvisioningService &m_provisioning;

@@ -8,14 +8,18 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<QString> withReferences(const QString &text, const QMap<QString, QString> &environment)
+Result<QString> withReferences(const QString &text, const QMap<QString, QString> &environment, ReferringText kind)
 {
     static const QRegularExpression reference(u"\\$\\$|\\$__[a-z]+\\{[^}]*\\}|\\$\\{[^}]*\\}|\\$[A-Za-z_][A-Za-z0-9_]*"_s);
     QString result;
     qsizetype copied = 0;
+    bool isInAction = false;
     for (auto matches = reference.globalMatch(text); matches.hasNext();) {
         const auto match = matches.next();
-        result += QStringView(text).mid(copied, match.capturedStart() - copied);
+        const QStringView before = QStringView(text).mid(copied, match.capturedStart() - copied);
+        result += before;
+        if (const qsizetype opened = before.lastIndexOf(u"{{"), closed = before.lastIndexOf(u"}}"); opened != closed)
+            isInAction = kind == ReferringText::Template && opened > closed;
         copied = match.capturedEnd();
         const QString found = match.captured();
         if (found == "$$"_L1) {
@@ -26,7 +30,7 @@ Result<QString> withReferences(const QString &text, const QMap<QString, QString>
                 return value;
             result += *value;
         } else {
-            result += environment.value(found.mid(1));
+            result += environment.value(found.mid(1), isInAction ? found : QString());
         }
     }
     return result.append(QStringView(text).mid(copied));

@@ -269,6 +269,15 @@ Result<QString> YamlValue::text(const QString &fallback) const
     return scalar().map([](const std::string &text) { return QString::fromStdString(text); });
 }
 
+Result<QString> YamlValue::templateText() const
+{
+    const auto plain = text(); // its errors name the field
+    if (!plain || m_document->dollars != Document::Dollars::Expanded)
+        return plain;
+    return verbatim().text().and_then(
+        [&](const QString &written) { return withReferences(written, m_document->environment, ReferringText::Template); });
+}
+
 Result<bool> YamlValue::boolean(bool fallback) const
 {
     if (!exists())

@@ -51,6 +51,8 @@ public:
     [[nodiscard]] Result<std::vector<YamlValue>> list() const;
     [[nodiscard]] Result<std::vector<std::pair<QString, YamlValue>>> mapping() const;
     [[nodiscard]] Result<QString> text(const QString &fallback = {}) const;
+    /// As text(), of a template, whose own variables such as `$labels` stay.
+    [[nodiscard]] Result<QString> templateText() const;
     [[nodiscard]] Result<bool> boolean(bool fallback) const;
     [[nodiscard]] Result<qint64> integer(qint64 fallback) const;
     /// As compact JSON; numbers, true, false and null keep their kind, quoted scalars are strings. At most @p largest bytes.

@@ -25,7 +25,13 @@ class tst_provisioningfiles : public QObject
         write(folder, u"boards/one.json"_s, "{}");
         write(folder, u"boards/below/two.json"_s, "{\"a\":1}");
     }
-    static QString hashOf(const QTemporaryDir &folder) { return hashOfFiles(folder.path(), {}).value_or(u"failed"_s); }
+    static QString hashOf(const QTemporaryDir &folder) { return hashOfFiles(folder.path(), {}); }
+    /// What is reported goes into @p reports.
+    static UnreadItems unreadInto(QStringList &reports)
+    {
+        const auto append = [&reports](const QString &text) { reports.append(text); };
+        return UnreadItems({.report = append, .reportFile = append});
+    }
 
 private Q_SLOTS:
     void hash_isThatOfTheFilesWhereverTheyLie()
@@ -59,20 +65,19 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         write(folder, u"secret"_s, "one");
         write(folder, u"datasources/a.yaml"_s, "datasources:\n  - {name: x, type: t, url: $URL, user: \"$__file{" + folder.filePath(u"secret"_s).toUtf8() + "}\"}\n");
-        const auto hashWith = [&](const QString &url) { return hashOfFiles(folder.path(), {{u"URL"_s, url}}).value(); };
+        const auto hashWith = [&](const QString &url) { return hashOfFiles(folder.path(), {{u"URL"_s, url}}); };
         const QString before = hashWith(u"http://a"_s);
         QVERIFY(hashWith(u"http://b"_s) != before);
         write(folder, u"secret"_s, "two");
         QVERIFY(hashWith(u"http://a"_s) != before);
     }
 
-    void hash_failsForAFileThatCannotBeUnderstood()
+    void hash_coversAFileThatCannotBeUnderstood()
     {
         const QTemporaryDir folder;
+        const QString before = hashOf(folder);
         write(folder, u"dashboards/b.yaml"_s, "providers: [\n");
-        const auto hash = hashOfFiles(folder.path(), {});
-        QVERIFY(!hash);
-        QVERIFY(hash.error().detail.contains(u"b.yaml"_s));
+        QVERIFY(hashOf(folder) != before);
     }
 
     void otherKinds_haveAFolderOfTheirOwn()
@@ -80,17 +85,34 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         fill(folder);
         const QString before = hashOf(folder);
-        QCOMPARE(hashOfFiles(folder.path(), {}, {u"alerting"_s}).value(), before); // as nodes that do not know them
+        QCOMPARE(hashOfFiles(folder.path(), {}, {u"alerting"_s}), before); // as nodes that do not know them
         write(folder, u"alerting/rules.yaml"_s, "groups: [{name: $NAME}]\n");
-        QVERIFY(hashOfFiles(folder.path(), {}, {u"alerting"_s}).value() != before);
+        QVERIFY(hashOfFiles(folder.path(), {}, {u"alerting"_s}) != before);
 
+        QStringList reports;
+        UnreadItems unread = unreadInto(reports);
         const auto files =
-            readProvisioningFiles(folder.filePath(u"alerting"_s), {u"groups"_s, u"contactPoints"_s}, {{u"NAME"_s, u"cpu"_s}});
-        QVERIFY2(files, files ? "" : qPrintable(files.error().detail));
-        QCOMPARE(files->front().content["groups"].list()->front()["name"].text().value(), u"cpu"_s);
-        const auto unread = readProvisioningFiles(folder.filePath(u"alerting"_s), {u"contactPoints"_s}, {});
-        QVERIFY(!unread);
-        QVERIFY2(unread.error().detail.contains(u"expected the key contactPoints, got only groups"_s), qPrintable(unread.error().detail));
+            readProvisioningFiles(folder.filePath(u"alerting"_s), {u"groups"_s, u"contactPoints"_s}, {{u"NAME"_s, u"cpu"_s}}, unread);
+        QCOMPARE(reports, QStringList());
+        QCOMPARE(files.front().content["groups"].list()->front()["name"].text().value(), u"cpu"_s);
+        QVERIFY(readProvisioningFiles(folder.filePath(u"alerting"_s), {u"contactPoints"_s}, {}, unread).empty());
+        QVERIFY2(reports.value(0).contains(u"expected the key contactPoints, got only groups"_s), qPrintable(reports.value(0)));
+        QVERIFY(unread.mayInclude(u"anything"_s));
+    }
+
+    void aFaultySource_isNamed_andTheOthersAreRead()
+    {
+        const QTemporaryDir folder;
+        write(folder, u"datasources/a.yaml"_s, "datasources: [{name: bad, type: t, isDefault: perhaps}, {name: good, type: t}]\n");
+        QStringList reports;
+        UnreadItems unread = unreadInto(reports);
+        const auto files = readDataSourceFiles(folder.path(), {}, unread);
+        QCOMPARE(files.front().sources.size(), 1u);
+        QCOMPARE(files.front().sources.front().draft.source.name, u"good"_s);
+        QCOMPARE(reports, QStringList(folder.filePath(u"datasources/a.yaml"_s) +
+                                      uR"(: datasources[0] "bad" was not applied: datasources[0].isDefault: expected true or false,)"
+                                      uR"( got "perhaps")"_s));
+        QVERIFY(unread.mayInclude(u"bad"_s) && !unread.mayInclude(u"other"_s));
     }
 
     void sources_keepWhatYamlSays()
@@ -98,9 +120,10 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         write(folder, u"datasources/a.yaml"_s, "datasources:\n  - name: x\n    type: t\n    editable: yes\n"
                                               "    jsonData: {id: 12345678901234567890, f: 1.50, t: TRUE, n: inf, q: \"7\"}\n");
-        const auto files = readDataSourceFiles(folder.path(), {});
-        QVERIFY2(files, files ? "" : qPrintable(files.error().detail));
-        const DataSource &source = files->front().sources.front().draft.source;
+        UnreadItems unread;
+        const auto files = readDataSourceFiles(folder.path(), {}, unread);
+        QVERIFY(unread.isEmpty());
+        const DataSource &source = files.front().sources.front().draft.source;
         QCOMPARE(source.jsonData, std::string(R"({"id":12345678901234567890,"f":1.50,"t":true,"n":"inf","q":"7"})"));
         QVERIFY(!source.isReadOnly);
     }
@@ -120,19 +143,22 @@ private Q_SLOTS:
         QFETCH(QString, words);
         const QTemporaryDir folder;
         write(folder, u"dashboards/b.yaml"_s, yaml);
-        const auto providers = readDashboardProviders(folder.path(), {});
-        QVERIFY(!providers);
-        QVERIFY2(providers.error().detail.contains(words), qPrintable(providers.error().detail));
+        QStringList reports;
+        UnreadItems unread = unreadInto(reports);
+        QVERIFY(readDashboardProviders(folder.path(), {}, unread).empty());
+        QVERIFY2(reports.value(0).contains(words), qPrintable(reports.value(0)));
         write(folder, u"dashboards/b.yaml"_s, "apiVersion: 1\n# providers: later\n");
-        QVERIFY(readDashboardProviders(folder.path(), {})->empty());
+        QVERIFY(readDashboardProviders(folder.path(), {}, unread).empty());
+        QCOMPARE(reports.size(), 1);
     }
 
     void dashboardFiles_areNamedRelativeToTheProvider()
     {
         const QTemporaryDir folder;
         fill(folder);
-        const auto providers = readDashboardProviders(folder.path(), {});
-        QCOMPARE(dashboardFilesOf(providers->front()), QStringList({u"below/two.json"_s, u"one.json"_s}));
+        UnreadItems unread;
+        const auto providers = readDashboardProviders(folder.path(), {}, unread);
+        QCOMPARE(dashboardFilesOf(providers.front()), QStringList({u"below/two.json"_s, u"one.json"_s}));
     }
 };
 

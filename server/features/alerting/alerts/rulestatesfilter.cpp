@@ -98,7 +98,7 @@ bool RuleStatesFilter::takesDefinition(const AlertRule &rule) const
     return filterAllows(m_uids, rule.uid) && filterAllows(m_names, rule.title) && filterAllows(m_groups, rule.group) &&
            filterAllows(m_types, isRecordingRule(rule) ? u"recording"_s : u"alerting"_s) &&
            rule.title.contains(m_inName, Qt::CaseInsensitive) && rule.group.contains(m_inGroup, Qt::CaseInsensitive) &&
-           rule.folderTitle.contains(m_inFolder, Qt::CaseInsensitive) &&
+           rule.folderName().contains(m_inFolder, Qt::CaseInsensitive) &&
            (m_sources.isEmpty() || std::ranges::any_of(rule.data, isWantedSource)) &&
            (m_receivers.isEmpty() || std::ranges::any_of(ownReceiversOf(rule), isWantedReceiver));
 }

@@ -44,7 +44,7 @@ Result<RuleSearch> readRuleSearch(const Request &request)
 
 RawJson provisionedFormOf(const AlertRule &rule)
 {
-    return {jsonBody([&](JsonWriter &json) { writeProvisionedRule(json, rule); })};
+    return {jsonBody([&](JsonWriter &json) { writeProvisionedRule(json, rule, RuleDialect::Own); })};
 }
 
 std::vector<RuleChange> changesOfRule(const AlertRule &before, const AlertRule &after)

@@ -1,6 +1,7 @@
 #include "features/alerting/evaluation/preparedrule.h"
 
 #include "features/alerting/evaluation/alertoutcome.h"
+#include "features/alerting/rules/alertruledefinition.h"
 
 namespace mdash {
 DataQuery dataQueryOf(const AlertQuery &from)
@@ -85,7 +86,7 @@ std::vector<PreparedRule::Text> PreparedRule::read(const Labels &texts, std::str
 {
     std::vector<Text> all;
     for (const auto &[name, text] : texts) {
-        all.push_back({name, AlertTemplate(text)});
+        all.push_back({name, AlertTemplate(text, queriesOfValue(rule))});
         if (const std::string &part = all.back().text.unreadable(); !part.empty() && note.empty())
             note = std::string(kind) + " " + name + ": " + part + " cannot be read, so it stays as it is";
     }
@@ -99,7 +100,7 @@ Labels PreparedRule::labelsFor(const Labels &series, const AlertValues &values) 
         labels = {{"__name__", settings.recording->metric}};
     } else {
         labels = {{"alertname", settings.alertName.empty() ? rule.title.toStdString() : settings.alertName},
-                  {"grafana_folder", rule.folderTitle.toStdString()}};
+                  {"grafana_folder", rule.folderName().toStdString()}};
     }
     for (const Text &label : m_labels)
         labels.emplace(label.name, label.text.expand(series, values));

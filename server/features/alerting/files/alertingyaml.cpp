@@ -24,30 +24,32 @@ Result<std::string> yamlObjectWith(const YamlValue &yaml, const RawMembers &memb
     return yaml.json().and_then([&](const std::string &json) { return withTopLevelMembers(json, members); });
 }
 
-std::string yamlLabelsJson(YamlFields &fields, const char *name)
+std::string yamlLabelsJson(YamlFields &fields, const char *name, bool isVerbatim)
 {
     std::string text;
     JsonWriter json(text);
     json.beginObject();
     for (const auto &[key, value] : fields.mapping(name))
-        json.member(key.toStdString(), fields.take(value.verbatim().text(), QString()));
+        json.member(key.toStdString(), fields.take(isVerbatim ? value.verbatim().text() : value.templateText(), QString()));
     json.endObject();
     return text;
 }
 
-/// The rule as the API has it. What holds templates or queries keeps its dollar signs, which elsewhere name environment variables.
-Result<std::string> yamlRuleJson(const YamlValue &rule)
+/// The rule as the API has it. Annotations and queries keep their dollar signs, which elsewhere name environment variables.
+Result<std::string> yamlRuleJson(const YamlValue &rule, Behaviour behaviour)
 {
     YamlFields fields(rule);
     std::map<std::string, std::string> members;
-    for (const char *name : {"annotations", "labels"})
-        members[name] = yamlLabelsJson(fields, name);
+    members["annotations"] = yamlLabelsJson(fields, "annotations", true);
+    members["labels"] = yamlLabelsJson(fields, "labels", behaviour == Behaviour::Legacy);
+    JsonWriter(members["dashboardUid"]).value(fields.text("dashboardUid"));
+    JsonWriter(members["panelId"]).value(rule["dashboardUid"].text().value_or(QString()).isEmpty() ? 0 : fields.integer("panelId", 0));
     for (const char *name : {"uid", "title", "for"})
         JsonWriter(members[name]).value(fields.text(name));
     JsonWriter(members["keep_firing_for"]).value(fields.text("keepFiringFor", fields.text("keep_firing_for")));
     JsonWriter(members["isPaused"]).value(fields.boolean("isPaused", fields.boolean("paused")));
-    if (const qint64 missing = fields.integer("missingSeriesEvalsToResolve", 0); missing > 0)
-        members["missing_series_evals_to_resolve"] = std::to_string(missing);
+    const qint64 missing = fields.integer("missingSeriesEvalsToResolve", 0);
+    members["missingSeriesEvalsToResolve"] = missing > 0 ? std::to_string(missing) : "null";
     if (rule["notificationSettings"].exists())
         members["notification_settings"] = fields.object("notificationSettings");
     if (const YamlValue target = rule["record"]["targetDatasourceUid"]; target.exists()) {
@@ -83,10 +85,10 @@ Result<std::string> yamlPolicyJson(const YamlValue &route)
 
 } // namespace
 
-Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, const RawMembers &replaced)
+Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour, const RawMembers &replaced)
 {
     const auto document =
-        yamlRuleJson(yaml).and_then([&](const std::string &json) { return JsonDocument::parse(withMembersOfObject(json, replaced)); });
+        yamlRuleJson(yaml, behaviour).and_then([&](const std::string &json) { return JsonDocument::parse(withMembersOfObject(json, replaced)); });
     if (!document)
         return tl::unexpected(document.error());
     auto rule = readProvisionedRule(document->root());

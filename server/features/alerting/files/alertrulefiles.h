@@ -18,10 +18,12 @@ public:
 
     [[nodiscard]] QString folder() const override { return QStringLiteral("alerting"); }
     [[nodiscard]] QStringList keys() const override { return {QStringLiteral("groups"), QStringLiteral("deleteRules")}; }
-    Result<bool> apply(const std::vector<ProvisioningFile> &files, const ProvisioningRules &rules) override;
+    Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) override;
 
 private:
     struct Group;
+    class Reader;
+    Result<QString> folderOf(const Group &group);
     Result<void> applyGroup(const Group &group);
     Result<void> releaseOthers(const std::vector<Group> &groups);
 

@@ -1,9 +1,10 @@
 #include "features/alerting/files/exportroutes.h"
 
-#include "base/duration.h"
+#include "base/prometheusduration.h"
 #include "features/alerting/files/hcltext.h"
 #include "features/alerting/files/yamltext.h"
 #include "features/alerting/routing/policyjson.h"
+#include "features/alerting/rules/alertruledefinition.h"
 
 #include <algorithm>
 #include <set>
@@ -44,7 +45,7 @@ public:
         m_json.endArray().endObject();
         Response response = Response::json(m_text);
         if (m_format != "json"_L1) {
-            const auto document = JsonDocument::parse(m_text, {.bytes = m_text.size()});
+            const auto document = parseWithRules(m_text);
             if (!document)
                 return tl::unexpected(document.error());
             response = Response::text(isHcl() ? hclText(document->root()) : yamlText(document->root()));
@@ -63,11 +64,13 @@ private:
 };
 
 /// Without what a file says elsewhere or not at all.
-void writeFileRule(ExportedFile &file, const AlertRule &rule)
+void writeFileRule(ExportedFile &file, AlertRule rule)
 {
-    static const std::set<std::string_view> left{"id", "orgID", "folderUID", "ruleGroup", "updated", "provenance"};
+    static const std::set<std::string_view> left{"id", "orgID", "folderUID", "ruleGroup", "updated", "provenance", missingEvalsCamelField};
     static const std::set<std::string_view> verbatim{"annotations", "labels", "data"};
-    const auto document = JsonDocument::parse(jsonBody([&](JsonWriter &whole) { writeProvisionedRule(whole, rule); }));
+    for (auto &[name, text] : rule.labels)
+        text = rule.behaviour == Behaviour::Legacy ? text : file.escaped(text);
+    const auto document = parseWithRules(jsonBody([&](JsonWriter &whole) { writeProvisionedRule(whole, rule); }));
     JsonWriter &json = file.json().beginObject();
     for (const JsonMember &each : document ? document->root().members() : std::vector<JsonMember>()) {
         if (!left.contains(each.key))
@@ -80,17 +83,34 @@ void writeFileRule(ExportedFile &file, const AlertRule &rule)
     json.endObject();
 }
 
-void writeFileGroup(ExportedFile &file, OrgId orgId, const AlertRuleGroup &group)
+/// `folder`, and `folderUid` where the path alone names another folder: two may have the same title.
+Result<void> writeFileFolder(ExportedFile &file, const AlertRule &rule, AlertGroupsService &groups)
+{
+    const bool hasPath = rule.behaviour == Behaviour::Current && !rule.folderPath.isEmpty();
+    const QString name = hasPath ? joinFolderPath(rule.folderPath) : rule.folderTitle;
+    file.json().member("folder", file.escaped(name.toStdString()));
+    if (!hasPath)
+        return {};
+    return groups.placeOf(rule.orgId, name).map([&](const FolderPlace &place) {
+        if (place.uid != rule.folderUid)
+            file.json().member("folderUid", rule.folderUid);
+    });
+}
+
+Result<void> writeFileGroup(ExportedFile &file, OrgId orgId, const AlertRuleGroup &group, AlertGroupsService &groups)
 {
     JsonWriter &json = file.beginNamed(orgId, group.name);
     if (file.isHcl())
         json.member("folderUid", group.folderUid).member("intervalSeconds", qint64{group.interval.count()});
+    else if (const auto named = writeFileFolder(file, group.rules.front(), groups); named)
+        json.member("interval", formatPrometheusDuration(group.interval));
     else
-        json.member("folder", file.escaped(group.folderTitle.toStdString())).member("interval", formatDuration(group.interval));
+        return named;
     json.key("rules").beginArray();
     for (const AlertRule &rule : group.rules)
         writeFileRule(file, rule);
     json.endArray().endObject();
+    return {};
 }
 
 /// @p name may be `outer.inner`.
@@ -136,8 +156,10 @@ Result<Response> ExportRoutes::rules(const Request &request, const Principal &ca
     if (groups->empty() && (!uid.isEmpty() || !name.isEmpty()))
         return fail(ErrorCode::NotFound, u"there is no such alert rule"_s);
     ExportedFile file(request, "groups");
-    for (const AlertRuleGroup &group : *groups)
-        writeFileGroup(file, caller.orgId, group);
+    for (const AlertRuleGroup &group : *groups) {
+        if (const auto written = writeFileGroup(file, caller.orgId, group, m_groups); !written)
+            return tl::unexpected(written.error());
+    }
     return file.finish();
 }
 

@@ -17,76 +17,108 @@ namespace {
 struct FileNotifications
 {
     std::vector<std::pair<QString, IntegrationDraft>> integrations; // with the names of their contact points
-    QStringList emptyContactPoints; // they tell nobody
+    QStringList contactPoints; // also those without an integration, which notify nobody
     std::optional<NotificationPolicy> policies;
-    bool resetsPolicies = false;
+    bool resetsPolicies = false, hasUnreadPolicies = false;
     std::vector<MuteTiming> muteTimings;
     std::vector<MessageTemplate> templates;
     QStringList deletedIntegrations, deletedMuteTimings, deletedTemplates; // by uid, name, name
 };
 using AllNotifications = std::map<OrgId, FileNotifications>;
 
-/// Reads the members of one file; the first error counts.
+/// Reads the items of one file.
 class NotificationsReader
 {
 public:
-    NotificationsReader(const ProvisioningFile &file, AllNotifications &all) : m_file(file), m_all(all), m_root(file.content) {}
+    NotificationsReader(const ProvisioningFile &file, AllNotifications &all, UnreadItems &unread) : m_file(file), m_all(all), m_unread(unread) {}
 
-    Result<bool> read()
+    void read()
     {
-        for (const YamlValue &yaml : m_root.list("contactPoints"))
-            readContactPoint(yaml);
-        for (const YamlValue &yaml : m_root.list("policies"))
-            of(yaml).policies = take(yaml, readYamlPolicy(yaml));
-        for (const YamlValue &yaml : m_root.list("muteTimes"))
-            of(yaml).muteTimings.push_back(take(yaml, readYamlTiming(yaml)));
-        for (const YamlValue &yaml : m_root.list("templates"))
-            of(yaml).templates.push_back(take(yaml, readYamlTemplate(yaml)));
-        for (const YamlValue &yaml : m_root.list("deleteContactPoints"))
-            of(yaml).deletedIntegrations.append(take(yaml, yaml["uid"].text()));
-        for (const YamlValue &yaml : m_root.list("deleteMuteTimes"))
-            of(yaml).deletedMuteTimings.append(take(yaml, yaml["name"].text()));
-        for (const YamlValue &yaml : m_root.list("deleteTemplates"))
-            of(yaml).deletedTemplates.append(take(yaml, yaml["name"].text()));
-        for (const YamlValue &orgId : m_root.list("resetPolicies"))
-            m_all[OrgId{take(orgId, orgId.integer(1))}].resetsPolicies = true;
-        return m_root.finish(true);
+        for (const auto &[wanted, yaml] : items("contactPoints"))
+            readContactPoint(*wanted, yaml);
+        for (const auto &[wanted, yaml] : items("policies")) {
+            if (auto tree = take(readYamlPolicy(yaml), yaml, "receiver"))
+                wanted->policies = std::move(tree);
+            else
+                wanted->hasUnreadPolicies = true;
+        }
+        for (const auto &[wanted, yaml] : items("muteTimes"))
+            append(wanted->muteTimings, take(readYamlTiming(yaml), yaml));
+        for (const auto &[wanted, yaml] : items("templates"))
+            append(wanted->templates, take(readYamlTemplate(yaml), yaml));
+        for (const auto &[wanted, yaml] : items("deleteContactPoints"))
+            append(wanted->deletedIntegrations, take(yaml["uid"].text(), yaml));
+        for (const auto &[wanted, yaml] : items("deleteMuteTimes"))
+            append(wanted->deletedMuteTimings, take(yaml["name"].text(), yaml));
+        for (const auto &[wanted, yaml] : items("deleteTemplates"))
+            append(wanted->deletedTemplates, take(yaml["name"].text(), yaml));
+        for (const YamlValue &yaml : m_unread.list(m_file.path, m_file.content["resetPolicies"])) {
+            if (const auto orgId = take(yaml.integer(1), yaml))
+                m_all[OrgId{*orgId}].resetsPolicies = true;
+        }
     }
 
 private:
-    FileNotifications &of(const YamlValue &yaml) { return m_all[OrgId{std::max<qint64>(1, yaml["orgId"].integer(1).value_or(1))}]; }
-
     template<class T>
-    T take(const YamlValue &yaml, Result<T> read)
+    std::optional<T> take(Result<T> read, const YamlValue &yaml, const char *nameKey = "name")
     {
-        if (!read && !read.error().detail.startsWith(m_file.path))
-            read.error().detail.prepend(u"%1: %2: "_s.arg(m_file.path, yaml.field()));
-        return m_root.take(std::move(read), T());
+        return m_unread.take(std::move(read), m_file.path, yaml, nameKey);
     }
 
-    void readContactPoint(const YamlValue &point)
+    template<class List, class T>
+    static void append(List &list, std::optional<T> value)
     {
-        const QString name = take(point, point["name"].text());
-        if (point["receivers"].elements().empty())
-            of(point).emptyContactPoints.append(name);
-        for (int place = 0; const YamlValue &receiver : take(point, point["receivers"].list())) {
-            IntegrationDraft draft = take(receiver, readYamlIntegration(receiver));
-            if (draft.integration.uid.isEmpty())
-                draft.integration.uid = uidMadeOf({name, QString::number(place++)});
-            of(point).integrations.emplace_back(name, std::move(draft));
+        if (value)
+            list.push_back(*std::move(value));
+    }
+
+    /// The elements of the list @p key, each with what is wanted of its organisation.
+    std::vector<std::pair<FileNotifications *, YamlValue>> items(const char *key)
+    {
+        std::vector<std::pair<FileNotifications *, YamlValue>> found;
+        for (const YamlValue &yaml : m_unread.list(m_file.path, m_file.content[key])) {
+            if (const auto orgId = take(yaml["orgId"].integer(1), yaml, "")) // all that it holds is unread
+                found.emplace_back(&m_all[OrgId{std::max<qint64>(1, *orgId)}], yaml);
+        }
+        return found;
+    }
+
+    void readContactPoint(FileNotifications &wanted, const YamlValue &point)
+    {
+        const auto name = take(point["name"].text(), point);
+        if (!name)
+            return;
+        wanted.contactPoints.append(*name);
+        for (int place = 0; const YamlValue &receiver : m_unread.list(m_file.path, point["receivers"])) {
+            auto read = readYamlIntegration(receiver);
+            if (!read)
+                read.error().detail += u" (contact point %1)"_s.arg(*name);
+            auto draft = take(std::move(read), receiver, "uid");
+            // An unread one counts too, so that those after it keep their uids.
+            const bool hasUid = !(draft ? draft->integration.uid : receiver["uid"].text().value_or(QString())).isEmpty();
+            const QString madeUid = hasUid ? QString() : uidMadeOf({*name, QString::number(place++)});
+            if (draft && !hasUid)
+                draft->integration.uid = madeUid;
+            if (draft)
+                wanted.integrations.emplace_back(*name, *std::move(draft));
         }
     }
 
     const ProvisioningFile &m_file;
     AllNotifications &m_all;
-    YamlFields m_root;
+    UnreadItems &m_unread;
 };
 
-Result<void> addEmptyContactPoint(NotificationsService &notifications, const Principal &caller, const QString &name)
+/// Creates those that do not exist: also one whose integrations are all faulty, so that the policies that name it can be applied.
+Result<void> addEmptyContactPoints(NotificationsService &notifications, const Principal &caller, const QStringList &names)
 {
+    if (names.isEmpty())
+        return {};
     return notifications.change(caller, [&](NotificationDocument &document) {
-        if (!document.contactPoint(name))
-            document.contactPoints.push_back({name, {}});
+        for (const QString &name : names) {
+            if (!name.isEmpty() && !document.contactPoint(name))
+                document.contactPoints.push_back({name, {}});
+        }
         return Result<void>();
     });
 }
@@ -111,7 +143,7 @@ QStringList NotificationFiles::keys() const
             u"muteTimes"_s,     u"deleteMuteTimes"_s,     u"templates"_s, u"deleteTemplates"_s};
 }
 
-Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files, const ProvisioningRules &rules)
+Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)
 {
     AllNotifications all;
     const auto known = m_notifications.organisations();
@@ -119,16 +151,15 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
         return tl::unexpected(known.error());
     for (const OrgId orgId : *known)
         all.try_emplace(orgId);
-    for (const ProvisioningFile &file : files) {
-        if (const auto read = NotificationsReader(file, all).read(); !read)
-            return read;
-    }
+    for (const ProvisioningFile &file : files)
+        NotificationsReader(file, all, unread).read();
     bool isComplete = true;
     const auto note = [&](const QString &what, const Result<void> &done) {
         if (!done)
-            rules.tell(u"%1 was not applied: %2"_s.arg(what, done.error().detail));
+            rules.report(u"%1 was not applied: %2"_s.arg(what, done.error().detail));
         isComplete = isComplete && done;
     };
+    const auto isKept = [&](const QStringList &provided, const QString &name) { return provided.contains(name) || unread.mayInclude(name); };
     constexpr auto file = ChangedBy::File;
     for (const auto &[orgId, wanted] : all) { // first what policies name, last what they name no more
         const Principal caller = provisioner(orgId);
@@ -143,23 +174,22 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
             note(u"template "_s + text.name,
                  checkTemplate({}, text.text).and_then([&] { return m_notifications.setTemplate(caller, text, file); }));
         }
-        for (const QString &name : wanted.emptyContactPoints)
-            note(u"contact point "_s + name, addEmptyContactPoint(m_notifications, caller, name));
         for (const auto &[name, draft] : wanted.integrations) {
             marks.integrations.append(draft.integration.uid);
             note(u"contact point "_s + name, m_notifications.putIntegration(caller, name, draft, file));
         }
+        note(u"contact points"_s, addEmptyContactPoints(m_notifications, caller, wanted.contactPoints));
         if (wanted.policies && !wanted.policies->matchers.empty())
             rules.tell(u"policies: the matchers of the root are left out, since it takes every alert"_s);
-        if (wanted.policies || wanted.resetsPolicies)
+        if (wanted.policies || (wanted.resetsPolicies && !wanted.hasUnreadPolicies && !unread.mayInclude({})))
             note(u"policies"_s, applyFilePolicies(m_notifications, caller, wanted.policies));
         for (const QString &uid : wanted.deletedIntegrations)
-            note(uid, marks.integrations.contains(uid) ? Result<void>() : m_notifications.removeIntegration(caller, uid, file));
+            note(uid, isKept(marks.integrations, uid) ? Result<void>() : m_notifications.removeIntegration(caller, uid, file));
         for (const QString &name : wanted.deletedMuteTimings)
-            note(name, marks.muteTimings.contains(name) ? Result<void>() : m_notifications.removeMuteTiming(caller, name, file));
+            note(name, isKept(marks.muteTimings, name) ? Result<void>() : m_notifications.removeMuteTiming(caller, name, file));
         for (const QString &name : wanted.deletedTemplates)
-            note(name, marks.templates.contains(name) ? Result<void>() : m_notifications.removeTemplate(caller, name, file));
-        if (rules.mayDelete)
+            note(name, isKept(marks.templates, name) ? Result<void>() : m_notifications.removeTemplate(caller, name, file));
+        if (rules.mayDelete && unread.isEmpty())
             note(u"the release of what no file has any more"_s, m_notifications.release(caller, marks));
     }
     return isComplete;

@@ -14,7 +14,7 @@ public:
 
     [[nodiscard]] QString folder() const override { return QStringLiteral("alerting"); }
     [[nodiscard]] QStringList keys() const override;
-    Result<bool> apply(const std::vector<ProvisioningFile> &files, const ProvisioningRules &rules) override;
+    Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) override;
 
 private:
     NotificationsService &m_notifications;

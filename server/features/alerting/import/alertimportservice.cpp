@@ -5,6 +5,7 @@
 #include "features/alerting/import/notificationsmerge.h"
 #include "features/alerting/import/rulesmerge.h"
 #include "features/alerting/routing/notificationcheck.h"
+#include "features/compatibility/compatibilitystore.h"
 
 #include <algorithm>
 
@@ -78,7 +79,10 @@ Result<AlertImportReport> AlertImportService::import(const Principal &caller, co
 {
     if (request.files.empty() || request.files.size() > mostImportedNames)
         return fail(ErrorCode::InvalidInput, u"files: expected 1 to %1, got %2"_s.arg(mostImportedNames).arg(request.files.size()));
-    ImportedAlerting all = readImportFiles(request.files);
+    const auto behaviour = CompatibilityStore(m_means.database).behaviour();
+    if (!behaviour)
+        return tl::unexpected(behaviour.error());
+    ImportedAlerting all = readImportFiles(request.files, *behaviour);
     AlertOriginStore store(m_means.database);
     const auto origins = store.find(caller.orgId);
     auto marks = origins ? store.marks(caller.orgId) : tl::unexpected(origins.error());

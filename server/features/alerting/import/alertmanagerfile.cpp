@@ -41,6 +41,7 @@ void readImportedInhibitRule(const ImportReading &reading, const YamlValue &yaml
 void readImportedReceiver(const ImportReading &reading, const YamlValue &receiver, const AlertmanagerReceivers &receivers)
 {
     ImportedContactPoint point{reading.text(receiver["name"])};
+    reading.leaveOutUnlessMapping(receiver);
     for (const auto &[member, configs] : receiver.members()) {
         if (member == "name"_L1)
             continue;
@@ -91,6 +92,7 @@ bool readAlertmanagerDocument(const ImportReading &reading, const YamlValue &roo
         return false;
     reading.leaveOutOthers(root,
                            u"global route receivers inhibit_rules templates mute_time_intervals time_intervals muteTimeProvenances"_s);
+    reading.leaveOutUnlessMapping(root["global"]);
     const AlertmanagerReceivers receivers(reading, root["global"]);
     const YamlValue timeout = root["global"]["resolve_timeout"];
     if (const Millis duration = reading.duration(timeout); duration > Millis(0))

@@ -27,8 +27,10 @@ void readGrafanaGroup(const ImportReading &reading, const YamlValue &yaml, const
 {
     ImportedGroup group{firstTextAmong(reading, {yaml["folder"], yaml["folderUid"], yaml["folderRef"]}),
                         firstTextAmong(reading, {yaml["name"], otherName}), reading.duration(yaml["interval"])};
+    if (reading.all.behaviour == Behaviour::Current)
+        group.folderUid = reading.text(yaml["folderUid"]);
     for (const YamlValue &rule : reading.list(yaml["rules"]))
-        reading.add(group.rules, rule, readYamlRule(rule, group.name));
+        reading.add(group.rules, rule, readYamlRule(rule, group.name, reading.all.behaviour));
     reading.all.groups.push_back({reading.place(yaml), std::move(group)});
 }
 
@@ -151,7 +153,7 @@ void readRuleResource(const ImportReading &reading, const YamlValue &metadata, c
             {"metric", fields.text("metric")}, {"from", source}, {"target_datasource_uid", fields.text("targetDatasourceUID")}};
         rule.emplace_back("record", jsonOf(record));
     }
-    reading.add(group.rules, spec, fields.finish(true).and_then([&](bool) { return readYamlRule(spec, group.name, rule); }));
+    reading.add(group.rules, spec, fields.finish(true).and_then([&](bool) { return readYamlRule(spec, group.name, reading.all.behaviour, rule); }));
     reading.all.groups.push_back({reading.place(spec), std::move(group)});
 }
 
@@ -181,7 +183,7 @@ bool readGrafanaAnswer(const ImportReading &reading, const YamlValue &root)
     const bool isNamed = root["name"].exists();
     if (root["data"].isList() && root["title"].exists()) {
         ImportedGroup group{reading.text(root["folderUID"]), firstTextAmong(reading, {root["ruleGroup"], root["title"]})};
-        reading.add(group.rules, root, readYamlRule(root, group.name));
+        reading.add(group.rules, root, readYamlRule(root, group.name, reading.all.behaviour));
         reading.all.groups.push_back({reading.place(root), std::move(group)});
     } else if (anyRuleHas(root, "data")) {
         readGrafanaGroup(reading, root, root["title"]);

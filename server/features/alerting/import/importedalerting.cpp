@@ -43,9 +43,19 @@ void ImportedAlerting::leaveOut(const ImportPlace &place, QString why)
     note(place, u"not taken over: "_s + why.remove("invalid object specification: "_L1).remove("invalid alert rule: "_L1));
 }
 
+void ImportReading::leaveOutUnlessMapping(const YamlValue &yaml) const
+{
+    if (!yaml.exists() || yaml.isMapping())
+        return;
+    // The value is not quoted: it may be a line with a password that was not read as a field.
+    const bool hasNoBreakSpace = yaml.text().value_or(QString()).contains(QChar::Nbsp);
+    leaveOut(yaml, hasNoBreakSpace ? u"expected a mapping, got text with a no-break space (U+00A0)"_s : u"expected a mapping"_s);
+}
+
 void ImportReading::leaveOutOthers(const YamlValue &yaml, const QString &known) const
 {
     const QStringList names = known.split(u' ');
+    leaveOutUnlessMapping(yaml);
     for (const auto &[name, value] : yaml.members()) {
         if (value.exists() && !names.contains(name, Qt::CaseInsensitive))
             leaveOut(value, u"there is no such setting here"_s);

@@ -22,11 +22,12 @@ struct Imported
 
 struct ImportedGroup
 {
-    QString folder; // title or uid; may be empty
+    QString folder; // as RuleFolders::placeOf() takes it; may be empty
     QString name;
     Millis interval{0}; // 0: not said
     bool isOfPrometheus = false; // its queries name no data source yet
     std::vector<Imported<AlertRule>> rules{};
+    QString folderUid{}; // counts instead of `folder` if there is such a folder
 };
 
 struct ImportedContactPoint
@@ -50,6 +51,7 @@ struct ImportedAlerting
     Millis evaluationInterval{60'000}; // of prometheus.yml, as the next
     Labels externalLabels;
     AlertImportReport report;
+    Behaviour behaviour = Behaviour::Current;
 
     void note(const ImportPlace &place, const QString &text);
     void leaveOut(const ImportPlace &place, QString why);
@@ -67,6 +69,7 @@ struct ImportReading
     [[nodiscard]] ImportPlace place(const YamlValue &yaml) const { return {file, prefix + yaml.field()}; }
     void note(const YamlValue &yaml, const QString &text) const { all.note(place(yaml), text); }
     void leaveOut(const YamlValue &yaml, const QString &why) const { all.leaveOut(place(yaml), why); }
+    void leaveOutUnlessMapping(const YamlValue &yaml) const;
     /// Notes the members of @p yaml that are not among the words of @p known.
     void leaveOutOthers(const YamlValue &yaml, const QString &known) const;
     /// Notes `${NAME}` in the texts of @p yaml, which a script was meant to fill in.

@@ -107,9 +107,10 @@ Result<QString> readImportBytes(const ImportReading &reading, const QString &nam
 
 } // namespace
 
-ImportedAlerting readImportFiles(const std::vector<AlertImportFile> &files)
+ImportedAlerting readImportFiles(const std::vector<AlertImportFile> &files, Behaviour behaviour)
 {
     ImportedAlerting all;
+    all.behaviour = behaviour;
     for (const AlertImportFile &file : files) {
         const ImportReading reading{all, all.report.files.size(), {}};
         AlertImportFileReport &report = all.report.files.emplace_back(AlertImportFileReport{file.name, {}, {}, {}});

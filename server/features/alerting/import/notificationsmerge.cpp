@@ -216,7 +216,7 @@ void NotificationsMerge::link(NotificationPolicy &policy, const ImportPlace &pla
             if (exists(renamed) || exists(timing))
                 timings->push_back(exists(renamed) ? renamed.toStdString() : each);
             else
-                m_all.leaveOut(place, u"the use of the timing \"%1\", which is neither here nor in the files"_s.arg(timing));
+                m_all.leaveOut(place, u"the timing \"%1\" is missing or was refused, so this route notifies without it"_s.arg(timing));
         }
     }
     for (int i = 0; NotificationPolicy & each : policy.routes)

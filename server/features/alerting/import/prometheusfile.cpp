@@ -95,6 +95,7 @@ void readPrometheusGroup(const ImportReading &reading, const YamlValue &yaml)
 
 void readPrometheusSettings(const ImportReading &reading, const YamlValue &root)
 {
+    reading.leaveOutUnlessMapping(root["global"]);
     if (const Millis interval = reading.duration(root["global"]["evaluation_interval"]); interval > Millis(0))
         reading.all.evaluationInterval = interval;
     const YamlValue external = root["global"]["external_labels"], relabelling = root["alerting"]["alert_relabel_configs"];

@@ -98,10 +98,8 @@ Result<void> RulesMerge::prepare()
     if (!rules)
         return tl::unexpected(rules.error());
     m_sources = *std::move(sources);
-    for (AlertRule &rule : *rules) {
-        m_titles[{rule.folderUid, rule.title}] = rule.uid;
+    for (AlertRule &rule : *rules)
         m_present.emplace(QString(rule.uid), std::move(rule));
-    }
     return chooseSource();
 }
 
@@ -109,12 +107,34 @@ Result<RuleFolders::Folder> RulesMerge::folderOf(const ImportedGroup &group)
 {
     const QString name = !m_request.folderUid.isEmpty() ? m_request.folderUid : group.folder.isEmpty() ? u"Imported"_s : group.folder;
     const QString madeUid = uidMadeOf({u"folder"_s, name});
-    for (const QString &each : {madeUid, name}) {
+    const auto place = m_means.groups.placeOf(m_caller.orgId, name);
+    if (!place)
+        return tl::unexpected(place.error());
+    const QString givenUid = m_request.folderUid.isEmpty() ? group.folderUid : m_request.folderUid;
+    for (const QString &each : {givenUid, madeUid, place->missing.isEmpty() ? place->uid : QString()}) {
+        if (each.isEmpty())
+            continue;
         if (auto found = m_means.groups.folder(m_caller, each, Right::Edit); found || found.error().code != ErrorCode::NotFound)
             return found;
     }
-    m_newFolders.insert(madeUid);
+    m_newFolders.insert(name, madeUid);
     return RuleFolders::Folder{madeUid, name};
+}
+
+/// Does nothing for a folder that exists. New folders above it come first, since rules already name them by their uids.
+Result<void> RulesMerge::createFolder(const QString &uid)
+{
+    const QString wanted = m_newFolders.key(uid);
+    for (const QString &name : wanted.isEmpty() ? QStringList() : m_newFolders.keys()) {
+        if (name != wanted && (m_all.behaviour == Behaviour::Legacy || !wanted.startsWith(name + u'/')))
+            continue;
+        const auto created = m_means.groups.placeOf(m_caller.orgId, name).and_then([&](const FolderPlace &place) {
+            return createMissingFolders(m_means.folders, m_caller, place, m_newFolders.take(name));
+        });
+        if (!created)
+            return tl::unexpected(created.error());
+    }
+    return {};
 }
 
 std::chrono::seconds RulesMerge::intervalOf(const Imported<ImportedGroup> &group)
@@ -174,11 +194,11 @@ void RulesMerge::setUidAndTitle(AlertRule &rule, const ImportedGroup &from)
     if (const int before = m_counts[identity]++; before > 0 || rule.uid.isEmpty() || m_origin.isTrial())
         rule.uid = m_origin.uidOf(identity + QStringList(QString::number(before)));
     const std::string alertName = importedAlertName(rule);
-    if (const auto present = m_present.find(rule.uid); present != m_present.end() && from.isOfPrometheus)
+    // Release 2 numbered rules of one title. They keep their titles, which are in the label `rulename`.
+    if (const auto present = m_present.find(rule.uid);
+        present != m_present.end() &&
+        (from.isOfPrometheus || (present->second.title.startsWith(name + " ("_L1) && importedAlertName(present->second) == alertName)))
         rule.title = present->second.title;
-    for (int &number = m_counts[{u"title"_s, rule.folderUid, name}];
-         m_titles.try_emplace({rule.folderUid, rule.title}, rule.uid).first->second != rule.uid;)
-        rule.title = numberedImportName(name, ++number + 1);
     if (rule.title != name && !importedRuleRecords(rule))
         rule.otherSettings = withMembersOfObject(rule.otherSettings, {{"alert_name", jsonOf(alertName)}});
 }
@@ -197,7 +217,7 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
         if (m_counts[{u"paused"_s, QString::number(imported.place.file)}]++ == 0)
             m_all.note(imported.place, u"recording rules are paused: resume them when the old system has ceased to record"_s);
     }
-    if (const auto good = checkAlertRule(rule); !good)
+    if (const auto good = checkAlertRule(rule).and_then([&] { return m_means.groups.checkAlone(m_caller, rule); }); !good)
         return m_all.leaveOut(imported.place, good.error().detail);
     if (const auto present = m_present.find(rule.uid); present != m_present.end() && !m_origin.wrote(importedRuleThing(present->second)))
         return m_all.leaveOut(imported.place, u"the rule \"%1\" was made or changed here"_s.arg(present->second.title));
@@ -208,10 +228,8 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
 
 Result<void> RulesMerge::write(AlertRuleGroup group)
 {
-    if (m_newFolders.erase(group.folderUid) > 0) {
-        if (const auto made = m_means.folders.create(m_caller, {.uid = group.folderUid, .title = group.folderTitle}); !made)
-            return tl::unexpected(made.error());
-    }
+    if (const auto created = createFolder(group.folderUid); !created)
+        return created;
     auto rules = m_means.rules.list(m_caller, {.folderUid = group.folderUid, .group = group.name});
     if (!rules)
         return tl::unexpected(rules.error());

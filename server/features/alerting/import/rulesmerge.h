@@ -32,6 +32,7 @@ private:
 
     Result<void> chooseSource();
     Result<RuleFolders::Folder> folderOf(const ImportedGroup &group);
+    Result<void> createFolder(const QString &uid);
     std::chrono::seconds intervalOf(const Imported<ImportedGroup> &group);
     AlertRuleGroup &groupFor(const RuleFolders::Folder &folder, const Imported<ImportedGroup> &from, std::chrono::seconds interval);
     void setSources(AlertRule &rule, const ImportPlace &place);
@@ -48,10 +49,9 @@ private:
     std::vector<DataSource> m_sources;
     QString m_sourceUid;
     std::map<QString, AlertRule> m_present; // by uid
-    std::map<QStringList, QString> m_titles; // folder and title: uid of the rule that has it
     std::map<QStringList, int> m_counts; // how often a name has come
     std::map<QStringList, Target> m_targets; // by folder and name
-    std::set<QString> m_newFolders;
+    QMap<QString, QString> m_newFolders; // uid by name
 };
 
 /// The label alertname of the rule's alerts.

@@ -12,7 +12,8 @@ struct LegacyAlertingWorker::Rooms
 {
     Rooms(WorkerBase &worker, Needs needs, AlertingWorker &alerting)
         : rules(worker.database), channelsStore(worker.database), channels(channelsStore, alerting.notifications, rules),
-          alerts(worker.database, alerting.states, alerting.rules, alerting.folders, needs.get<ContentNode>().catalogue),
+          alerts(worker.database, alerting.states, alerting.rules, alerting.folders, needs.get<ContentNode>().catalogue,
+                 needs.get<QuotasWorker>().service),
           channelsRoutes(channels, needs.get<IntegrationsWorker>().tests, worker.node), alertsRoutes(alerts, worker.node.subUrl()),
           test(worker.database, needs.get<QueriesWorker>().service, worker.node.workers.executor(), worker.node.clock)
     {}

@@ -11,7 +11,7 @@ namespace mdash {
 class LegacyAlertingWorker
 {
 public:
-    using Needs = Uses<ContentNode, DashboardsWorker, QueriesWorker, AlertingWorker, IntegrationsWorker>;
+    using Needs = Uses<QuotasWorker, ContentNode, DashboardsWorker, QueriesWorker, AlertingWorker, IntegrationsWorker>;
     LegacyAlertingWorker(WorkerBase &worker, Needs needs);
     ~LegacyAlertingWorker();
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);

@@ -156,7 +156,9 @@ Result<QStringList> LegacyAlertsService::release(const Principal &caller, const 
         if (!dashboardUid.isEmpty() && rules->size() < all->size())
             return fail(ErrorCode::Forbidden, u"Access denied to the rules of this dashboard's folder"_s);
         for (const AlertRule &rule : *rules) {
-            if (const auto done = m_store.release(caller.orgId, rule.uid, *change); !done)
+            const auto done =
+                m_quotas.requireRoom(caller, u"alert_rule"_s).and_then([&] { return m_store.release(caller.orgId, rule.uid, *change); });
+            if (!done)
                 return tl::unexpected(done.error());
         }
         return uidsOfRules(*rules);

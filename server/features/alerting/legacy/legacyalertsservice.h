@@ -2,6 +2,7 @@
 
 #include "features/alerting/alerts/alertstatesservice.h"
 #include "features/alerting/legacy/panelalertsstore.h"
+#include "features/quotas/quotasservice.h"
 
 namespace mdash {
 
@@ -22,8 +23,8 @@ class LegacyAlertsService
 {
 public:
     LegacyAlertsService(Database &database, AlertStatesService &states, AlertRulesService &rules, RuleFolders &folders,
-                        ContentCatalogue &catalogue)
-        : m_database(database), m_states(states), m_rules(rules), m_folders(folders), m_catalogue(catalogue)
+                        ContentCatalogue &catalogue, QuotasService &quotas)
+        : m_database(database), m_states(states), m_rules(rules), m_folders(folders), m_catalogue(catalogue), m_quotas(quotas)
     {}
 
     /// By name; of all dashboards if @p dashboardId is not set.
@@ -36,7 +37,8 @@ public:
     Result<void> pause(const Principal &caller, const AlertRule &rule, bool isPaused);
     /// In all organisations, but for provisioned rules. Answers how many it has changed.
     Result<qint64> pauseAll(const Principal &caller, bool isPaused);
-    /// Rules that follow the dashboard, or any that the caller may edit, become people's as they are. Answers their uids.
+    /// Rules that follow the dashboard, or any that the caller may edit, become people's as they are. Answers their uids. Fails
+    /// with Forbidden, and changes none, unless the quota of rules has room for all.
     Result<QStringList> release(const Principal &caller, const QString &dashboardUid);
 
 private:
@@ -47,6 +49,7 @@ private:
     AlertRulesService &m_rules;
     RuleFolders &m_folders;
     ContentCatalogue &m_catalogue;
+    QuotasService &m_quotas;
     ContentStore m_content{m_database};
     AlertRulesStore m_store{m_database};
     PanelAlertsStore m_links{m_database};

@@ -69,21 +69,6 @@ Result<void> PanelAlertRules::readSurroundings(Pass &pass)
         .map([&](std::vector<AlertChannel> channels) { pass.channels = std::move(channels); });
 }
 
-/// A title is taken once in a folder; alerts bear the block's name all the same.
-Result<void> PanelAlertRules::giveFreeTitle(AlertRule &rule)
-{
-    const QString name = rule.title;
-    for (const QString &addition : {u"panel %1"_s.arg(rule.panelId), rule.uid, randomUid()}) {
-        const auto holder = m_rules.findByTitle(rule.orgId, rule.folderUid, rule.title);
-        if (!holder)
-            return tl::unexpected(holder.error());
-        if (!*holder || (*holder)->uid == rule.uid)
-            break;
-        rule.title = u"%1 (%2)"_s.arg(name, addition);
-    }
-    return {};
-}
-
 /// @p uid is empty if the panel has had no rule. Answers the one it has now.
 Result<QString> PanelAlertRules::put(const Pass &pass, const PanelModel &panel, QString uid)
 {
@@ -108,8 +93,10 @@ Result<QString> PanelAlertRules::put(const Pass &pass, const PanelModel &panel, 
         rule.condition = former->condition;
         rule.execErrState = former->execErrState;
     }
-    if (const auto named = giveFreeTitle(rule); !named)
-        return tl::unexpected(named.error());
+    for (const QString &addition : {u"panel %1"_s.arg(rule.panelId), uid}) { // by which release 2 made titles unique; it is in `rulename`
+        if (former && former->title == u"%1 (%2)"_s.arg(rule.title, addition))
+            rule.title = former->title;
+    }
     if (!former)
         return m_rules.insert(rule, pass.change, pass.by).map([&](qint64) { return uid; });
     return isSameDefinition(rule, *former) ? Result<QString>(uid)

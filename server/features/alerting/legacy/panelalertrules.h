@@ -32,7 +32,6 @@ private:
     Result<void> readSurroundings(Pass &pass);
     Result<void> removeRules(const Pass &pass, const std::map<qint64, QString> &uids);
     Result<QString> put(const Pass &pass, const PanelModel &panel, QString uid);
-    Result<void> giveFreeTitle(AlertRule &rule);
 
     Database &m_database;
     AlertRulesStore m_rules{m_database};

@@ -125,7 +125,12 @@ Result<AlertRule> PreviewRoutes::draft(const JsonValue &json, const Principal &c
             return tl::unexpected(folder.error());
         rule->folderUid = folder->uid;
         rule->folderTitle = folder->title;
+        rule->folderPath = folder->path;
     }
+    const auto behaviour = m_alerting.folders.behaviour();
+    if (!behaviour)
+        return tl::unexpected(behaviour.error());
+    rule->behaviour = *behaviour;
     return checkAlertRule(*rule).map([&] { return *std::move(rule); });
 }
 

@@ -16,7 +16,6 @@ struct AlertGroupsService::Plan
 {
     std::vector<AlertRule> created, updated, deleted;
     std::vector<AlertRule> rerouted; // updated ones whose settings change
-    QStringList renamed; // uids of updated ones
 };
 
 Result<std::vector<AlertRuleGroup>> AlertGroupsService::list(const Principal &caller, const AlertRulesStore::Filter &filter)
@@ -25,7 +24,7 @@ Result<std::vector<AlertRuleGroup>> AlertGroupsService::list(const Principal &ca
         std::vector<AlertRuleGroup> groups;
         for (AlertRule &rule : rules) {
             if (groups.empty() || groups.back().folderUid != rule.folderUid || groups.back().name != rule.group)
-                groups.push_back({rule.folderUid, rule.folderTitle, rule.group, rule.interval, {}});
+                groups.push_back({rule.folderUid, rule.folderName(), rule.group, rule.interval, {}});
             groups.back().rules.push_back(std::move(rule));
         }
         return groups;
@@ -84,8 +83,6 @@ Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &cal
         } else if (!isSameDefinition(rule, **former)) {
             if (auto allowed = checkProvenance((*former)->provenance, way, nameOfRule(**former)); !allowed)
                 return tl::unexpected(allowed.error());
-            if (rule.title != (*former)->title)
-                plan.renamed.append(rule.uid);
             if (rule.otherSettings != (*former)->otherSettings)
                 plan.rerouted.push_back(rule);
             plan.updated.push_back(std::move(rule));
@@ -115,18 +112,13 @@ Result<void> AlertGroupsService::carryOut(const Plan &plan, qint64 change, const
         if (const auto done = m_store.remove(rule.orgId, rule.uid, by); !done)
             return tl::unexpected(done.error());
     }
-    const bool maySwap = plan.renamed.size() > 1;
     for (const AlertRule &rule : plan.updated) {
-        if (auto done = maySwap && plan.renamed.contains(rule.uid) ? m_store.releaseTitle(rule.orgId, rule.uid) : Result<void>(); !done)
-            return done;
-    }
-    for (const AlertRule &rule : plan.updated) {
-        if (auto done = namingTheTitle(m_store.update(rule, change, by), rule); !done)
-            return done;
+        if (const auto done = m_store.update(rule, change, by); !done)
+            return tl::unexpected(done.error());
     }
     for (const AlertRule &rule : plan.created) {
-        if (auto done = namingTheTitle(m_store.insert(rule, change, by), rule); !done)
-            return done;
+        if (const auto done = m_store.insert(rule, change, by); !done)
+            return tl::unexpected(done.error());
     }
     return {};
 }
@@ -154,6 +146,13 @@ Result<AlertGroupChange> AlertGroupsService::replace(const Principal &caller, Al
                 return AlertGroupChange{uidsOfRules(plan->created), uidsOfRules(plan->updated), uidsOfRules(plan->deleted)};
             });
     });
+}
+
+Result<void> AlertGroupsService::checkAlone(const Principal &caller, const AlertRule &rule)
+{
+    const QString emptyGroup = u"\u0001"_s; // no name begins with a control character
+    const auto plan = planOf(caller, {rule.folderUid, {}, emptyGroup, rule.interval, {rule}}, ChangedBy::File, UnknownUids::Create);
+    return plan || plan.error().code != ErrorCode::InvalidInput ? Result<void>() : tl::unexpected(plan.error());
 }
 
 Result<qint64> AlertGroupsService::remove(const Principal &caller, const QString &folderUid, const QString &name, ChangedBy way)

@@ -26,6 +26,7 @@ public:
     {
         return m_folders.find(caller, uidOrTitle, least);
     }
+    [[nodiscard]] Result<FolderPlace> placeOf(OrgId orgId, const QString &name) { return m_folders.placeOf(orgId, name); }
     [[nodiscard]] Result<std::vector<AlertRuleGroup>> list(const Principal &caller, const AlertRulesStore::Filter &filter);
     /// Fails with NotFound "rulegroup not found".
     [[nodiscard]] Result<AlertRuleGroup> find(const Principal &caller, const QString &folderUid, const QString &name);
@@ -35,6 +36,8 @@ public:
     /// The group becomes exactly @p wanted: rules are known by their uid, those left out are deleted unless a file says it, and one that is
     /// as wanted stays untouched. All or nothing.
     Result<AlertGroupChange> replace(const Principal &caller, AlertRuleGroup wanted, ChangedBy way, UnknownUids unknown);
+    /// Fails with InvalidInput if replace() would refuse a group because of @p rule. For callers that leave such a rule out.
+    [[nodiscard]] Result<void> checkAlone(const Principal &caller, const AlertRule &rule);
     /// All groups of the folder if @p name is empty. Answers how many rules went.
     Result<qint64> remove(const Principal &caller, const QString &folderUid, const QString &name, ChangedBy way);
 

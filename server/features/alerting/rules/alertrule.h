@@ -5,7 +5,7 @@
 #include "features/compatibility/behaviour.h"
 #include "frames/frame.h"
 
-#include <QString>
+#include <QStringList>
 
 #include <optional>
 #include <string>
@@ -21,6 +21,7 @@ struct AlertQuery
     std::string queryType;
     std::chrono::seconds from{600}, to{0}; // before the evaluation's instant
     std::string model; // JSON object, with refId, intervalMs and maxDataPoints
+    bool hasOldExpressionUid = false; // it was given as "-100", which Grafana's APIs return
 };
 
 enum class NoDataState { NoData, Alerting, Ok, KeepLast };
@@ -33,7 +34,7 @@ struct AlertRule
     OrgId orgId;
     QString uid; // ≤ 40 characters
     QString folderUid;
-    QString folderTitle; // read with the rule, for the label grafana_folder; not stored with it
+    QString folderTitle; // read with the rule; not stored with it
     QString group;
     int groupIndex = 0; // its place in the group, from 1
     std::chrono::seconds interval{60}; // of the group; a multiple of 10 s
@@ -53,7 +54,13 @@ struct AlertRule
     std::string otherSettings = "{}"; // members of the API as they came; settingsOf() reads them
     // Read with the rule and not stored with it:
     Behaviour behaviour = Behaviour::Current;
-    QString folderPath{}; // titles from the top folder down, joined by '/'; a '/' in a title is escaped by a backslash
+    QStringList folderPath{}; // titles from the top folder down to its own; empty in General
+
+    /// The label grafana_folder, and the folder's name in the ruler and Prometheus APIs.
+    [[nodiscard]] QString folderName() const
+    {
+        return behaviour == Behaviour::Legacy || folderPath.isEmpty() ? folderTitle : folderPath.join(u'/');
+    }
 };
 
 } // namespace mdash

@@ -116,15 +116,12 @@ Result<void> checkAlertGroup(const AlertRuleGroup &group)
     if (group.rules.size() > mostRulesInGroup)
         return fail(ErrorCode::InvalidInput,
                     u"the group has %1 rules: at most %2 are accepted"_s.arg(group.rules.size()).arg(mostRulesInGroup));
-    std::set<QString> uids, titles;
+    std::set<QString> uids;
     for (const AlertRule &rule : group.rules) {
         if (auto good = checkAlertRule(rule); !good)
             return good;
         if (!rule.uid.isEmpty() && !uids.insert(rule.uid).second)
             return invalidRule(rule, u"uid %1 is in the group twice"_s.arg(rule.uid));
-        if (!titles.insert(rule.title).second)
-            return fail(ErrorCode::Conflict,
-                        u"two rules of the group are called \"%1\": a title is taken once in a folder"_s.arg(rule.title));
     }
     return {};
 }

@@ -32,6 +32,8 @@ void writeQuery(JsonWriter &json, const AlertQuery &query)
 {
     json.beginObject().member("refId", query.refId).member("datasourceUid", query.datasourceUid).member("queryType", query.queryType);
     json.member("from", static_cast<qint64>(query.from.count())).member("to", static_cast<qint64>(query.to.count()));
+    if (query.hasOldExpressionUid)
+        json.member("hasOldExpressionUid", true);
     json.rawMember("model", query.model).endObject();
 }
 
@@ -44,6 +46,7 @@ AlertQuery readQuery(const JsonValue &object)
     query.from = std::chrono::seconds(object["from"].integer());
     query.to = std::chrono::seconds(object["to"].integer());
     query.model = object["model"].json();
+    query.hasOldExpressionUid = object["hasOldExpressionUid"].boolean();
     return query;
 }
 
@@ -69,12 +72,27 @@ std::optional<ExecErrState> execErrStateOf(std::string_view name)
     return stateNamed<ExecErrState>(execErrNames, name);
 }
 
+std::vector<std::string> queriesOfValue(const AlertRule &rule)
+{
+    std::vector<std::string> refIds;
+    for (const AlertQuery &query : rule.data) {
+        if (rule.behaviour == Behaviour::Current && query.datasourceUid != "__expr__")
+            refIds.push_back(query.refId);
+    }
+    return refIds;
+}
+
 void writeLabels(JsonWriter &json, const Labels &labels)
 {
     json.beginObject();
     for (const auto &[name, value] : labels)
         json.member(name, value);
     json.endObject();
+}
+
+Result<JsonDocument> parseWithRules(std::string_view text)
+{
+    return JsonDocument::parse(text, {.bytes = text.size(), .depth = 2 * JsonLimits().depth});
 }
 
 std::string definitionOf(const AlertRule &rule)
@@ -97,7 +115,7 @@ std::string definitionOf(const AlertRule &rule)
 
 void readDefinition(std::string_view text, AlertRule &rule)
 {
-    const auto document = JsonDocument::parse(text);
+    const auto document = parseWithRules(text);
     if (!document)
         return;
     const JsonValue root = document->root();

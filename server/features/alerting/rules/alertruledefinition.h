@@ -14,7 +14,13 @@ namespace mdash {
 [[nodiscard]] std::optional<NoDataState> noDataStateOf(std::string_view name);
 [[nodiscard]] std::optional<ExecErrState> execErrStateOf(std::string_view name);
 
+/// The refIds of the queries whose number `$value` may be in the rule's templates.
+[[nodiscard]] std::vector<std::string> queriesOfValue(const AlertRule &rule);
+
 void writeLabels(JsonWriter &json, const Labels &labels);
+
+/// Parses JSON that the node wrote around accepted rules, which may be larger and deeper than a request.
+[[nodiscard]] Result<JsonDocument> parseWithRules(std::string_view text);
 
 /// The text of alert_rule.definition: what of a rule has no column of its own.
 [[nodiscard]] std::string definitionOf(const AlertRule &rule);

@@ -2,6 +2,7 @@
 
 #include "api/jsonmembers.h"
 #include "base/duration.h"
+#include "base/prometheusduration.h"
 #include "base/timestamp.h"
 #include "base/utf8.h"
 #include "features/alerting/rules/alertruledefinition.h"
@@ -11,43 +12,73 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::string_view expressionSource = "__expr__";
+constexpr std::string_view expressionSource = "__expr__", oldExpressionSource = "-100";
+
+BodyReader ruleReader(const JsonValue &object, const QString &place)
+{
+    return BodyReader(object, place, BodyReader::Types::Converted);
+}
+
+/// One end of `relativeTimeRange`: a number of seconds, or a duration such as "10m". Nothing for any other value.
+std::optional<std::chrono::seconds> secondsBeforeEvaluation(const JsonValue &value)
+{
+    constexpr double longest = 9e12; // its milliseconds fit 64 bits
+    std::optional<double> seconds = value.isNull() ? 0.0 : asNumber(value);
+    if (const auto duration = seconds ? Result<Millis>() : parseDuration(value.string()); !seconds && duration)
+        seconds = std::chrono::duration<double>(*duration).count();
+    if (!seconds || !(*seconds >= 0 && *seconds <= longest))
+        return std::nullopt;
+    return std::chrono::seconds(static_cast<qint64>(*seconds));
+}
+
+/// The fields that @p model lacks, or has as text.
+std::vector<std::pair<std::string, std::string>> fieldsToFillIn(const JsonValue &model, const std::string &refId, BodyReader &query)
+{
+    std::vector<std::pair<std::string, std::string>> filled;
+    if (model["refId"].string() != refId)
+        JsonWriter(filled.emplace_back("refId", std::string()).second).value(refId);
+    for (const auto &[name, usual] : {std::pair("intervalMs", 1'000.0), std::pair("maxDataPoints", 43'200.0)}) {
+        const JsonValue value = model[name];
+        const std::optional<double> number = value.isNull() || value.json() == R"("")" ? 0.0 : asNumber(value);
+        if (!number)
+            query.note("model", u"%1: expected a number, got %2"_s.arg(fromUtf8(name), shownValue(name, value)));
+        else if (!(value.number() > 0))
+            JsonWriter(filled.emplace_back(name, std::string()).second).value(*number > 0 ? *number : usual);
+    }
+    return filled;
+}
 
 AlertQuery readAlertQuery(const JsonValue &object, BodyReader &body, std::string_view name, const QString &place)
 {
-    BodyReader reader(object, place);
+    BodyReader reader = ruleReader(object, place);
     AlertQuery query;
     query.refId = reader.requiredText("refId").toStdString();
     query.queryType = reader.text("queryType").toStdString();
     query.datasourceUid = reader.requiredText("datasourceUid").toStdString();
-    if (query.datasourceUid == "-100") // what old exports call it
+    query.hasOldExpressionUid = query.datasourceUid == oldExpressionSource;
+    if (query.hasOldExpressionUid)
         query.datasourceUid = expressionSource;
     const JsonValue range = reader.object("relativeTimeRange"), model = reader.requiredObject("model");
-    query.from = std::chrono::seconds(range.member("from").integer());
-    query.to = std::chrono::seconds(range.member("to").integer());
-    if (query.to.count() < 0 || query.from < query.to)
+    const auto from = secondsBeforeEvaluation(range.member("from")), to = secondsBeforeEvaluation(range.member("to"));
+    if (from && to && *from >= *to)
+        std::tie(query.from, query.to) = std::pair(*from, *to);
+    else
         reader.note("relativeTimeRange",
                     u"expected seconds before the evaluation with from ≥ to ≥ 0, got %1"_s.arg(fromUtf8(range.json())));
-    if (!reader.problem().isEmpty()) {
+    const auto filled = fieldsToFillIn(model, query.refId, reader);
+    if (reader.problem().isEmpty())
+        query.model = withMembersOfObject(model.json(), filled);
+    else
         body.note(name, reader.problem());
-        return query;
-    }
-    std::vector<std::pair<std::string, std::string>> filled;
-    if (model["refId"].string() != query.refId)
-        JsonWriter(filled.emplace_back("refId", std::string()).second).value(query.refId);
-    for (const auto &[member, value] : {std::pair("intervalMs", "1000"), std::pair("maxDataPoints", "43200")}) {
-        if (!(model[member].number() > 0))
-            filled.emplace_back(member, value);
-    }
-    query.model = withMembersOfObject(model.json(), filled);
     return query;
 }
 
+/// A JSON number other than 0 is refused: clients of Grafana have meant seconds by it, and nanoseconds.
 Millis readDuration(BodyReader &body, std::string_view name)
 {
     const QString text = body.text(name);
     const auto duration = text.isEmpty() ? Result<Millis>(Millis(0)) : parseDuration(text.toStdString());
-    if (!duration)
+    if (!duration || body.value(name).number() != 0)
         body.refuse(name, u"a duration such as 5m"_s);
     return duration.value_or(Millis(0));
 }
@@ -67,6 +98,44 @@ struct RuleNames
     std::string_view noData, execErr, isPaused;
 };
 
+/// `record` with its fields as strings.
+std::string readRecordSetting(BodyReader &body)
+{
+    const JsonValue record = body.object("record");
+    BodyReader fields = ruleReader(record, {});
+    std::vector<std::pair<std::string, std::string>> converted;
+    for (const char *name : {"metric", "from", "target_datasource_uid"}) {
+        if (const auto text = fields.optionalText(name); text && !record[name].isString())
+            JsonWriter(converted.emplace_back(name, std::string()).second).value(*text);
+    }
+    if (record.exists() && !fields.problem().isEmpty())
+        body.note("record", fields.problem());
+    return converted.empty() ? record.json() : withMembersOfObject(record.json(), converted);
+}
+
+/// AlertRule::otherSettings. The order of its fields is part of the stored definition, by which an unchanged rule is recognised.
+std::string readOtherSettings(BodyReader &body)
+{
+    std::string text;
+    JsonWriter json(text);
+    const auto copy = [&](std::string_view name) {
+        if (const JsonValue value = body.value(name); !value.isNull())
+            json.rawMember(name, value.json());
+    };
+    json.beginObject();
+    copy("notification_settings");
+    copy("notification_routes");
+    if (const auto missing = body.optionalInteger(body.value(missingEvalsCamelField).isNull() ? missingEvalsField : missingEvalsCamelField))
+        json.member(missingEvalsField, *missing);
+    if (const auto name = body.optionalText("alert_name"))
+        json.member("alert_name", *name);
+    if (!body.value("record").isNull())
+        json.rawMember("record", readRecordSetting(body));
+    copy("metadata");
+    json.endObject();
+    return text;
+}
+
 void readCommon(BodyReader &body, AlertRule &rule, const RuleNames &names)
 {
     rule.uid = body.text("uid");
@@ -77,16 +146,8 @@ void readCommon(BodyReader &body, AlertRule &rule, const RuleNames &names)
     rule.execErrState = readState(body, names.execErr, execErrStateOf, u"one of Error, Alerting, OK, KeepLast"_s);
     rule.isPaused = body.boolean(names.isPaused);
     if (rule.condition.empty())
-        rule.condition = body.object("record")["from"].string();
-    rule.otherSettings.clear();
-    JsonWriter others(rule.otherSettings);
-    others.beginObject();
-    for (const std::string_view name :
-         {"notification_settings", "notification_routes", "missing_series_evals_to_resolve", "alert_name", "record", "metadata"}) {
-        if (const JsonValue value = body.value(name); !value.isNull())
-            others.rawMember(name, value.json());
-    }
-    others.endObject();
+        rule.condition = asText(body.object("record")["from"]).value_or(QString()).toStdString();
+    rule.otherSettings = readOtherSettings(body);
 }
 
 void readLink(AlertRule &rule)
@@ -115,14 +176,14 @@ void writeFilledLabels(JsonWriter &json, std::string_view name, const Labels &la
 
 AlertRule readRulerRule(const JsonValue &object, const QString &place, QString &problem)
 {
-    BodyReader body(object, place);
+    BodyReader body = ruleReader(object, place);
     AlertRule rule;
     rule.pendingFor = readDuration(body, "for");
     rule.keepFiringFor = readDuration(body, "keep_firing_for");
     rule.labels = readLabels(body, "labels");
     rule.annotations = readLabels(body, "annotations");
     readLink(rule);
-    BodyReader definition(body.requiredObject("grafana_alert"), place + u".grafana_alert"_s);
+    BodyReader definition = ruleReader(body.requiredObject("grafana_alert"), place + u".grafana_alert"_s);
     readCommon(definition, rule, {"no_data_state", "exec_err_state", "is_paused"});
     if (problem.isEmpty())
         problem = body.problem().isEmpty() ? definition.problem() : body.problem();
@@ -131,13 +192,14 @@ AlertRule readRulerRule(const JsonValue &object, const QString &place, QString &
 
 } // namespace
 
-void writeQueries(JsonWriter &json, const std::vector<AlertQuery> &queries)
+void writeQueries(JsonWriter &json, const std::vector<AlertQuery> &queries, RuleDialect dialect)
 {
     json.beginArray();
     for (const AlertQuery &query : queries) {
         json.beginObject().member("refId", query.refId).member("queryType", query.queryType).key("relativeTimeRange").beginObject();
         json.member("from", static_cast<qint64>(query.from.count())).member("to", static_cast<qint64>(query.to.count())).endObject();
-        json.member("datasourceUid", query.datasourceUid).rawMember("model", query.model).endObject();
+        const bool isOld = query.hasOldExpressionUid && dialect == RuleDialect::Grafana;
+        json.member("datasourceUid", isOld ? oldExpressionSource : std::string_view(query.datasourceUid)).rawMember("model", query.model).endObject();
     }
     json.endArray();
 }
@@ -165,26 +227,28 @@ Labels readLabels(BodyReader &body, std::string_view name)
     return labels;
 }
 
-void writeProvisionedRule(JsonWriter &json, const AlertRule &rule)
+void writeProvisionedRule(JsonWriter &json, const AlertRule &rule, RuleDialect dialect)
 {
     json.beginObject().member("id", rule.id).member("uid", rule.uid).member("orgID", rule.orgId.value).member("folderUID", rule.folderUid);
     json.member("ruleGroup", rule.group).member("title", rule.title).member("condition", rule.condition).key("data");
-    writeQueries(json, rule.data);
+    writeQueries(json, rule.data, dialect);
     json.member("updated", formatTimestamp(rule.updatedAt)).member("noDataState", nameOf(rule.noDataState));
-    json.member("execErrState", nameOf(rule.execErrState)).member("for", formatDuration(rule.pendingFor));
+    json.member("execErrState", nameOf(rule.execErrState)).member("for", formatPrometheusDuration(rule.pendingFor));
     if (rule.keepFiringFor > Millis(0))
-        json.member("keep_firing_for", formatDuration(rule.keepFiringFor));
+        json.member("keep_firing_for", formatPrometheusDuration(rule.keepFiringFor));
     writeFilledLabels(json, "annotations", rule.annotations);
     writeFilledLabels(json, "labels", rule.labels);
     writeText(json, "provenance", rule.provenance.toStdString());
     json.member("isPaused", rule.isPaused);
+    if (const auto missing = rawMember(rule.otherSettings, missingEvalsField); !missing.empty() && dialect == RuleDialect::Grafana)
+        json.rawMember(missingEvalsCamelField, missing);
     writeOthers(json, rule);
     json.endObject();
 }
 
 Result<AlertRule> readProvisionedRule(const JsonValue &object, const QString &place)
 {
-    BodyReader body(object, place);
+    BodyReader body = ruleReader(object, place);
     AlertRule rule;
     rule.folderUid = body.text("folderUID");
     rule.group = body.text("ruleGroup");
@@ -210,9 +274,9 @@ void writeProvisionedGroup(JsonWriter &json, const AlertRuleGroup &group)
 
 void writeRulerRule(JsonWriter &json, const AlertRule &rule)
 {
-    json.beginObject().member("expr", "").member("for", formatDuration(rule.pendingFor));
+    json.beginObject().member("expr", "").member("for", formatPrometheusDuration(rule.pendingFor));
     if (rule.keepFiringFor > Millis(0))
-        json.member("keep_firing_for", formatDuration(rule.keepFiringFor));
+        json.member("keep_firing_for", formatPrometheusDuration(rule.keepFiringFor));
     writeFilledLabels(json, "labels", rule.labels);
     writeFilledLabels(json, "annotations", rule.annotations);
     json.key("grafana_alert").beginObject().member("id", rule.id).member("orgId", rule.orgId.value).member("title", rule.title);
@@ -229,7 +293,7 @@ void writeRulerRule(JsonWriter &json, const AlertRule &rule)
 
 void writeRulerGroup(JsonWriter &json, const AlertRuleGroup &group)
 {
-    json.beginObject().member("name", group.name).member("interval", formatDuration(group.interval)).key("rules").beginArray();
+    json.beginObject().member("name", group.name).member("interval", formatPrometheusDuration(group.interval)).key("rules").beginArray();
     for (const AlertRule &rule : group.rules)
         writeRulerRule(json, rule);
     json.endArray().endObject();
@@ -237,7 +301,7 @@ void writeRulerGroup(JsonWriter &json, const AlertRuleGroup &group)
 
 Result<AlertRuleGroup> readRulerGroup(const JsonValue &object)
 {
-    BodyReader body(object);
+    BodyReader body = ruleReader(object, {});
     AlertRuleGroup group;
     group.name = body.requiredText("name");
     const Millis interval = body.text("interval").isEmpty() ? Millis(60'000) : readDuration(body, "interval");

@@ -6,6 +6,9 @@
 
 namespace mdash {
 
+/// One setting of a rule: as it is stored and as the ruler API and files spell it, and as Grafana's provisioning API does.
+inline constexpr std::string_view missingEvalsField = "missing_series_evals_to_resolve", missingEvalsCamelField = "missingSeriesEvalsToResolve";
+
 /// A rule group as people define it.
 struct AlertRuleGroup
 {
@@ -14,8 +17,11 @@ struct AlertRuleGroup
     std::vector<AlertRule> rules;
 };
 
+/// Grafana's APIs and files return the data source "-100" as it was given, and its provisioning API has `missingSeriesEvalsToResolve`.
+enum class RuleDialect { Own, Grafana };
+
 /// `[{refId,queryType,relativeTimeRange,datasourceUid,model}]`, as all APIs have it.
-void writeQueries(JsonWriter &json, const std::vector<AlertQuery> &queries);
+void writeQueries(JsonWriter &json, const std::vector<AlertQuery> &queries, RuleDialect dialect = RuleDialect::Grafana);
 /// Fills in what models lack: refId, intervalMs, maxDataPoints. Problems are noted in @p body, whose member @p name is read.
 [[nodiscard]] std::vector<AlertQuery> readQueries(BodyReader &body, std::string_view name);
 
@@ -23,7 +29,7 @@ void writeQueries(JsonWriter &json, const std::vector<AlertQuery> &queries);
 [[nodiscard]] Labels readLabels(BodyReader &body, std::string_view name);
 
 // The forms of the provisioning API, which files share:
-void writeProvisionedRule(JsonWriter &json, const AlertRule &rule);
+void writeProvisionedRule(JsonWriter &json, const AlertRule &rule, RuleDialect dialect = RuleDialect::Grafana);
 /// Fails with InvalidInput "invalid alert rule: …" that names the member. @p place is where the rule is in its document.
 [[nodiscard]] Result<AlertRule> readProvisionedRule(const JsonValue &object, const QString &place = {});
 void writeProvisionedGroup(JsonWriter &json, const AlertRuleGroup &group);

@@ -119,7 +119,7 @@ Result<AlertRule> AlertRulesService::create(const Principal &caller, AlertRule r
                             .and_then([&] { return putAtEnd(rule); })
                             .and_then([&] { return setGroupInterval(caller, rule, saving, *change); })
                             .and_then([&] { return m_store.insert(rule, *change, caller.login); });
-        return id && saving.isFromBin ? RuleVersionsStore(m_database).resume(rule, *id) : namingTheTitle(id, rule);
+        return id && saving.isFromBin ? RuleVersionsStore(m_database).resume(rule, *id) : id.map([](qint64) {});
     });
     return done.and_then([&] { return find(caller, rule.uid); });
 }
@@ -156,7 +156,7 @@ Result<AlertRule> AlertRulesService::update(const Principal &caller, AlertRule r
             return placed;
         if (auto timed = setGroupInterval(caller, rule, saving, *change); !timed)
             return timed;
-        return isSameDefinition(rule, present) ? Result<void>() : namingTheTitle(m_store.update(rule, *change, caller.login), rule);
+        return isSameDefinition(rule, present) ? Result<void>() : m_store.update(rule, *change, caller.login).map([](bool) {});
     });
     return done.and_then([&] { return find(caller, rule.uid); });
 }

@@ -55,17 +55,5 @@ private:
 [[nodiscard]] QString nameOfRule(const AlertRule &rule);
 [[nodiscard]] QStringList uidsOfRules(const std::vector<AlertRule> &rules);
 [[nodiscard]] tl::unexpected<Error> alertRuleNotFound(const QString &uid);
-/// @p done of a write of @p rule; where the database only reports a conflict, it says which title is taken.
-template<class T>
-[[nodiscard]] Result<void> namingTheTitle(const Result<T> &done, const AlertRule &rule)
-{
-    if (done)
-        return {};
-    if (done.error().code != ErrorCode::Conflict || !done.error().messageId.isEmpty())
-        return tl::unexpected(done.error());
-    return fail(ErrorCode::Conflict,
-                QStringLiteral("a rule \"%1\" exists in this folder already: a title is taken once in a folder").arg(rule.title),
-                QStringLiteral("alerting.titleTaken"));
-}
 
 } // namespace mdash

@@ -5,6 +5,9 @@
 #include "features/alerting/rules/rulerows.h"
 #include "features/alerting/rules/ruleversionsstore.h"
 #include "features/compatibility/compatibilitystore.h"
+#include "features/content/foldersstore.h"
+
+#include <map>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -12,18 +15,6 @@ namespace mdash {
 namespace {
 
 const QString inOrder = u" ORDER BY r.org_id, r.folder_uid, r.rule_group, r.group_index, r.id"_s;
-
-QString selectLiveRules()
-{
-    return selectRuleRows(u", "_s + CompatibilityStore::column);
-}
-
-AlertRule readLiveRule(const Row &row)
-{
-    AlertRule rule = readRuleRow(row);
-    rule.behaviour = CompatibilityStore::behaviourIn(row, 16);
-    return rule;
-}
 
 /// Of the columns that insert() and update() write alike.
 SqlValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
@@ -48,12 +39,30 @@ SqlValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
 
 Result<std::vector<AlertRule>> AlertRulesStore::select(const QString &conditions, const SqlValues &values)
 {
-    return m_database.select(selectLiveRules() + conditions + inOrder, values, readLiveRule);
-}
-
-Result<std::optional<AlertRule>> AlertRulesStore::selectOne(const QString &conditions, const SqlValues &values)
-{
-    return m_database.selectOne(selectLiveRules() + conditions, values, readLiveRule);
+    static const QString columns = selectRuleRows(u", COALESCE(f.parent_uid, ''), "_s + CompatibilityStore::column);
+    std::map<std::pair<OrgId, QString>, std::vector<std::size_t>> byParent; // indexes of the rules in subfolders
+    std::vector<AlertRule> rules;
+    const auto read = m_database.forEach(columns + conditions + inOrder, values, [&](const Row &row) {
+        AlertRule &rule = rules.emplace_back(readRuleRow(row));
+        rule.behaviour = CompatibilityStore::behaviourIn(row, 17);
+        if (rule.folderUid != generalRuleFolder)
+            rule.folderPath = {rule.folderTitle};
+        if (const QString parentUid = row.text(16); !parentUid.isEmpty())
+            byParent[{rule.orgId, parentUid}].push_back(rules.size() - 1);
+    });
+    if (!read)
+        return tl::unexpected(read.error());
+    for (const auto &[parent, indexes] : byParent) {
+        const auto above = FoldersStore(m_database).path(parent.first, parent.second);
+        if (!above)
+            return tl::unexpected(above.error());
+        QStringList titles;
+        for (const FolderEntry &folder : *above)
+            titles.append(folder.title);
+        for (const std::size_t index : indexes)
+            rules[index].folderPath = titles + rules[index].folderPath;
+    }
+    return rules;
 }
 
 Result<qint64> AlertRulesStore::lastChange()
@@ -102,27 +111,26 @@ Result<std::vector<qint64>> AlertRulesStore::ids(OrgId orgId)
 
 Result<std::optional<AlertRule>> AlertRulesStore::find(OrgId orgId, const QString &uid)
 {
-    return selectOne(u" WHERE r.org_id = ? AND r.uid = ?"_s, {orgId, uid});
+    return select(u" WHERE r.org_id = ? AND r.uid = ?"_s, {orgId, uid}).map([](std::vector<AlertRule> found) {
+        return found.empty() ? std::nullopt : std::optional(std::move(found.front()));
+    });
 }
 
 Result<std::vector<AlertRule>> AlertRulesStore::findEach(OrgId orgId, const QStringList &uids)
 {
     constexpr qsizetype atOnce = 50;
-    const QString sql = selectLiveRules() + u" WHERE r.org_id = ? AND r.uid IN (?%1)"_s.arg(u", ?"_s.repeated(atOnce - 1));
+    const QString conditions = u" WHERE r.org_id = ? AND r.uid IN (?%1)"_s.arg(u", ?"_s.repeated(atOnce - 1));
     std::vector<AlertRule> rules;
     for (qsizetype first = 0; first < uids.size(); first += atOnce) {
         SqlValues values{orgId};
         for (qsizetype i = first; i < first + atOnce; ++i)
             values.emplace_back(uids.value(i, uids.last()));
-        if (const auto done = m_database.forEach(sql, values, [&](const Row &row) { rules.push_back(readLiveRule(row)); }); !done)
-            return tl::unexpected(done.error());
+        auto found = select(conditions, values);
+        if (!found)
+            return found;
+        std::ranges::move(*found, std::back_inserter(rules));
     }
     return rules;
-}
-
-Result<std::optional<AlertRule>> AlertRulesStore::findByTitle(OrgId orgId, const QString &folderUid, const QString &title)
-{
-    return selectOne(u" WHERE r.org_id = ? AND r.folder_uid = ? AND r.title = ?"_s, {orgId, folderUid, title});
 }
 
 Result<qint64> AlertRulesStore::nextChange(Transaction &transaction, OrgId orgId)
@@ -151,15 +159,6 @@ Result<bool> AlertRulesStore::update(const AlertRule &rule, qint64 change, const
         .map(anyRow);
 }
 
-Result<void> AlertRulesStore::releaseTitle(OrgId orgId, const QString &uid)
-{
-    if (auto kept = RuleVersionsStore(m_database).keep(orgId, uid); !kept)
-        return kept;
-    // No title begins with a control character.
-    return m_database.execute(u"UPDATE alert_rule SET title = ? WHERE org_id = ? AND uid = ?"_s, {QChar(u'\u0001') + uid, orgId, uid})
-        .map([](qint64) {});
-}
-
 Result<bool> AlertRulesStore::remove(OrgId orgId, const QString &uid, const QString &by)
 {
     if (const auto kept = RuleVersionsStore(m_database).putInBin(orgId, u"uid"_s, uid, by); !kept)
@@ -174,6 +173,13 @@ Result<qint64> AlertRulesStore::countIn(OrgId orgId, const QString &folderUid, C
         .selectOne(u"SELECT COUNT(*) FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s + which, {orgId, folderUid},
                    [](const Row &row) { return row.integer(0); })
         .map([](const std::optional<qint64> &count) { return count.value_or(0); });
+}
+
+Result<bool> AlertRulesStore::hasSubfolders(OrgId orgId, const QString &folderUid)
+{
+    return m_database
+        .selectOne(u"SELECT 1 FROM folder WHERE org_id = ? AND parent_uid = ? LIMIT 1"_s, {orgId, folderUid}, [](const Row &) { return true; })
+        .map([](const std::optional<bool> &row) { return row.has_value(); });
 }
 
 Result<void> AlertRulesStore::removeIn(OrgId orgId, const QString &folderUid, const QString &by)

@@ -33,23 +33,21 @@ public:
     [[nodiscard]] Result<std::optional<AlertRule>> find(OrgId orgId, const QString &uid);
     /// Those of @p uids that there are.
     [[nodiscard]] Result<std::vector<AlertRule>> findEach(OrgId orgId, const QStringList &uids);
-    [[nodiscard]] Result<std::optional<AlertRule>> findByTitle(OrgId orgId, const QString &folderUid, const QString &title);
 
     /// First call of each transaction that writes rules: until its commit nobody else writes any. Answers the number of the change,
     /// which the functions below want.
     [[nodiscard]] Result<qint64> nextChange(Transaction &transaction, OrgId orgId);
-    /// Answers the new rule's id. Fails with Conflict if the uid, or the title in its folder, is taken.
+    /// Answers the new rule's id. Fails with Conflict if the uid is taken.
     Result<qint64> insert(const AlertRule &rule, qint64 change, const QString &by);
-    /// Replaces the rule of that uid and raises its version; false if there is none. Fails with Conflict if the title is taken.
+    /// Replaces the rule of that uid and raises its version; false if there is none.
     Result<bool> update(const AlertRule &rule, qint64 change, const QString &by);
-    /// Gives a rule a title that no other can have, until update() gives it the one it gets: for rules that swap theirs.
-    Result<void> releaseTitle(OrgId orgId, const QString &uid);
     /// Into the bin, as with removeIn().
     Result<bool> remove(OrgId orgId, const QString &uid, const QString &by = {});
 
     // For changes of folders:
     enum class Counted { All, WithoutDashboardAlerts };
     [[nodiscard]] Result<qint64> countIn(OrgId orgId, const QString &folderUid, Counted counted = Counted::All);
+    [[nodiscard]] Result<bool> hasSubfolders(OrgId orgId, const QString &folderUid);
     Result<void> removeIn(OrgId orgId, const QString &folderUid, const QString &by = {});
     /// The folder's rules belong to the one of @p uid, which may be the same under another title.
     Result<void> moveFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 change);
@@ -61,7 +59,6 @@ public:
 
 private:
     Result<std::vector<AlertRule>> select(const QString &conditions, const SqlValues &values);
-    Result<std::optional<AlertRule>> selectOne(const QString &conditions, const SqlValues &values);
     Database &m_database;
 };
 

@@ -15,12 +15,23 @@ Response groupAnswer(const AlertRuleGroup &group)
     return Response::json(jsonBody([&](JsonWriter &json) { writeProvisionedGroup(json, group); }));
 }
 
-Result<AlertRuleGroup> readGroup(const Request &request)
+/// Responses have both spellings of `missingSeriesEvalsToResolve`. A client that edits one sends both back, and the edited one counts.
+AlertRule withEditedSpelling(AlertRule rule, const JsonValue &sent, AlertRulesService &rules, const Principal &caller)
+{
+    const JsonValue snake = sent[missingEvalsField], camel = sent[missingEvalsCamelField];
+    if (!snake.isNumber() || !camel.isNumber() || snake.json() == camel.json())
+        return rule;
+    if (const auto stored = rules.find(caller, rule.uid); stored && rawMember(stored->otherSettings, missingEvalsField) == camel.json())
+        rule.otherSettings = withMembersOfObject(rule.otherSettings, {{std::string(missingEvalsField), snake.json()}});
+    return rule;
+}
+
+Result<AlertRuleGroup> readGroup(const Request &request, AlertRulesService &service, const Principal &caller)
 {
     const auto document = request.json();
     if (!document)
         return tl::unexpected(document.error());
-    BodyReader body(document->root());
+    BodyReader body(document->root(), {}, BodyReader::Types::Converted);
     AlertRuleGroup group;
     group.folderUid = request.param("folderUid");
     group.name = request.param("group");
@@ -32,7 +43,7 @@ Result<AlertRuleGroup> readGroup(const Request &request)
         auto rule = readProvisionedRule(rules[i], u"rules[%1]"_s.arg(i));
         if (!rule)
             return tl::unexpected(rule.error());
-        group.rules.push_back(*std::move(rule));
+        group.rules.push_back(withEditedSpelling(*std::move(rule), rules[i], service, caller));
     }
     return group;
 }
@@ -80,11 +91,11 @@ Result<Response> ProvisionedRulesRoutes::create(const Request &request, const Pr
 
 Result<Response> ProvisionedRulesRoutes::update(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then([](const JsonDocument &body) { return readProvisionedRule(body.root()); })
+    const auto document = request.json();
+    return document.and_then([](const JsonDocument &body) { return readProvisionedRule(body.root()); })
         .and_then([&](AlertRule rule) {
             rule.uid = request.param("uid");
-            return m_rules.update(caller, std::move(rule), provisioningWay(request));
+            return m_rules.update(caller, withEditedSpelling(std::move(rule), document->root(), m_rules, caller), provisioningWay(request));
         })
         .map([](const AlertRule &rule) { return ruleAnswer(rule); });
 }
@@ -101,7 +112,7 @@ Result<Response> ProvisionedRulesRoutes::getGroup(const Request &request, const 
 
 Result<Response> ProvisionedRulesRoutes::replaceGroup(const Request &request, const Principal &caller)
 {
-    auto wanted = readGroup(request);
+    auto wanted = readGroup(request, m_rules, caller);
     if (!wanted)
         return tl::unexpected(wanted.error());
     const QString name = wanted->name, folderUid = wanted->folderUid;

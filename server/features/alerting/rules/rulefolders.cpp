@@ -39,16 +39,64 @@ std::optional<SecuredObject> securedFolder(const OrgContent &content, const QStr
     return SecuredObject::folder(id, std::move(path));
 }
 
+/// The first of that title; at any depth without @p parentUid.
+const FolderEntry *folderTitled(const OrgContent &content, const QString &title, const std::optional<QString> &parentUid = {})
+{
+    const auto found = std::ranges::find_if(
+        content.folders(), [&](const auto &each) { return each->title == title && (!parentUid || each->parentUid == *parentUid); });
+    return found == content.folders().end() ? nullptr : found->get();
+}
+
+FolderPlace placeOfPath(const OrgContent &content, const QString &path)
+{
+    FolderPlace place{{}, splitFolderPath(path)};
+    if (place.missing.isEmpty())
+        place.missing = {path};
+    while (const FolderEntry *next = place.missing.isEmpty() ? nullptr : folderTitled(content, place.missing.first(), place.uid)) {
+        place.uid = next->uid;
+        place.missing.removeFirst();
+    }
+    return place;
+}
+
+std::optional<RuleFolders::Folder> ruleFolderOf(const OrgContent &content, const FolderEntry *entry)
+{
+    if (!entry)
+        return std::nullopt;
+    RuleFolders::Folder folder{entry->uid, entry->title};
+    for (const FolderEntry *each : content.path(entry->uid))
+        folder.path.append(each->title);
+    return folder;
+}
+
 } // namespace
+
+Result<FolderPlace> RuleFolders::placeOf(OrgId orgId, const QString &name)
+{
+    return behaviour().and_then([&](Behaviour present) {
+        return m_catalogue.read(m_content, orgId, [&](const OrgContent &content) {
+            const FolderEntry *byUid = content.folder(name);
+            if (present == Behaviour::Legacy) {
+                const FolderEntry *found = byUid ? byUid : folderTitled(content, name);
+                return found ? FolderPlace{found->uid, {}} : FolderPlace{{}, {name}};
+            }
+            const FolderPlace place = placeOfPath(content, name);
+            return !place.missing.isEmpty() && byUid && byUid->title != name ? FolderPlace{name, {}} : place;
+        });
+    });
+}
 
 Result<RuleFolders::Folder> RuleFolders::find(const Principal &caller, const QString &uidOrTitle, Right least)
 {
-    const auto found = m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) -> std::optional<Folder> {
-        if (const FolderEntry *byUid = content.folder(uidOrTitle))
-            return Folder{byUid->uid, byUid->title};
-        const auto byTitle = std::ranges::find(content.folders(), uidOrTitle, [](const auto &each) { return each->title; });
-        return byTitle == content.folders().end() ? std::nullopt : std::optional(Folder{(*byTitle)->uid, (*byTitle)->title});
-    });
+    auto found =
+        m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) { return ruleFolderOf(content, content.folder(uidOrTitle)); });
+    if (found && !*found) {
+        found = placeOf(caller.orgId, uidOrTitle).and_then([&](const FolderPlace &place) {
+            return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
+                return ruleFolderOf(content, place.missing.isEmpty() ? content.folder(place.uid) : folderTitled(content, uidOrTitle));
+            });
+        });
+    }
     if (!found)
         return tl::unexpected(found.error());
     if (!*found && least == Right::View && uidOrTitle.toLower() == generalRuleFolder)

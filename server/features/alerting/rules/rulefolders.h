@@ -1,6 +1,8 @@
 #pragma once
 
 #include "features/alerting/rules/alertrule.h"
+#include "features/alerting/rules/folderpath.h"
+#include "features/compatibility/compatibilitystore.h"
 #include "features/content/contentcatalogue.h"
 #include "features/permissions/permissionsservice.h"
 
@@ -10,15 +12,19 @@ namespace mdash {
 class RuleFolders
 {
 public:
-    RuleFolders(ContentStore &content, ContentCatalogue &catalogue, PermissionsService &permissions)
-        : m_content(content), m_catalogue(catalogue), m_permissions(permissions)
+    RuleFolders(Database &database, ContentStore &content, ContentCatalogue &catalogue, PermissionsService &permissions)
+        : m_compatibility(database), m_content(content), m_catalogue(catalogue), m_permissions(permissions)
     {}
 
     struct Folder
     {
         QString uid, title;
+        QStringList path{}; // as AlertRule::folderPath
     };
-    /// Fails with NotFound, or with Forbidden without the right @p least.
+    [[nodiscard]] Result<Behaviour> behaviour() { return m_compatibility.behaviour(); }
+    /// What `folder: name` means in a file: a path from the top, or with the legacy behaviour a title at any depth; else a uid.
+    [[nodiscard]] Result<FolderPlace> placeOf(OrgId orgId, const QString &name);
+    /// By uid, else by path, else by title. Fails with NotFound, or with Forbidden without the right @p least.
     [[nodiscard]] Result<Folder> find(const Principal &caller, const QString &uidOrTitle, Right least);
     /// Fails with Forbidden. Rules of a folder that is gone are the administrators'.
     [[nodiscard]] Result<void> require(const Principal &caller, const QString &uid, Right least);
@@ -46,6 +52,7 @@ public:
 
 private:
     Result<std::vector<Right>> rightsOn(const Principal &caller, const std::vector<const AlertRule *> &rules);
+    CompatibilityStore m_compatibility;
     ContentStore &m_content;
     ContentCatalogue &m_catalogue;
     PermissionsService &m_permissions;

@@ -7,7 +7,7 @@ namespace {
 
 constexpr int accepted = 202; // what clients of this API expect of reads, too
 
-/// `{folder title: [group]}`; folders of one title share an entry.
+/// `{folder name: [group]}`; folders of one name share an entry.
 std::string groupsByFolder(const std::vector<AlertRuleGroup> &groups)
 {
     std::map<QString, std::vector<const AlertRuleGroup *>> folders;

@@ -5,6 +5,7 @@
 #include "features/alerting/templates/templaterun.h"
 
 #include <array>
+#include <limits>
 
 namespace mdash {
 
@@ -45,6 +46,14 @@ tmpl::RunOptions ruleRunOptions(bool isOfPrometheus)
 tmpl::Value numberOfResult(const AlertValue &result)
 {
     return result.value ? tmpl::Value{*result.value} : tmpl::Value();
+}
+
+tmpl::Value valueOfQueries(const AlertValues &values, const std::vector<std::string> &queries)
+{
+    const auto isOfQuery = [&](const AlertValue &each) { return std::ranges::find(queries, each.refId) != queries.end(); };
+    if (std::ranges::count_if(values, isOfQuery) != 1)
+        return {writeAlertValues(values)};
+    return {std::ranges::find_if(values, isOfQuery)->value.value_or(std::numeric_limits<double>::quiet_NaN())};
 }
 
 tmpl::Value resultsByRefId(const AlertValues &values)
@@ -106,7 +115,7 @@ void AlertTemplate::setRootUrl(std::string url)
     rootUrlOfRules() = std::move(url);
 }
 
-AlertTemplate::AlertTemplate(std::string_view text) : m_text(text)
+AlertTemplate::AlertTemplate(std::string_view text, std::vector<std::string> queries) : m_text(text), m_queries(std::move(queries))
 {
     constexpr std::size_t longestShown = 200;
     const std::size_t firstAction = text.find("{{");
@@ -139,7 +148,7 @@ std::string AlertTemplate::expand(const Labels &labels, const AlertValues &value
     if (m_wantsValues)
         variables[OfValues] = resultsByRefId(values);
     if (m_wantsValueText)
-        variables[OfValue] = imported ? numberOfResult(*imported) : tmpl::Value{writeAlertValues(values)};
+        variables[OfValue] = imported ? numberOfResult(*imported) : valueOfQueries(values, m_queries);
     const tmpl::Value dot = m_wantsDot ? dotOfRule(variables) : tmpl::Value();
     if (m_template) {
         if (auto text = tmpl::Run(options).expand(*m_template, dot, variables))

@@ -15,7 +15,8 @@ struct Template;
 class AlertTemplate
 {
 public:
-    explicit AlertTemplate(std::string_view text);
+    /// `$value` is a number where exactly one of @p queries (refIds) has a value; else it is the text of all values.
+    explicit AlertTemplate(std::string_view text, std::vector<std::string> queries = {});
 
     [[nodiscard]] std::string expand(const Labels &labels, const AlertValues &values) const;
     /// The first thing that cannot be read, or that never ends; empty if there is none.
@@ -26,6 +27,7 @@ public:
 
 private:
     std::string m_text, m_unreadable;
+    std::vector<std::string> m_queries;
     std::shared_ptr<const tmpl::Template> m_template; // null for plain text, and for what cannot be read
     bool m_wantsValues = false, m_wantsValueText = false, m_wantsDot = false; // else these are not made
 };

@@ -123,24 +123,14 @@ private Q_SLOTS:
                  std::vector<QString>({u"7"_s, u"7"_s, u"7"_s}));
     }
 
-    void titles_areTakenOnceAFolder_butMayBeSwapped()
+    void rulesOfAFolder_mayShareATitle()
     {
         TEST_DATABASE(database);
         AlertRulesStore store(database);
-        AlertRule one = ruleNamed(u"one"_s), two = ruleNamed(u"two"_s, u"other"_s);
-        insert(database, store, {one, two});
-        AlertRule copy = one;
+        AlertRule copy = ruleNamed(u"one"_s);
         copy.uid = u"copy"_s;
-        const auto refused = changing(database, store, [&](qint64 change) { return store.insert(copy, change, {}); });
-        QCOMPARE(refused.error().code, ErrorCode::Conflict);
-        std::swap(one.title, two.title);
-        QVERIFY(changing(database, store, [&](qint64 change) {
-            return store.releaseTitle(org, one.uid).and_then([&] { return store.update(two, change, {}); }).and_then([&](bool) {
-                return store.update(one, change, {});
-            });
-        }));
-        QCOMPARE(store.find(org, one.uid)->value().title, u"two"_s);
-        QCOMPARE(store.findByTitle(org, u"f1"_s, u"one"_s)->value().uid, two.uid);
+        insert(database, store, {ruleNamed(u"one"_s), copy});
+        QCOMPARE(titlesOf(*store.all()), QStringList({u"one"_s, u"one"_s}));
     }
 
     void thePast_isKeptFor100VersionsAnd30Days()

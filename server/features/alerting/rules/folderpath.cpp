@@ -1,0 +1,38 @@
+#include "features/alerting/rules/folderpath.h"
+
+#include "features/folders/foldersservice.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+
+QStringList splitFolderPath(const QString &path)
+{
+    static const QRegularExpression separator(uR"((?<!\\)/)"_s);
+    QStringList titles = path.split(separator);
+    for (QString &title : titles)
+        title = title.replace("\\/"_L1, "/"_L1).trimmed();
+    titles.removeAll(QString());
+    return titles;
+}
+
+QString joinFolderPath(QStringList titles)
+{
+    return titles.replaceInStrings(u"/"_s, u"\\/"_s).join(u'/');
+}
+
+Result<QString> createMissingFolders(FoldersService &folders, const Principal &caller, FolderPlace place, const QString &uid)
+{
+    while (!place.missing.isEmpty()) {
+        const QString title = place.missing.takeFirst();
+        const auto created = folders.create(caller, {place.missing.isEmpty() ? uid : QString(), title, {}, place.uid});
+        if (!created)
+            return tl::unexpected(created.error());
+        place.uid = created->folder.uid;
+    }
+    return place.uid;
+}
+
+} // namespace mdash
