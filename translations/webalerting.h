@@ -621,6 +621,30 @@ qtTrId("alerting.asOf");
 qtTrId("alerting.import");
 //% "Trial"
 qtTrId("alerting.trial");
+//% "Compatibility"
+qtTrId("alerting.compatibility");
+//% "All organisations use the legacy alerting behaviour, so that the upgrade changed no alert."
+qtTrId("alerting.isLegacy");
+//% "All organisations use the current alerting behaviour."
+qtTrId("alerting.isCurrent");
+//% "The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:"
+qtTrId("alerting.currentMeans");
+//% "The label grafana_folder is the path of the folder, such as Prod/Database, instead of its title."
+qtTrId("alerting.currentFolderLabel");
+//% "In labels and annotations, $value is the number of the query if a rule has one instant query."
+qtTrId("alerting.currentValue");
+//% "In rule files, a slash in the folder separates subfolders. In their labels, $$ is a dollar sign and environment variables are expanded."
+qtTrId("alerting.currentFiles");
+//% "An e-mail contact point without the setting singleEmail sends one e-mail to each address."
+qtTrId("alerting.currentEmail");
+//% "Use the current behaviour"
+qtTrId("alerting.useCurrent");
+//% "Use the legacy behaviour"
+qtTrId("alerting.useLegacy");
+//% "Alerts whose labels change are resolved and fire again. Check the policies and silences that match those labels first. Provisioning files are applied again."
+qtTrId("alerting.switchEffect");
+//% "Upgrade or stop these nodes before you change the behaviour: %1"
+qtTrId("alerting.olderNodes");
 
 // parts
 //% "Provisioned by a file"

@@ -150,6 +150,13 @@ export const findRules = (filter: Parameters<typeof withQuery>[1], signal?: Abor
 export const getRule = (uid: string, signal?: AbortSignal) => get(pathOf(uid), storedDecoder, signal)
 export const saveRule = (uid: string | undefined, { rule, intervalSeconds, version }: RuleDraft) =>
   request(uid ? pathOf(uid) : RULES, storedDecoder, { method: uid ? 'PUT' : 'POST', body: { rule, intervalSeconds, version } })
+/** Gives a new rule `newUid`, so that a second attempt after a lost response replaces the rule instead of creating another. */
+export async function createRule(newUid: string, draft: RuleDraft): ReturnType<typeof saveRule> {
+  if (draft.rule.uid) return saveRule(undefined, draft)
+  const named = { ...draft, rule: { ...draft.rule, uid: newUid }, version: 0 }
+  const created = await saveRule(undefined, named)
+  return !created.ok && created.error.kind === 'conflict' && (await getRule(newUid)).ok ? saveRule(newUid, named) : created
+}
 export const deleteRule = (uid: string) => remove(pathOf(uid))
 export const previewRule = (rule: Rule, signal: AbortSignal) => post('api/alerting/preview', { rule }, previewDecoder, signal)
 export const editRules = (edit: BulkEdit, signal?: AbortSignal) => post('api/alerting/bulk-edit', edit, listIn('changed', string), signal)

@@ -7,6 +7,7 @@ import { msg, t, type PlainId } from '../../ui/i18n'
 import { LinkTabs } from '../../ui/tabs'
 import { NotPermitted } from '../notpermitted'
 import { AsOf } from './asof'
+import { Compatibility } from './compatibility'
 import { EditRule, NewRule } from './editor/start'
 import { Notifications } from './notifications'
 import { ContactPoints } from './routing/contactpoints'
@@ -35,6 +36,7 @@ const TABS: { id: string; name: PlainId; part: Part; needs?: string }[] = [
   { id: 'as-of', name: msg('alerting.asOf'), part: AsOf },
   { id: 'import', name: msg('alerting.import'), part: ImportPart, needs: 'alert.provisioning:write' },
   { id: 'trial', name: msg('alerting.trial'), part: Trial, needs: 'alert.provisioning:write' },
+  { id: 'compatibility', name: msg('alerting.compatibility'), part: Compatibility, needs: 'orgs:delete' }, // of server administrators
 ]
 
 type Spot = { pattern: string; tab: string; part: Part; needs?: string }

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { listVersions, saveRule, type Rule, type RuleDraft } from '../../../api/alertrules'
+import { createRule, listVersions, saveRule, type Rule, type RuleDraft } from '../../../api/alertrules'
 import type { ApiError } from '../../../api/result'
 import { navigate } from '../../../app/router'
 import { Banner } from '../../../ui/banner'
@@ -25,6 +25,8 @@ const useYamlView = later(() => import('./yamlview'))
 
 type View = 'short' | 'long' | 'yaml'
 
+const randomUid = (): string => [...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join('')
+
 const isFilledIn = (rule: Rule): boolean =>
   [rule.title, rule.folderUID, rule.ruleGroup, rule.record?.metric].every((text) => text?.trim() !== '') && !rule.data.some(isUnwritten)
 
@@ -34,6 +36,7 @@ export function RuleEditor({ uid, draftKey, first }: { uid: string | undefined; 
   const draft = edited ?? first
   const { rule, intervalSeconds } = draft
   const [view, setView] = useState<View>(fitsShortForm(rule) ? 'short' : 'long')
+  const [newUid] = useState(randomUid)
   const [checks, setChecks] = useState(0)
   const form = useRef<HTMLDivElement>(null)
   const [folders, YamlView, { busy, error, send }] = [useFolders(), useYamlView(view === 'yaml'), useSending()]
@@ -47,7 +50,7 @@ export function RuleEditor({ uid, draftKey, first }: { uid: string | undefined; 
     navigate(to ? ruleAddress(to) : 'alerting/list')
   }
   const save = (version: number): void => {
-    if (isComplete()) send(saveRule(uid, { ...draft, version }), (saved) => leave(saved.rule.uid))
+    if (isComplete()) send(uid ? saveRule(uid, { ...draft, version }) : createRule(newUid, draft), (saved) => leave(saved.rule.uid))
   }
   return (
     <div class="stack">
@@ -92,7 +95,7 @@ const Views = ({ rule, value, onValue }: Edits<View> & { rule: Rule }): JSX.Elem
   />
 )
 
-/** What others saved meanwhile. Without a newer version the conflict is another one, such as a name that is taken. */
+/** What others saved meanwhile. Without a newer version the conflict is another one, such as a rule that a file has taken over. */
 function Conflict({
   uid,
   since,

@@ -1,0 +1,10 @@
+// The cluster's compatibility switch.
+import { get } from './alertcalls'
+import { request } from './client'
+import { array, boolean, object, string } from './decode'
+
+const PATH = 'api/admin/compatibility'
+const decoder = object({ legacyAlerting: boolean, olderNodes: array(string) })
+
+export const getCompatibility = (signal: AbortSignal) => get(PATH, decoder, signal)
+export const setCompatibility = (legacyAlerting: boolean) => request(PATH, decoder, { method: 'PUT', body: { legacyAlerting } })

@@ -1,0 +1,41 @@
+import type { JSX } from 'preact'
+import { getCompatibility, setCompatibility } from '../../api/compatibility'
+import { ask } from '../../ui/ask'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { t } from '../../ui/i18n'
+import { told } from '../../ui/saving'
+import type { PartProps } from './page'
+import { NotYet, useList } from './parts'
+
+const EVERY_MS = 5000
+
+/** Switches all organisations between the alerting behaviour of earlier releases and the current one. */
+export function Compatibility({ onReady }: PartProps): JSX.Element {
+  const stored = useList(getCompatibility, EVERY_MS, onReady)
+  if (!stored.value) return <NotYet list={stored} />
+  const { legacyAlerting, olderNodes } = stored.value
+  const act = legacyAlerting ? t('alerting.useCurrent') : t('alerting.useLegacy')
+  const isBlocked = legacyAlerting && olderNodes.length > 0
+  const change = async (): Promise<void> => {
+    if (await ask({ title: act, effect: t('alerting.switchEffect'), act, danger: true }))
+      await told(setCompatibility(!legacyAlerting), t('admin.saved'), stored.again)
+  }
+  return (
+    <Card title={t('alerting.compatibility')}>
+      <div class="card-body stack">
+        <p class="strong">{legacyAlerting ? t('alerting.isLegacy') : t('alerting.isCurrent')}</p>
+        <p>{t('alerting.currentMeans')}</p>
+        <ul>
+          <li>{t('alerting.currentFolderLabel')}</li>
+          <li>{t('alerting.currentValue')}</li>
+          <li>{t('alerting.currentFiles')}</li>
+          <li>{t('alerting.currentEmail')}</li>
+        </ul>
+        <div class="row">
+          {isBlocked ? <p>{t('alerting.olderNodes', olderNodes.join(', '))}</p> : <Button label={act} onClick={() => void change()} />}
+        </div>
+      </div>
+    </Card>
+  )
+}
