@@ -212,8 +212,9 @@ private Q_SLOTS:
         part<QComboBox>(page, u"Its last value"_s).setCurrentText(u"is below"_s);
         field(page, u"Label"_s).setText(u"team"_s);
         field(page, u"Value"_s).setText(u"new"_s);
+        fill(page, u"Title"_s, QString(191, u'x'));
         press(page, u"Make the rule"_s);
-        WAIT_TO_SEE(page, u"a rule &quot;Lag&quot; exists in this folder already"_s);
+        WAIT_TO_SEE(page, u"title has 191 characters"_s);
         savePictures(console.window, u"alert-new-rule"_s);
         fill(page, u"Title"_s, u"<i>Little</i> memory"_s);
         press(page, u"Make the rule"_s);

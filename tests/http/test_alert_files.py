@@ -1,6 +1,8 @@
 """Alert rules and notifications from provisioning files, in the field's format."""
 import pytest
 
+from ports import wait_until
+
 RULES = "/api/v1/provisioning/alert-rules"
 POINTS = "/api/v1/provisioning/contact-points"
 POLICIES = "/api/v1/provisioning/policies"
@@ -60,7 +62,7 @@ def test_files_bring_rules_and_notifications_and_leave_what_people_add(node):
     [rule] = api("GET", RULES).json()
     assert (rule["uid"], rule["provenance"], rule["noDataState"], rule["labels"]) == ("disk-full", "file", "OK", {"severity": "1"})
     assert rule["annotations"] == {"summary": "{{ $values.B.Value }} % of {{ $labels.instance }}"}
-    assert [(each["datasourceUid"], each["model"].get("expression")) for each in rule["data"]] == [("prometheus-1", None), ("__expr__", "$A > 90")]
+    assert [(each["datasourceUid"], each["model"].get("expression")) for each in rule["data"]] == [("prometheus-1", None), ("-100", "$A > 90")]
     assert api("DELETE", f"{RULES}/disk-full").status_code == 409
     tree = api("GET", POLICIES).json()
     assert (tree["receiver"], tree["provenance"]) == ("hook", "file") and tree["routes"][0]["mute_time_intervals"] == ["weekends"]
@@ -90,17 +92,45 @@ def test_what_no_file_names_any_more_is_people_s(node):
     assert api("DELETE", f"{RULES}/disk-full").status_code == 204
 
 
-@pytest.mark.parametrize("change, words", [
-    (("condition: C", "condition: Z"), ["all.yaml", "condition Z does not exist"]),
-    (("uid: disk-full\n", "x: y\n"), ["all.yaml", "rules[0].uid"]),
-    (("type: webhook", "type: pigeon"), ["all.yaml", "pigeon"]),
-])
-def test_a_wrong_file_stops_the_start_and_is_named(node, change, words):
-    (node.folder / "provisioning/alerting/all.yaml").write_text(ALERTS.replace(*change))
-    with pytest.raises(AssertionError, match="the node ended with 1") as ended:
-        node.start()
-    said = str(ended.value).strip().splitlines()[-1]
-    assert not [word for word in words if word not in said], said
+FAULTY = """
+deleteRules: [{uid: disk-full}]
+groups:
+  - name: disks
+    folder: From files
+    rules:
+      - {uid: disk-full, title: Disk is full, condition: Z, data: &data [{refId: A, datasourceUid: p, model: {}}]}
+      - {title: Without uid, condition: A, data: *data}
+      - {uid: sound, title: Sound, condition: A, data: *data}
+  - {name: slow, folder: From files, interval: often}
+contactPoints:
+  - {name: nameless, receivers: [{uid: typeless, settings: {}}]}
+  - {name: sound, orgId: first}
+muteTimes: [{name: never, time_intervals: [{weekdays: [someday]}]}]
+templates: [{name: listed, template: [a]}, {name: sound, template: sound}]
+policies: [{receiver: hook, routes: [{receiver: nameless}]}]
+"""
+
+
+def test_faulty_items_are_named_and_keep_what_they_provisioned_while_the_rest_is_applied(node):
+    def warnings():
+        return [each["text"] for each in api("GET", "/api/cluster").json()["findings"] if each["kind"] == "provisioning-faults"]
+
+    api = node.start().api()
+    node.stop()
+    file = node.folder / "provisioning/alerting/all.yaml"
+    file.write_text(FAULTY)
+    node.start()
+    assert {each["uid"]: (each["condition"], each["provenance"]) for each in api("GET", RULES).json()} == {
+        "disk-full": ("C", "file"), "sound": ("A", "file")}
+    assert api("GET", "/api/v1/provisioning/templates/sound").ok
+    assert api("GET", POLICIES).json()["routes"][0]["receiver"] == "nameless"
+    wait_until(warnings, 15, "a cluster warning", 0.2)
+    for words in ("condition Z does not exist", "rules[1].uid", "groups[1].interval", "typeless", "contactPoints[1].orgId", "never",
+                  "templates[0].template"):
+        assert words in node.process.text() and words in warnings()[0], words
+    file.write_text(ALERTS)
+    assert api("POST", "/api/admin/provisioning/alerting/reload").json() == {"message": "Alerting config reloaded"}
+    wait_until(lambda: not warnings(), 15, "the warning ends", 0.2)
 
 
 def test_what_cannot_be_saved_is_told_and_the_rest_applied(node):

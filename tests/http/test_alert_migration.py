@@ -79,7 +79,11 @@ class Organisation:
         return self("POST", path, {"files": [{"name": name, "content": text} for name, text in files.items()], **options})
 
     def rules(self):
-        return {rule["title"]: rule for rule in self("GET", f"{PROVISIONING}/alert-rules")}
+        """By title; the second one of a title has " (2)" after it."""
+        found = {}
+        for rule in self("GET", f"{PROVISIONING}/alert-rules"):
+            found[rule["title"] + " (2)" * (rule["title"] in found)] = rule
+        return found
 
     def everything(self):
         return self.rules(), self("GET", CONFIG)
@@ -126,7 +130,7 @@ def test_an_import_takes_over_what_it_can_and_names_the_rest(org):
                                   "global.smtp_from", "receivers[0].slack_configs[0].footer", "receivers[0].sns_configs[0]"}
     rules, config = org.everything()
     second = rules["DiskFull (2)"]
-    assert (second["alert_name"], second["for"], second["labels"]["release"], second["noDataState"]) == ("DiskFull", "5m", "1.10", "OK")
+    assert (second["title"], second["for"], second["labels"]["release"], second["noDataState"]) == ("DiskFull", "5m", "1.10", "OK")
     assert (second["data"][0]["datasourceUid"], second["data"][0]["model"]["expr"]) == ("old", "disk_used > 95")
     assert rules["disk:sum"]["record"] == {"metric": "disk:sum", "from": "query"}
     [child] = config["alertmanager_config"]["route"]["routes"]
@@ -161,6 +165,14 @@ def test_what_people_made_or_changed_stays(org):
     tree = org("GET", f"{PROVISIONING}/policies")
     assert [tree["receiver"], *(each.get("receiver") for each in tree["routes"])] == ["ops", "ops (import)", None]
     assert [each["uid"] for each in org("GET", f"{PROVISIONING}/contact-points?name=ops")] == [own["uid"]]
+
+
+def test_what_would_change_notifications_unnoticed_is_named(org):
+    text = "global:\n  slack_api_url:\u00a0http://example.org/secret\nreceivers: [{name: ops}]\n" \
+           "route: {receiver: ops, routes: [{mute_time_intervals: [nights]}]}\n"
+    found = notes(org.take({"alertmanager.yml": text}))
+    assert "no-break space" in found["global"] and "secret" not in found["global"]
+    assert '"nights" is missing or was refused, so this route notifies without it' in found["route.routes[0]"]
 
 
 def test_a_wrong_file_is_named_and_the_others_are_read(org):

@@ -56,7 +56,7 @@ def test_a_rule_follows_its_dashboard(api):
     ok(api("POST", "/api/folders", json={"uid": "ops", "title": "Operations"}))
     save(api, "followed", panel(1, "Disk"), {"id": 2, "type": "row", "collapsed": True, "panels": [panel(3, "Disk", frequency="45s")]})
     first, second = rules_of(api, "followed")
-    assert (first["folderTitle"], first["provenance"], second["title"], second["intervalSeconds"]) == ("General", "dashboard", "Disk (panel 3)", 50)
+    assert (first["folderTitle"], first["provenance"], second["title"], second["intervalSeconds"]) == ("General", "dashboard", "Disk", 50)
     assert "dashboard" in ok(api("DELETE", f"{RULES}/{first['uid']}"), 409)["message"]
     save(api, "followed", folder="ops", rows=[{"panels": [panel(1, "Disk is full")]}])
     assert [(one["uid"], one["title"], one["folderUid"]) for one in rules_of(api, "followed")] == [(first["uid"], "Disk is full", "ops")]
@@ -150,3 +150,11 @@ def test_an_alert_is_told_once_though_it_is_imported(api, firing):
     assert ok(api("POST", "/api/admin/pause-all-alerts", json={"paused": True}))["alertsAffected"] >= 2
     assert ok(api("GET", "/api/alerts?state=not_paused")) == []
     assert [one["body"]["status"] for one in receiver.wait_for(2, 30)] == ["firing", "resolved"]
+
+
+def test_an_import_stays_within_the_quota_of_rules(make_node):
+    api = make_node(**{"quota.enabled": "true", "quota.org_alert_rule": "1"}).start().api()
+    ok(api("POST", "/api/datasources", json={"name": "Made up", "type": "testdata", "access": "proxy"}))
+    save(api, "two", panel(1, "One"), panel(2, "Two"))
+    assert api("POST", "/api/alerting/legacy/import", json={"dashboardUid": "two"}).status_code == 403
+    assert [each["provenance"] for each in rules_of(api, "two")] == ["dashboard", "dashboard"]

@@ -54,7 +54,7 @@ def test_odd_yaml_is_read_as_meant(provisioned):
     assert again == first  # neither deleted and made anew, nor changed
 
 
-@pytest.mark.parametrize("path, text, words", [
+WRONG_FILES = [
     ("datasources/a.yaml", "datasource:\n  - name: x\n", ["a.yaml", "datasources", "got only datasource"]),
     ("datasources/a.yaml", "datasources:\n  name: x\n", ["a.yaml", "datasources", "a list", "a mapping"]),
     ("datasources/a.yaml", "datasources:\n  - {name: x, type: prometheus, basicAuth: perhaps}\n", ["datasources[0].basicAuth", "perhaps"]),
@@ -63,12 +63,32 @@ def test_odd_yaml_is_read_as_meant(provisioned):
     ("datasources/a.yaml", "datasources:\n\t- name: x\n", ["a.yaml line 2"]),
     ("dashboards/b.yaml", "- name: old\n  folder: ''\n", ["b.yaml", "a mapping"]),
     ("dashboards/b.yaml", "providers:\n  - name: x\n    options: {}\n", ["providers[0].options", "expected"]),
-])
-def test_a_wrong_file_stops_the_start_and_is_named(provisioned, path, text, words):
-    with pytest.raises(AssertionError, match="the node ended with 1") as ended:
-        provisioned({path: text})
-    said = str(ended.value).strip().splitlines()[-1]
-    assert not [word for word in words if word not in said], said
+]
+
+
+def test_wrong_files_are_named_and_the_others_applied(provisioned):
+    files = {path.replace("/", f"/{number}"): text for number, (path, text, _) in enumerate(WRONG_FILES)}
+    node = provisioned({**files, "datasources/good.yaml": "datasources: [{name: Good, type: prometheus}]"})
+    assert node.api()("GET", "/api/datasources/name/Good").status_code == 200
+    for path, (_, _, words) in zip(files, WRONG_FILES, strict=True):
+        [said] = [line for line in node.process.text().splitlines() if path in line]
+        assert not [word for word in words if word not in said], said
+    assert node.api()("POST", "/api/admin/provisioning/datasources/reload").status_code == 400
+
+
+def test_what_a_faulty_item_provisioned_before_stays(provisioned):
+    def write(truth):
+        return {"datasources/a.yaml": f"prune: true\ndeleteDatasources: [{{name: A}}]\n"
+                                      f"datasources: [{{name: A, uid: a, type: prometheus, basicAuth: {truth}}}]",
+                "dashboards/b.yaml": f"providers: [{{name: files, allowUiUpdates: {truth}, options: {{path: ../boards}}}}]"}
+
+    node = provisioned({**write("false"), "boards/1.json": json.dumps({"uid": "one", "title": "One"})})
+    for path, text in write("perhaps").items():
+        (node.folder / "provisioning" / path).write_text(text)
+    api = node.api()
+    assert len(api("POST", "/api/admin/provisioning/datasources/reload").json()["warnings"]) == 2
+    assert api("GET", "/api/datasources/uid/a").status_code == 200
+    assert api("GET", "/api/dashboards/uid/one").json()["meta"]["provisioned"]
 
 
 def test_dashboards_of_one_uid_would_replace_each_other_and_those_of_one_title_do_not(provisioned):

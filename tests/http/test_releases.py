@@ -10,6 +10,7 @@ import requests
 
 from fakeprometheus import fake_prometheus
 from node import ROOT
+from ports import wait_until
 
 
 def restore(node, release):
@@ -37,15 +38,28 @@ def as_known_then(now, then):
     return now
 
 
+def assert_alerts_and_audit_log_are_kept(api, recorded):
+    wait_until(lambda: api("GET", "/api/alerting/rules").json()["rules"][0].get("tookMs") is not None, 25, "the rule is evaluated", 0.2)
+    assert as_known_then(api("GET", "/api/alertmanager/grafana/api/v2/alerts").json(), recorded["alerts"]) == recorded["alerts"]
+    assert api("GET", "/api/alerting/notifications").json()["notifications"] == []
+    assert "sealed-word" in api("GET", "/api/v1/provisioning/contact-points/export?decrypt=true").text
+    events = recorded["audit"]["events"]
+    assert as_known_then(api("GET", "/api/audit?limit=1000").json()["events"][-len(events):], events) == events
+
+
 @pytest.mark.parametrize("release", sorted((ROOT / "tests/releases").glob("[0-9]*")), ids=lambda path: path.name)
 def test_everything_answers_as_before(make_node, release):
-    node = make_node(**{"quota.enabled": "true"})
+    node = make_node(**{"quota.enabled": "true", "audit.retention": "3660d", "server.root_url": "http://recorded.example/"})
     recorded = restore(node, release)
     api = node.start().api()
     for path, then in recorded["answers"].items():
         assert as_known_then(api("GET", "/api/" + path).json(), then) == then, path
     for token in recorded["tokens"]:
         assert requests.get(node.url + "/api/search", headers={"Authorization": "Bearer " + token}, timeout=10).status_code == 200
+
+    assert api("GET", "/api/admin/compatibility").json()["legacyAlerting"]
+    if "alerts" in recorded:
+        assert_alerts_and_audit_log_are_kept(api, recorded)
 
     dashboard = recorded["answers"]["dashboards/uid/ovens"]["dashboard"]
     saved = node.api("editor", "word-of-the-editor")("POST", "/api/dashboards/db", json={"dashboard": dashboard, "folderUid": "inner"})

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Fills a node of a release through its API on each database, and keeps the database and the answers for tests/http/test_releases.py.
 
-Usage: MDASH_SERVER=<program of that release> record.py <folder>"""
+Usage: MDASH_SERVER=<program of that release> record.py <folder named by its schema release, 2 or later>"""
 import json
 import pathlib
 import re
@@ -12,8 +12,14 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from cluster import own_database_server  # noqa: E402
 from node import Node  # noqa: E402
+from ports import wait_until  # noqa: E402
 
 BOARD = {"uid": "ovens", "title": "Öfen 烤箱 🥖", "tags": ["a", "b"], "panels": [{"id": 1, "type": "stat", "title": "it's \\ \"hot\""}]}
+HOT = {"uid": "hot", "title": "Oven is hot", "condition": "B", "labels": {"cost": "$$ high", "value": "{{ $value }}"},
+       "annotations": {"summary": "{{ $labels.oven }}"}, "missing_series_evals_to_resolve": 3, "data": [
+           {"refId": "A", "datasourceUid": "made-up", "model": {"scenarioId": "csv_content", "csvContent": "oven,heat\nleft,250"}},
+           {"refId": "B", "datasourceUid": "-100", "model": {"type": "math", "expression": "$A > 200"}}]}
+ALERTS = "alertmanager/grafana/api/v2/alerts"
 WRITES = [
     ("POST", "orgs", {"name": "Second"}),
     ("POST", "admin/users", {"login": "editor", "email": "editor@example.org", "password": "word-of-the-editor"}),
@@ -40,13 +46,36 @@ WRITES = [
     ("PUT", "orgs/1/quotas/dashboard", {"limit": 77}),
     ("POST", "org/invites", {"loginOrEmail": "guest@example.org", "role": "Viewer"}),
     ("POST", "short-urls", {"path": "d/ovens"}),
+    ("POST", "datasources", {"uid": "made-up", "name": "Made up", "type": "testdata", "access": "proxy"}),
+    ("POST", "v1/provisioning/contact-points", {"uid": "mail", "name": "bakers", "type": "email",
+                                                "settings": {"addresses": "a@example.org;b@example.org"}}),
+    ("POST", "v1/provisioning/contact-points", {"uid": "hook", "name": "hook", "type": "webhook",
+                                                "settings": {"url": "http://127.0.0.1:9/", "username": "u", "password": "sealed-word"}}),
+    ("PUT", "v1/provisioning/templates/short", {"template": '{{ define "short" }}{{ .Status }}{{ end }}'}),
+    ("POST", "v1/provisioning/mute-timings", {"name": "always", "time_intervals": [{"weekdays": ["sunday:saturday"]}]}),
+    ("PUT", "v1/provisioning/policies", {"receiver": "hook", "group_by": ["alertname"], "routes": [
+        {"receiver": "bakers", "object_matchers": [["grafana_folder", "=", "Inner"]], "mute_time_intervals": ["always"]}]}),
+    ("POST", "alertmanager/grafana/api/v2/silences", {
+        "matchers": [{"name": "grafana_folder", "value": "Inner", "isRegex": False}], "createdBy": "admin", "comment": "repair",
+        "startsAt": "2020-01-01T00:00:00Z", "endsAt": "2099-01-01T00:00:00Z"}),
+    ("PUT", "v1/provisioning/folder/inner/rule-groups/ovens", {"interval": 10, "rules": [HOT, HOT | {"uid": "gone", "title": "Gone"}]}),
+    ("PUT", "v1/provisioning/folder/inner/rule-groups/ovens", {"interval": 10, "rules": [HOT]}),
+    ("POST", "dashboards/uid/ovens/public-dashboards", {"uid": "public", "accessToken": "0123456789abcdef0123456789abcdef", "isEnabled": True}),
+    ("POST", "snapshots", {"dashboard": BOARD, "name": "Taken", "key": "taken", "deleteKey": "delete-taken"}),
+    ("POST", "annotations", {"dashboardUID": "ovens", "time": 1700000000000, "text": "lit", "tags": ["fire"]}),
+    ("POST", "library-elements", {"uid": "shared", "name": "Shared", "kind": 1, "folderUid": "top", "model": {"type": "text"}}),
+    ("POST", "playlists", {"uid": "wall", "name": "Wall", "interval": "5m", "items": [{"type": "dashboard_by_uid", "value": "ovens"}]}),
     ("POST", "query-history", {"datasourceUid": "p", "queries": [{"expr": "up"}]}),
 ]
 # Not invitations, short links and sessions, which end with time.
 READS = ("orgs orgs/2/users org/users users/2 teams/search teams/1/members folders folders/inner folders/top/permissions search "
          "dashboards/uid/ovens dashboards/uid/ovens/versions dashboards/uid/ovens/versions/1 dashboards/uid/ovens/permissions "
          "dashboards/tags user/stars user/preferences teams/1/preferences org/preferences datasources/uid/p datasources/correlations "
-         "serviceaccounts/3 serviceaccounts/3/tokens auth/keys orgs/1/quotas query-history?onlyStarred=true&datasourceUid=p").split()
+         "serviceaccounts/3 serviceaccounts/3/tokens auth/keys orgs/1/quotas query-history?onlyStarred=true&datasourceUid=p "
+         "v1/provisioning/alert-rules v1/provisioning/contact-points v1/provisioning/templates v1/provisioning/mute-timings "
+         "v1/provisioning/policies ruler/grafana/api/v1/rules alerting/rules/hot/versions alertmanager/grafana/api/v2/silences "
+         "dashboards/uid/ovens/public-dashboards public/dashboards/0123456789abcdef0123456789abcdef snapshots/taken "
+         "annotations?tags=fire library-elements/shared playlists/wall").split()
 
 
 def fill(node, file):
@@ -59,15 +88,19 @@ def fill(node, file):
 
     made = [ask(*write) for write in WRITES]
     ask("POST", "query-history/star/" + made[-1]["result"]["uid"])
+    wait_until(lambda: ask("GET", ALERTS), 30, "the rule fires", 0.2)
+    alerts = [{name: alert[name] for name in ("labels", "fingerprint", "receivers", "status")} for alert in ask("GET", ALERTS)]
+    rest = json.dumps({"tokens": [one["key"] for one in made if "key" in one and "deleteKey" not in one], "alerts": alerts,
+                       "audit": ask("GET", "audit?limit=1000")})
     answers = ",\n".join(f"{json.dumps(path)}: {json.dumps(ask('GET', path), ensure_ascii=False)}" for path in READS)
-    file.write_text(f'{{"tokens": {json.dumps([one["key"] for one in made if "key" in one])}, "answers": {{\n{answers}}}}}\n')
+    file.write_text(f'{rest[:-1]}, "answers": {{\n{answers}}}}}\n')
     api("POST", "/login", json={"user": "editor", "password": "word-of-the-editor"}).raise_for_status()
     node.stop()
 
 
 def main(folder):
     folder.mkdir(exist_ok=True)
-    settings = {"instance_name": "recorded", "quota.enabled": "true", "paths.data": "data"}
+    settings = {"instance_name": "recorded", "server.root_url": "http://recorded.example/", "quota.enabled": "true", "paths.data": "data"}
     forget_machine = ["DELETE FROM cluster_node_config", "DELETE FROM self_sample", "UPDATE cluster_node SET host_id = 'recorded'"]
     node = Node(settings=settings)
     fill(node, folder / "sqlite.json")

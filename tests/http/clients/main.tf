@@ -145,6 +145,8 @@ resource "grafana_playlist" "wall" {
 resource "grafana_contact_point" "ops" {
   name = "ops"
   email { addresses = ["ops${var.round}@example.org"] }
+  webhook { url = "https://hooks.example.org/alerts?token=round-${var.round}" }
+  teams { url = "https://teams.example.org/workflows/1/invoke?api-version=1&sig=round-${var.round}" }
 }
 
 resource "grafana_message_template" "short" {
@@ -154,15 +156,19 @@ resource "grafana_message_template" "short" {
 
 resource "grafana_mute_timing" "days" {
   name = "days"
-  intervals { days_of_month = ["${var.round}:7"] }
+  intervals {
+    days_of_month = ["${var.round}:7"]
+    months        = ["december"]
+  }
 }
 
 resource "grafana_notification_policy" "all" {
   contact_point = grafana_contact_point.ops.name
   group_by      = ["alertname"]
   policy {
-    mute_timings = [grafana_mute_timing.days.name]
-    group_wait   = "${var.round}m"
+    mute_timings    = [grafana_mute_timing.days.name]
+    group_wait      = "${var.round}m"
+    repeat_interval = "${var.round}d"
   }
 }
 
@@ -178,6 +184,23 @@ resource "grafana_rule_group" "sums" {
       ref_id         = "A"
       datasource_uid = "__expr__"
       model          = jsonencode({ refId = "A", type = "math", expression = "0 > ${var.round}" })
+      relative_time_range {
+        from = 0
+        to   = 0
+      }
+    }
+  }
+  rule {
+    name                            = "Daily ${var.round}"
+    condition                       = "A"
+    is_paused                       = true
+    for                             = "${var.round}d"
+    keep_firing_for                 = "1d"
+    missing_series_evals_to_resolve = 2 + var.round
+    data {
+      ref_id         = "A"
+      datasource_uid = "-100"
+      model          = jsonencode({ refId = "A", type = "math", expression = "0 > 1" })
       relative_time_range {
         from = 0
         to   = 0
