@@ -42,8 +42,8 @@ def test_settings_provisioning_and_bodies_are_read_in_any_encoding_case_and_line
 def test_a_code_page_that_cannot_be_told_is_named_unless_only_comments_use_it(make_node, name, encoding):
     node = make_node()
     write(node, "provisioning/datasources/a.yaml", f"datasources: # {name}\r\n  - {{type: loki, name: {name}}}\r\n", encoding)
-    refused = node.run("serve")
-    assert refused.returncode == 1 and "a.yaml: line 2 is not in the encoding UTF-8" in refused.stderr
+    assert "a.yaml: line 2 is not in the encoding UTF-8" in node.start().text()
+    assert node.api()("GET", "/api/datasources").json() == []
 
 
 def test_what_breaks_a_pasted_file_is_named(make_node):
@@ -53,7 +53,7 @@ def test_what_breaks_a_pasted_file_is_named(make_node):
     assert "line 3; JSON has no comments" in node.start().text()
     node.stop()
     write(node, "provisioning/datasources/a.yaml", "datasources:\n\t- name: A\n")
-    assert "indented with tabs" in node.run("serve").stderr
+    assert "indented with tabs" in node.start().text()
 
 
 def test_a_variable_may_name_a_file_with_its_value(make_node):

@@ -83,4 +83,5 @@ def test_an_upgrade_and_the_way_back_send_no_notification_and_lose_none(cluster,
         assert not scene.call("PUT", SWITCH, {"legacyAlerting": False})["legacyAlerting"]
         [alert] = scene.told("steady", 1, 90, grafana_folder="Ops/Database")[0]["alerts"]
         assert alert["labels"]["kind"] == "number"
-        scene.told("filed", 1, 90, cost="$ high")
+        wait_until(lambda: {each["labels"]["cost"] for body in scene.told("filed") for each in body["alerts"]} == {"$$ high", "$ high"},
+                   90, "the file is applied again", 0.2)
