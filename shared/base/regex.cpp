@@ -73,10 +73,10 @@ Result<Regex> Regex::fromDashboard(std::string_view text)
 {
     const std::size_t slash = text.rfind('/');
     if (!text.starts_with('/') || slash == 0)
-        return compile("^(?:" + std::string(text) + ")$");
+        return compile("^" + std::string(text) + "$");
     const std::string_view flags = text.substr(slash + 1);
     if (flags.find_first_not_of("gimsuy") != std::string_view::npos)
-        return compile("^(?:" + std::string(text) + ")$");
+        return compile("^" + std::string(text) + "$");
     return compile(text.substr(1, slash - 1), flags);
 }
 

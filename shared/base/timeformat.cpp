@@ -31,8 +31,31 @@ std::string offset(const QDateTime &time, const char *separator)
 }
 
 /// Tokens, longer ones before those they begin with.
-constexpr std::array<std::string_view, 27> tokens = {"YYYY", "YY", "MMMM", "MMM", "MM", "M", "DDDD", "DD", "Do",
-    "D", "dddd", "ddd", "HH", "H", "hh", "h", "mm", "m", "ss", "s", "SSS", "A", "a", "ZZ", "Z", "X", "x"};
+constexpr auto tokens = std::to_array<std::string_view>(
+    {"YYYY", "YY", "Y",  "MMMM", "MMM", "MM", "Mo",  "M",  "DDDD", "DDD", "DD",   "Do",   "D",  "dddd", "ddd", "dd",
+     "d",    "E",  "Qo", "Q",    "WW",  "Wo", "W",   "ww", "wo",   "w",   "GGGG", "gggg", "HH", "H",    "hh",  "h",
+     "kk",   "k",  "mm", "m",    "ss",  "s",  "SSS", "SS", "S",    "A",   "a",    "ZZ",   "Z",  "z",    "X",   "x"});
+
+/// `W` and `GGGG` are ISO weeks. For `w` and `gggg` weeks start on Sunday, and the first has January 1 in it.
+std::string numberToken(const QDate &date, std::string_view token)
+{
+    const QDate saturday = date.addDays(6 - date.dayOfWeek() % 7);
+    int isoYear = 0;
+    int number = date.weekNumber(&isoYear);
+    switch (token.front()) {
+    case 'Y': number = date.year(); break;
+    case 'G': number = isoYear; break;
+    case 'g': number = saturday.year(); break;
+    case 'Q': number = (date.month() + 2) / 3; break;
+    case 'M': number = date.month(); break;
+    case 'w': number = (saturday.dayOfYear() + 6) / 7; break;
+    case 'D': return padded(date.dayOfYear(), 1);
+    case 'd': number = date.dayOfWeek() % 7; break;
+    case 'E': number = date.dayOfWeek(); break;
+    default: break;
+    }
+    return token.ends_with('o') ? ordinal(number) : padded(number, static_cast<int>(token.size()));
+}
 
 std::string dateToken(const QDate &date, std::string_view token)
 {
@@ -53,6 +76,10 @@ std::string dateToken(const QDate &date, std::string_view token)
         return ordinal(date.day());
     if (token == "DD" || token == "D")
         return padded(date.day(), static_cast<int>(token.size()));
+    if (token == "dd")
+        return english.dayName(date.dayOfWeek()).left(2).toStdString();
+    if (!token.starts_with("ddd"))
+        return numberToken(date, token);
     return english.dayName(date.dayOfWeek(), token == "dddd" ? QLocale::LongFormat : QLocale::ShortFormat).toStdString();
 }
 
@@ -65,7 +92,9 @@ std::string clockToken(const QDateTime &local, std::string_view token)
     case 'h': return padded((time.hour() + 11) % 12 + 1, digits);
     case 'm': return padded(time.minute(), digits);
     case 's': return padded(time.second(), digits);
-    case 'S': return padded(time.msec(), 3);
+    case 'k': return padded(time.hour() == 0 ? 24 : time.hour(), digits);
+    case 'S': return padded(time.msec(), 3).substr(0, token.size());
+    case 'z': return local.timeZoneAbbreviation().toStdString();
     case 'A': return time.hour() < 12 ? "AM" : "PM";
     case 'a': return time.hour() < 12 ? "am" : "pm";
     case 'Z': return offset(local, digits == 2 ? "" : ":");
@@ -99,7 +128,7 @@ std::string formatTimePattern(TimePoint time, const QTimeZone &zone, std::string
             pattern.remove_prefix(1);
             continue;
         }
-        const bool ofDate = token->front() == 'Y' || token->front() == 'M' || token->front() == 'D' || token->front() == 'd';
+        const bool ofDate = token->find_first_of("YMDdEQWwGg") == 0;
         out += ofDate ? dateToken(local.date(), *token) : clockToken(local, *token);
         pattern.remove_prefix(token->size());
     }

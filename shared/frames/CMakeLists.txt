@@ -8,9 +8,10 @@ configure_file(placesjson.h.in ${CMAKE_CURRENT_BINARY_DIR}/generated/frames/plac
 
 mdash_add_library(mdash_frames
     SOURCES
-        durationtext.cpp fieldmatcher.cpp fieldnames.cpp frame.cpp numbertext.cpp reducers.cpp unittable.cpp valueformat.cpp
+        choices.cpp durationtext.cpp fieldmatcher.cpp fieldnames.cpp frame.cpp numbertext.cpp reducers.cpp textorder.cpp unittable.cpp valueformat.cpp
         transformations.cpp transformcalculate.cpp transformconfig.cpp transformcontext.cpp transformconvert.cpp transformextract.cpp transformfields.cpp transformjoin.cpp transformmerge.cpp
-        transformlabels.cpp transformreduce.cpp transformreshape.cpp transformrows.cpp
+        transformchoices.cpp transformgroup.cpp transformhistogram.cpp transformlabels.cpp transformreduce.cpp transformreshape.cpp
+        transformrows.cpp transformseries.cpp
         cellcounts.cpp places.cpp transformfit.cpp transformspatial.cpp
     LINKS mdash_base)
 target_include_directories(mdash_frames PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

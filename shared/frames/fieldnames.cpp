@@ -1,17 +1,18 @@
 #include "frames/fieldnames.h"
 
+#include <algorithm>
 #include <map>
 #include <optional>
+#include <span>
 #include <string_view>
 
 namespace mdash {
 namespace {
 
-constexpr std::string_view timeName = "Time";
 constexpr std::string_view valueName = "Value";
 
 /// The only label that fields have, if there is only one.
-std::optional<std::string> singleLabel(const Frames &frames)
+std::optional<std::string> singleLabel(std::span<const Frame> frames)
 {
     std::optional<std::string> single;
     for (const Frame &frame : frames) {
@@ -37,50 +38,69 @@ void appendWord(std::string &text, std::string_view word)
     text += word;
 }
 
-std::string nameOf(const Field &field, const Frame &frame, const std::optional<std::string> &single)
+/// What the other frames contribute to a name.
+struct Naming
 {
-    if (!field.config.displayName.empty())
-        return field.config.displayName;
-    if (!field.config.displayNameFromDS.empty())
-        return field.config.displayNameFromDS;
-    if (field.type() == FieldType::Time && (!field.labels || field.labels->empty()))
-        return field.name.empty() ? std::string(timeName) : field.name;
+    std::optional<std::string> singleLabel;
+    bool frameNamesDiffer = false;
+};
+
+Naming namingAmong(std::span<const Frame> frames)
+{
+    return {singleLabel(frames), std::ranges::adjacent_find(frames, std::ranges::not_equal_to(), &Frame::name) != frames.end()};
+}
+
+std::string labelsPart(const Field &field, const Naming &naming)
+{
+    if (!field.labels || !naming.singleLabel)
+        return field.labels ? labelsText(*field.labels) : std::string();
+    const auto found = field.labels->find(*naming.singleLabel);
+    return found == field.labels->end() ? std::string() : found->second;
+}
+
+std::string composedName(const Field &field, const Frame &frame, const Naming &naming)
+{
+    const std::string labels = labelsPart(field, naming);
     std::string name;
-    appendWord(name, field.name == valueName || field.name.empty() ? frame.name : field.name);
-    if (field.labels && !field.labels->empty()) {
-        if (!single)
-            appendWord(name, labelsText(*field.labels));
-        else if (const auto found = field.labels->find(*single); found != field.labels->end())
-            appendWord(name, found->second);
-    }
-    if (!name.empty())
-        return name;
-    return field.name.empty() ? std::string(valueName) : field.name;
+    if (naming.frameNamesDiffer || (labels.empty() && field.name == valueName))
+        name = frame.name;
+    if (field.name != valueName)
+        appendWord(name, field.name);
+    appendWord(name, labels);
+    return name.empty() ? std::string(valueName) : name;
 }
 
-void numberEqualNames(std::vector<std::string> &names, const Frame &frame)
+std::vector<std::string> namesIn(const Frame &frame, const Naming &naming)
 {
-    std::map<std::string, std::size_t> counts;
-    for (std::size_t i = 0; i < names.size(); ++i) {
-        if (names[i] == frame.fields[i].name)
-            ++counts[names[i]];
-    }
-    std::map<std::string, std::size_t> seen;
-    for (std::size_t i = 0; i < names.size(); ++i) {
-        const std::string own = names[i];
-        if (own == frame.fields[i].name && counts[own] > 1)
-            names[i] += ' ' + std::to_string(++seen[own]);
-    }
-}
-
-std::vector<std::string> namesIn(const Frame &frame, const std::optional<std::string> &single)
-{
+    std::map<std::string_view, std::pair<std::size_t, std::size_t>> counts; // by own name: all, and those so far
+    for (const Field &field : frame.fields)
+        ++counts[field.name].first;
     std::vector<std::string> names;
     names.reserve(frame.fields.size());
-    for (const Field &field : frame.fields)
-        names.push_back(nameOf(field, frame, single));
-    numberEqualNames(names, frame);
+    for (const Field &field : frame.fields) {
+        auto &[all, number] = counts[field.name];
+        ++number;
+        if (!field.config.displayName.empty())
+            names.push_back(field.config.displayName);
+        else if (!field.config.displayNameFromDS.empty())
+            names.push_back(field.config.displayNameFromDS);
+        else if (field.type() == FieldType::Time && !field.labels)
+            names.push_back(field.name.empty() ? "Time" : field.name);
+        else if (names.emplace_back(composedName(field, frame, naming)) == field.name && all > 1)
+            names.back() += ' ' + std::to_string(number);
+    }
     return names;
+}
+
+void rememberIn(Frame &frame, std::vector<std::string> &names, bool amongFrames)
+{
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        RememberedName &remembered = frame.fields[i].remembered;
+        if (remembered.text.empty() || remembered.amongFrames != amongFrames)
+            remembered = {names[i], amongFrames};
+        else
+            names[i] = remembered.text;
+    }
 }
 
 } // namespace
@@ -100,17 +120,32 @@ std::string labelsText(const Labels &labels)
 
 std::vector<std::vector<std::string>> fieldDisplayNames(const Frames &frames)
 {
-    const std::optional<std::string> single = singleLabel(frames);
+    const Naming naming = namingAmong(frames);
     std::vector<std::vector<std::string>> names;
     names.reserve(frames.size());
     for (const Frame &frame : frames)
-        names.push_back(namesIn(frame, single));
+        names.push_back(namesIn(frame, naming));
     return names;
 }
 
 std::vector<std::string> fieldDisplayNames(const Frame &frame)
 {
-    return namesIn(frame, singleLabel({frame}));
+    return namesIn(frame, namingAmong({&frame, 1}));
+}
+
+std::vector<std::vector<std::string>> rememberedNames(Frames &frames)
+{
+    std::vector<std::vector<std::string>> names = fieldDisplayNames(frames);
+    for (std::size_t i = 0; i < frames.size(); ++i)
+        rememberIn(frames[i], names[i], frames.size() > 1);
+    return names;
+}
+
+std::vector<std::string> rememberedNames(Frame &frame)
+{
+    std::vector<std::string> names = fieldDisplayNames(frame);
+    rememberIn(frame, names, false);
+    return names;
 }
 
 } // namespace mdash

@@ -5,6 +5,8 @@
 namespace mdash {
 namespace {
 
+constexpr std::uint8_t absentMark = 2; // other nulls have 1
+
 template<class T>
 std::shared_ptr<Column::Data> makeData(std::vector<T> values)
 {
@@ -90,12 +92,25 @@ void Column::appendNull()
     writableMissing().back() = 1;
 }
 
+void Column::appendAbsent()
+{
+    appendNull();
+    m_missing->back() = absentMark;
+}
+
+bool Column::isAbsent(std::size_t row) const
+{
+    return isNull(row) && (*m_missing)[row] == absentMark;
+}
+
 void Column::appendFrom(const Column &other, std::size_t row)
 {
     if (other.nested(row))
         setNested(size(), (*other.m_nested)[row]);
     if (other.isNull(row)) {
+        const std::uint8_t mark = (*other.m_missing)[row];
         appendNull();
+        m_missing->back() = mark;
         return;
     }
     std::visit(

@@ -35,6 +35,8 @@ public:
     [[nodiscard]] FieldType type() const;
     [[nodiscard]] std::size_t size() const;
     [[nodiscard]] bool isNull(std::size_t row) const { return m_missing && row < m_missing->size() && (*m_missing)[row]; }
+    /// A null that a join or merge left where its input had no row. Arithmetic takes other nulls as 0, and these as NaN.
+    [[nodiscard]] bool isAbsent(std::size_t row) const;
     [[nodiscard]] bool hasNulls() const { return static_cast<bool>(m_missing); }
 
     /// Typed access to all values; a null row holds an unspecified value. The type must match.
@@ -48,6 +50,7 @@ public:
     void append(std::string text);
     void append(bool truth);
     void appendNull();
+    void appendAbsent();
     /// Appends row @p row of @p other, which has the same type.
     void appendFrom(const Column &other, std::size_t row);
     void reserve(std::size_t rows);
@@ -70,7 +73,7 @@ private:
     std::vector<std::uint8_t> &writableMissing();
 
     std::shared_ptr<Data> m_data;
-    std::shared_ptr<std::vector<std::uint8_t>> m_missing; // 1 = null; absent = no nulls
+    std::shared_ptr<std::vector<std::uint8_t>> m_missing; // by row, not 0 if null; nullptr = no nulls
     std::shared_ptr<std::vector<std::shared_ptr<const Frame>>> m_nested;
 };
 
@@ -89,12 +92,22 @@ struct FieldConfig
     friend bool operator==(const FieldConfig &, const FieldConfig &) = default;
 };
 
+/// The display name by which a transformation found a field. Later ones use it again: see rememberedNames().
+struct RememberedName
+{
+    std::string text;
+    bool amongFrames = false; // there was more than one frame
+
+    friend bool operator==(const RememberedName &, const RememberedName &) { return true; } // not part of the data
+};
+
 struct Field
 {
     std::string name;
     std::optional<Labels> labels; // engaged but empty is written as {}
     Column values;
     FieldConfig config;
+    RememberedName remembered{};
 
     [[nodiscard]] FieldType type() const { return values.type(); }
     friend bool operator==(const Field &, const Field &) = default;

@@ -1,10 +1,13 @@
 #include "frames/numbertext.h"
 
+#include "base/utf8.h"
+
 #include <algorithm>
 #include <array>
 #include <charconv>
 #include <cmath>
 #include <limits>
+#include <numbers>
 
 namespace mdash {
 namespace {
@@ -66,14 +69,67 @@ void trimZeros(std::string &text)
         text.pop_back();
 }
 
+/// Reads a decimal number and removes it from @p text.
+double takeNumber(std::string_view &text)
+{
+    const double sign = text.starts_with('-') ? -1 : 1;
+    if (text.starts_with('-') || text.starts_with('+'))
+        text.remove_prefix(1);
+    if (constexpr std::string_view word = "Infinity"; text.starts_with(word)) {
+        text.remove_prefix(word.size());
+        return sign * std::numeric_limits<double>::infinity();
+    }
+    double number = std::nan("");
+    if (text.find_first_of("0123456789.") == 0)
+        text.remove_prefix(static_cast<std::size_t>(std::from_chars(text.data(), text.data() + text.size(), number).ptr - text.data()));
+    return sign * number;
+}
+
+/// Halves are rounded up, on the shortest digits that read back as @p size: 1.005 becomes 1.01.
+std::string roundedDigits(double size, int decimals)
+{
+    std::string digits = size < 9007199254740992.0 ? toText(size, std::chars_format::fixed) : largeText(size);
+    const std::size_t point = std::min(digits.find('.'), digits.size());
+    const std::size_t kept = point + static_cast<std::size_t>(decimals);
+    std::erase(digits, '.');
+    bool carries = digits.size() > kept && digits[kept] >= '5';
+    digits.resize(kept, '0');
+    for (auto digit = digits.rbegin(); carries && digit != digits.rend(); ++digit) {
+        carries = *digit == '9';
+        *digit = carries ? '0' : static_cast<char>(*digit + 1);
+    }
+    if (decimals > 0)
+        digits.insert(point, 1, '.');
+    return carries ? '1' + digits : digits;
+}
+
 } // namespace
+
+double numberOfText(std::string_view text)
+{
+    text = trimmed(text);
+    if (text.empty())
+        return 0;
+    if (std::uint64_t whole = 0; text.size() > 2 && (text.starts_with("0x") || text.starts_with("0X"))) {
+        const auto [end, error] = std::from_chars(text.data() + 2, text.data() + text.size(), whole, 16);
+        return error == std::errc{} && end == text.data() + text.size() ? static_cast<double>(whole) : std::nan("");
+    }
+    const double number = takeNumber(text);
+    return text.empty() ? number : std::nan("");
+}
+
+double leadingNumber(std::string_view text)
+{
+    text = trimmed(text);
+    return takeNumber(text);
+}
 
 int decimalsFor(double value)
 {
     if (!std::isfinite(value) || value == 0 || std::trunc(value) == value)
         return 0;
-    int decimals = 1 - static_cast<int>(std::floor(std::log10(std::abs(value))));
-    const double leading = std::abs(value) * powerOfTen(decimals);
+    int decimals = 1 - static_cast<int>(std::floor(std::log(std::abs(value)) / std::numbers::ln10));
+    const double leading = std::abs(value) / powerOfTen(-decimals);
     if (leading > 2.25)
         ++decimals;
     return std::max(decimals, 0);
@@ -109,16 +165,13 @@ std::string fixedText(double value, std::optional<int> decimals)
     return text;
 }
 
-std::string groupedText(double value, std::optional<int> decimals)
+std::string groupedFixedText(double value, int decimals)
 {
     if (!std::isfinite(value))
         return notFiniteText(value);
-    std::string digits = fixedText(std::abs(value), decimals.value_or(3));
-    if (digits.find('e') != std::string::npos)
-        digits = largeText(std::abs(value));
-    trimZeros(digits);
+    const std::string digits = roundedDigits(std::abs(value), std::clamp(decimals, 0, mostDecimals));
     const std::size_t whole = std::min(digits.find('.'), digits.size());
-    std::string text = value < 0 && digits != "0" ? "-" : "";
+    std::string text = value < 0 ? "-" : "";
     for (std::size_t i = 0; i < whole; ++i) {
         if (i > 0 && (whole - i) % 3 == 0)
             text += ',';
@@ -127,12 +180,25 @@ std::string groupedText(double value, std::optional<int> decimals)
     return text + digits.substr(whole);
 }
 
+std::string groupedText(double value, std::optional<int> decimals)
+{
+    std::string text = groupedFixedText(value, decimals.value_or(3));
+    trimZeros(text);
+    return text;
+}
+
 std::string scientificText(double value, std::optional<int> decimals)
 {
     if (!std::isfinite(value))
         return notFiniteText(value);
-    if (decimals)
-        return withShortExponent(toText(value, std::chars_format::scientific, std::clamp(*decimals, 0, mostDecimals)));
+    if (decimals) { // JavaScript rounds an exact half away from zero, to_chars to the even digit
+        constexpr int exactDigits = 40;
+        const int places = std::clamp(*decimals, 0, mostDecimals);
+        const std::string exact = toText(std::abs(value), std::chars_format::scientific, exactDigits);
+        const std::size_t half = 2 + static_cast<std::size_t>(places);
+        const bool isHalf = exact[half] == '5' && exact.find_first_not_of('0', half + 1) == exact.find('e');
+        return withShortExponent(toText(isHalf ? std::nextafter(value, 2 * value) : value, std::chars_format::scientific, places));
+    }
     return withShortExponent(toText(value, std::chars_format::scientific));
 }
 

@@ -17,6 +17,15 @@ namespace mdash {
 /// Shortest form that reads back exactly; exponents only from 1e21 and below 1e-6.
 [[nodiscard]] std::string plainText(double value);
 
+/// What JavaScript's `Number(text)` returns: 0 for blanks, NaN for what is not a number.
+[[nodiscard]] double numberOfText(std::string_view text);
+
+/// The number that @p text starts with, as `parseFloat()` reads it: 10 for "10 GB". NaN if there is none.
+[[nodiscard]] double leadingNumber(std::string_view text);
+
+/// As groupedText(), with exactly @p decimals: 1,234.50.
+[[nodiscard]] std::string groupedFixedText(double value, int decimals);
+
 /// Grouped by thousands, without trailing zeros: 1,234.5. At most @p decimals, or 3.
 [[nodiscard]] std::string groupedText(double value, std::optional<int> decimals);
 

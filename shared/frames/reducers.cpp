@@ -31,15 +31,10 @@ std::string_view ordinalSuffix(int number)
     return last == 1 ? "st" : last == 2 ? "nd" : last == 3 ? "rd" : "th";
 }
 
-std::string textOf(const Reduced &value)
+/// Old dashboards have other ids for three reducers.
+std::string_view currentId(std::string_view id)
 {
-    if (const double *number = std::get_if<double>(&value))
-        return plainText(*number);
-    if (const std::string *text = std::get_if<std::string>(&value))
-        return *text;
-    if (const bool *truth = std::get_if<bool>(&value))
-        return *truth ? "true" : "false";
-    return {};
+    return id == "avg" ? "mean" : id == "total" ? "sum" : id == "current" ? "lastNotNull" : id;
 }
 
 Reduced orNothing(const std::optional<double> &number)
@@ -82,7 +77,7 @@ const std::vector<ReducerInfo> &knownReducers()
 std::string reducerTitle(std::string_view id)
 {
     for (const ReducerInfo &known : knownReducers()) {
-        if (known.id == id)
+        if (known.id == currentId(id))
             return std::string(known.title);
     }
     if (const auto percent = percentOf(id))
@@ -92,8 +87,18 @@ std::string reducerTitle(std::string_view id)
 
 bool isReducer(std::string_view id)
 {
-    return percentOf(id) ||
-           std::ranges::any_of(knownReducers(), [&](const ReducerInfo &known) { return known.id == id; });
+    return percentOf(id) || std::ranges::any_of(knownReducers(), [&](const ReducerInfo &known) { return known.id == currentId(id); });
+}
+
+std::string textOfValue(const Reduced &value)
+{
+    if (const double *number = std::get_if<double>(&value))
+        return std::isinf(*number) ? (*number > 0 ? "Infinity" : "-Infinity") : plainText(*number);
+    if (const std::string *text = std::get_if<std::string>(&value))
+        return *text;
+    if (const bool *truth = std::get_if<bool>(&value))
+        return *truth ? "true" : "false";
+    return {};
 }
 
 Reduced valueAt(const Column &column, std::size_t row)
@@ -130,6 +135,7 @@ Reduced Reduction::at(std::size_t row) const
 
 Reduced Reduction::value(std::string_view id)
 {
+    id = currentId(id);
     if (id == "first" || id == "last" || id == "firstNotNull" || id == "lastNotNull")
         return edge(id);
     if (id == "allValues" || id == "uniqueValues")
@@ -140,17 +146,24 @@ Reduced Reduction::value(std::string_view id)
         return static_cast<double>(distinct());
     count();
     if (id == "count")
-        return static_cast<double>(m_totals->count);
+        return static_cast<double>(m_totals->present);
     if (id == "changeCount")
         return static_cast<double>(m_totals->changes);
     if (id == "allIsNull")
-        return m_totals->missing == m_column.size();
+        return m_totals->count == 0;
     if (id == "allIsZero")
         return isNumeric() && m_totals->count > 0 && m_totals->allZero;
-    if (id == "sum" && isNumeric() && m_totals->count == 0 && m_column.size() > 0)
-        return 0.0; // of nothing but nulls
-    if (!isNumeric() || m_totals->count == 0)
-        return {};
+    const bool isSpread = id == "variance" || id == "stdDev";
+    const bool hasNaN = m_totals->present > m_totals->count;
+    if (!isNumeric() || m_totals->count == 0) {
+        if (id != "sum" && m_column.size() == 0)
+            return {};
+        if (id == "median" || (hasNaN && (isSpread || percentOf(id))))
+            return std::nan("");
+        return isSpread || id == "sum" || id == "delta" || id == "diffperc" ? Reduced(0.0) : Reduced();
+    }
+    if (isSpread && hasNaN)
+        return std::nan("");
     if (id == "median")
         return orNothing(median());
     if (const auto percent = percentOf(id))
@@ -199,7 +212,7 @@ std::optional<double> Reduction::fromTotals(std::string_view id) const
     if (id == "diff")
         return totals.last - totals.first;
     if (id == "diffperc")
-        return totals.first == 0 ? std::nullopt : std::optional((totals.last - totals.first) / totals.first * 100);
+        return (totals.last - totals.first) / totals.first * 100;
     if (id == "delta")
         return totals.delta;
     if (id == "step")
@@ -245,7 +258,6 @@ void Reduction::add(double number)
     }
     totals.min = std::min(totals.min, number);
     totals.max = std::max(totals.max, number);
-    totals.changes += number != before ? 1 : 0;
     const double step = number - before;
     totals.step = totals.count == 2 ? step : std::min(totals.step, step);
     if (step < 0) // a counter that started again
@@ -260,12 +272,13 @@ void Reduction::countNumbers()
 {
     const std::size_t rows = m_column.size();
     const bool isTime = m_column.type() == FieldType::Time;
+    double before = 0;
     for (std::size_t row = 0; row < rows; ++row) {
-        if (m_column.isNull(row)) {
-            ++m_totals->missing;
+        if (m_column.isNull(row))
             continue;
-        }
         const double number = isTime ? static_cast<double>(m_column.times()[row]) : m_column.numbers()[row];
+        m_totals->changes += m_totals->present++ > 0 && number != before ? 1 : 0;
+        before = number;
         if (!std::isnan(number))
             add(number);
     }
@@ -277,13 +290,11 @@ void Reduction::countTexts()
 {
     Reduced before;
     for (std::size_t row = 0; row < m_column.size(); ++row) {
-        if (m_column.isNull(row)) {
-            ++m_totals->missing;
+        if (m_column.isNull(row))
             continue;
-        }
         Reduced present = at(row);
         m_totals->changes += m_totals->count > 0 && present != before ? 1 : 0;
-        ++m_totals->count;
+        m_totals->present = ++m_totals->count;
         before = std::move(present);
     }
 }
@@ -304,7 +315,7 @@ std::optional<double> Reduction::percentile(double percent)
 {
     if (m_sorted.empty())
         m_sorted = sortedNumbers(m_column);
-    const double place = std::floor(static_cast<double>(m_sorted.size() - 1) * percent / 100 + 0.5);
+    const double place = std::floor(static_cast<double>(m_sorted.size() - 1) * (percent / 100) + 0.5);
     return m_sorted[static_cast<std::size_t>(place)];
 }
 
@@ -325,7 +336,9 @@ std::size_t Reduction::distinct() const
             continue;
         if (m_column.type() == FieldType::String)
             texts.insert(m_column.strings()[row]);
-        else if (const auto number = m_column.asNumber(row); number && !std::isnan(*number))
+        else if (const auto number = m_column.asNumber(row); std::isnan(*number))
+            texts.insert("NaN");
+        else
             numbers.insert(*number);
     }
     return texts.size() + numbers.size();
@@ -337,7 +350,7 @@ std::string Reduction::listed(bool unique) const
     std::set<std::string> seen;
     std::string text;
     for (std::size_t row = 0; row < m_column.size() && text.size() < longest; ++row) {
-        std::string one = textOf(at(row));
+        std::string one = textOfValue(at(row));
         if (unique && !seen.insert(one).second)
             continue;
         text += (row > 0 ? ", " : "") + one;

@@ -26,7 +26,8 @@ struct ReducerInfo
 [[nodiscard]] bool isReducer(std::string_view id);
 
 /// Reduces one column by several reducers; what they share is counted once. Nulls and NaN are left out, except by
-/// `first`, `last`, `allValues` and `uniqueValues`, which take what stands there. The column must outlive this.
+/// `first`, `last`, `allValues` and `uniqueValues`. The counts include NaN, and it makes the variance NaN. The column must
+/// outlive this.
 class Reduction
 {
 public:
@@ -41,7 +42,7 @@ private:
     struct Totals
     {
         std::size_t count = 0;   // neither null nor NaN
-        std::size_t missing = 0; // null
+        std::size_t present = 0; // not null
         std::size_t changes = 0;
         double sum = 0, min = 0, max = 0, logmin = 0, first = 0, last = 0, delta = 0, step = 0, squares = 0, mean = 0;
         bool allZero = true;
@@ -65,6 +66,9 @@ private:
     std::optional<Totals> m_totals;
     std::vector<double> m_sorted;
 };
+
+/// @p value as JavaScript writes it; empty for nothing.
+[[nodiscard]] std::string textOfValue(const Reduced &value);
 
 /// Reduces @p column once.
 [[nodiscard]] Reduced reduce(const Column &column, std::string_view id);

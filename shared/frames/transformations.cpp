@@ -1,6 +1,7 @@
 #include "frames/transformations.h"
 
-#include "base/regex.h"
+#include "frames/choices.h"
+#include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
 #include <algorithm>
@@ -22,19 +23,15 @@ Result<Frames> unchangedFrames(Frames frames, const TransformContext &)
     return frames;
 }
 
-/// Series over time become the columns of one frame.
-Result<Frames> ensureColumns(Frames frames, const TransformContext &context)
+Result<Frames> ensureColumns(Frames frames, const TransformContext &)
 {
-    const auto hasTime = [](const Frame &frame) { return std::ranges::count(frame.fields, FieldType::Time, &Field::type) > 0; };
-    if (frames.size() < 2 || !std::ranges::all_of(frames, hasTime))
-        return frames;
-    return joinByField(std::move(frames), context);
+    return joinedOnTime(std::move(frames));
 }
 
 /// Old names stand beside the present ones.
 constexpr std::array<Known, 41> known{{{"organize", organize},
                                        {"filterFieldsByName", filterFieldsByName},
-                                       {"filterFields", filterFields},
+                                       {"filterFields", filterFieldsByName},
                                        {"filterFrames", filterFrames},
                                        {"order", organize},
                                        {"rename", organize},
@@ -88,39 +85,65 @@ std::size_t cellsIn(const Frames &frames)
     return cells;
 }
 
-/// The frames that a step's `filter` is about go into @p chosen, the others stay in @p frames.
-Frames takeFiltered(Frames &frames, const JsonValue &filter)
+/// The editor offers the names that fields have now, Grafana's the remembered ones. A step may use either.
+void forgetUnusedNames(Frames &frames, const JsonValue &options)
 {
-    Frames chosen;
-    const auto refIds = Regex::fromDashboard(filter["options"].string());
-    Frames others;
-    for (Frame &frame : frames) {
-        const bool matches = frame.refId == filter["options"].string() || (refIds && refIds->matches(frame.refId));
-        (matches ? chosen : others).push_back(std::move(frame));
+    const auto names = fieldDisplayNames(frames);
+    std::string written;
+    const auto isUsed = [&](const std::string &name) {
+        if (written.empty())
+            written = options.json();
+        std::string quotedName;
+        JsonWriter(quotedName).value(name);
+        return written.find(quotedName) != std::string::npos;
+    };
+    for (std::size_t i = 0; i < frames.size(); ++i) {
+        for (std::size_t k = 0; k < names[i].size(); ++k) {
+            std::string &remembered = frames[i].fields[k].remembered.text;
+            if (!remembered.empty() && remembered != names[i][k] && isUsed(names[i][k]) && !isUsed(remembered))
+                remembered.clear();
+        }
     }
-    frames = std::move(others);
-    return chosen;
+}
+
+/// Runs @p step on the frames that @p filter accepts. The others go where Grafana puts them: at the index of the first one that
+/// was not the first frame.
+Result<Frames> onFilteredFrames(const Frames &frames, const Known &step, const JsonValue &filter, const TransformContext &context)
+{
+    const std::string wanted = context.replaced(filter["options"]);
+    if (wanted.empty())
+        return step.transform(frames, context);
+    const std::string_view id = filter["id"].string();
+    if (const std::string problem = unknownChoiceText({{}, "filter.id", "byRefId|byName"}, id); !problem.empty())
+        return fail(ErrorCode::InvalidInput, QString::fromStdString(problem));
+    const auto refIds = RefIdMatcher::read(wanted);
+    if (!refIds)
+        return tl::unexpected(refIds.error());
+    const FrameMatcher byName(filter);
+    Frames chosen;
+    Frames others;
+    std::size_t place = 0;
+    for (std::size_t i = 0; i < frames.size(); ++i) {
+        const bool matches = id == "byRefId" ? refIds->matches(frames[i].refId) : byName.matches(frames[i].name, {}, i);
+        (matches ? chosen : others).push_back(frames[i]);
+        place = matches || place > 0 ? place : i;
+    }
+    auto result = step.transform(std::move(chosen), context);
+    if (result)
+        result->insert(result->begin() + static_cast<std::ptrdiff_t>(std::min(place, result->size())), others.begin(), others.end());
+    return result;
 }
 
 /// Runs one step; a failure is a notice and leaves the frames as they were.
 Frames afterStep(Frames frames, const Known &step, const JsonValue &json, const Replace &replace,
                  const QTimeZone &zone, std::vector<Notice> &notices)
 {
-    const JsonValue filter = json["filter"];
-    const bool isFiltered = filter["id"].string() == "byRefId";
-    Frames others;
-    Frames chosen;
-    if (isFiltered) {
-        others = frames;
-        chosen = takeFiltered(others, filter);
-    }
     const JsonValue options = json["options"];
-    auto result = step.transform(isFiltered ? std::move(chosen) : frames, {options, replace, zone});
-    if (result) {
-        result->insert(result->end(), std::make_move_iterator(others.begin()), std::make_move_iterator(others.end()));
-        if (cellsIn(*result) <= std::max(mostCells, cellsIn(frames)))
-            return *std::move(result);
-    }
+    const TransformContext context{options, replace, zone};
+    forgetUnusedNames(frames, options);
+    auto result = checkStepChoices(step.id, context).and_then([&] { return onFilteredFrames(frames, step, json["filter"], context); });
+    if (result && cellsIn(*result) <= std::max(mostCells, cellsIn(frames)))
+        return *std::move(result);
     const std::string reason = result ? "it would give more than " + std::to_string(mostCells) + " cells"
                                       : result.error().detail.toStdString();
     notices.push_back({"warning", "Transformation " + std::string(step.id) + " is left out: " + reason + "."});

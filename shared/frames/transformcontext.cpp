@@ -1,8 +1,13 @@
 #include "frames/transformcontext.h"
 
+#include "base/utf8.h"
 #include "frames/numbertext.h"
 
+#include <algorithm>
 #include <cmath>
+#include <numeric>
+#include <span>
+#include <unordered_map>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -20,23 +25,47 @@ std::string TransformContext::text(std::string_view name, std::string_view fallb
     return value.isString() ? replaced(value) : std::string(fallback);
 }
 
+std::vector<std::string> TransformContext::texts(const JsonValue &json) const
+{
+    std::vector<std::string> all;
+    for (const JsonValue &element : json.elements())
+        all.push_back(replaced(element));
+    return all;
+}
+
+Result<double> TransformContext::number(const JsonValue &json, std::string_view name, double fallback) const
+{
+    const std::string written = json.isString() ? replaced(json) : json.json();
+    if (json.isNull() || written.empty())
+        return fallback;
+    if (const double value = leadingNumber(written); !std::isnan(value))
+        return value;
+    return fail(ErrorCode::InvalidInput, u"%1 is \"%2\", expected a number"_s.arg(fromUtf8(name), fromUtf8(written).left(100)));
+}
+
+Result<std::optional<FieldMatcher>> optionalMatcher(const JsonValue &json)
+{
+    std::string error;
+    auto matcher = FieldMatcher::read(json, error);
+    if (!error.empty())
+        return fail(ErrorCode::InvalidInput, fromUtf8(error));
+    return matcher;
+}
+
+std::string combinedRefId(std::string_view id, const Frames &frames)
+{
+    std::string refId(id);
+    for (const Frame &frame : frames)
+        refId += '-' + frame.refId;
+    return refId;
+}
+
 Result<void> checkSize(std::size_t rows, std::size_t columns)
 {
     if (columns > 0 && rows > mostCells / columns)
         return fail(ErrorCode::TooLarge,
                     u"it would give %1 rows of %2 columns; at most %3 cells are possible"_s.arg(rows).arg(columns).arg(
                         mostCells));
-    return {};
-}
-
-static std::string wordOf(const Reduced &value)
-{
-    if (const double *number = std::get_if<double>(&value))
-        return plainText(*number);
-    if (const std::string *text = std::get_if<std::string>(&value))
-        return *text;
-    if (const bool *truth = std::get_if<bool>(&value))
-        return *truth ? "true" : "false";
     return {};
 }
 
@@ -62,9 +91,11 @@ Column columnOf(const std::vector<Reduced> &values, FieldType type)
         if (std::holds_alternative<std::monostate>(value))
             column.appendNull();
         else if (type == FieldType::String)
-            column.append(wordOf(value));
+            column.append(textOfValue(value));
         else if (type == FieldType::Boolean)
             column.append(std::get<bool>(value));
+        else if (type == FieldType::Time && !(std::abs(std::get<double>(value)) < 9e18))
+            column.appendNull();
         else if (type == FieldType::Time)
             column.append(static_cast<std::int64_t>(std::get<double>(value)));
         else
@@ -92,7 +123,98 @@ std::string keyOf(const Column &column, std::size_t row)
 
 std::string wordOf(const Column &column, std::size_t row)
 {
-    return wordOf(valueAt(column, row));
+    return textOfValue(valueAt(column, row));
+}
+
+Column gatheredColumn(const std::vector<SourceCell> &cells, FieldType type)
+{
+    if (std::ranges::any_of(cells, [type](const SourceCell &cell) { return cell.column && cell.column->type() != type; })) {
+        std::vector<Reduced> values;
+        values.reserve(cells.size());
+        for (const SourceCell &cell : cells)
+            values.push_back(cell.column ? valueAt(*cell.column, cell.row) : Reduced());
+        return columnOf(values, type);
+    }
+    Column column(type);
+    column.reserve(cells.size());
+    for (const SourceCell &cell : cells) {
+        if (cell.column)
+            column.appendFrom(*cell.column, cell.row);
+        else
+            column.appendAbsent();
+    }
+    return column;
+}
+
+double operandAt(const Column &column, std::size_t row)
+{
+    if (column.isNull(row))
+        return column.isAbsent(row) ? std::nan("") : 0;
+    return column.type() == FieldType::String ? numberOfText(column.strings()[row]) : column.asNumber(row).value_or(0);
+}
+
+std::optional<std::size_t> firstFieldOf(const Frame &frame, FieldType type)
+{
+    const auto found = std::ranges::find(frame.fields, type, &Field::type);
+    return found == frame.fields.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - frame.fields.begin()));
+}
+
+bool isTimeSeries(const Frame &frame)
+{
+    const auto ascends = [](const Field &field) {
+        constexpr std::size_t checkedRows = 100;
+        if (field.type() != FieldType::Time)
+            return false;
+        const std::span times(field.values.times().data(), std::min(field.values.size(), checkedRows));
+        return std::ranges::adjacent_find(times, std::ranges::greater_equal()) == times.end();
+    };
+    return firstFieldOf(frame, FieldType::Number) && std::ranges::any_of(frame.fields, ascends);
+}
+
+std::vector<std::vector<std::size_t>> rowsByValues(const Frame &frame, const std::vector<std::size_t> &keys)
+{
+    std::vector<std::vector<std::size_t>> groups;
+    std::unordered_map<std::string, std::size_t> known;
+    for (std::size_t row = 0; row < frame.rows(); ++row) {
+        std::string key;
+        for (const std::size_t field : keys)
+            key += wordOf(frame.fields[field].values, row) + '\x1f';
+        const auto [found, isNew] = known.emplace(std::move(key), groups.size());
+        if (isNew)
+            groups.emplace_back();
+        groups[found->second].push_back(row);
+    }
+    return groups;
+}
+
+std::vector<std::size_t> orderOfKeys(const std::vector<double> &keys, bool descending)
+{
+    std::vector<std::size_t> order(keys.size());
+    std::iota(order.begin(), order.end(), std::size_t(0));
+    std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) {
+        if (std::isnan(keys[a]) || std::isnan(keys[b]))
+            return !std::isnan(keys[a]);
+        return descending ? keys[a] > keys[b] : keys[a] < keys[b];
+    });
+    return order;
+}
+
+std::vector<std::size_t> orderOfNumbers(const Column &column, bool descending)
+{
+    std::vector<double> keys(column.size());
+    for (std::size_t row = 0; row < keys.size(); ++row)
+        keys[row] = operandAt(column, row);
+    return orderOfKeys(keys, descending);
+}
+
+std::vector<std::size_t> matchingFields(const FieldMatcher &matcher, const Frame &frame, const std::vector<std::string> &names)
+{
+    std::vector<std::size_t> found;
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        if (matcher.matches(frame, i, names[i]))
+            found.push_back(i);
+    }
+    return found;
 }
 
 std::vector<std::pair<double, double>> finitePairs(const Column &x, const Column &y)

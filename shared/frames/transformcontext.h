@@ -2,6 +2,7 @@
 
 #include "base/error.h"
 #include "base/json.h"
+#include "frames/fieldmatcher.h"
 #include "frames/reducers.h"
 #include "frames/transformations.h"
 
@@ -21,6 +22,10 @@ struct TransformContext
     /// The option @p name as text with its variables replaced.
     [[nodiscard]] std::string text(std::string_view name, std::string_view fallback = {}) const;
     [[nodiscard]] std::string replaced(const JsonValue &json) const;
+    /// The strings of an array, with their variables replaced.
+    [[nodiscard]] std::vector<std::string> texts(const JsonValue &json) const;
+    /// A number, or a string that is one after its variables are replaced; @p fallback for null and "". Fails for other values.
+    [[nodiscard]] Result<double> number(const JsonValue &json, std::string_view name, double fallback) const;
 };
 
 /// One step: it takes all frames and gives the new ones, or says why it cannot.
@@ -55,7 +60,6 @@ Result<Frames> histogram(Frames frames, const TransformContext &context);
 Result<Frames> configFromData(Frames frames, const TransformContext &context);
 Result<Frames> timeSeriesTable(Frames frames, const TransformContext &context);
 Result<Frames> groupToNestedTable(Frames frames, const TransformContext &context);
-Result<Frames> filterFields(Frames frames, const TransformContext &context);
 Result<Frames> filterFrames(Frames frames, const TransformContext &context);
 Result<Frames> heatmapCells(Frames frames, const TransformContext &context);
 Result<Frames> regression(Frames frames, const TransformContext &context);
@@ -63,16 +67,33 @@ Result<Frames> smoothing(Frames frames, const TransformContext &context);
 Result<Frames> fieldLookup(Frames frames, const TransformContext &context);
 Result<Frames> spatial(Frames frames, const TransformContext &context);
 
+/// Fails if an option of the step @p id has a value that is not known.
+[[nodiscard]] Result<void> checkStepChoices(std::string_view id, const TransformContext &context);
+/// Nothing if @p json has no matcher. Fails if it is unknown or wrong.
+[[nodiscard]] Result<std::optional<FieldMatcher>> optionalMatcher(const JsonValue &json);
+
+/// Joins on the field @p byField, or without it on the first time field. @p mode is outer, inner or outerTabular.
+[[nodiscard]] Result<Frames> joinedFrames(Frames frames, const std::string &byField, std::string_view mode);
+/// Joins frames whose time fields have the same name; returns others unchanged.
+[[nodiscard]] Result<Frames> joinedOnTime(Frames frames);
+/// `merge-A-B`: the refId of a frame that the step @p id makes of @p frames.
+[[nodiscard]] std::string combinedRefId(std::string_view id, const Frames &frames);
+
 /// The most cells that a step may give; larger results fail with TooLarge before they cost memory.
 inline constexpr std::size_t mostCells = 1'000'000;
+/// What a field weighs without its rows, where a step turns rows into fields.
+inline constexpr std::size_t cellsPerField = 5;
 /// Fails if a result of that size is too large.
 [[nodiscard]] Result<void> checkSize(std::size_t rows, std::size_t columns);
 
-/// Whether a column with that name, in small letters, configures fields by itself.
-[[nodiscard]] bool isSetting(std::string_view role);
-/// Sets what @p role names: unit, displayName, min, max, decimals, color, or threshold1 with the colour from there on; another
-/// role, or a value of another type, sets nothing.
-void applySetting(FieldConfig &config, std::string_view role, const Reduced &value, std::string_view thresholdColour = "red");
+/// A cell of another column. Without a column it is absent.
+struct SourceCell
+{
+    const Column *column = nullptr;
+    std::size_t row = 0;
+};
+/// A column of @p cells, of @p type if all have that type, else as columnOf() decides.
+[[nodiscard]] Column gatheredColumn(const std::vector<SourceCell> &cells, FieldType type);
 /// A column of @p values: numbers, truths, or text if they are mixed. Nothing becomes null. @p type is used if there is
 /// no value.
 [[nodiscard]] Column columnOf(const std::vector<Reduced> &values, FieldType type = FieldType::Number);
@@ -83,8 +104,28 @@ void applySetting(FieldConfig &config, std::string_view role, const Reduced &val
 /// The rows in which both columns have a finite number.
 [[nodiscard]] std::vector<std::pair<double, double>> finitePairs(const Column &x, const Column &y);
 
+/// The value as JavaScript's arithmetic takes it: null is 0; what is absent or not a number is NaN.
+[[nodiscard]] double operandAt(const Column &column, std::size_t row);
+
+/// The names of the labels of @p fields, in the order of first appearance.
+[[nodiscard]] std::vector<std::string> labelNamesOf(const std::vector<const Field *> &fields);
+/// A field with a row for each of @p fields: its value of @p label.
+[[nodiscard]] Field labelField(const std::vector<const Field *> &fields, const std::string &label);
+
+[[nodiscard]] std::optional<std::size_t> firstFieldOf(const Frame &frame, FieldType type);
+/// Whether @p frame has a number field and a time field whose first times ascend.
+[[nodiscard]] bool isTimeSeries(const Frame &frame);
+/// The rows of @p frame, grouped by the values of the fields @p keys in the order of first appearance. Null is the same as "".
+[[nodiscard]] std::vector<std::vector<std::size_t>> rowsByValues(const Frame &frame, const std::vector<std::size_t> &keys);
+/// The rows in the order of @p keys; those with NaN come last, and equal ones keep their order.
+[[nodiscard]] std::vector<std::size_t> orderOfKeys(const std::vector<double> &keys, bool descending = false);
+/// The rows in the order of operandAt().
+[[nodiscard]] std::vector<std::size_t> orderOfNumbers(const Column &column, bool descending = false);
 /// @p frame with only the rows of @p order, in that order.
 [[nodiscard]] Frame withRows(const Frame &frame, const std::vector<std::size_t> &order);
+/// The fields of @p frame that @p matcher accepts; @p names are their display names.
+[[nodiscard]] std::vector<std::size_t> matchingFields(const FieldMatcher &matcher, const Frame &frame,
+                                                      const std::vector<std::string> &names);
 /// The field that people call @p name: by its shown name, of @p names, or its own. None for an empty name.
 [[nodiscard]] std::optional<std::size_t> fieldNamed(const Frame &frame, const std::vector<std::string> &names, const std::string &name);
 

@@ -1,14 +1,15 @@
 #include "frames/fieldnames.h"
+#include "frames/numbertext.h"
 #include "frames/transformcontext.h"
 
 #include "base/timeformat.h"
 #include "base/timerange.h"
+#include "base/timezone.h"
 #include "base/utf8.h"
 
 #include <QLocale>
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <optional>
 
@@ -21,10 +22,7 @@ namespace {
 std::optional<double> numberOf(std::string text)
 {
     std::erase(text, ',');
-    const std::string_view word = trimmed(text, " +");
-    double number = 0;
-    const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
-    return word.empty() || error != std::errc{} || end != word.data() + word.size() ? std::nullopt : std::optional(number);
+    return text.empty() ? std::nullopt : std::optional(numberOfText(text));
 }
 
 Column asNumbers(const Column &column)
@@ -32,7 +30,7 @@ Column asNumbers(const Column &column)
     Column numbers(FieldType::Number);
     for (std::size_t row = 0; row < column.size(); ++row) {
         const bool isText = column.type() == FieldType::String && !column.isNull(row);
-        if (const auto number = isText ? numberOf(column.strings()[row]) : column.asNumber(row))
+        if (const auto number = isText ? numberOf(column.strings()[row]) : column.asNumber(row); number && std::isfinite(*number))
             numbers.append(*number);
         else
             numbers.appendNull();
@@ -78,8 +76,10 @@ Column asTexts(const Column &column, std::string_view format, const QTimeZone &z
 {
     Column texts(FieldType::String);
     for (std::size_t row = 0; row < column.size(); ++row) {
-        if (column.isNull(row))
+        if (column.isNull(row) && (column.isAbsent(row) || column.type() == FieldType::Time))
             texts.appendNull();
+        else if (column.isNull(row))
+            texts.append(std::string("null"));
         else if (column.type() == FieldType::Time)
             texts.append(formatTimePattern(TimePoint(Millis(column.times()[row])), zone, format.empty() ? "YYYY-MM-DDTHH:mm:ssZ" : format));
         else
@@ -93,10 +93,7 @@ Column asTruths(const Column &column)
     Column truths(FieldType::Boolean);
     for (std::size_t row = 0; row < column.size(); ++row) {
         const std::string word = wordOf(column, row);
-        if (column.isNull(row))
-            truths.appendNull();
-        else
-            truths.append(!(word.empty() || word == "0" || word == "false" || word == "False" || word == "FALSE"));
+        truths.append(!(word.empty() || word == "0" || word == "NaN" || word == "false" || word == "False" || word == "FALSE"));
     }
     return truths;
 }
@@ -116,12 +113,11 @@ Column converted(const Column &column, std::string_view type, std::string_view f
 template<class Change>
 void changeFields(Frames &frames, const std::string &name, Change change)
 {
-    const auto names = fieldDisplayNames(frames);
-    for (std::size_t i = 0; i < frames.size(); ++i) {
-        for (std::size_t k = 0; k < frames[i].fields.size(); ++k) {
-            if (!name.empty() && (names[i][k] == name || frames[i].fields[k].name == name))
-                frames[i].fields[k].values = change(frames[i].fields[k].values);
-        }
+    const FieldMatcher matcher = FieldMatcher::ofNames({name});
+    const auto names = rememberedNames(frames);
+    for (std::size_t i = 0; !name.empty() && i < frames.size(); ++i) {
+        for (const std::size_t k : matchingFields(matcher, frames[i], names[i]))
+            frames[i].fields[k].values = change(frames[i].fields[k].values);
     }
 }
 
@@ -166,14 +162,13 @@ QString formatted(const QString &text, std::string_view format, const JsonValue 
     return format == "Substring" ? substringOf(text, options) : text;
 }
 
-/// The zone that `formatTime` names; that of the dashboard if it names none.
-QTimeZone zoneIn(const JsonValue &options, const QTimeZone &usual)
+/// The zone that @p options name; that of the dashboard if they name none.
+Result<QTimeZone> zoneIn(const JsonValue &options, const TransformContext &context)
 {
-    const std::string_view name = options["timezone"].string();
-    if (name == "utc" || !options["useTimezone"].boolean(true))
-        return QTimeZone::utc();
-    const QTimeZone zone(fromUtf8(name).toUtf8());
-    return zone.isValid() ? zone : usual;
+    const std::string name = context.replaced(options["timezone"]);
+    if (name.empty() || name == "browser")
+        return context.zone;
+    return parseTimeZone(name);
 }
 
 } // namespace
@@ -181,8 +176,11 @@ QTimeZone zoneIn(const JsonValue &options, const QTimeZone &usual)
 Result<Frames> convertFieldType(Frames frames, const TransformContext &context)
 {
     for (const JsonValue &conversion : context.options["conversions"].elements()) {
+        const auto zone = zoneIn(conversion, context);
+        if (!zone)
+            return tl::unexpected(zone.error());
         changeFields(frames, context.replaced(conversion["targetField"]), [&](const Column &column) {
-            return converted(column, conversion["destinationType"].string(), conversion["dateFormat"].string(), context.zone);
+            return converted(column, context.replaced(conversion["destinationType"]), context.replaced(conversion["dateFormat"]), *zone);
         });
     }
     return frames;
@@ -191,10 +189,11 @@ Result<Frames> convertFieldType(Frames frames, const TransformContext &context)
 Result<Frames> formatTime(Frames frames, const TransformContext &context)
 {
     const std::string format = context.text("outputFormat");
-    const QTimeZone zone = zoneIn(context.options, context.zone);
-    changeFields(frames, context.text("timeField"), [&](const Column &column) {
-        return column.type() == FieldType::Time ? asTexts(column, format, zone) : column;
-    });
+    const auto zone = zoneIn(context.options, context);
+    if (!zone)
+        return tl::unexpected(zone.error());
+    changeFields(frames, context.text("timeField"),
+                 [&](const Column &column) { return column.type() == FieldType::Time ? asTexts(column, format, *zone) : column; });
     return frames;
 }
 

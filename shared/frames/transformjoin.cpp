@@ -2,230 +2,242 @@
 #include "frames/transformcontext.h"
 
 #include <algorithm>
-#include <optional>
+#include <cmath>
+#include <numeric>
 #include <unordered_map>
 
 namespace mdash {
 namespace {
 
+constexpr std::size_t noRow = static_cast<std::size_t>(-1);
+
 /// A frame that takes part in a join, and where its key is.
 struct Side
 {
-    Frame frame;
-    std::size_t key = 0;
+    const Frame *frame;
+    std::size_t key;
+
+    [[nodiscard]] const Column &keys() const { return frame->fields[key].values; }
 };
 
-std::optional<std::size_t> keyFieldOf(const Frame &frame, const std::vector<std::string> &names,
-                                      const std::string &byField)
+/// The result of a join before its cells are copied.
+struct JoinPlan
 {
-    for (std::size_t i = 0; i < frame.fields.size(); ++i) {
-        if (byField.empty() ? frame.fields[i].type() == FieldType::Time
-                            : names[i] == byField || frame.fields[i].name == byField)
-            return i;
+    std::vector<SourceCell> keys;
+    std::vector<std::vector<std::size_t>> rows; // by side and row of the result: the side's row, or noRow
+
+    /// Keeps the rows of @p order, where noRow is a new row with nothing in it.
+    void select(const std::vector<std::size_t> &order)
+    {
+        const auto pick = [&order](auto &values, auto missing) {
+            std::remove_reference_t<decltype(values)> picked;
+            picked.reserve(order.size());
+            for (const std::size_t row : order)
+                picked.push_back(row == noRow ? missing : values[row]);
+            values = std::move(picked);
+        };
+        pick(keys, SourceCell());
+        for (std::vector<std::size_t> &side : rows)
+            pick(side, noRow);
     }
-    return std::nullopt;
-}
-
-/// Rows by the text of their key, in the order of first appearance.
-using RowsByKey = std::unordered_map<std::string, std::vector<std::size_t>>;
-
-RowsByKey rowsByKey(const Side &side)
-{
-    RowsByKey rows;
-    const Column &keys = side.frame.fields[side.key].values;
-    for (std::size_t row = 0; row < keys.size(); ++row)
-        rows[keyOf(keys, row)].push_back(row);
-    return rows;
-}
-
-/// A key that all frames share, with one of the places where it stands.
-struct JoinKey
-{
-    std::string text;
-    std::size_t side = 0;
-    std::size_t row = 0;
 };
 
-std::vector<JoinKey> allKeys(const std::vector<Side> &sides)
+/// Row i of the first @p count sides is row i of the result.
+JoinPlan rowByRow(const std::vector<Side> &sides, std::size_t count)
 {
-    std::vector<JoinKey> keys;
-    std::unordered_map<std::string, bool> seen;
-    for (std::size_t s = 0; s < sides.size(); ++s) {
-        const Column &column = sides[s].frame.fields[sides[s].key].values;
-        for (std::size_t row = 0; row < column.size(); ++row) {
-            std::string text = keyOf(column, row);
-            if (seen.emplace(text, true).second)
-                keys.push_back({std::move(text), s, row});
+    const Column &keys = sides.front().keys();
+    std::vector<std::size_t> rows(keys.size());
+    std::iota(rows.begin(), rows.end(), std::size_t(0));
+    JoinPlan plan{{}, std::vector(count, rows)};
+    for (const std::size_t row : rows)
+        plan.keys.push_back({&keys, row});
+    return plan;
+}
+
+/// One row a key; of a side's rows with equal keys the last one counts.
+Result<JoinPlan> oneRowPerKey(const std::vector<Side> &sides, std::size_t columns)
+{
+    JoinPlan plan;
+    std::unordered_map<std::string, std::size_t> places;
+    for (const Side &side : sides) {
+        std::vector<std::size_t> &rows = plan.rows.emplace_back(plan.keys.size(), noRow);
+        for (std::size_t row = 0; row < side.keys().size(); ++row) {
+            const auto [place, isNew] = places.emplace(keyOf(side.keys(), row), plan.keys.size());
+            if (isNew)
+                plan.keys.push_back({&side.keys(), row});
+            rows.resize(plan.keys.size(), noRow);
+            rows[place->second] = row;
         }
-    }
-    return keys;
-}
-
-/// Times and numbers come in ascending order, texts as they were met.
-void sortKeys(std::vector<JoinKey> &keys, const std::vector<Side> &sides)
-{
-    if (sides.front().frame.fields[sides.front().key].type() == FieldType::String)
-        return;
-    std::ranges::stable_sort(keys, {}, [&](const JoinKey &key) {
-        return sides[key.side].frame.fields[sides[key.side].key].values.asNumber(key.row).value_or(0);
-    });
-}
-
-/// For every row of the result the row of each side; no row is npos.
-constexpr std::size_t noRow = static_cast<std::size_t>(-1);
-using Rows = std::vector<std::vector<std::size_t>>;
-
-/// The rows of one key: the last row of each side.
-void addLastRows(const JoinKey &key, const std::vector<RowsByKey> &bySide, Rows &rows)
-{
-    std::vector<std::size_t> joined;
-    joined.reserve(bySide.size());
-    for (const RowsByKey &side : bySide) {
-        const auto found = side.find(key.text);
-        joined.push_back(found == side.end() ? noRow : found->second.back());
-    }
-    rows.push_back(std::move(joined));
-}
-
-/// As addLastRows(), with every combination of rows that have the key; none if @p inner and a side has no such row.
-Result<void> addCombinedRows(const JoinKey &key, const std::vector<RowsByKey> &bySide, bool inner, Rows &rows)
-{
-    Rows combined{{}};
-    for (const RowsByKey &side : bySide) {
-        const auto found = side.find(key.text);
-        if (found == side.end() && inner)
-            return {};
-        const std::vector<std::size_t> own = found == side.end() ? std::vector<std::size_t>{noRow} : found->second;
-        if (const auto fits = checkSize(combined.size() * own.size() + rows.size(), bySide.size()); !fits)
+        if (const auto fits = checkSize(plan.keys.size(), columns); !fits)
             return tl::unexpected(fits.error());
-        Rows next;
-        for (const std::vector<std::size_t> &before : combined) {
-            for (const std::size_t row : own) {
-                next.push_back(before);
-                next.back().push_back(row);
-            }
-        }
-        combined = std::move(next);
     }
-    rows.insert(rows.end(), combined.begin(), combined.end());
-    return {};
+    for (std::vector<std::size_t> &rows : plan.rows)
+        rows.resize(plan.keys.size(), noRow);
+    return plan;
 }
 
-Column gathered(const Column &column, const Rows &rows, std::size_t side)
+/// Keys that are all numbers come in ascending order, others in the order of first appearance.
+Result<JoinPlan> outerPlan(const std::vector<Side> &sides, std::size_t columns)
 {
+    const bool haveSameKeys = std::ranges::all_of(sides, [&](const Side &side) { return side.keys() == sides.front().keys(); });
+    Result<JoinPlan> plan = haveSameKeys ? rowByRow(sides, sides.size()) : oneRowPerKey(sides, columns);
+    if (!plan)
+        return plan;
+    std::vector<double> numbers;
+    for (const SourceCell &key : plan->keys)
+        numbers.push_back(operandAt(*key.column, key.row));
+    if (std::ranges::none_of(numbers, [](double number) { return std::isnan(number); }) && !std::ranges::is_sorted(numbers))
+        plan->select(orderOfKeys(numbers));
+    return plan;
+}
+
+/// Adds @p side as SQL does: every pair of rows with equal keys; then, unless @p inner, the other rows of the left and of the right.
+Result<void> addTable(JoinPlan &plan, const Side &side, bool inner, std::size_t columns)
+{
+    std::unordered_map<std::string, std::vector<std::size_t>> rowsOfKey;
+    for (std::size_t row = 0; row < side.keys().size(); ++row) {
+        if (!side.keys().isNull(row))
+            rowsOfKey[wordOf(side.keys(), row)].push_back(row);
+    }
+    std::vector<std::size_t> left, right, unmatched;
+    std::vector<bool> isMatched(side.keys().size());
+    for (std::size_t row = 0; row < plan.keys.size(); ++row) {
+        const SourceCell &key = plan.keys[row];
+        const auto found = key.column->isNull(key.row) ? rowsOfKey.end() : rowsOfKey.find(wordOf(*key.column, key.row));
+        if (found == rowsOfKey.end()) {
+            unmatched.push_back(row);
+            continue;
+        }
+        if (const auto fits = checkSize(left.size() + found->second.size(), columns); !fits)
+            return fits;
+        for (const std::size_t other : found->second) {
+            left.push_back(row);
+            right.push_back(other);
+            isMatched[other] = true;
+        }
+    }
+    if (!inner) {
+        left.insert(left.end(), unmatched.begin(), unmatched.end());
+        right.resize(left.size(), noRow);
+        for (const std::vector<std::size_t> &rows : rowsByValues(*side.frame, {side.key}))
+            std::ranges::copy_if(rows, std::back_inserter(right), [&](std::size_t row) { return !isMatched[row]; });
+        left.resize(right.size(), noRow);
+    }
+    plan.select(left);
+    for (std::size_t row = 0; row < left.size(); ++row) {
+        if (left[row] == noRow)
+            plan.keys[row] = {&side.keys(), right[row]};
+    }
+    plan.rows.push_back(std::move(right));
+    return checkSize(plan.keys.size(), columns);
+}
+
+Result<JoinPlan> tablePlan(const std::vector<Side> &sides, bool inner, std::size_t columns)
+{
+    JoinPlan plan = rowByRow(sides, 1);
+    for (std::size_t i = 1; i < sides.size(); ++i) {
+        if (const auto added = addTable(plan, sides[i], inner, columns); !added)
+            return tl::unexpected(added.error());
+    }
+    return plan;
+}
+
+/// In a join of series a missing row is absent, unless it is next to a null: the gap then covers it too.
+Column joinedColumn(const Column &column, const std::vector<std::size_t> &rows, bool ofSeries)
+{
+    const auto isGap = [&](std::size_t at) { return column.isNull(rows[at]) && !column.isAbsent(rows[at]); };
     Column result(column.type());
     result.reserve(rows.size());
-    for (const std::vector<std::size_t> &row : rows) {
-        if (row[side] == noRow)
-            result.appendNull();
-        else
-            result.appendFrom(column, row[side]);
+    for (std::size_t begin = 0, end = 0; begin < rows.size(); begin = end) {
+        if (rows[begin] != noRow) {
+            result.appendFrom(column, rows[end++]);
+            continue;
+        }
+        while (end < rows.size() && rows[end] == noRow)
+            ++end;
+        const bool isNull = !ofSeries || (begin > 0 && isGap(begin - 1)) || (end < rows.size() && isGap(end));
+        for (std::size_t row = begin; row < end; ++row)
+            isNull ? result.appendNull() : result.appendAbsent();
     }
     return result;
 }
 
-Field keyField(const std::vector<Side> &sides, const Rows &rows)
-{
-    Field key = sides.front().frame.fields[sides.front().key];
-    key.values = Column(key.type());
-    for (const std::vector<std::size_t> &row : rows) {
-        std::size_t side = 0;
-        while (row[side] == noRow)
-            ++side;
-        const Column &column = sides[side].frame.fields[sides[side].key].values;
-        if (column.type() == key.type())
-            key.values.appendFrom(column, row[side]);
-        else
-            key.values.appendNull();
-    }
-    return key;
-}
-
-/// A field of a joined frame keeps its frame's name as a label, so that equal fields stay apart.
+/// A field keeps its frame's name, as its own or as a label, so that equal fields stay apart.
 Field joinedField(const Field &field, const std::string &frameName, Column values)
 {
-    Field joined = field;
-    if (!frameName.empty()) {
-        if (!joined.labels)
-            joined.labels.emplace();
-        joined.labels->insert_or_assign("name", frameName);
-    }
-    joined.values = std::move(values);
+    Field joined{field.name, field.labels.value_or(Labels{}), std::move(values), field.config};
+    if (!frameName.empty() && field.name == "Value")
+        joined.name = frameName;
+    else if (!frameName.empty())
+        joined.labels->emplace("name", frameName);
     return joined;
 }
 
-/// A frame that has nothing to be joined with keeps all its rows.
-Frame withKeyFirst(Side side)
+Frame plannedFrame(const std::vector<Side> &sides, const JoinPlan &plan, bool ofSeries)
 {
-    const auto begin = side.frame.fields.begin();
-    std::rotate(begin, begin + static_cast<std::ptrdiff_t>(side.key), begin + static_cast<std::ptrdiff_t>(side.key) + 1);
-    return std::move(side.frame);
-}
-
-/// As addLastRows() and addCombinedRows() as @p mode asks; tables keep the order of their first frame.
-Result<Rows> joinedRows(const std::vector<JoinKey> &keys, const std::vector<RowsByKey> &bySide, std::string_view mode)
-{
-    const bool isTabular = mode == "inner" || mode == "outerTabular";
-    Rows rows;
-    for (const JoinKey &key : keys) {
-        if (!isTabular)
-            addLastRows(key, bySide, rows);
-        else if (const auto added = addCombinedRows(key, bySide, mode == "inner", rows); !added)
-            return tl::unexpected(added.error());
-    }
-    if (isTabular)
-        std::ranges::stable_sort(rows, {}, [](const std::vector<std::size_t> &row) { return row.front(); });
-    return rows;
-}
-
-Result<Frames> joinSides(const std::vector<Side> &sides, std::string_view mode)
-{
-    std::vector<JoinKey> keys = allKeys(sides);
-    sortKeys(keys, sides);
-    std::vector<RowsByKey> bySide;
-    std::size_t columns = 1;
-    for (const Side &side : sides) {
-        bySide.push_back(rowsByKey(side));
-        columns += side.frame.fields.size() - 1;
-    }
-    if (const auto fits = checkSize(mode == "inner" ? 0 : keys.size(), columns); !fits)
-        return tl::unexpected(fits.error());
-    const auto found = joinedRows(keys, bySide, mode);
-    if (!found)
-        return tl::unexpected(found.error());
-    const Rows &rows = *found;
-    if (const auto fits = checkSize(rows.size(), columns); !fits)
-        return tl::unexpected(fits.error());
     Frame joined;
-    joined.refId = sides.front().frame.refId;
-    joined.fields.push_back(keyField(sides, rows));
+    Field &key = joined.fields.emplace_back(sides.front().frame->fields[sides.front().key]);
+    key.values = gatheredColumn(plan.keys, key.type());
     for (std::size_t s = 0; s < sides.size(); ++s) {
-        for (std::size_t i = 0; i < sides[s].frame.fields.size(); ++i) {
-            const Field &field = sides[s].frame.fields[i];
+        const Frame &frame = *sides[s].frame;
+        for (std::size_t i = 0; i < frame.fields.size(); ++i) {
             if (i != sides[s].key)
-                joined.fields.push_back(joinedField(field, sides[s].frame.name, gathered(field.values, rows, s)));
+                joined.fields.push_back(
+                    joinedField(frame.fields[i], frame.name, joinedColumn(frame.fields[i].values, plan.rows[s], ofSeries)));
         }
     }
-    return Frames{std::move(joined)};
+    return joined;
 }
 
 } // namespace
 
-Result<Frames> joinByField(Frames frames, const TransformContext &context)
+Result<Frames> joinedFrames(Frames frames, const std::string &byField, std::string_view mode)
 {
     if (frames.size() < 2)
         return frames;
-    const std::string byField = context.text("byField");
-    const std::string mode = context.text("mode", "outer");
-    const auto names = fieldDisplayNames(frames);
+    const auto names = rememberedNames(frames);
+    const FieldMatcher matcher = FieldMatcher::ofNames({byField});
     std::vector<Side> sides;
+    std::size_t columns = 1;
     for (std::size_t i = 0; i < frames.size(); ++i) {
-        if (const auto key = keyFieldOf(frames[i], names[i], byField))
-            sides.push_back({std::move(frames[i]), *key});
+        const std::vector<std::size_t> named = matchingFields(matcher, frames[i], names[i]);
+        const auto key = byField.empty() ? firstFieldOf(frames[i], FieldType::Time)
+                         : named.empty() ? std::nullopt
+                                         : std::optional(named[0]);
+        if (key) {
+            sides.push_back({&frames[i], *key});
+            columns += frames[i].fields.size() - 1;
+        }
     }
-    if (sides.empty())
-        return frames;
-    return sides.size() == 1 ? Frames{withKeyFirst(std::move(sides.front()))} : joinSides(sides, mode);
+    Frame joined;
+    if (!sides.empty()) {
+        const bool ofSeries = mode != "inner" && mode != "outerTabular";
+        auto plan = ofSeries ? outerPlan(sides, columns) : tablePlan(sides, mode == "inner", columns);
+        if (!plan)
+            return tl::unexpected(plan.error());
+        if (mode == "inner" && sides.size() < frames.size())
+            plan->select({});
+        joined = plannedFrame(sides, *plan, ofSeries);
+    }
+    joined.refId = combinedRefId("joinByField", frames);
+    return Frames{std::move(joined)};
+}
+
+Result<Frames> joinedOnTime(Frames frames)
+{
+    std::string name;
+    for (const Frame &frame : frames) {
+        const auto time = firstFieldOf(frame, FieldType::Time);
+        if (!time || (!name.empty() && frame.fields[*time].name != name))
+            return frames;
+        name = frame.fields[*time].name;
+    }
+    return joinedFrames(std::move(frames), name, "outer");
+}
+
+Result<Frames> joinByField(Frames frames, const TransformContext &context)
+{
+    return joinedFrames(std::move(frames), context.text("byField"), context.text("mode"));
 }
 
 } // namespace mdash

@@ -1,225 +1,190 @@
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
+#include "base/utf8.h"
+
 #include <algorithm>
 #include <map>
-#include <numeric>
+#include <set>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-bool contains(const std::vector<std::string> &list, const std::string &name)
+/// Removes the labels of the fields of @p frame, and adds a column for each value of each label.
+Result<void> addLabelColumns(Frame &frame, const std::vector<std::string> &keep, const std::string &valueLabel)
 {
-    return std::ranges::find(list, name) != list.end();
-}
-
-std::vector<std::string> textsIn(const JsonValue &json, const TransformContext &context)
-{
-    std::vector<std::string> texts;
-    for (const JsonValue &text : json.elements())
-        texts.push_back(context.replaced(text));
-    return texts;
-}
-
-/// @p frame with the labels of its fields as columns of their own, behind the others.
-Frame withLabelColumns(const Frame &frame, const std::vector<std::string> &keep, const std::string &valueLabel)
-{
-    Frame result{frame.name, frame.refId, frame.meta, {}};
-    std::vector<std::pair<std::string, std::string>> columns; // label, value; each pair once
-    for (const Field &field : frame.fields) {
-        Field bare = field;
-        if (field.labels) {
-            bare.labels.reset();
-            bare.config.displayName.clear();
-            bare.config.displayNameFromDS.clear();
-            for (const auto &[label, value] : *field.labels) {
-                if (label == valueLabel)
-                    bare.name = value;
-                else if ((keep.empty() || contains(keep, label)) &&
-                         std::ranges::find(columns, std::pair(label, value)) == columns.end())
-                    columns.emplace_back(label, value);
-            }
+    std::map<std::string, std::size_t> places; // by first appearance
+    std::set<std::pair<std::string, std::string>> seen;
+    std::vector<std::pair<std::string, std::string>> columns; // label, value
+    for (Field &field : frame.fields) {
+        if (!field.labels)
+            continue;
+        for (const auto &[label, value] : *field.labels) {
+            if (!keep.empty() && std::ranges::count(keep, label) == 0)
+                continue;
+            places.emplace(label, places.size());
+            if (label == valueLabel)
+                field.name = value;
+            else if (seen.emplace(label, value).second)
+                columns.emplace_back(label, value);
         }
-        result.fields.push_back(std::move(bare));
+        field.labels.reset();
+        field.config.displayName.clear();
+        field.config.displayNameFromDS.clear();
     }
-    for (auto &[label, value] : columns)
-        result.fields.push_back(plainField(label, Column::strings(std::vector<std::string>(frame.rows(), value))));
-    return result;
+    if (const auto fits = checkSize(frame.rows(), columns.size()); !fits)
+        return fits;
+    std::ranges::stable_sort(columns, {}, [&](const auto &column) { return places.at(column.first); });
+    for (const auto &[label, value] : columns)
+        frame.fields.push_back(plainField(label, Column::strings(std::vector(frame.rows(), value))));
+    return {};
 }
 
 /// A table of label and value for every field that has labels.
-Frame labelRows(const Field &field, const std::string &name, const std::vector<std::string> &keep)
+Frames labelTables(Frames frames, const std::vector<std::string> &keep)
 {
-    std::vector<std::string> labels;
-    std::vector<std::string> values;
-    for (const auto &[label, value] : *field.labels) {
-        if (!keep.empty() && !contains(keep, label))
-            continue;
-        labels.push_back(label);
-        values.push_back(value);
-    }
-    Frame rows;
-    rows.name = name;
-    rows.fields.push_back(plainField("label", Column::strings(std::move(labels))));
-    rows.fields.push_back(plainField("value", Column::strings(std::move(values))));
-    return rows;
-}
-
-struct SeriesPoint
-{
-    std::int64_t time = 0;
-    std::size_t series = 0;
-    std::size_t row = 0;
-};
-
-/// A series: its name and values, each with a time.
-struct NamedSeries
-{
-    std::string name;
-    const Column *times;
-    const Column *values;
-};
-
-std::vector<NamedSeries> seriesIn(const Frames &frames)
-{
-    const auto names = fieldDisplayNames(frames);
-    std::vector<NamedSeries> series;
+    const auto names = rememberedNames(frames);
+    Frames tables;
     for (std::size_t i = 0; i < frames.size(); ++i) {
-        const auto time =
-            std::ranges::find(frames[i].fields, FieldType::Time, [](const Field &field) { return field.type(); });
-        for (std::size_t k = 0; k < frames[i].fields.size() && time != frames[i].fields.end(); ++k) {
-            if (frames[i].fields[k].type() == FieldType::Number)
-                series.push_back({names[i][k], &time->values, &frames[i].fields[k].values});
-        }
-    }
-    return series;
-}
-
-/// Every series' label values by those of its labels that `join` names (all but the value's, if it names none).
-std::vector<std::string> joinLabels(const Frames &frames, const std::string &valueLabel, std::vector<std::string> join)
-{
-    const bool all = join.empty();
-    for (const Frame &frame : frames) {
-        for (const Field &field : frame.fields) {
-            if (!all || !field.labels || field.type() == FieldType::Time || !field.labels->contains(valueLabel))
+        for (std::size_t k = 0; k < names[i].size(); ++k) {
+            const Field &field = frames[i].fields[k];
+            const std::vector<std::string> labels = keep.empty() ? labelNamesOf({&field}) : keep;
+            if (!field.labels || labels.empty())
                 continue;
-            for (const auto &[name, value] : *field.labels) {
-                if (name != valueLabel && !contains(join, name))
-                    join.push_back(name);
-            }
+            std::vector<Reduced> values;
+            for (const std::string &label : labels)
+                values.push_back(field.labels->contains(label) ? Reduced(field.labels->at(label)) : Reduced());
+            tables.push_back({names[i][k],
+                              frames[i].refId,
+                              {},
+                              {plainField("label", Column::strings(labels)), plainField("value", columnOf(values, FieldType::String))}});
         }
     }
-    return join;
+    return tables;
 }
 
-/// Rows of joinByLabels(): the values of the shared labels, then per column the values of the series that belongs
-/// there.
-struct LabelRows
+/// The series of joinByLabels() that have the same values of the labels to join on.
+struct LabelGroup
 {
-    std::vector<std::string> columns;
-    std::map<std::vector<std::string>, std::map<std::string, std::vector<Reduced>>> rows;
-
-    void add(const Field &field, const std::string &valueLabel, const std::vector<std::string> &join)
-    {
-        std::vector<std::string> key;
-        for (const std::string &name : join)
-            key.push_back(field.labels->contains(name) ? field.labels->at(name) : std::string());
-        const std::string &column = field.labels->at(valueLabel);
-        if (!contains(columns, column))
-            columns.push_back(column);
-        for (std::size_t row = 0; row < field.values.size(); ++row)
-            rows[key][column].push_back(valueAt(field.values, row));
-    }
-
-    [[nodiscard]] Frame frame(const std::vector<std::string> &join) const
-    {
-        std::vector<std::vector<Reduced>> values(join.size() + columns.size());
-        for (const auto &[key, cells] : rows) {
-            std::size_t height = 0;
-            for (const auto &[column, list] : cells)
-                height = std::max(height, list.size());
-            for (std::size_t row = 0; row < height; ++row) {
-                for (std::size_t i = 0; i < join.size(); ++i)
-                    values[i].emplace_back(key[i]);
-                for (std::size_t i = 0; i < columns.size(); ++i) {
-                    const auto found = cells.find(columns[i]);
-                    values[join.size() + i].push_back(
-                        found != cells.end() && row < found->second.size() ? found->second[row] : Reduced());
-                }
-            }
-        }
-        Frame result;
-        for (std::size_t i = 0; i < values.size(); ++i)
-            result.fields.push_back(
-                plainField(i < join.size() ? join[i] : columns[i - join.size()], columnOf(values[i])));
-        return result;
-    }
+    const Field *first;
+    std::map<std::string, std::vector<SourceCell>> cells; // by the value of the label that names columns
+    std::size_t height = 1;
 };
+
+std::vector<LabelGroup> labelGroups(const std::vector<const Field *> &fields, const std::string &valueLabel,
+                                    const std::vector<std::string> &join)
+{
+    std::vector<LabelGroup> groups;
+    std::map<std::vector<std::string>, std::size_t> places;
+    for (const Field *field : fields) {
+        std::vector<std::string> key;
+        for (const std::string &label : join)
+            key.push_back(field->labels->contains(label) ? field->labels->at(label) : std::string());
+        const auto [place, isNew] = places.emplace(std::move(key), groups.size());
+        if (isNew)
+            groups.push_back({field, {}});
+        LabelGroup &group = groups[place->second];
+        std::vector<SourceCell> &cells = group.cells[field->labels->at(valueLabel)];
+        for (std::size_t row = 0; row < field->values.size(); ++row)
+            cells.push_back({&field->values, row});
+        group.height = std::max(group.height, cells.size());
+    }
+    return groups;
+}
+
+Result<Frames> joinedOnLabels(const std::vector<const Field *> &fields, const std::string &valueLabel, const std::vector<std::string> &join)
+{
+    std::vector<LabelGroup> groups = labelGroups(fields, valueLabel, join);
+    std::vector<const Field *> rows;
+    for (const LabelGroup &group : groups)
+        rows.insert(rows.end(), group.height, group.first);
+    Frame result;
+    if (const auto fits = checkSize(rows.size(), join.size()); !fits)
+        return tl::unexpected(fits.error());
+    for (const std::string &label : join)
+        result.fields.push_back(labelField(rows, label));
+    std::set<std::string> done;
+    for (const Field *field : fields) {
+        const std::string &name = field->labels->at(valueLabel);
+        if (!done.insert(name).second)
+            continue;
+        if (const auto fits = checkSize(rows.size(), result.fields.size() + 1); !fits)
+            return tl::unexpected(fits.error());
+        std::vector<SourceCell> cells;
+        for (LabelGroup &group : groups) {
+            group.cells[name].resize(group.height);
+            std::ranges::copy(group.cells.extract(name).mapped(), std::back_inserter(cells));
+        }
+        result.fields.push_back(plainField(name, gatheredColumn(cells, field->type())));
+    }
+    return Frames{std::move(result)};
+}
 
 } // namespace
 
-Result<Frames> labelsToFields(Frames frames, const TransformContext &context)
+std::vector<std::string> labelNamesOf(const std::vector<const Field *> &fields)
 {
-    const std::vector<std::string> keep = textsIn(context.options["keepLabels"], context);
-    const auto names = fieldDisplayNames(frames);
-    Frames result;
-    for (std::size_t i = 0; i < frames.size(); ++i) {
-        if (context.text("mode") != "rows") {
-            result.push_back(withLabelColumns(frames[i], keep, context.text("valueLabel")));
+    std::vector<std::string> names;
+    std::set<std::string_view> seen;
+    for (const Field *field : fields) {
+        if (!field->labels)
             continue;
-        }
-        for (std::size_t k = 0; k < frames[i].fields.size(); ++k) {
-            if (frames[i].fields[k].labels)
-                result.push_back(labelRows(frames[i].fields[k], names[i][k], keep));
+        for (const auto &[name, value] : *field->labels) {
+            if (seen.insert(name).second)
+                names.push_back(name);
         }
     }
-    return result;
+    return names;
 }
 
-Result<Frames> seriesToRows(Frames frames, const TransformContext &)
+Field labelField(const std::vector<const Field *> &fields, const std::string &label)
 {
-    const std::vector<NamedSeries> series = seriesIn(frames);
-    if (series.empty())
-        return frames;
-    std::vector<SeriesPoint> points;
-    for (std::size_t s = 0; s < series.size(); ++s) {
-        for (std::size_t row = 0; row < series[s].times->size(); ++row)
-            points.push_back({series[s].times->times()[row], s, row});
+    Column column(FieldType::String);
+    for (const Field *field : fields) {
+        if (field->labels && field->labels->contains(label))
+            column.append(field->labels->at(label));
+        else
+            column.appendAbsent();
     }
-    if (const auto fits = checkSize(points.size(), 3); !fits)
-        return tl::unexpected(fits.error());
-    std::ranges::stable_sort(points, std::ranges::greater{}, &SeriesPoint::time);
-    Column times(FieldType::Time);
-    Column metrics(FieldType::String);
-    Column values(FieldType::Number);
-    for (const SeriesPoint &point : points) {
-        times.append(point.time);
-        metrics.append(series[point.series].name);
-        values.appendFrom(*series[point.series].values, point.row);
+    return plainField(label, std::move(column));
+}
+
+Result<Frames> labelsToFields(Frames frames, const TransformContext &context)
+{
+    const std::vector<std::string> keep = context.texts(context.options["keepLabels"]);
+    if (context.text("mode") == "rows")
+        return labelTables(std::move(frames), keep);
+    const std::string valueLabel = context.text("valueLabel");
+    for (Frame &frame : frames) {
+        if (const auto added = addLabelColumns(frame, keep, valueLabel); !added)
+            return tl::unexpected(added.error());
     }
-    Frame rows;
-    rows.refId = frames.front().refId;
-    rows.fields.push_back(plainField("Time", std::move(times)));
-    rows.fields.push_back(plainField("Metric", std::move(metrics)));
-    rows.fields.push_back(plainField("Value", std::move(values)));
-    return Frames{std::move(rows)};
+    return frames;
 }
 
 Result<Frames> joinByLabels(Frames frames, const TransformContext &context)
 {
     const std::string valueLabel = context.text("value");
     if (valueLabel.empty())
-        return fail(ErrorCode::InvalidInput,
-                    QStringLiteral("it needs the name of the label whose values become columns"));
-    const std::vector<std::string> join = joinLabels(frames, valueLabel, textsIn(context.options["join"], context));
-    LabelRows rows;
+        return fail(ErrorCode::InvalidInput, u"it needs the name of the label whose values become columns"_s);
+    std::vector<const Field *> fields;
     for (const Frame &frame : frames) {
         for (const Field &field : frame.fields) {
             if (field.labels && field.type() != FieldType::Time && field.labels->contains(valueLabel))
-                rows.add(field, valueLabel, join);
+                fields.push_back(&field);
         }
     }
-    return rows.columns.empty() ? Result<Frames>(std::move(frames)) : Result<Frames>(Frames{rows.frame(join)});
+    if (std::ranges::none_of(frames, [](const Frame &frame) { return frame.rows() > 0; }))
+        return frames;
+    if (fields.empty())
+        return fail(ErrorCode::InvalidInput, u"no series has the label %1"_s.arg(fromUtf8(valueLabel)));
+    std::vector<std::string> join = context.texts(context.options["join"]);
+    if (join.empty())
+        join = labelNamesOf(fields);
+    std::erase(join, valueLabel);
+    return joinedOnLabels(fields, valueLabel, join);
 }
 
 } // namespace mdash

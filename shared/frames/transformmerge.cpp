@@ -2,197 +2,187 @@
 
 #include <algorithm>
 #include <map>
-#include <optional>
 #include <unordered_map>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-/// How often a field of that name and type appears.
-std::map<std::pair<std::string, FieldType>, std::size_t> fieldCounts(const Frames &frames)
-{
-    std::map<std::pair<std::string, FieldType>, std::size_t> counts;
-    for (const Frame &frame : frames) {
-        std::map<std::pair<std::string, FieldType>, bool> seen;
-        for (const Field &field : frame.fields) {
-            if (seen.emplace(std::pair(field.name, field.type()), true).second)
-                ++counts[{field.name, field.type()}];
-        }
-    }
-    return counts;
-}
-
-/// The table that merge() builds: columns by name, rows that may still have holes.
+/// The table that merge() builds. A row goes into every earlier row that has the same values or none in its columns.
 class MergedTable
 {
 public:
-    explicit MergedTable(const Frames &frames) : m_counts(fieldCounts(frames)), m_frames(frames.size())
+    explicit MergedTable(const Frames &frames)
     {
+        std::vector<std::size_t> counts; // of frames, by column
         for (const Frame &frame : frames) {
             for (const Field &field : frame.fields) {
-                if (columnNamed(field))
+                if (!m_places.emplace(field.name, m_fields.size()).second)
                     continue;
-                m_columns.push_back(field);
-                m_columns.back().values = Column(field.type());
-                m_isKey.push_back(m_counts.at({field.name, field.type()}) == m_frames);
+                m_fields.push_back({field.name, std::nullopt, Column(field.type()), field.config});
+                m_fields.back().config.displayName.clear();
             }
+            counts.resize(m_fields.size());
+            for (const auto &[place, column] : columnsOf(frame))
+                ++counts[place];
         }
+        for (const std::size_t count : counts)
+            m_isKey.push_back(count == frames.size());
     }
 
-    [[nodiscard]] bool hasKey() const
-    {
-        return std::ranges::any_of(m_counts, [&](const auto &count) { return count.second == m_frames; });
-    }
-    [[nodiscard]] std::size_t width() const { return m_columns.size(); }
+    [[nodiscard]] bool hasKey() const { return std::ranges::find(m_isKey, true) != m_isKey.end(); }
 
-    /// Which column each field of @p frame belongs to.
-    [[nodiscard]] std::vector<std::size_t> placesOf(const Frame &frame) const
+    Result<void> add(const Frame &frame)
     {
-        std::vector<std::size_t> places;
-        for (const Field &field : frame.fields)
-            places.push_back(*columnNamed(field));
-        return places;
-    }
-
-    void add(const Frame &frame, const std::vector<std::size_t> &places, std::size_t row)
-    {
-        std::string key;
-        std::vector<std::optional<std::string>> words(m_columns.size());
-        std::vector<const Column *> sources(m_columns.size(), nullptr);
-        for (std::size_t i = 0; i < places.size(); ++i) {
-            const std::size_t place = places[i];
-            words[place] = keyOf(frame.fields[i].values, row);
-            sources[place] = &frame.fields[i].values;
-            if (m_isKey[place])
-                key += *words[place] + '\x1f';
+        constexpr std::size_t mostComparisons = 100'000'000;
+        const std::map<std::size_t, const Column *> columns = columnsOf(frame);
+        std::vector<Value> values;
+        for (std::size_t row = 0; row < frame.rows(); ++row) {
+            values.clear();
+            for (const auto &[place, column] : columns)
+                values.push_back({place, idOf(*column, row), {column, row}});
+            addRow(values);
+            if (const auto fits = checkSize(m_rows, m_fields.size()); !fits)
+                return fits;
+            if (m_comparisons > mostComparisons)
+                return fail(ErrorCode::TooLarge, u"too many rows are equal in the fields that all frames have"_s);
         }
-        bool merged = false;
-        std::vector<std::size_t> &candidates = m_byKey[key];
-        // Equal keys beyond this many rows are not compared any more: a join of everything with everything helps
-        // nobody.
-        constexpr std::size_t mostCandidates = 200;
-        for (std::size_t i = 0; i < std::min(candidates.size(), mostCandidates); ++i)
-            merged = fill(candidates[i], words, sources, row) || merged;
-        if (merged)
-            return;
-        candidates.push_back(m_rows.size());
-        m_rows.push_back({std::move(words), std::move(sources), row});
+        return {};
     }
 
-    [[nodiscard]] Frame take()
+    [[nodiscard]] std::vector<Field> take()
     {
-        for (std::size_t i = 0; i < m_columns.size(); ++i) {
-            for (const Row &row : m_rows) {
-                if (row.sources[i])
-                    m_columns[i].values.appendFrom(*row.sources[i], row.rowOf(i));
-                else
-                    m_columns[i].values.appendNull();
-            }
+        std::vector<SourceCell> cells(m_rows);
+        for (std::size_t i = 0; i < m_fields.size(); ++i) {
+            for (std::size_t row = 0; row < m_rows; ++row)
+                cells[row] = m_cells[row * m_fields.size() + i];
+            m_fields[i].values = gatheredColumn(cells, m_fields[i].type());
         }
-        Frame frame;
-        frame.fields = std::move(m_columns);
-        return frame;
+        return std::move(m_fields);
     }
 
 private:
-    struct Row
+    struct Value
     {
-        std::vector<std::optional<std::string>> words;
-        std::vector<const Column *> sources;
-        std::size_t row = 0;
-        std::map<std::size_t, std::size_t> others{}; // column -> row, of values that came from another row
-
-        [[nodiscard]] std::size_t rowOf(std::size_t column) const
-        {
-            const auto found = others.find(column);
-            return found == others.end() ? row : found->second;
-        }
+        std::size_t place; // of its column
+        std::size_t id;
+        SourceCell cell;
     };
 
-    [[nodiscard]] std::optional<std::size_t> columnNamed(const Field &field) const
+    /// By their place in the table; of fields with equal names the last one counts.
+    [[nodiscard]] std::map<std::size_t, const Column *> columnsOf(const Frame &frame) const
     {
-        for (std::size_t i = 0; i < m_columns.size(); ++i) {
-            if (m_columns[i].name == field.name && m_columns[i].type() == field.type())
-                return i;
-        }
-        return std::nullopt;
+        std::map<std::size_t, const Column *> columns;
+        for (const Field &field : frame.fields)
+            columns[m_places.at(field.name)] = &field.values;
+        return columns;
     }
 
-    /// Puts the values into a row that says nothing else in their columns.
-    bool fill(std::size_t index, const std::vector<std::optional<std::string>> &words,
-              const std::vector<const Column *> &sources, std::size_t row)
+    /// Equal values have equal ids; that of null is 0.
+    std::size_t idOf(const Column &column, std::size_t row)
     {
-        Row &target = m_rows[index];
-        const auto isEmpty = [&](std::size_t i) { return !target.words[i] || *target.words[i] == "-"; };
-        for (std::size_t i = 0; i < words.size(); ++i) {
-            if (words[i] && !isEmpty(i) && *target.words[i] != *words[i])
+        return column.isNull(row) ? 0 : m_idOfValue.emplace(keyOf(column, row), m_idOfValue.size() + 1).first->second;
+    }
+
+    void addRow(const std::vector<Value> &values)
+    {
+        std::string key;
+        for (const Value &value : values)
+            key += m_isKey[value.place] ? std::to_string(value.id) + ',' : std::string();
+        std::vector<std::size_t> &candidates = m_rowsByKey[key];
+        m_comparisons += candidates.size();
+        bool isMerged = false;
+        for (const std::size_t row : candidates)
+            isMerged = fill(row, values) || isMerged;
+        if (isMerged)
+            return;
+        candidates.push_back(m_rows++);
+        m_ids.resize(m_rows * m_fields.size());
+        m_cells.resize(m_ids.size());
+        fill(m_rows - 1, values);
+    }
+
+    /// False, and nothing is changed, if @p row has other values.
+    bool fill(std::size_t row, const std::vector<Value> &values)
+    {
+        const std::size_t first = row * m_fields.size();
+        for (const Value &value : values) {
+            if (const std::size_t id = m_ids[first + value.place]; id != 0 && id != value.id)
                 return false;
         }
-        for (std::size_t i = 0; i < words.size(); ++i) {
-            if (!words[i])
-                continue;
-            target.words[i] = words[i];
-            target.sources[i] = sources[i];
-            target.others[i] = row;
+        for (const Value &value : values) {
+            m_ids[first + value.place] = value.id;
+            m_cells[first + value.place] = value.cell;
         }
         return true;
     }
 
-    std::map<std::pair<std::string, FieldType>, std::size_t> m_counts;
-    std::size_t m_frames;
-    std::vector<Field> m_columns;
+    std::vector<Field> m_fields;
+    std::unordered_map<std::string, std::size_t> m_places; // by name
     std::vector<bool> m_isKey; // by column: all frames have it
-    std::vector<Row> m_rows;
-    std::unordered_map<std::string, std::vector<std::size_t>> m_byKey;
+    std::unordered_map<std::string, std::size_t> m_idOfValue;
+    std::unordered_map<std::string, std::vector<std::size_t>> m_rowsByKey;
+    std::vector<std::size_t> m_ids; // row by row, as m_cells
+    std::vector<SourceCell> m_cells;
+    std::size_t m_rows = 0;
+    std::size_t m_comparisons = 0;
 };
+
+void addFrameName(Field &field, const std::string &frameName, std::string_view mode, const std::string &label)
+{
+    if (frameName.empty() || mode == "drop")
+        return;
+    if (mode != "label") {
+        field.name = field.name.empty() || field.name == "Value" ? frameName : frameName + " · " + field.name;
+        return;
+    }
+    field.labels = field.labels.value_or(Labels{});
+    field.labels->insert_or_assign(label, frameName);
+}
 
 } // namespace
 
 Result<Frames> merge(Frames frames, const TransformContext &)
 {
-    std::erase_if(frames, [](const Frame &frame) { return frame.fields.empty(); });
-    if (frames.size() < 2)
+    Frames filled = frames;
+    std::erase_if(filled, [](const Frame &frame) { return frame.fields.empty(); });
+    if (frames.size() < 2 || filled.empty())
         return frames;
-    MergedTable table(frames);
+    MergedTable table(filled);
     if (!table.hasKey())
         return frames;
-    std::size_t rows = 0;
-    for (const Frame &frame : frames)
-        rows += frame.rows();
-    if (const auto fits = checkSize(rows, table.width()); !fits)
-        return tl::unexpected(fits.error());
-    for (const Frame &frame : frames) {
-        const std::vector<std::size_t> places = table.placesOf(frame);
-        for (std::size_t row = 0; row < frame.rows(); ++row)
-            table.add(frame, places, row);
+    for (const Frame &frame : filled) {
+        if (const auto added = table.add(frame); !added)
+            return tl::unexpected(added.error());
     }
-    Frame merged = table.take();
-    merged.refId = frames.front().refId;
-    return Frames{std::move(merged)};
+    return Frames{{{}, combinedRefId("merge", filled), {}, table.take()}};
 }
 
 Result<Frames> concatenate(Frames frames, const TransformContext &context)
 {
-    const std::string mode = context.text("frameNameMode", "field");
+    if (frames.size() < 2)
+        return frames;
+    const std::string mode = context.text("frameNameMode");
     const std::string label = context.text("frameNameLabel", "frame");
-    Frame all;
     std::size_t rows = 0;
-    for (const Frame &frame : frames)
+    std::size_t columns = 0;
+    for (const Frame &frame : frames) {
         rows = std::max(rows, frame.rows());
+        columns += frame.fields.size();
+    }
+    if (const auto fits = checkSize(rows, columns); !fits)
+        return tl::unexpected(fits.error());
+    Frame all;
     for (Frame &frame : frames) {
         for (Field &field : frame.fields) {
-            if (!frame.name.empty() && mode == "field")
-                field.name = frame.name + " · " + field.name;
-            else if (!frame.name.empty() && mode == "label")
-                field.labels = Labels(field.labels.value_or(Labels{})),
-                field.labels->insert_or_assign(label, frame.name);
+            addFrameName(field, frame.name, mode, label);
+            field.remembered = {};
             while (field.values.size() < rows)
-                field.values.appendNull();
+                field.values.appendAbsent();
             all.fields.push_back(std::move(field));
         }
     }
-    if (const auto fits = checkSize(rows, all.fields.size()); !fits)
-        return tl::unexpected(fits.error());
     return Frames{std::move(all)};
 }
 

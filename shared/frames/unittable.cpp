@@ -58,12 +58,13 @@ Tables readTables()
     for (const auto &[name, ladder] : root["ladders"].members())
         tables.ladders.emplace(name, readLadder(ladder));
     for (const auto &[name, rung] : root["rungs"].members())
-        tables.rungs.emplace(
-            name, UnitRung{rung["ns"].number(), std::string(rung["one"].string()), std::string(rung["many"].string())});
+        tables.rungs.emplace(name, UnitRung{rung["ns"].number(), rung["from"].number(rung["ns"].number()),
+                                            std::string(rung["one"].string()), std::string(rung["many"].string())});
     for (const JsonValue &unit : root["units"].elements())
         tables.units.push_back(readUnit(unit, tables.rungs));
     for (std::size_t i = 0; i < tables.units.size(); ++i)
         tables.byId.emplace(tables.units[i].unit.id, i);
+    tables.byId.emplace("farenheit", tables.byId.at("fahrenheit")); // its id in old dashboards
     return tables;
 }
 
@@ -87,8 +88,9 @@ UnitDefinition siDefinition(std::string_view id, std::string_view symbol)
     UnitDefinition entry = withKernel(id, "si");
     const UnitLadder &ladder = tables().ladders.at("si");
     for (std::size_t i = 0; i < ladder.names.size(); ++i) {
-        const std::string &name = ladder.names[i];
-        if (name.empty() || symbol.size() <= name.size() || !symbol.starts_with(name))
+        const std::string_view name =
+            ladder.names[i] == "µ" && symbol.starts_with("μ") ? "μ" : std::string_view(ladder.names[i]); // Greek mu
+        if (name.empty() || !symbol.starts_with(name))
             continue;
         entry.unit.scale = std::pow(1000.0, static_cast<double>(i) - static_cast<double>(ladder.base));
         symbol.remove_prefix(name.size());
@@ -103,7 +105,16 @@ UnitDefinition boolDefinition(std::string_view id, std::string_view words)
     UnitDefinition entry = withKernel(id, "bool");
     const std::size_t slash = words.find('/');
     entry.words = {std::string(words.substr(0, slash)),
-                   slash == std::string_view::npos ? std::string() : std::string(words.substr(slash + 1))};
+                   slash == std::string_view::npos ? std::string("-") : std::string(words.substr(slash + 1))};
+    return entry;
+}
+
+/// @p argument is `€` or `€:suffix`.
+UnitDefinition financialDefinition(std::string_view id, std::string_view argument)
+{
+    const std::string_view symbol = argument.substr(0, argument.find(':'));
+    UnitDefinition entry = withKernel(id, symbol.empty() ? "fixed" : "financial");
+    (argument.substr(symbol.size()) == ":suffix" ? entry.unit.suffix : entry.unit.prefix) = symbol;
     return entry;
 }
 
@@ -116,12 +127,14 @@ std::optional<UnitDefinition> prefixedDefinition(std::string_view id)
     const std::string_view argument = id.substr(colon + 1);
     UnitDefinition entry = withKernel(id, "fixed");
     if (form == "suffix") {
-        entry.unit.suffix = ' ' + std::string(argument);
+        entry.unit.suffix = argument.empty() ? "" : ' ' + std::string(argument);
     } else if (form == "prefix") {
         entry.unit.prefix = argument;
     } else if (form == "count") {
         entry.unit.kernel = "count";
         entry.unit.suffix = ' ' + std::string(argument);
+    } else if (constexpr std::string_view financial = "currency:financial:"; id.starts_with(financial)) {
+        return financialDefinition(id, id.substr(financial.size()));
     } else if (form == "currency") {
         entry.unit.kernel = "currency";
         entry.unit.prefix = argument;

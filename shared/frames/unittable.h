@@ -33,6 +33,7 @@ struct UnitLadder
 struct UnitRung
 {
     double nanoseconds = 1;
+    double from = 1; // nanoseconds from which it is used
     std::string one;
     std::string many;
 };

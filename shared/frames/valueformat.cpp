@@ -3,6 +3,7 @@
 #include "base/timeformat.h"
 #include "frames/durationtext.h"
 #include "frames/numbertext.h"
+#include "frames/reducers.h"
 
 #include <algorithm>
 #include <array>
@@ -39,6 +40,7 @@ ValueFormat::Kernel ValueFormat::kernelNamed(std::string_view name)
 {
     static constexpr std::array<std::pair<std::string_view, Kernel>, 15> names{{{"fixed", Kernel::Fixed},
                                                                                 {"currency", Kernel::Currency},
+                                                                                {"financial", Kernel::Financial},
                                                                                 {"time", Kernel::Time},
                                                                                 {"duration", Kernel::Duration},
                                                                                 {"hms", Kernel::Colons},
@@ -68,6 +70,8 @@ FormattedValue ValueFormat::format(double value) const
         return onLadder(value);
     case Kernel::Currency:
         return asCurrency(value);
+    case Kernel::Financial:
+        return {unit.prefix, unit.decimals ? groupedFixedText(value, *unit.decimals) : groupedText(value, 1), unit.suffix};
     case Kernel::Time:
         return asTime(value);
     case Kernel::Duration:
@@ -86,8 +90,7 @@ FormattedValue ValueFormat::format(double value) const
         return {{}, scientificText(value, unit.decimals), {}};
     case Kernel::Hex:
         return {{}, hexText(value, unit.decimals, unit.prefix), {}};
-    case Kernel::Text:
-        return {{}, plainText(value), {}};
+    case Kernel::Text: return {{}, textOfValue(value), {}};
     case Kernel::Boolean:
         return {{}, m_definition->words[value != 0 && !std::isnan(value) ? 0 : 1], {}};
     }
@@ -118,18 +121,14 @@ FormattedValue ValueFormat::asCurrency(double value) const
 FormattedValue ValueFormat::asTime(double value) const
 {
     const UnitDefinition &definition = *m_definition;
-    if (!std::isfinite(value))
+    if (std::isnan(value))
         return {{}, fixedText(value, {}), {}};
+    if (value == 0 && (definition.unit.id == "s" || definition.unit.id == "timeticks"))
+        return {{}, "0", " s"};
     const UnitRung *rung = &definition.rungs.front();
     for (const UnitRung &candidate : definition.rungs) {
-        if (std::abs(value) >= candidate.nanoseconds / definition.unit.scale)
+        if (std::abs(value) >= candidate.from / definition.unit.scale)
             rung = &candidate;
-    }
-    if (value == 0) { // zero is shown in the unit itself, not in the smallest one
-        for (const UnitRung &candidate : definition.rungs) {
-            if (candidate.nanoseconds <= definition.unit.scale)
-                rung = &candidate;
-        }
     }
     const bool smaller = rung->nanoseconds < definition.unit.scale; // multiply then: 0.3 s are exactly 300 ms
     const double scaled = smaller ? value * (definition.unit.scale / rung->nanoseconds)

@@ -47,6 +47,7 @@ private:
         Fixed,
         Ladder,
         Currency,
+        Financial,
         Time,
         Duration,
         Colons,

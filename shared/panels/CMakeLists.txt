@@ -11,12 +11,12 @@ mdash_add_library(mdash_panels
         upgrade/upgradedashboard.cpp upgrade/upgradeexport.cpp upgrade/upgradegraph.cpp upgrade/upgrademappings.cpp
         upgrade/upgradepanel.cpp upgrade/upgradeplugins.cpp upgrade/upgraderows.cpp upgrade/upgradeshapes.cpp
         upgrade/upgradestats.cpp upgrade/upgradetable.cpp upgrade/upgradeveryoldgraph.cpp
-        fields/fieldoptions.cpp fields/fieldoptionsread.cpp fields/viewbuckets.cpp fields/viewcolours.cpp fields/viewjoin.cpp
+        fields/fieldoptions.cpp fields/fieldoptionsread.cpp fields/viewbuckets.cpp fields/viewcolours.cpp fields/viewgaps.cpp fields/viewjoin.cpp
         fields/viewlong.cpp fields/viewmacros.cpp fields/viewmappings.cpp fields/viewreduce.cpp fields/viewvalue.cpp
         views/view.cpp views/viewaxes.cpp views/viewbars.cpp views/viewheatmap.cpp views/viewhtml.cpp views/viewhtmltokens.cpp
         views/viewlegend.cpp views/viewlists.cpp views/viewlogs.cpp views/viewregions.cpp views/viewslices.cpp views/viewspans.cpp
         views/viewstats.cpp views/viewtable.cpp views/viewtext.cpp views/viewtimeseries.cpp
-        views/datarows.cpp views/graphlayout.cpp views/markstyle.cpp views/viewcandles.cpp views/viewcanvas.cpp views/viewgeomap.cpp
+        views/datarows.cpp views/graphlayout.cpp views/markstyle.cpp views/panelchoices.cpp views/viewcandles.cpp views/viewcanvas.cpp views/viewgeomap.cpp
         views/viewnodegraph.cpp views/viewtrend.cpp views/viewxy.cpp upgrade/upgradeworldmap.cpp
     LINKS mdash_frames mdash_model
     PRIVATE_LINKS md4c-html)

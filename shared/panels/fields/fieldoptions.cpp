@@ -19,7 +19,7 @@ struct Override
     std::vector<std::pair<std::string, JsonValue>> properties;
 };
 
-std::vector<Override> readOverrides(const JsonValue &json, std::vector<Notice> &notices)
+std::vector<Override> readOverrides(const JsonValue &json, bool nested, std::vector<Notice> &notices)
 {
     std::vector<Override> overrides;
     for (const JsonValue &one : json.elements()) {
@@ -27,7 +27,8 @@ std::vector<Override> readOverrides(const JsonValue &json, std::vector<Notice> &
         auto matcher = FieldMatcher::read(one["matcher"], error);
         if (!error.empty())
             notices.push_back({"warning", "An override is left out: " + error});
-        if (!matcher)
+        if (const std::string_view scope = one["matcher"]["scope"].string("series");
+            !matcher || (scope != "series" && !(nested && scope == "nested")))
             continue;
         Override read{*std::move(matcher), {}};
         for (const JsonValue &property : one["properties"].elements())
@@ -57,6 +58,31 @@ struct Extent
     [[nodiscard]] bool isEmpty() const { return min > max; }
 };
 
+/// Some defaults are only for number fields.
+FieldOptions defaultsFor(FieldType type, FieldOptions options)
+{
+    if (type != FieldType::Number) {
+        options.decimals.reset();
+        options.min.reset();
+        options.max.reset();
+    }
+    if (type == FieldType::Time)
+        options.mappings = {};
+    return options;
+}
+
+/// Steps that start with a value get the panel's base colour before them.
+void takeSourceThresholds(Thresholds &thresholds, const JsonValue &json)
+{
+    const ThresholdStep base = thresholds.steps.front();
+    const std::vector<JsonValue> steps = json["steps"].elements();
+    thresholds = readThresholds(json);
+    if (!thresholds.percentage && !steps.empty() && steps.front()["value"].isNumber()) {
+        thresholds.steps.front().from = steps.front()["value"].number();
+        thresholds.steps.insert(thresholds.steps.begin(), base);
+    }
+}
+
 /// What the data source or a transformation says about a field counts more than the panel's defaults, less than its
 /// overrides.
 void takeFromSource(FieldOptions &options, const FieldConfig &config)
@@ -74,16 +100,28 @@ void takeFromSource(FieldOptions &options, const FieldConfig &config)
     if (config.extraJson.empty())
         return;
     const auto further = JsonDocument::parse(config.extraJson);
-    for (const std::string_view id : {"color", "thresholds", "mappings", "links", "noValue"}) {
-        if (further && further->root()[id].exists())
-            setFieldOption(options, id, further->root()[id]);
+    const JsonValue json = further ? further->root() : JsonValue();
+    if (!json["thresholds"].isNull())
+        takeSourceThresholds(options.thresholds, json["thresholds"]);
+    if (!json["mappings"].isNull())
+        options.mappings = {};
+    for (const std::string_view id : {"color", "mappings", "links", "noValue"}) {
+        if (!json[id].isNull())
+            setFieldOption(options, id, json[id]);
     }
+}
+
+/// Before overrides, as in Grafana: these may still set a min above the max.
+void orderLimits(FieldOptions &options)
+{
+    if (options.min && options.max && *options.min > *options.max)
+        options.min.swap(options.max);
 }
 
 void setRange(PanelField &field, const Extent &all)
 {
-    Extent extent = all;
-    if (field.options.ownRange) {
+    Extent extent = field.isNumber() ? all : Extent{0, 100};
+    if (field.options.ownRange && field.isNumber()) {
         extent = {};
         extent.add(field.field.values);
     }
@@ -93,6 +131,7 @@ void setRange(PanelField &field, const Extent &all)
         field.max = std::max(field.min, field.max);
 }
 
+/// A value passes the steps in their stored order and stops at the first that it does not reach. Only steps with variables are sorted.
 void resolveThresholds(std::vector<ThresholdStep> &steps, const ViewContext &context)
 {
     for (std::size_t i = 1; i < steps.size(); ++i) {
@@ -103,8 +142,14 @@ void resolveThresholds(std::vector<ThresholdStep> &steps, const ViewContext &con
         if (isNumber && std::isfinite(value))
             steps[i].from = value;
     }
-    if (!std::ranges::is_sorted(steps, {}, &ThresholdStep::from))
+    const auto hasNoValue = [](const ThresholdStep &step) { return std::isnan(step.from); };
+    if (std::ranges::any_of(steps, [](const ThresholdStep &step) { return !step.expression.empty(); })) {
+        std::erase_if(steps, hasNoValue);
         std::ranges::stable_sort(steps, {}, &ThresholdStep::from);
+    }
+    steps.erase(std::ranges::find_if(steps, hasNoValue), steps.end());
+    for (std::size_t i = 1; i < steps.size(); ++i)
+        steps[i].from = std::max(steps[i].from, steps[i - 1].from);
 }
 
 /// What the panel calls the field with the options it has so far.
@@ -164,7 +209,7 @@ PanelFrames resolveFieldOptions(const Frames &frames, const JsonValue &fieldConf
                                 const ViewContext &context, std::vector<Notice> &notices)
 {
     const FieldOptions base = readFieldDefaults(fieldConfig["defaults"], defaults);
-    const std::vector<Override> overrides = readOverrides(fieldConfig["overrides"], notices);
+    const std::vector<Override> overrides = readOverrides(fieldConfig["overrides"], defaults.nested, notices);
     const std::vector<std::vector<std::string>> names = fieldDisplayNames(frames);
     Extent all;
     for (const Frame &frame : frames) {
@@ -178,9 +223,11 @@ PanelFrames resolveFieldOptions(const Frames &frames, const JsonValue &fieldConf
         const Frame &frame = frames[i];
         PanelFrame &target = resolved.emplace_back(PanelFrame{frame.name, frame.refId, frame.meta, {}});
         for (std::size_t k = 0; k < frame.fields.size(); ++k) {
-            PanelField field{.field = frame.fields[k], .name = names[i][k], .series = series, .options = base};
+            PanelField field{
+                .field = frame.fields[k], .name = names[i][k], .series = series, .options = defaultsFor(frame.fields[k].type(), base)};
             series += field.isTime() ? 0 : 1;
             takeFromSource(field.options, frame.fields[k].config);
+            orderLimits(field.options);
             std::string name = shownName(field, frame.name, context);
             for (const Override &one : overrides) {
                 if (!one.matcher.matches(frame, k, name))

@@ -17,7 +17,7 @@ namespace mdash {
 
 struct ThresholdStep
 {
-    double from = 0; // minus infinity for the first
+    double from = 0; // minus infinity for the first; NaN if it has no value
     view::Colour colour;
     std::string expression{}; // with variables; where it gives a number, that counts
 };
@@ -25,9 +25,9 @@ struct ThresholdStep
 struct Thresholds
 {
     bool percentage = false;
-    std::vector<ThresholdStep> steps; // ascending, never empty
+    std::vector<ThresholdStep> steps; // never empty; ascending in a PanelField
 
-    /// The colour of @p value; @p ratio, its place between min and max, decides for percentages.
+    /// The colour of @p value; @p ratio, its place from min (0) to max (1) and beyond, decides for percentages.
     [[nodiscard]] const view::Colour &colourAt(double value, double ratio) const;
 };
 
@@ -120,6 +120,7 @@ using PanelFrames = std::vector<PanelFrame>;
 struct FieldDefaults
 {
     std::string_view colourMode = "thresholds";
+    bool nested = false; // the frames are tables within a table
 };
 
 /// Puts defaults and overrides of @p fieldConfig (`{"defaults":{…},"overrides":[…]}`) on the fields of @p frames.

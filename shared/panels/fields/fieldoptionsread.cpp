@@ -1,5 +1,6 @@
 #include "panels/fields/fieldoptionsread.h"
 
+#include "frames/numbertext.h"
 #include "panels/fields/viewcolours.h"
 
 #include <algorithm>
@@ -11,12 +12,15 @@ namespace {
 
 constexpr double lowest = -std::numeric_limits<double>::infinity();
 
-std::vector<LinkTemplate> readLinks(const JsonValue &json)
+/// The links of @p json before @p present; none if it is not an array.
+std::vector<LinkTemplate> readLinks(const JsonValue &json, const std::vector<LinkTemplate> &present)
 {
     std::vector<LinkTemplate> links;
     for (const JsonValue &link : json.elements())
         links.push_back(
             {std::string(link["title"].string()), std::string(link["url"].string()), link["targetBlank"].boolean()});
+    if (json.isArray())
+        links.insert(links.end(), present.begin(), present.end());
     return links;
 }
 
@@ -38,6 +42,12 @@ std::optional<int> readDecimals(const JsonValue &json)
     return number && std::abs(*number) <= 1000 ? std::optional(static_cast<int>(*number)) : std::nullopt;
 }
 
+/// As JavaScript compares it: null is 0, and nothing reaches a step without a value.
+double stepValue(const JsonValue &json)
+{
+    return json.isString() ? numberOfText(json.string()) : json.exists() ? json.number() : std::nan("");
+}
+
 std::string readText(const JsonValue &json)
 {
     return json.isString() ? std::string(json.string()) : json.isNull() ? std::string() : json.json();
@@ -50,8 +60,9 @@ const view::Colour &Thresholds::colourAt(double value, double ratio) const
     const double place = percentage ? ratio * 100 : value;
     const ThresholdStep *active = &steps.front();
     for (const ThresholdStep &step : steps) {
-        if (place >= step.from)
-            active = &step;
+        if (!(place >= step.from))
+            break;
+        active = &step;
     }
     return active->colour;
 }
@@ -61,14 +72,13 @@ Thresholds readThresholds(const JsonValue &json)
     Thresholds thresholds;
     thresholds.percentage = json["mode"].string() == "percentage";
     for (const JsonValue &step : json["steps"].elements())
-        thresholds.steps.push_back({numberIn(step["value"]).value_or(lowest), colourNamed(step["color"].string("green")),
-                                    std::string(step["valueExpr"].string())});
+        thresholds.steps.push_back(
+            {stepValue(step["value"]), colourNamed(step["color"].string("green")), std::string(step["valueExpr"].string())});
     if (!json["steps"].exists())
         thresholds.steps = {{lowest, "green"}, {80, "red"}};
     else if (thresholds.steps.empty())
         thresholds.steps = {{lowest, "green"}};
     thresholds.steps.front().from = lowest;
-    std::ranges::stable_sort(thresholds.steps, {}, &ThresholdStep::from);
     return thresholds;
 }
 
@@ -114,9 +124,9 @@ void setFieldOption(FieldOptions &options, std::string_view id, const JsonValue 
     else if (id == "thresholds")
         options.thresholds = readThresholds(value);
     else if (id == "mappings")
-        options.mappings = ValueMappings::read(value);
+        options.mappings = value.isArray() ? ValueMappings::read(value).followedBy(options.mappings) : ValueMappings();
     else if (id == "links")
-        options.links = readLinks(value);
+        options.links = readLinks(value, options.links);
     else if (id == "filterable")
         options.custom.set("filterable", value);
 }

@@ -10,6 +10,7 @@
 #include <charconv>
 #include <cmath>
 #include <limits>
+#include <map>
 #include <numeric>
 
 namespace mdash {
@@ -46,7 +47,7 @@ std::vector<Row> rowsOf(const PanelFrames &frames)
     std::vector<Row> rows;
     for (const PanelFrame &frame : frames) {
         for (const PanelField &field : frame.fields) {
-            if (field.isNumber() && frame.first(FieldType::Time) && rows.size() < mostBucketRows)
+            if (field.isNumber() && frame.first(FieldType::Time))
                 rows.push_back({&frame, &field, limitOf(field)});
         }
     }
@@ -135,15 +136,52 @@ std::optional<CellCounts> cellsOfFrame(const PanelFrame &frame)
                       count->field.values.numbers()};
 }
 
+/// Native histograms of Prometheus have a row for each time and bucket. They become a series for each upper bound, in which the
+/// counts of all histograms are added. Nothing for other data.
+PanelFrames seriesOfSparseCells(const PanelFrames &frames)
+{
+    std::map<double, std::map<std::int64_t, double>> counts;
+    FieldOptions options;
+    for (const PanelFrame &frame : frames) {
+        const PanelField *time = frame.first(FieldType::Time);
+        const PanelField *bound = frame.named("yMax");
+        const PanelField *count = frame.named("count");
+        if (frame.meta.type != "heatmap-cells" || !time || !bound || !count)
+            continue;
+        options = bound->options;
+        for (std::size_t row = 0; row < frame.rows(); ++row) {
+            if (const auto limit = bound->field.values.asNumber(row); limit && !std::isnan(*limit))
+                counts[*limit][time->field.values.times()[row]] += count->numberAt(row).value_or(0);
+        }
+    }
+    PanelFrames series;
+    for (const auto &[limit, points] : counts) {
+        PanelField times{.field = plainField("Time", Column(FieldType::Time)), .name = "Time"};
+        PanelField values{.field = plainField(textOfValue(limit), Column()), .name = textOfValue(limit), .options = options};
+        for (const auto &[time, count] : points) {
+            times.field.values.append(time);
+            values.field.values.append(count);
+        }
+        series.push_back({{}, {}, {}, {std::move(times), std::move(values)}});
+    }
+    return series;
+}
+
 } // namespace
 
-std::optional<BucketGrid> givenBuckets(const ViewInput &input)
+std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notice> &notices)
 {
     if (auto cells = input.frames.empty() ? std::nullopt : cellsOfFrame(input.frames.front()))
         return gridOf(*std::move(cells), input);
-    const std::vector<Row> rows = rowsOf(input.frames);
+    const PanelFrames sparse = seriesOfSparseCells(input.frames);
+    std::vector<Row> rows = rowsOf(sparse.empty() ? input.frames : sparse);
     if (rows.empty())
         return std::nullopt;
+    if (rows.size() > mostBucketRows) {
+        notices.push_back(
+            {"warning", "The first " + std::to_string(mostBucketRows) + " of " + std::to_string(rows.size()) + " series are shown."});
+        rows.resize(mostBucketRows);
+    }
     std::vector<TimedValues> series;
     for (const Row &row : rows)
         series.push_back(

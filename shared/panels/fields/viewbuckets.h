@@ -17,7 +17,7 @@ struct BucketGrid
 
 /// Buckets that the data source has counted: one series or field a bucket, named by its limit. Nothing if there are no
 /// such data.
-[[nodiscard]] std::optional<BucketGrid> givenBuckets(const ViewInput &input);
+[[nodiscard]] std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notice> &notices);
 
 /// Buckets of our own counting, by `options.calculation`: how many values fall into which range in which stretch of
 /// time.

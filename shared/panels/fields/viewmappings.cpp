@@ -4,7 +4,6 @@
 #include "frames/numbertext.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 namespace mdash {
@@ -24,27 +23,11 @@ ValueMappings::Outcome outcomeOf(const JsonValue &result)
     return outcome;
 }
 
-/// The value as the key of a mapping.
-std::string keyOf(const Reduced &value)
+/// NaN, which is in no range, for what does not start with a number.
+double numericOf(const Reduced &value)
 {
-    if (const double *number = std::get_if<double>(&value))
-        return plainText(*number);
-    if (const bool *truth = std::get_if<bool>(&value))
-        return *truth ? "true" : "false";
-    const std::string *text = std::get_if<std::string>(&value);
-    return text ? *text : std::string("null");
-}
-
-std::optional<double> numericOf(const Reduced &value)
-{
-    if (const double *number = std::get_if<double>(&value))
-        return *number;
-    const std::string *text = std::get_if<std::string>(&value);
-    double number = 0;
-    if (!text || text->empty() ||
-        std::from_chars(text->data(), text->data() + text->size(), number).ptr != text->data() + text->size())
-        return std::nullopt;
-    return number;
+    const double *number = std::get_if<double>(&value);
+    return number ? *number : leadingNumber(textOfValue(value));
 }
 
 } // namespace
@@ -57,6 +40,12 @@ ValueMappings ValueMappings::read(const JsonValue &mappings)
             read.m_mappings.push_back(*std::move(mapping));
     }
     return read;
+}
+
+ValueMappings ValueMappings::followedBy(const ValueMappings &others) &&
+{
+    m_mappings.insert(m_mappings.end(), others.m_mappings.begin(), others.m_mappings.end());
+    return std::move(*this);
 }
 
 std::optional<ValueMappings::Mapping> ValueMappings::readOne(const JsonValue &json)
@@ -90,6 +79,8 @@ std::optional<ValueMappings::Mapping> ValueMappings::readOne(const JsonValue &js
                        : match == "false"    ? Kind::False
                        : match == "empty"    ? Kind::Empty
                                              : Kind::Null;
+        if (mapping.kind == Kind::Null && match != "null")
+            return std::nullopt;
     } else {
         return std::nullopt;
     }
@@ -140,20 +131,17 @@ std::optional<ValueMappings::Outcome> ValueMappings::apply(const Mapping &mappin
         return outcomeIf(isNan);
     case Kind::NullOrNan:
         return outcomeIf(isNull || isNan);
-    case Kind::True:
-        return outcomeIf(truth && *truth);
-    case Kind::False:
-        return outcomeIf(truth && !*truth);
+    case Kind::True: return outcomeIf(truth ? *truth : text && *text == "true");
+    case Kind::False: return outcomeIf(truth ? !*truth : text && *text == "false");
     case Kind::Empty:
         return outcomeIf(text && text->empty());
     case Kind::Value: {
-        const auto found = isNull ? mapping.values.end() : mapping.values.find(keyOf(value));
+        const auto found = isNull ? mapping.values.end() : mapping.values.find(textOfValue(value));
         return found == mapping.values.end() ? std::nullopt : std::optional(found->second);
     }
     case Kind::Range: {
-        const auto numeric = numericOf(value);
-        return outcomeIf(numeric && (!mapping.from || *numeric >= *mapping.from) &&
-                         (!mapping.to || *numeric <= *mapping.to));
+        const double numeric = numericOf(value);
+        return outcomeIf(numeric >= mapping.from.value_or(numeric) && numeric <= mapping.to.value_or(numeric));
     }
     case Kind::Pattern:
         break;

@@ -28,6 +28,8 @@ public:
     /// Reads the `mappings` array; entries that nobody understands are left out. Old numeric types are understood.
     static ValueMappings read(const JsonValue &mappings);
 
+    [[nodiscard]] ValueMappings followedBy(const ValueMappings &others) &&;
+
     [[nodiscard]] bool isEmpty() const { return m_mappings.empty(); }
     [[nodiscard]] std::optional<Outcome> find(const Reduced &value) const;
     /// The texts of single values, by the value as a text: for the ticks of axes.

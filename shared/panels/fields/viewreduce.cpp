@@ -1,6 +1,7 @@
 #include "panels/fields/viewreduce.h"
 
 #include "base/regex.h"
+#include "frames/fieldnames.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/fields/viewvalue.h"
@@ -30,9 +31,8 @@ public:
     [[nodiscard]] bool matches(const PanelField &field) const
     {
         if (m_name.empty())
-            return field.isNumber() || field.field.type() == FieldType::Boolean;
-        return field.name == m_name || field.field.name == m_name ||
-               (m_regex && (m_regex->matches(field.name) || m_regex->matches(field.field.name)));
+            return field.isNumber();
+        return field.name == m_name || (m_regex && m_regex->matches(field.name));
     }
 
 private:
@@ -41,7 +41,8 @@ private:
 };
 
 /// The name of a row: its texts, and the field's own name where a row has several numbers.
-std::string rowName(const PanelFrame &frame, const PanelField &field, std::size_t row, const ViewContext &context)
+std::string rowName(const PanelFrame &frame, const PanelField &field, const std::string &ownName, std::size_t row,
+                    const ViewContext &context)
 {
     if (!field.options.displayName.empty()) {
         const RowMacros macros{frame, field, row, std::nullopt};
@@ -55,11 +56,11 @@ std::string rowName(const PanelFrame &frame, const PanelField &field, std::size_
         otherNumbers += other.isNumber() ? 1 : 0;
         if (other.field.type() != FieldType::String)
             continue;
-        const std::string text = ValueDisplay(other, context).show(valueAt(other.field.values, row)).text;
+        const std::string text = ValueDisplay(other, context).show(textOfValue(valueAt(other.field.values, row))).text;
         name += (name.empty() || text.empty() ? "" : " ") + text;
     }
     if (otherNumbers > 0 || name.empty())
-        name += (name.empty() ? "" : " ") + field.name;
+        name += (name.empty() ? "" : " ") + ownName;
     return name;
 }
 
@@ -93,8 +94,14 @@ view::Colour rowColour(const SingleValue &single, std::size_t index, const ViewI
 void addRows(const PanelFrame &frame, const PanelField &field, std::size_t limit, const ViewInput &input,
              std::vector<SingleValue> &values)
 {
+    if (values.size() >= limit)
+        return;
+    Frame alone{frame.name, {}, {}, {}};
+    for (const PanelField &one : frame.fields)
+        alone.fields.push_back(one.field);
+    const std::string ownName = fieldDisplayNames(alone)[static_cast<std::size_t>(&field - frame.fields.data())];
     for (std::size_t row = 0; row < field.field.values.size() && values.size() < limit; ++row) {
-        SingleValue single{&frame, &field, row, valueAt(field.field.values, row), rowName(frame, field, row, input.context), {}};
+        SingleValue single{&frame, &field, row, valueAt(field.field.values, row), rowName(frame, field, ownName, row, input.context), {}};
         single.colour = rowColour(single, values.size(), input);
         values.push_back(std::move(single));
     }
@@ -116,7 +123,7 @@ std::vector<std::string> calcsOf(const JsonValue &json)
             calcs.emplace_back(calc.string());
     }
     if (calcs.empty())
-        calcs.emplace_back("lastNotNull");
+        calcs.emplace_back(json.isArray() && json.size() == 0 ? "last" : "lastNotNull");
     return calcs;
 }
 
@@ -128,10 +135,8 @@ std::vector<SingleValue> singleValues(const ViewInput &input)
     const bool rows = reduceOptions["values"].boolean();
     const FieldChoice choice(input.context.replaced(reduceOptions["fields"].string()));
     const std::vector<std::string> calcs = calcsOf(reduceOptions["calcs"]);
-    const double asked = reduceOptions["limit"].number(0);
-    const std::size_t limit = asked >= 1 ? std::min(static_cast<std::size_t>(std::min(asked, 1e6)), mostValues)
-                              : rows     ? usualLimit
-                                         : mostValues;
+    const double asked = numberIn(reduceOptions["limit"]).value_or(0);
+    const std::size_t limit = !rows ? mostValues : asked >= 1 ? static_cast<std::size_t>(std::min<double>(asked, mostValues)) : usualLimit;
     std::vector<SingleValue> values;
     for (const PanelFrame &frame : input.frames) {
         for (const PanelField &field : frame.fields) {

@@ -20,8 +20,8 @@ struct SingleValue
     view::Colour colour; // a row's own, where those of one field are told apart by colour; else empty
 };
 
-/// The values that `options.reduceOptions` asks for: one a field and reducer, or one a row. At most `limit`, or 25
-/// rows, and never more than 2,000 fields.
+/// The values that `options.reduceOptions` asks for: one a field and reducer, or one a row. At most `limit` or 25
+/// rows, and never more than 2,000 values.
 [[nodiscard]] std::vector<SingleValue> singleValues(const ViewInput &input);
 
 } // namespace mdash

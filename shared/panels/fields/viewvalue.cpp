@@ -1,15 +1,18 @@
 #include "panels/fields/viewvalue.h"
 
+#include "frames/numbertext.h"
 #include "panels/fields/viewcolours.h"
 
+#include <QDateTime>
+
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <limits>
 
 namespace mdash {
 namespace {
 
+constexpr double belowAll = -std::numeric_limits<double>::infinity(); // gets the base colour
 constexpr std::string_view defaultDate = "dateTimeAsSystem";
 constexpr std::string_view dateWithMillis = "time:YYYY-MM-DD HH:mm:ss.SSS";
 
@@ -61,11 +64,14 @@ std::optional<double> ValueDisplay::numberIn(const Reduced &value) const
     if (const bool *truth = std::get_if<bool>(&value))
         return *truth ? 1.0 : 0.0;
     const std::string *text = std::get_if<std::string>(&value);
-    double number = 0;
-    if (!text || m_asText || text->empty())
+    if (!text || m_asText || text->empty() || m_field.field.type() != FieldType::String) // of another field it is a list
         return std::nullopt;
-    const auto [end, error] = std::from_chars(text->data(), text->data() + text->size(), number);
-    return error == std::errc{} && end == text->data() + text->size() ? std::optional(number) : std::nullopt;
+    if (const double number = numberOfText(*text); !std::isnan(number))
+        return number;
+    QDateTime time = m_format.isDateTime() ? QDateTime::fromString(QString::fromStdString(*text), Qt::ISODateWithMs) : QDateTime();
+    if (time.timeSpec() == Qt::LocalTime)
+        time.setTimeSpec(Qt::UTC);
+    return time.isValid() ? std::optional(static_cast<double>(time.toMSecsSinceEpoch())) : std::nullopt;
 }
 
 ShownValue ValueDisplay::show(const Reduced &value) const
@@ -77,33 +83,40 @@ ShownValue ValueDisplay::show(const Reduced &value, double min, double max) cons
 {
     ShownValue shown;
     shown.number = numberIn(value);
+    const bool isNumber = shown.number && !std::isnan(*shown.number) && !m_asText;
     const auto mapped = m_field.options.mappings.find(value);
     if (mapped && mapped->text) {
         shown.text = *mapped->text;
-    } else if (const bool *truth = std::get_if<bool>(&value); truth && m_format.unit().id == "bool") {
-        shown.text = *truth ? "true" : "false"; // numbers of that unit are True and False
-    } else if (shown.number && std::isnan(*shown.number)) {
-        shown.text = "NaN"; // of nothing
-    } else if (shown.number) {
+    } else if (isNumber && !std::holds_alternative<bool>(value)) {
         FormattedValue formatted = m_format.format(*shown.number);
         shown.prefix = std::move(formatted.prefix);
         shown.text = std::move(formatted.text);
         shown.suffix = std::move(formatted.suffix);
-    } else if (const std::string *text = std::get_if<std::string>(&value)) {
-        shown.text = *text;
-    }
-    if (shown.text.empty())
+    } else if (shown.text = textOfValue(value); shown.text.empty()) {
         shown.text = m_field.options.noValue;
+    }
     shown.ratio = shown.number ? ratioOf(*shown.number, min, max) : 0;
     if (mapped && !mapped->colour.empty())
         shown.colour = colourNamed(mapped->colour);
+    else if (m_field.field.type() == FieldType::Boolean)
+        shown.colour = booleanColour(value);
     else
-        shown.colour = colourOf(shown.number.value_or(-std::numeric_limits<double>::infinity()), shown.ratio);
+        shown.colour = colourOf(isNumber ? *shown.number : belowAll, min, max);
     return shown;
 }
 
-view::Colour ValueDisplay::colourOf(double number, double ratio) const
+view::Colour ValueDisplay::booleanColour(const Reduced &value) const
 {
+    const auto number = numberIn(value);
+    if (!number)
+        return "text";
+    const std::string &mode = m_field.options.colour.id;
+    return isContinuous(mode) ? continuousColour(mode, *number != 0 ? 1 : 0) : *number != 0 ? "green" : "red";
+}
+
+view::Colour ValueDisplay::colourOf(double number, double min, double max) const
+{
+    const double ratio = number == belowAll ? 0 : ratioOf(number, min, max);
     const ColourMode &colour = m_field.options.colour;
     if (colour.id == "fixed")
         return colour.fixed;
@@ -115,18 +128,18 @@ view::Colour ValueDisplay::colourOf(double number, double ratio) const
         return blendedColour(colour.gradientTo, colour.fixed, ratio);
     if (isContinuous(colour.id))
         return continuousColour(colour.id, ratio);
-    return m_field.options.thresholds.colourAt(number, ratio);
+    const double share = (number - min) / (max - min);
+    return m_field.options.thresholds.colourAt(number, number == belowAll || std::isnan(share) ? 0 : share);
 }
 
 view::Colour ValueDisplay::seriesColour() const
 {
     const ColourMode &colour = m_field.options.colour;
     if (!colour.byValue())
-        return colourOf(0, 0);
+        return colourOf(0, 0, 1);
     const auto number =
         Reduction(m_field.field.values).number(colour.seriesBy == "last" ? "lastNotNull" : colour.seriesBy);
-    const double value = number.value_or(-std::numeric_limits<double>::infinity());
-    return colourOf(value, ratioOf(value, m_field.min, m_field.max));
+    return colourOf(number.value_or(belowAll), m_field.min, m_field.max);
 }
 
 } // namespace mdash

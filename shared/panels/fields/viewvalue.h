@@ -40,12 +40,13 @@ public:
     [[nodiscard]] view::Colour seriesColour() const;
 
 private:
-    [[nodiscard]] view::Colour colourOf(double number, double ratio) const;
+    [[nodiscard]] view::Colour colourOf(double number, double min, double max) const;
+    [[nodiscard]] view::Colour booleanColour(const Reduced &value) const;
     [[nodiscard]] std::optional<double> numberIn(const Reduced &value) const;
 
     const PanelField &m_field;
     ValueFormat m_format;
-    bool m_asText = false; // strings without a unit are shown as they are
+    bool m_asText = false; // values are shown as they are, in the base colour
 };
 
 /// Where @p value stands between @p min and @p max, 0…1 and clamped.

@@ -4,6 +4,7 @@
 #include "panels/fields/viewmacros.h"
 #include "panels/variables/builtins.h"
 #include "panels/variables/interpolate.h"
+#include "panels/views/panelchoices.h"
 #include "panels/views/viewbuilders.h"
 
 #include <algorithm>
@@ -104,6 +105,7 @@ PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewConte
 {
     PanelView view = emptyView(panel, context);
     const PanelKind *kind = panelKindOf(panel.type);
+    noticeUnknownChoices(panel, view.notices);
     if (kind && !kind->needsData) {
         kind->build({panel, {}, context}, view);
         return view;

@@ -26,8 +26,8 @@ const PanelField *categoryField(const PanelFrame &frame, std::string_view asked)
     return text ? text : frame.first(FieldType::Time);
 }
 
-view::BarSeries barsOf(const PanelField &field, std::size_t rows, const view::Legend &legend,
-                       const ValueDisplay &display)
+view::BarSeries barsOf(const PanelField &field, std::size_t rows, const view::Legend &legend, const ValueDisplay &display,
+                       const ViewContext &context)
 {
     view::BarSeries series;
     series.name = field.name;
@@ -37,7 +37,7 @@ view::BarSeries barsOf(const PanelField &field, std::size_t rows, const view::Le
         series.values.push_back(shown.number && std::isfinite(*shown.number) ? *shown.number : std::nan(""));
         series.texts.push_back(shown.joined());
     }
-    series.legend = legendValues(legend, field.field.values, display).texts;
+    series.legend = legendValues(legend, field, field.field.values, context).texts;
     return series;
 }
 
@@ -81,6 +81,25 @@ Frames plainFrames(const PanelFrames &frames)
     return plain;
 }
 
+/// Several frames over time as one; nothing if there is only one, or the first has no times.
+Result<std::optional<PanelFrame>> barsJoinedOnTime(const PanelFrames &frames, const PanelFrame &first)
+{
+    if (frames.size() < 2 || !first.first(FieldType::Time))
+        return std::nullopt;
+    const auto joined = joinedFrames(plainFrames(frames), {}, "outer");
+    if (!joined)
+        return tl::unexpected(joined.error());
+    PanelFrame result{{}, first.refId, {}, {*first.first(FieldType::Time)}};
+    for (const PanelFrame &frame : frames) {
+        if (const PanelField *time = frame.first(FieldType::Time))
+            std::ranges::copy_if(frame.fields, std::back_inserter(result.fields),
+                                 [time](const PanelField &field) { return &field != time; });
+    }
+    for (std::size_t i = 0; i < result.fields.size(); ++i)
+        result.fields[i].field.values = joined->front().fields[i].values;
+    return result;
+}
+
 bool isHistogram(const Frame &frame)
 {
     return frame.fields.size() > 2 && (frame.fields[0].name == "xMin" || frame.fields[0].name == "BucketMin");
@@ -93,24 +112,40 @@ const PanelField *firstNumber(const PanelFrames &frames)
     return frame ? frame->first(FieldType::Number) : nullptr;
 }
 
+/// The row of each bar, or none for an empty one between two buckets. Sets the @p edges of the bars.
+std::vector<std::optional<std::size_t>> barsOfBuckets(const Column &from, const Column &to, view::Numbers &edges)
+{
+    std::vector<std::optional<std::size_t>> rows;
+    for (std::size_t row = 0; row < from.size(); ++row) {
+        const double start = from.asNumber(row).value_or(0);
+        const double size = to.asNumber(row).value_or(0) - start;
+        double edge = row > 0 ? to.asNumber(row - 1).value_or(start) : start;
+        const bool fits = static_cast<double>(rows.size()) + (start - edge) / size < mostCategories; // else one wide bar is empty
+        for (; size > 0 && start - edge > size / 2 && edge + size > edge; edge = fits ? edge + size : start) {
+            edges.push_back(edge);
+            rows.emplace_back();
+        }
+        edges.push_back(start);
+        rows.emplace_back(row);
+    }
+    if (from.size() > 0)
+        edges.push_back(to.asNumber(to.size() - 1).value_or(0));
+    return rows;
+}
+
 void addBuckets(const Frame &buckets, const PanelField &field, const ViewInput &input, view::BarsBody &body)
 {
     const ValueDisplay display(field, input.context);
-    const Column &from = buckets.fields[0].values;
-    const Column &to = buckets.fields[1].values;
-    for (std::size_t row = 0; row < from.size(); ++row) {
-        body.edges.push_back(from.asNumber(row).value_or(0));
-        body.categories.push_back(display.format(body.edges.back()).joined());
-    }
-    if (from.size() > 0)
-        body.edges.push_back(to.asNumber(to.size() - 1).value_or(0));
+    const auto rows = barsOfBuckets(buckets.fields[0].values, buckets.fields[1].values, body.edges);
+    for (std::size_t bar = 0; bar < rows.size(); ++bar)
+        body.categories.push_back(display.format(body.edges[bar]).joined());
     const auto names = fieldDisplayNames(buckets);
     for (std::size_t i = 2; i < buckets.fields.size(); ++i) {
         view::BarSeries series;
         series.name = names[i];
         series.colour = buckets.fields.size() == 3 ? display.seriesColour() : "series-" + std::to_string(i - 1);
-        for (std::size_t row = 0; row < from.size(); ++row) {
-            series.values.push_back(buckets.fields[i].values.asNumber(row).value_or(0));
+        for (const std::optional<std::size_t> &row : rows) {
+            series.values.push_back(row ? buckets.fields[i].values.asNumber(*row).value_or(0) : 0);
             series.texts.push_back(plainText(series.values.back()));
         }
         body.series.push_back(std::move(series));
@@ -125,6 +160,10 @@ void buildBarChart(const ViewInput &input, PanelView &view)
     readBarOptions(input, body);
     body.showValue = oneOf(input.options()["showValue"].string(), {"always", "never"}, "auto");
     const PanelFrame *frame = frameWithBars(input.frames);
+    const auto joined = frame ? barsJoinedOnTime(input.frames, *frame) : std::optional<PanelFrame>();
+    if (!joined)
+        return showUnfitAsTable(input, "The series cannot be joined: " + joined.error().detail.toStdString(), view);
+    frame = *joined ? &**joined : frame;
     const PanelField *category =
         frame ? categoryField(*frame, input.context.replaced(input.options()["xField"].string())) : nullptr;
     if (!category)
@@ -138,12 +177,15 @@ void buildBarChart(const ViewInput &input, PanelView &view)
         body.categories.push_back(names.show(valueAt(category->field.values, row)).joined());
     AxisSet axes;
     for (const PanelField &field : frame->fields) {
-        if (&field == category || !field.isNumber() || field.options.custom["hideFrom.viz"].boolean() ||
-            body.series.size() == mostSeries)
+        if (&field == category || !field.isNumber() || field.options.custom["hideFrom.viz"].boolean())
             continue;
+        if (body.series.size() == mostSeries) {
+            view.notices.push_back({"warning", "The first " + std::to_string(mostSeries) + " series are shown."});
+            break;
+        }
         const ValueDisplay display(field, input.context);
         axes.axisFor(field, display);
-        body.series.push_back(barsOf(field, rows, body.legend, display));
+        body.series.push_back(barsOf(field, rows, body.legend, display, input.context));
     }
     body.axes = axes.take();
     finish(std::move(body), view);
@@ -161,7 +203,12 @@ void buildHistogram(const ViewInput &input, PanelView &view)
     if (!isHistogram(frames.front())) {
         const JsonValue options = input.options();
         const Replace replace = [&](std::string_view text) { return input.context.replaced(text); };
-        frames = histogram(std::move(frames), {options, replace, input.context.zone}).value_or(Frames{});
+        auto counted = histogram(std::move(frames), {options, replace, input.context.zone});
+        if (!counted)
+            return showUnfitAsTable(input, "The values cannot be counted: " + counted.error().detail.toStdString(), view);
+        frames = *std::move(counted);
+        if (options["combine"].boolean())
+            frames.front().fields.back().config.displayName = "Count";
     }
     if (!frames.empty() && isHistogram(frames.front()))
         addBuckets(frames.front(), *field, input, body);

@@ -82,7 +82,7 @@ void buildHeatmap(const ViewInput &input, PanelView &view)
 {
     const JsonValue options = input.options();
     const bool calculates = options["calculate"].boolean();
-    auto buckets = calculates ? countedBuckets(input) : givenBuckets(input);
+    auto buckets = calculates ? countedBuckets(input) : givenBuckets(input, view.notices);
     if (!buckets || buckets->x.empty() || buckets->y.empty()) {
         view.state = view::PanelState::NoData;
         return;

@@ -37,21 +37,24 @@ view::Legend readLegend(const JsonValue &json)
     return legend;
 }
 
-LegendValues legendValues(const view::Legend &legend, const Column &values, const ValueDisplay &display)
+LegendValues legendValues(const view::Legend &legend, const PanelField &field, const Column &values, const ViewContext &context)
 {
     LegendValues shown;
+    if (legend.columns.empty())
+        return shown;
     Reduction reduction(values);
+    const ValueDisplay display(field, context);
     for (const auto &[id, title] : legend.columns) {
         const Reduced reduced = reduction.value(id);
-        const bool isCount = id == "count" || id == "countAll" || id == "changeCount" || id == "distinctCount";
-        const bool isPercent = id == "diffperc";
         shown.numbers.push_back(reduction.number(id).value_or(std::nan("")));
-        if (isCount)
-            shown.texts.push_back(ValueFormat("none", 0).format(shown.numbers.back()).joined());
-        else if (isPercent && !std::isnan(shown.numbers.back()))
-            shown.texts.push_back(ValueFormat("percent", {}).format(shown.numbers.back()).joined());
-        else
+        if (id != "count" && id != "countAll" && id != "changeCount" && id != "distinctCount" && id != "diffperc") {
             shown.texts.push_back(display.show(reduced).joined());
+            continue;
+        }
+        PanelField withOwnUnit = field;
+        withOwnUnit.field.values = Column();
+        withOwnUnit.options.unit = id == "diffperc" ? "percent" : "none";
+        shown.texts.push_back(ValueDisplay(withOwnUnit, context).show(reduced).joined());
     }
     return shown;
 }

@@ -18,7 +18,8 @@ struct LegendValues
     std::vector<std::string> texts;
     view::Numbers numbers;
 };
-[[nodiscard]] LegendValues legendValues(const view::Legend &legend, const Column &values, const ValueDisplay &display);
+[[nodiscard]] LegendValues legendValues(const view::Legend &legend, const PanelField &field, const Column &values,
+                                        const ViewContext &context);
 
 [[nodiscard]] view::Tooltip readTooltip(const JsonValue &tooltip);
 

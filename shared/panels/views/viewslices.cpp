@@ -13,11 +13,6 @@ namespace {
 
 constexpr std::size_t mostSlices = 500;
 
-std::string percentText(double ratio, std::optional<int> decimals)
-{
-    return fixedText(ratio * 100, decimals.value_or(ratio < 0.1 ? 1 : 0)) + '%';
-}
-
 /// `legend.values` names the columns: value, percent.
 view::Legend pieLegend(const JsonValue &json)
 {
@@ -32,11 +27,12 @@ view::Legend pieLegend(const JsonValue &json)
     return legend;
 }
 
-std::vector<view::Slice> slicesOf(const ViewInput &input)
+/// @p decimals gets those of the percentage of each slice.
+std::vector<view::Slice> slicesOf(const ViewInput &input, std::vector<int> &decimals)
 {
     std::vector<view::Slice> slices;
     for (const SingleValue &single : singleValues(input)) {
-        if (single.field->options.custom["hideFrom.viz"].boolean() || slices.size() == mostSlices)
+        if (single.field->options.custom["hideFrom.viz"].boolean())
             continue;
         const ShownValue shown = ValueDisplay(*single.field, input.context).show(single.value);
         if (!shown.number || !std::isfinite(*shown.number))
@@ -47,19 +43,21 @@ std::vector<view::Slice> slicesOf(const ViewInput &input)
         slice.text = shown.joined();
         slice.colour = single.colour.empty() ? shown.colour : single.colour;
         slices.push_back(std::move(slice));
+        decimals.push_back(single.field->options.decimals.value_or(0));
     }
     return slices;
 }
 
-void addShares(std::vector<view::Slice> &slices, const view::Legend &legend)
+void addShares(std::vector<view::Slice> &slices, const view::Legend &legend, const std::vector<int> &decimals)
 {
     double total = 0;
     for (const view::Slice &slice : slices)
         total += std::max(slice.number, 0.0);
-    for (view::Slice &slice : slices) {
+    for (std::size_t i = 0; i < slices.size(); ++i) {
+        view::Slice &slice = slices[i];
         slice.ratio = total > 0 ? std::max(slice.number, 0.0) / total : 0;
         for (const auto &[id, title] : legend.columns)
-            slice.legend.push_back(id == "percent" ? percentText(slice.ratio, {}) : slice.text);
+            slice.legend.push_back(id == "percent" ? fixedText(slice.ratio * 100, decimals[i]) + '%' : slice.text);
     }
 }
 
@@ -69,7 +67,8 @@ void buildPie(const ViewInput &input, PanelView &view)
 {
     const JsonValue options = input.options();
     view::SlicesBody body;
-    body.items = slicesOf(input);
+    std::vector<int> decimals;
+    body.items = slicesOf(input, decimals);
     body.kind = oneOf(options["pieType"].string(), {"pie", "donut"}, "pie");
     body.legend = pieLegend(options["legend"]);
     for (const JsonValue &label : options["displayLabels"].elements()) {
@@ -77,12 +76,17 @@ void buildPie(const ViewInput &input, PanelView &view)
         if (!known.empty())
             body.labels.push_back(known);
     }
-    addShares(body.items, body.legend);
-    const std::string_view sort = options["sort"].string("none");
+    addShares(body.items, body.legend, decimals);
+    const std::string_view sort = options["sort"].string("desc");
     if (sort == "desc" || sort == "asc")
         std::ranges::stable_sort(body.items, [&](const view::Slice &a, const view::Slice &b) {
             return sort == "desc" ? a.number > b.number : a.number < b.number;
         });
+    if (body.items.size() > mostSlices) {
+        view.notices.push_back(
+            {"warning", "The first " + std::to_string(mostSlices) + " of " + std::to_string(body.items.size()) + " series are shown."});
+        body.items.resize(mostSlices);
+    }
     if (body.items.empty()) {
         view.state = view::PanelState::NoData;
         return;

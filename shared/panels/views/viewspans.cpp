@@ -6,6 +6,7 @@
 #include "frames/reducers.h"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 
 namespace mdash {
@@ -51,6 +52,31 @@ std::int64_t endOf(std::int64_t time, std::int64_t next, const RowRules &rules)
     return next;
 }
 
+/// What the colours of plain numbers mean: ranges, since their values are too many.
+std::vector<view::LegendItem> rangeItems(const PanelField &field, const ViewContext &context)
+{
+    const ValueDisplay display(field, context);
+    const auto &[percentage, steps] = field.options.thresholds;
+    std::vector<view::LegendItem> items;
+    for (std::size_t i = 0; field.options.colour.id == "thresholds" && steps.size() > 1 && i < steps.size(); ++i) {
+        const double bound = steps[std::max<std::size_t>(i, 1)].from;
+        const std::string text = percentage ? plainText(bound) + "%" : display.format(bound).joined();
+        items.push_back({i == 0 ? "< " + text : text + "+", steps[i].colour});
+    }
+    return items;
+}
+
+/// The state of a number among @p ranges, which are those of rangeItems().
+const view::LegendItem &rangeOfValue(const PanelField &field, double number, const std::vector<view::LegendItem> &ranges)
+{
+    const auto &[percentage, steps] = field.options.thresholds;
+    const double place = percentage ? (number - field.min) / (field.max - field.min) * 100 : number;
+    std::size_t step = 0;
+    while (step + 1 < steps.size() && place >= steps[step + 1].from)
+        ++step;
+    return ranges[step];
+}
+
 view::SpanRow rowOf(const PanelField &time, const PanelField &field, const RowRules &rules, const ViewContext &context)
 {
     const ValueDisplay display(field, context);
@@ -58,6 +84,8 @@ view::SpanRow rowOf(const PanelField &time, const PanelField &field, const RowRu
     const std::vector<std::size_t> order = timeOrder(time.field.values);
     view::SpanRow row;
     row.name = field.name;
+    const bool mergesRanges = rules.merge && field.isNumber() && field.options.mappings.isEmpty();
+    const std::vector<view::LegendItem> ranges = mergesRanges ? rangeItems(field, context) : std::vector<view::LegendItem>();
     for (std::size_t i = 0; i < order.size(); ++i) {
         const Reduced value = valueAt(field.field.values, order[i]);
         const std::int64_t at = times[order[i]];
@@ -68,7 +96,8 @@ view::SpanRow rowOf(const PanelField &time, const PanelField &field, const RowRu
             continue;
         }
         const ShownValue shown = display.show(value);
-        const std::string text = shown.joined();
+        const bool isInRange = !ranges.empty() && shown.number && !std::isnan(*shown.number);
+        const std::string text = isInRange ? rangeOfValue(field, *shown.number, ranges).name : shown.joined();
         const bool goesOn = rules.merge && !row.spans.empty() && row.spans.back().to == at &&
                             row.spans.back().text == text && row.spans.back().colour == shown.colour;
         if (goesOn)
@@ -89,20 +118,6 @@ std::vector<view::LegendItem> legendItems(const std::vector<view::SpanRow> &rows
             if (items.size() < mostLegendItems && std::ranges::find(items, item) == items.end())
                 items.push_back(item);
         }
-    }
-    return items;
-}
-
-/// What the colours of plain numbers mean: ranges, since their values are too many.
-std::vector<view::LegendItem> rangeItems(const PanelField &field, const ViewContext &context)
-{
-    const ValueDisplay display(field, context);
-    const auto &[percentage, steps] = field.options.thresholds;
-    std::vector<view::LegendItem> items;
-    for (std::size_t i = 0; field.options.colour.id == "thresholds" && steps.size() > 1 && i < steps.size(); ++i) {
-        const double bound = steps[std::max<std::size_t>(i, 1)].from;
-        const std::string text = percentage ? plainText(bound) + "%" : display.format(bound).joined();
-        items.push_back({i == 0 ? "< " + text : text + "+", steps[i].colour});
     }
     return items;
 }

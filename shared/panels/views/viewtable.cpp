@@ -5,6 +5,7 @@
 
 #include "frames/fieldnames.h"
 #include "frames/reducers.h"
+#include "frames/textorder.h"
 
 #include <algorithm>
 #include <cmath>
@@ -82,24 +83,18 @@ std::vector<Shown> columnsOf(const PanelFrame &frame, const ViewContext &context
     return columns;
 }
 
-/// Three-way comparison of two values of one column; what is missing comes last whatever the direction.
-int compare(const Column &column, std::size_t a, std::size_t b, bool desc)
+/// Numbers whose order is that of the values. NaN for a missing one.
+std::vector<double> tableSortKeys(const Column &column)
 {
-    const auto absent = [&](std::size_t row) {
-        return column.isNull(row) || (column.type() == FieldType::Number && std::isnan(column.numbers()[row]));
-    };
-    if (absent(a) || absent(b))
-        return (absent(a) ? 1 : 0) - (absent(b) ? 1 : 0);
-    int order = 0;
-    if (column.type() == FieldType::String) {
-        order = QString::fromStdString(column.strings()[a])
-                    .compare(QString::fromStdString(column.strings()[b]), Qt::CaseInsensitive);
-    } else {
-        const double left = column.asNumber(a).value_or(0);
-        const double right = column.asNumber(b).value_or(0);
-        order = left < right ? -1 : left > right ? 1 : 0;
+    std::vector<double> keys =
+        column.type() == FieldType::String ? alphabeticalRanks(column.strings(), Digits::AsNumbers) : std::vector<double>(column.size());
+    for (std::size_t row = 0; row < keys.size(); ++row) {
+        if (column.type() != FieldType::String)
+            keys[row] = column.asNumber(row).value_or(0);
+        if (column.isNull(row))
+            keys[row] = std::nan("");
     }
-    return desc ? -order : order;
+    return keys;
 }
 
 /// The rows in the order that `sortBy` asks for.
@@ -108,7 +103,7 @@ std::vector<std::size_t> sortedRows(const std::vector<Shown> &columns, std::size
 {
     std::vector<std::size_t> order(rows);
     std::iota(order.begin(), order.end(), std::size_t(0));
-    std::vector<std::pair<const Column *, bool>> keys;
+    std::vector<std::pair<std::vector<double>, bool>> keys;
     for (const JsonValue &json : input.options()["sortBy"].elements()) {
         const std::string name = input.context.replaced(json["displayName"].string());
         const bool desc = json["desc"].boolean();
@@ -117,13 +112,15 @@ std::vector<std::size_t> sortedRows(const std::vector<Shown> &columns, std::size
             continue;
         if (keys.empty())
             body.sort = view::TableSort{static_cast<std::size_t>(found - columns.begin()), desc};
-        keys.emplace_back(&found->field->field.values, desc);
+        keys.emplace_back(tableSortKeys(found->field->field.values), desc);
     }
     if (!keys.empty()) {
         std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) {
-            for (const auto &[column, desc] : keys) {
-                if (const int way = compare(*column, a, b, desc))
-                    return way < 0;
+            for (const auto &[key, desc] : keys) {
+                if (std::isnan(key[a]) != std::isnan(key[b])) // last in both directions, as in the browser
+                    return std::isnan(key[b]);
+                if (key[a] < key[b] || key[a] > key[b])
+                    return desc ? key[a] > key[b] : key[a] < key[b];
             }
             return false;
         });
@@ -209,7 +206,7 @@ void addNestedTables(const std::vector<Shown> &outer, const std::vector<std::siz
     if (frames.empty())
         return;
     std::vector<Notice> saidBefore;
-    for (const PanelFrame &frame : resolveFieldOptions(frames, input.panel.fieldConfig, {}, input.context, saidBefore)) {
+    for (const PanelFrame &frame : resolveFieldOptions(frames, input.panel.fieldConfig, {.nested = true}, input.context, saidBefore)) {
         view::TableBody &table = body.nested.emplace_back();
         const std::vector<Shown> columns = columnsOf(frame, input.context);
         for (const Shown &column : columns)
@@ -260,12 +257,16 @@ void addFieldFooters(const std::vector<Shown> &columns, view::TableBody &body)
         std::set<std::string_view> done;
         std::string text;
         for (const JsonValue &json : field.options.custom["footer.reducers"].elements()) {
-            const std::string_view reducer = json.string() == "countAll" ? "count" : json.string();
-            const bool counts = reducer == "count";
-            if (!isReducer(reducer) || (!counts && !field.isNumber()) || !done.insert(reducer).second)
+            const std::string_view reducer = json.string();
+            const bool counts = reducer == "count" || reducer == "countAll";
+            const bool suitsAnyType = counts || reducer.starts_with("first") || reducer.starts_with("last") || reducer.ends_with("Count") ||
+                                      reducer.ends_with("Values");
+            if (!isReducer(reducer) || (!suitsAnyType && !field.isNumber()) || (reducer == "countAll" && i > 0) ||
+                !done.insert(reducer).second)
                 continue;
-            text += (text.empty() ? "" : ", ") + reducerTitle(reducer) + ": ";
-            text += counts ? std::to_string(body.total) : columns[i].display.show(reduce(field.field.values, reducer)).joined();
+            const Reduced value = reduce(field.field.values, reducer);
+            text += (text.empty() ? "" : ", ") + reducerTitle(counts ? "count" : reducer) + ": ";
+            text += counts ? textOfValue(value) : columns[i].display.show(value).joined();
         }
         if (text.empty())
             continue;

@@ -1,4 +1,5 @@
 #include "panels/fields/viewcolours.h"
+#include "panels/fields/viewgaps.h"
 #include "panels/fields/viewjoin.h"
 #include "panels/fields/viewlong.h"
 #include "panels/fields/viewmacros.h"
@@ -9,6 +10,7 @@
 #include "panels/views/viewlegend.h"
 #include "panels/views/viewregions.h"
 
+#include "frames/numbertext.h"
 #include "frames/reducers.h"
 
 #include <algorithm>
@@ -110,7 +112,7 @@ void makeConstant(view::Numbers &values)
         std::ranges::fill(values, *first);
 }
 
-view::Series seriesOf(const Candidate &candidate, const ViewInput &input, const view::Legend &legend, AxisSet &axes)
+view::Series seriesOf(const Candidate &candidate, const Column &filled, const ViewInput &input, const view::Legend &legend, AxisSet &axes)
 {
     const PanelField &field = *candidate.field;
     const ValueDisplay display(field, input.context);
@@ -119,7 +121,7 @@ view::Series seriesOf(const Candidate &candidate, const ViewInput &input, const 
     series.colour = display.seriesColour();
     series.axis = axes.axisFor(field, display);
     series.unit = display.unit();
-    LegendValues values = legendValues(legend, field.field.values, display);
+    LegendValues values = legendValues(legend, field, filled, input.context);
     series.legend = std::move(values.texts);
     series.legendNumbers = std::move(values.numbers);
     series.links = linksFor({*candidate.frame, field, std::nullopt, std::nullopt, true}, input.context);
@@ -133,12 +135,36 @@ std::optional<double> longestStepOf(const Candidate &candidate, const PanelModel
     return step || panel.type == "trend" ? step : numberIn(candidate.field->options.custom["insertNulls"]);
 }
 
-JoinedSeries joined(const std::vector<Candidate> &candidates, const PanelModel &panel)
+/// The number that the option `noValue` puts into gaps, if it is one.
+std::optional<double> fillerOf(const PanelField &field)
+{
+    const double number = field.options.noValue.empty() ? std::nan("") : numberOfText(field.options.noValue);
+    return std::isfinite(number) ? std::optional(number) : std::nullopt;
+}
+
+/// Missing points become rows where that shows: a series that has ended has no last value in the legend.
+std::vector<FilledSeries> filledSeries(const std::vector<Candidate> &candidates, const ViewInput &input, bool hasCalculations)
+{
+    constexpr std::size_t mostAddedRows = 1'000'000;
+    std::vector<FilledSeries> filled;
+    for (const Candidate &one : candidates) {
+        const std::optional<double> filler = fillerOf(*one.field);
+        const bool shows = (filler || hasCalculations) && input.panel.type != "trend";
+        filled.push_back(withGapsFilled(one.time->field.values, one.field->field.values,
+                                        shows ? longestStepOf(one, input.panel) : std::nullopt, input.context.range, filler,
+                                        mostAddedRows / candidates.size()));
+    }
+    return filled;
+}
+
+JoinedSeries joined(const std::vector<Candidate> &candidates, const std::vector<FilledSeries> &filled, const PanelModel &panel)
 {
     std::vector<TimedValues> timed;
-    for (const Candidate &candidate : candidates) {
-        timed.push_back({&candidate.time->field.values, &candidate.field->field.values, longestStepOf(candidate, panel),
-                         candidate.field->options.custom["nullsAsZero"].boolean()});
+    for (std::size_t i = 0; i < candidates.size(); ++i) {
+        const Candidate &one = candidates[i];
+        const bool isFilled = fillerOf(*one.field).has_value();
+        timed.push_back({isFilled ? &filled[i].times : &one.time->field.values, isFilled ? &filled[i].values : &one.field->field.values,
+                         longestStepOf(one, panel), one.field->options.custom["nullsAsZero"].boolean()});
     }
     return joinOnTime(timed);
 }
@@ -165,7 +191,8 @@ void buildFrom(const std::vector<Candidate> &candidates, const ViewInput &input,
     body.tooltip = readTooltip(input.options()["tooltip"]);
     body.timeRegions = timeRegions(input.options()["timeRegions"], input.context);
 
-    JoinedSeries data = joined(candidates, input.panel);
+    const std::vector<FilledSeries> filled = filledSeries(candidates, input, !body.legend.columns.empty());
+    JoinedSeries data = joined(candidates, filled, input.panel);
     const std::size_t points = data.times.size();
     const bool reduced =
         !input.context.inspect && reduceToColumns(data, static_cast<std::size_t>(std::max(input.context.width, 1)));
@@ -175,7 +202,7 @@ void buildFrom(const std::vector<Candidate> &candidates, const ViewInput &input,
     std::size_t shown = 0;
     for (std::size_t i = 0; i < candidates.size(); ++i) {
         const CustomOptions &custom = candidates[i].field->options.custom;
-        view::Series series = seriesOf(candidates[i], input, body.legend, axes);
+        view::Series series = seriesOf(candidates[i], filled[i].values, input, body.legend, axes);
         setStyle(series, custom, data.bridges[i]);
         if (series.gradient == "scheme")
             series.stops = colourStops(*candidates[i].field);

@@ -109,7 +109,7 @@ view::MarkLayer xyLayerOf(const XySeries &series, std::size_t index, const ViewI
     layer.dash = dashOf(custom["lineStyle"]);
     layer.hidden.legend = custom["hideFrom.legend"].boolean();
     layer.hidden.tooltip = custom["hideFrom.tooltip"].boolean() || input.options()["tooltip"]["mode"].string() == "none";
-    layer.legend = legendValues(legend, y.field.values, display).texts;
+    layer.legend = legendValues(legend, y, y.field.values, input.context).texts;
     return layer;
 }
 

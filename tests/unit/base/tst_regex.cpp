@@ -25,7 +25,8 @@ private Q_SLOTS:
     {
         QVERIFY(Regex::fromDashboard("cpu.*")->matches("cpu0"));
         QVERIFY(!Regex::fromDashboard("cpu")->matches("cpu0"));
-        QVERIFY(!Regex::fromDashboard("a|b")->matches("ab"));
+        QVERIFY(Regex::fromDashboard("a|b")->matches("ax")); // ^a|b$, as in Grafana
+        QVERIFY(!Regex::fromDashboard("a|b")->matches("xa"));
         QVERIFY(Regex::fromDashboard("/cpu/")->matches("my cpu0"));
         QVERIFY(Regex::fromDashboard("/CPU/i")->matches("cpu"));
         QVERIFY(!Regex::fromDashboard("/CPU/")->matches("cpu"));

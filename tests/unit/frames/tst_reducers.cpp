@@ -48,18 +48,28 @@ private Q_SLOTS:
                  {"variance", 2.1875}, {"sum", 11}, {"count", 4}, {"countAll", 5}, {"range", 4}, {"delta", 7}, {"step", -2}, {"diff", 2},
                  {"diffperc", 200}, {"logmin", 1}, {"changeCount", 3}, {"distinctCount", 4}, {"p5", 1}, {"p95", 5}, {"allIsZero", 0}, {"allIsNull", 0}})
             row("gaps", gaps, id, expected);
-        for (const auto &[id, expected] : std::initializer_list<std::pair<const char *, double>>{
-                 {"last", none}, {"min", none}, {"sum", none}, {"mean", none}, {"count", 0}, {"allIsNull", 1}, {"allIsZero", 0}, {"step", none}, {"p50", none}, {"median", none}})
+        for (const auto &[id, expected] : std::initializer_list<std::pair<const char *, double>>{{"last", none},
+                                                                                                 {"min", none},
+                                                                                                 {"sum", 0},
+                                                                                                 {"mean", none},
+                                                                                                 {"count", 0},
+                                                                                                 {"allIsNull", 1},
+                                                                                                 {"allIsZero", 0},
+                                                                                                 {"step", none},
+                                                                                                 {"p50", none},
+                                                                                                 {"median", none}})
             row("empty", {}, id, expected);
         for (const auto &[id, expected] : std::initializer_list<std::pair<const char *, double>>{
                  {"last", none}, {"lastNotNull", 4}, {"first", none}, {"firstNotNull", 4}, {"step", none}, {"count", 1}, {"diff", 0}, {"stdDev", 0}})
             row("one", {null, 4, null}, id, expected);
         for (const auto &[id, expected] : std::initializer_list<std::pair<const char *, double>>{
-                 {"sum", 15}, {"mean", 3.75}, {"min", 1}, {"max", 7}, {"lastNotNull", 2}, {"count", 4}})
+                 {"sum", 15}, {"mean", 3.75}, {"min", 1}, {"max", 7}, {"lastNotNull", 2}, {"count", 5}})
             row("NaN", {5, 1, 7, none, 2}, id, expected);
-        for (const auto &[id, expected] : std::initializer_list<std::pair<const char *, double>>{
-                 {"allIsZero", 1}, {"diffperc", none}, {"logmin", none}, {"distinctCount", 1}, {"step", 0}})
+        for (const auto &[id, expected] :
+             std::initializer_list<std::pair<const char *, double>>{{"allIsZero", 1}, {"logmin", none}, {"distinctCount", 1}, {"step", 0}})
             row("zeros", {0, 0}, id, expected);
+        row("reset", {10, 20, 2, 8, 15}, "delta", 25);
+        row("NaN", {9, none, 1, 5}, "median", 5);
         row("nulls", {null, null}, "sum", 0);
         row("nulls", {null, null}, "mean", none);
         row("unknown", gaps, "nonsense", none);

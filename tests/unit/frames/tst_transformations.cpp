@@ -287,10 +287,76 @@ private Q_SLOTS:
         QCOMPARE(disk.labels, std::optional(Labels{{"Host", "a"}}));
     }
 
+    void stepsOfTheApplication_data()
+    {
+        QTest::addColumn<QByteArray>("steps");
+        QTest::addColumn<QByteArray>("names");
+        QTest::addColumn<QByteArray>("lastValues"); // of the last frame
+        const auto row = [](const char *name, const char *steps, const char *names, const char *values) {
+            QTest::newRow(name) << QByteArray(steps) << QByteArray(names) << QByteArray(values);
+        };
+        row("pairs", R"({"id":"extractFields","options":{"source":"line","replace":true}})", R"(["at","who","late","n"])",
+            R"([["12:30",null],["a b",null],["",null],[null,"[5]"]])");
+        row("paths",
+            R"({"id":"extractFields","options":{"source":"line","replace":true,"format":"json","jsonPaths":[{"path":"n[0]","alias":"x"}]}})",
+            R"(["x"])", R"([["Not Found","5"]])");
+        row("delimiter", R"({"id":"extractFields","options":{"source":"tags","replace":true,"format":"delimiter"}})", R"(["p","q"])",
+            "[[1,null],[1,1]]");
+        row("long", R"({"id":"prepareTimeSeries","options":{"format":"long"}})", R"(["Time","v","dc","line","tags"])",
+            R"([[1,2],[8,7],["eu","eu"],)");
+        row("names of parts", R"({"id":"partitionByValues","options":{"fields":["tags"],"naming":{"asLabels":false,"withNames":true}}})",
+            R"(["tags=q Time","tags=q line","tags=q v eu"])", "[[1],");
+        row("parts of a renamed field",
+            R"({"id":"organize","options":{"excludeByName":{"line":true,"Time":true},"renameByName":{"v eu":"load"}}},{"id":"partitionByValues","options":{"fields":["tags"]}})",
+            "[\"load {dc=\\\"eu\\\", tags=\\\"q\\\"}\"]", "[[8]]");
+        row("other columns are labels", R"({"id":"rowsToFields","options":{"mappings":[{"fieldName":"line","handlerKey":"__ignore"}]}})",
+            R"(["p, q 2","q 1"])", "[[7],[8]]");
+        row("a table is not a trend", R"({"id":"timeSeriesTable"})", R"(["Time","line","tags","v eu"])", "[[2,1],");
+        row("the current name of a field is accepted too",
+            R"({"id":"organize","options":{"renameByName":{"none":"x"}}},{"id":"labelsToFields"},{"id":"organize","options":{"renameByName":{"v":"w"}}})",
+            R"(["Time","line","tags","w","dc"])", "[[2,1],");
+    }
+    void stepsOfTheApplication()
+    {
+        QFETCH(QByteArray, steps);
+        QFETCH(QByteArray, names);
+        QFETCH(QByteArray, lastValues);
+        Frame frame;
+        frame.fields = {{.name = "Time", .values = Column::times({2, 1})},
+                        {.name = "line", .values = Column::strings({"at=12:30&who='a b' late", R"({"n":[5]})"})},
+                        {.name = "tags", .values = Column::strings({"p, q", "q"})},
+                        {.name = "v", .labels = Labels{{"dc", "eu"}}, .values = Column::numbers({7, 8})}};
+        std::vector<Notice> notices;
+        const JsonDocument result = parsed(described(ran({frame}, "[" + steps.toStdString() + "]", notices)));
+        const JsonValue last = result.root().elements().back();
+        QCOMPARE(last["names"].json(), names.toStdString());
+        QCOMPARE(last["values"].json().substr(0, static_cast<std::size_t>(lastValues.size())), lastValues.toStdString());
+        QVERIFY(notices.empty());
+    }
+
+    void configFromData_collectsThresholdsAndReadsNumbersFromStrings()
+    {
+        Frame config;
+        config.refId = "config";
+        config.fields = {{.name = "alarm", .values = Column::numbers({9})},
+                         {.name = "threshold1", .values = Column::numbers({5})},
+                         {.name = "Max", .values = Column::strings({"12"})}};
+        std::vector<Notice> notices;
+        const Frames result =
+            ran({numbers(1, 1), config},
+                R"([{"id":"configFromData","options":{"mappings":[)"
+                R"({"fieldName":"alarm","handlerKey":"threshold1","handlerArguments":{"threshold":{"color":"purple"}}}]}}])",
+                notices);
+        QCOMPARE(result.at(0).fields[1].config.max, std::optional(12.0));
+        QCOMPARE(parsed(result[0].fields[1].config.extraJson).root()["thresholds"]["steps"].json(),
+                 std::string(R"([{"color":"red","value":5},{"color":"purple","value":9}])"));
+    }
+
     void reduce_keepsNumbersBesideTimes()
     {
         std::vector<Notice> notices;
-        const Frames result = ran({numbers(2, 1)}, R"([{"id":"reduce","options":{"reducers":["max"],"includeTimeField":true}}])", notices);
+        const Frames result =
+            ran({numbers(2, 1)}, R"([{"id":"reduce","options":{"reducers":["max"],"fields":{"id":"byRegexp","options":"/./"}}}])", notices);
         QCOMPARE(result[0].fields[1].values.numbers(), (std::vector<double>{1'000, 0}));
     }
 

@@ -47,7 +47,7 @@ private Q_SLOTS:
 
     void pie_coloursRowsApart()
     {
-        const PanelFixture panel(R"json({"type":"piechart","options":{"reduceOptions":{"values":true,"fields":"cpu"}}})json");
+        const PanelFixture panel(R"json({"type":"piechart","options":{"sort":"none","reduceOptions":{"values":true,"fields":"cpu"}}})json");
         const auto body = bodyOf<view::SlicesBody>(panel.view({table()}));
         QCOMPARE(body.items.size(), std::size_t(3));
         QCOMPARE(body.items[2].colour, std::string("series-3"));
@@ -66,6 +66,81 @@ private Q_SLOTS:
         QCOMPARE(body.orientation, std::string("horizontal"));
         QCOMPARE(*body.groupWidth, 0.5);
         QCOMPARE(body.axes.size(), std::size_t(1));
+    }
+
+    void pie_isSortedAndItsPercentagesHaveTheDecimalsOfTheField()
+    {
+        const PanelFixture panel(
+            R"({"type":"piechart","options":{"legend":{"values":["percent"]}},"fieldConfig":{"defaults":{"decimals":2}}})");
+        const auto body = bodyOf<view::SlicesBody>(panel.view({series("a", {1}), series("b", {2})}));
+        QCOMPARE(body.items[0].legend, (std::vector<std::string>{"66.67%"}));
+    }
+
+    void barchart_joinsSeriesOnTime()
+    {
+        const PanelFixture panel(R"({"type":"barchart"})");
+        const auto body = bodyOf<view::BarsBody>(panel.view({series("a", {1, 2}), series("b", {3}, 60'000, start + 60'000)}));
+        QCOMPARE(body.series.size(), std::size_t(2));
+        QCOMPARE(body.series[1].name, std::string("b"));
+        QCOMPARE(body.series[1].texts, (std::vector<std::string>{"", "3"}));
+    }
+
+    void heatmap_showsTheBucketsOfNativeHistograms()
+    {
+        Frame frame;
+        frame.meta.type = "heatmap-cells";
+        frame.fields = {field("xMax", Column::times({start, start, start + 1000})), field("yMin", numbers({1, 2, 2})),
+                        field("yMax", numbers({2, 4, 4})), field("count", numbers({7, 8, 9})), field("yLayout", numbers({0, 0, 0}))};
+        const auto body = bodyOf<view::HeatmapBody>(PanelFixture(R"({"type":"heatmap"})").view({frame}));
+        QCOMPARE(body.y.size(), std::size_t(2));
+        QCOMPARE(body.y[1].text, std::string("4"));
+        QCOMPARE(body.cells[0], 7.0);
+        QCOMPARE(body.cells[3], 9.0);
+    }
+
+    void stateTimeline_mergesNumbersByTheirThresholds()
+    {
+        const auto body = bodyOf<view::SpansBody>(PanelFixture(R"({"type":"state-timeline"})").view({series("a", {1, 2, 90, 95})}));
+        QCOMPARE(body.rows[0].spans.size(), std::size_t(2));
+        QCOMPARE(body.rows[0].spans[1].text, std::string("80+"));
+    }
+
+    void timeseries_fillsGapsWithANumberThatNoValueNames()
+    {
+        const PanelFixture panel(
+            R"({"options":{"legend":{"calcs":["last"]}},"fieldConfig":{"defaults":{"noValue":"0","unit":"percent"}}})");
+        const auto body = bodyOf<view::TimeSeriesBody>(panel.view({series("a", {4, none}, 900'000)}));
+        QCOMPARE(body.series[0].values, (view::Numbers{4, 0, 0, 0}));
+        QCOMPARE(body.series[0].legend, (std::vector<std::string>{"0%"}));
+    }
+
+    void unknownValues_areNamedInANotice_data()
+    {
+        QTest::addColumn<QByteArray>("fields");
+        QTest::addColumn<QByteArray>("notice");
+        const auto row = [](const char *fields, const char *notice) { QTest::newRow(notice) << QByteArray(fields) << QByteArray(notice); };
+        row(R"("options":{"reduceOptions":{"calcs":["average"]}})", R"(reduceOptions.calcs is "average", expected a calculation)");
+        row(R"("options":{"textMode":7})", R"(textMode is "7", expected one of auto, value)");
+        row(R"("fieldConfig":{"defaults":{"thresholds":{"mode":"relative"}}})", R"(thresholds.mode is "relative")");
+        row(R"("fieldConfig":{"defaults":{"mappings":[{"type":"special","options":{"match":"zero"}}]}})", R"(match is "zero")");
+        row(R"("fieldConfig":{"defaults":{"mappings":[{"type":"regex","options":{"pattern":"*"}}]}})", "pattern: regular expression");
+        row(R"("fieldConfig":{"overrides":[{"matcher":{"id":"byMood"}}]})", R"(matcher.id is "byMood")");
+        row(R"("fieldConfig":{"overrides":[{"matcher":{"id":"byValue","options":{"op":"about"}}}]})", R"(op is "about")");
+        row(R"("fieldConfig":{"overrides":[{"properties":[{"id":"color","value":{"mode":"rainbow"}}]}]})", R"(color.mode is "rainbow")");
+        row(R"("transformations":[{"id":"joinByField","options":{"mode":"left"}}])", R"(mode is "left", expected one of outer)");
+        row(R"("transformations":[{"id":"reduce","options":{"reducers":["max","top"]}}])", R"(reducers is "top")");
+        row(R"("transformations":[{"id":"limit","options":{"limitField":"few"}}])", R"(limitField is "few", expected a number)");
+        row(R"("transformations":[{"id":"noop","filter":{"id":"bySize","options":"A"}}])", R"(filter.id is "bySize")");
+        row(R"("transformations":[{"id":"formatTime","options":{"timezone":"Mars/Olympus"}}])", "Mars/Olympus");
+    }
+    void unknownValues_areNamedInANotice()
+    {
+        QFETCH(QByteArray, fields);
+        QFETCH(QByteArray, notice);
+        const PanelView view = PanelFixture(R"({"type":"stat",)" + fields.toStdString() + "}").view({series("a", {1})});
+        QCOMPARE(view.count, std::size_t(1));
+        QCOMPARE(view.notices.size(), std::size_t(1));
+        QVERIFY2(view.notices[0].text.find(notice.toStdString()) != std::string::npos, view.notices[0].text.c_str());
     }
 
     void histogram_counts()

@@ -8,8 +8,8 @@ const clamp = (decimals: number) => Math.min(Math.max(0, Math.trunc(decimals)), 
 /** Decimals that show a value with about three figures; none for a whole number. */
 export function decimalsFor(value: number): number {
   if (!Number.isFinite(value) || Math.trunc(value) === value) return 0
-  const decimals = 1 - Math.floor(Math.log10(Math.abs(value)))
-  return Math.max(0, Math.abs(value) * 10 ** decimals > 2.25 ? decimals + 1 : decimals)
+  const decimals = 1 - Math.floor(Math.log(Math.abs(value)) / Math.LN10)
+  return Math.max(0, Math.abs(value) / 10 ** -decimals > 2.25 ? decimals + 1 : decimals)
 }
 
 export const plainText = (value: number): string => (Number.isFinite(value) ? (value === 0 ? '0' : String(value)) : notFinite(value))
@@ -27,18 +27,9 @@ export function fixedText(value: number, decimals?: number | null): string {
   return `${point < 0 ? `${text}.` : text}${'0'.repeat(Math.max(0, places - have))}`
 }
 
-const trimmed = (text: string) => (text.includes('.') ? text.replace(/0+$/, '').replace(/\.$/, '') : text)
-
-/** Thousands apart; at most three decimals unless asked for. */
-export function groupedText(value: number, decimals?: number | null): string {
-  if (!Number.isFinite(value)) return notFinite(value)
-  let digits = fixedText(Math.abs(value), decimals ?? 3)
-  if (digits.includes('e')) digits = BigInt(Math.abs(value)).toString()
-  digits = trimmed(digits)
-  const [whole = '', rest] = digits.split('.')
-  const sign = value < 0 && digits !== '0' ? '-' : ''
-  return `${sign}${whole.replace(/\B(?=(\d{3})+$)/g, ',')}${rest ? `.${rest}` : ''}`
-}
+/** Thousands apart; at most three decimals unless asked for, and at least `least`. */
+export const groupedText = (value: number, decimals?: number | null, least = 0): string =>
+  (value === 0 ? 0 : value).toLocaleString('en-US', { minimumFractionDigits: clamp(least), maximumFractionDigits: clamp(decimals ?? 3) })
 
 export const scientificText = (value: number, decimals?: number | null): string =>
   (Number.isFinite(value) ? value.toExponential(absent(decimals) ? undefined : clamp(decimals)) : notFinite(value))

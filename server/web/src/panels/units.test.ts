@@ -20,9 +20,11 @@ function unitOf(id: string, decimals: number | null): Unit {
   if (form === 'suffix') return { id, kernel: 'fixed', suffix: ` ${argument}`, decimals }
   if (form === 'prefix') return { id, kernel: 'fixed', prefix: argument, decimals }
   if (form === 'count') return { id, kernel: 'count', suffix: ` ${argument}`, decimals }
+  const [, financial, symbol, side] = id.split(':')
+  if (financial === 'financial') return { id, kernel: 'financial', [side === 'suffix' ? 'suffix' : 'prefix']: symbol, decimals }
   if (form === 'currency') return { id, kernel: 'currency', prefix: argument, decimals }
   if (form === 'bool') return { id, kernel: 'bool', decimals }
-  const step = ladders.si.names.findIndex((name) => name !== '' && argument.length > name.length && argument.startsWith(name))
+  const step = ladders.si.names.findIndex((name) => name !== '' && argument.startsWith(name))
   return { id, kernel: 'si', suffix: step < 0 ? argument : argument.slice(ladders.si.names[step]!.length), scale: step < 0 ? 1 : 1000 ** (step - ladders.si.base), decimals }
 }
 
@@ -44,7 +46,7 @@ test('formatNumber writes every vector that the engine is held to', () => {
 
 test('timeRungs are those of the table', () => {
   for (const unit of units.filter((one) => one.kernel === 'time' && one.rungs)) {
-    const own = timeRungs[unit.id] ?? ['ns', 'µs', 'ms', 's', 'min', 'hour', 'day', 'week', 'year']
+    const own = timeRungs[unit.id] ?? ['ns', 'µs', 'ms', 's', 'min', 'hour', 'day', 'week', 'yearS']
     expect(own, unit.id).toEqual(unit.rungs)
   }
 })

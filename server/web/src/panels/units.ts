@@ -9,16 +9,16 @@ import { fixedText, groupedText, hexText, plainText, scientificText } from './nu
 export type Unit = Omit<SentUnit, 'decimals'> & { decimals?: number | null }
 
 type Ladder = { factor: number; lead: string; base: number; names: string[] }
-type Rung = { ns: number; one: string; many: string }
+type Rung = { ns: number; from?: number; one: string; many: string }
 const ladderOf: Record<string, Ladder | undefined> = ladders
 const rungOf: Record<string, Rung | undefined> = rungs
 
 /** Rungs of the time units that do not use all of them; a test holds them equal to resources/units.json. */
 export const timeRungs: Record<string, string[]> = {
-  ns: ['ns', 'µs', 'ms', 's', 'min', 'hour', 'day'], 'µs': ['µs', 'ms', 's', 'min', 'hour', 'day'], us: ['µs', 'ms', 's', 'min', 'hour', 'day'], ms: ['ms', 's', 'min', 'hour', 'day', 'year'],
-  m: ['min', 'hour', 'day', 'week', 'year'], h: ['hour', 'day', 'week', 'year'], d: ['day', 'week', 'year'],
+  ns: ['ns', 'µs', 'ms', 's', 'min', 'hour', 'day'], 'µs': ['µs', 'ms', 's'], us: ['µs', 'ms', 's', 'min', 'hour', 'day'], ms: ['ms', 's', 'min', 'hour', 'day', 'year'],
+  m: ['m', 'hour', 'day', 'week', 'yearM'], h: ['h', 'day', 'week', 'year'], d: ['day', 'week', 'year'],
 }
-const allRungs = ['ns', 'µs', 'ms', 's', 'min', 'hour', 'day', 'week', 'year']
+const allRungs = ['ns', 'µs', 'ms', 's', 'min', 'hour', 'day', 'week', 'yearS']
 
 /** A number in pieces, so that a figure can show its unit smaller. */
 export type Formatted = { prefix: string; text: string; suffix: string }
@@ -39,12 +39,12 @@ const asCurrency = (value: number, unit: Unit): Formatted =>
 
 function rungFor(value: number, unit: Unit, scale: number): Rung {
   const own = (timeRungs[unit.id] ?? allRungs).map((name) => rungOf[name]!)
-  const fits = value === 0 ? (rung: Rung) => rung.ns <= scale : (rung: Rung) => Math.abs(value) >= rung.ns / scale
-  return own.findLast(fits) ?? own[0]!
+  return own.findLast((rung) => Math.abs(value) >= (rung.from ?? rung.ns) / scale) ?? own[0]!
 }
 
 function asTime(value: number, unit: Unit): Formatted {
-  if (!Number.isFinite(value)) return plain(fixedText(value))
+  if (Number.isNaN(value)) return plain('NaN')
+  if (value === 0 && !timeRungs[unit.id]) return plain('0', ' s')
   const scale = unit.scale ?? 1
   const rung = rungFor(value, unit, scale)
   const scaled = rung.ns < scale ? value * (scale / rung.ns) : value / (rung.ns / scale)
@@ -62,7 +62,7 @@ const words: Record<string, [string, string]> = { bool: ['True', 'False'], bool_
 
 function asBoolean(value: number, unit: Unit): string {
   const own = unit.id.startsWith('bool:') ? unit.id.slice(5).split('/') : words[unit.id] ?? words['bool']!
-  return own[value ? 0 : 1] ?? ''
+  return own[value ? 0 : 1] ?? '-'
 }
 
 function byKernel(value: number, unit: Unit, context: FormatContext): Formatted {
@@ -73,9 +73,10 @@ function byKernel(value: number, unit: Unit, context: FormatContext): Formatted 
     case 'currency': return asCurrency(value, unit)
     case 'datetime': case 'fromnow': return plain(Number.isFinite(value) && Math.abs(value) <= 8.64e15 ? dateTimeText(value, context.zone) : plainText(value))
     case 'locale': return plain(groupedText(value, unit.decimals))
+    case 'financial': return { prefix: unit.prefix ?? '', text: groupedText(value, unit.decimals ?? 1, unit.decimals ?? 0), suffix: unit.suffix ?? '' }
     case 'sci': return plain(scientificText(value, unit.decimals))
     case 'hex': return plain(hexText(value, unit.decimals, unit.prefix ?? ''))
-    case 'text': return plain(plainText(value))
+    case 'text': return plain(String(value))
     case 'bool': return plain(asBoolean(value, unit))
     default: {
       const ladder = ladderOf[unit.kernel]

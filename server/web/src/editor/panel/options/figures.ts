@@ -128,7 +128,7 @@ export const FIGURES: Record<string, Section[]> = {
       msg('option.display'),
       options(
         choice('pieType', msg('explore.style'), { pie: msg('option.pie'), donut: msg('option.donut') }),
-        choice('sort', msg('query.order'), SORT_ORDERS),
+        choice('sort', msg('query.order'), SORT_ORDERS, { usual: 'desc' }),
         several('displayLabels', msg('query.labels'), {
           alternatives: worded({ name: msg('query.name'), value: msg('query.value'), percent: msg('option.percentage') }),
         }),

@@ -88,15 +88,15 @@ const operand = (path: string, label: PlainId): Setting =>
     ...OF_FIELDS,
     shape: { read: (stored) => valueAt(stored, 'matcher.options') ?? valueAt(stored, 'fixed') ?? stored, write: (shown) => shown },
   })
-const running = (path: string): Setting[] =>
+const running = (path: string, usual: string): Setting[] =>
   under(path, [
     field('field'),
-    choice('reducer', msg('option.calculation'), {
-      mean: msg('option.mean'),
-      sum: msg('option.total'),
-      stdDev: msg('option.standardDeviation'),
-      variance: msg('option.variance'),
-    }),
+    choice(
+      'reducer',
+      msg('option.calculation'),
+      { mean: msg('option.mean'), sum: msg('option.total'), stdDev: msg('option.standardDeviation'), variance: msg('option.variance') },
+      { usual },
+    ),
   ])
 
 const CALCULATE = [
@@ -125,13 +125,13 @@ const CALCULATE = [
   ),
   ...onlyWhen(
     ['mode', 'unary'],
-    [choice('unary.operator', msg('query.function'), verbatim('abs exp ln floor ceil round')), field('unary.fieldName')],
+    [choice('unary.operator', msg('query.function'), verbatim('abs exp ln floor ceil round percent')), field('unary.fieldName')],
   ),
-  ...onlyWhen(['mode', 'cumulativeFunctions'], running('cumulative')),
+  ...onlyWhen(['mode', 'cumulativeFunctions'], running('cumulative', 'sum')),
   ...onlyWhen(
     ['mode', 'windowFunctions'],
     [
-      ...running('window'),
+      ...running('window', 'mean'),
       numeric('window.windowSize', msg('option.size'), { usual: 0.1 }),
       choice('window.windowSizeMode', msg('option.sizeIn'), { percentage: msg('option.shareOfAll'), fixed: msg('option.rows') }),
       choice('window.windowAlignment', msg('option.alignment'), { trailing: msg('option.trailing'), centered: msg('option.centre') }),
