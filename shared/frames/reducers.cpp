@@ -216,7 +216,7 @@ std::optional<double> Reduction::fromTotals(std::string_view id) const
     if (id == "delta")
         return totals.delta;
     if (id == "step")
-        return totals.count > 1 ? std::optional(totals.step) : std::nullopt;
+        return totals.count > 1 && totals.step < INFINITY ? std::optional(totals.step) : std::nullopt;
     if (id == "logmin")
         return totals.hasLogmin ? std::optional(totals.logmin) : std::nullopt;
     if (id == "variance")
@@ -351,7 +351,7 @@ std::string Reduction::listed(bool unique) const
     std::string text;
     for (std::size_t row = 0; row < m_column.size() && text.size() < longest; ++row) {
         std::string one = textOfValue(at(row));
-        if (unique && !seen.insert(one).second)
+        if (unique && !seen.insert(m_column.isNull(row) ? std::string(1, '\0') : one).second)
             continue;
         text += (row > 0 ? ", " : "") + one;
     }

@@ -96,7 +96,7 @@ std::vector<LabelGroup> labelGroups(const std::vector<const Field *> &fields, co
 
 Result<Frames> joinedOnLabels(const std::vector<const Field *> &fields, const std::string &valueLabel, const std::vector<std::string> &join)
 {
-    std::vector<LabelGroup> groups = labelGroups(fields, valueLabel, join);
+    const std::vector<LabelGroup> groups = labelGroups(fields, valueLabel, join);
     std::vector<const Field *> rows;
     for (const LabelGroup &group : groups)
         rows.insert(rows.end(), group.height, group.first);
@@ -113,9 +113,11 @@ Result<Frames> joinedOnLabels(const std::vector<const Field *> &fields, const st
         if (const auto fits = checkSize(rows.size(), result.fields.size() + 1); !fits)
             return tl::unexpected(fits.error());
         std::vector<SourceCell> cells;
-        for (LabelGroup &group : groups) {
-            group.cells[name].resize(group.height);
-            std::ranges::copy(group.cells.extract(name).mapped(), std::back_inserter(cells));
+        for (const LabelGroup &group : groups) {
+            const std::size_t end = cells.size() + group.height;
+            if (const auto own = group.cells.find(name); own != group.cells.end())
+                cells.insert(cells.end(), own->second.begin(), own->second.end());
+            cells.resize(end);
         }
         result.fields.push_back(plainField(name, gatheredColumn(cells, field->type())));
     }

@@ -71,7 +71,7 @@ def test_a_line_breaks_where_points_are_too_far_apart(view):
 def test_a_table_has_footers_by_field_and_pills(view):
     custom = {"footer": {"reducers": ["sum", "countAll"]}, "cellOptions": {"type": "pill"}}
     table = view("table", "site,load s,1 n,2", fieldConfig={"defaults": {"custom": custom}})["table"]
-    assert [cell["t"] for cell in table["footer"]] == ["Count: 2", "Total: 3, Count: 2"]
+    assert [cell["t"] for cell in table["footer"]] == ["Count: 2", "Total: 3"]
     assert table["columns"][0]["cell"] == "color-background-solid"
 
 

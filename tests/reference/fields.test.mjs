@@ -131,6 +131,8 @@ test('a stat chooses the same values', async () => {
     { fields: 'city' },
   ]
   for (const choice of choices) await compareStats({ calcs: ['lastNotNull'], ...choice }, [], [table])
+  const renamed = { refId: 'A', fields: [table.fields[0], numbers('rain', [3, 4], { config: { displayName: 'Rain' } })] }
+  await compareStats({ calcs: [], values: true }, [], [renamed])
   const frames = ['a', 'b'].map((room) => series('A', room, numbers('heat', [1, 2])))
   await compareStats({ calcs: [], values: true }, [], frames)
 })

@@ -24,12 +24,15 @@ const CUSTOM = [
 const FINANCIAL = ['currency:financial:£', 'currency:financial:kr:suffix']
 const DATES = ['time:dddd, Do MMMM YYYY kk:mm:ss.SS', 'time:GGGG-[W]WW-E gggg wo dd d Qo DDD']
 
+/** Which space stands before AM depends on the ICU of Node. */
+const spaced = (text) => text.replaceAll('\u202f', ' ')
+
 /** Where we differ on purpose: see docs/differences-from-grafana.md. */
 function differsOnPurpose(unit, value) {
   if (Number.isNaN(value)) return true
   if (!Number.isFinite(value))
     return unit !== 'string' && !/^-?∞(?!undefined)/.test(data.formattedValueToString(data.getValueFormat(unit)(value)))
-  if (/^(dateTime|time:)/.test(unit)) return value < 0 || value > 2.5e14 || /FromNow|Local/.test(unit)
+  if (/^(dateTime|time:)/.test(unit)) return value < 0 || value > 2.5e14 || /FromNow/.test(unit)
   if (/^(dt|clock)/.test(unit) && Math.abs(value) > 1e12) return true
   if (unit.startsWith('clock')) return value < 0
   return unit.startsWith('dtduration') && value !== 0 && Math.abs(value) < (unit === 'dtdurations' ? 0.001 : 1)
@@ -46,7 +49,7 @@ test('every unit writes numbers as Grafana does', async () => {
     const shown = tableOfNode((await preview({ type: 'table', ...queriesReturning(frames) })).view)
     for (const [column, { name, texts }] of tableOfGrafana({}, frames).entries())
       for (const [row, text] of texts.entries())
-        if (shown[column].texts[row] !== text && !differsOnPurpose(name, values[row]))
+        if (spaced(shown[column].texts[row]) !== spaced(text) && !differsOnPurpose(name, values[row]))
           wrong.push(`${values[row]} in ${name} with ${decimals} decimals: "${shown[column].texts[row]}", expected "${text}"`)
   }
   assert.deepEqual(wrong, [])
@@ -58,7 +61,7 @@ test('the shared vectors have the texts of Grafana', () => {
     const [unit, decimals, value] = vector
     if (unit === 'us' || differsOnPurpose(unit, Number(value))) return vector // "us" is ours, for µs
     const { prefix = '', text, suffix = '' } = data.getValueFormat(unit)(Number(value), decimals, undefined, 'utc')
-    return prefix + text + suffix === vector.slice(3).join('') ? vector : [unit, decimals, value, prefix, text, suffix]
+    return spaced(prefix + text + suffix) === spaced(vector.slice(3).join('')) ? vector : [unit, decimals, value, prefix, text, suffix]
   })
   if (process.env.MDASH_RECORD) {
     const lines = readFileSync(VECTORS, 'utf8').split(/,?\n/).slice(1)

@@ -158,7 +158,8 @@ std::string shownName(const PanelField &field, const std::string &frameName, con
     if (field.options.displayName.empty())
         return field.name;
     const Scope scope = fieldScope(context.scope, field.field, field.name, frameName);
-    return interpolate(field.options.displayName, scope, "text");
+    const std::string name = interpolate(field.options.displayName, scope, "text");
+    return name.empty() ? field.name : name;
 }
 
 } // namespace

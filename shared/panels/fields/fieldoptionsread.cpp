@@ -10,6 +10,7 @@
 namespace mdash {
 namespace {
 
+constexpr const char *noStepColour = "#808080";
 constexpr double lowest = -std::numeric_limits<double>::infinity();
 
 /// The links of @p json before @p present; none if it is not an array.
@@ -26,6 +27,8 @@ std::vector<LinkTemplate> readLinks(const JsonValue &json, const std::vector<Lin
 
 void readColour(ColourMode &colour, const JsonValue &json)
 {
+    if (json.isNull()) // an override removes the defaults' colour
+        colour.id = "thresholds";
     if (json["mode"].isString())
         colour.id = json["mode"].string();
     if (json["fixedColor"].isString())
@@ -73,11 +76,11 @@ Thresholds readThresholds(const JsonValue &json)
     thresholds.percentage = json["mode"].string() == "percentage";
     for (const JsonValue &step : json["steps"].elements())
         thresholds.steps.push_back(
-            {stepValue(step["value"]), colourNamed(step["color"].string("green")), std::string(step["valueExpr"].string())});
+            {stepValue(step["value"]), colourNamed(step["color"].string(noStepColour)), std::string(step["valueExpr"].string())});
     if (!json["steps"].exists())
         thresholds.steps = {{lowest, "green"}, {80, "red"}};
     else if (thresholds.steps.empty())
-        thresholds.steps = {{lowest, "green"}};
+        thresholds.steps = {{lowest, noStepColour}};
     thresholds.steps.front().from = lowest;
     return thresholds;
 }
@@ -122,7 +125,7 @@ void setFieldOption(FieldOptions &options, std::string_view id, const JsonValue 
     else if (id == "color")
         readColour(options.colour, value);
     else if (id == "thresholds")
-        options.thresholds = readThresholds(value);
+        options.thresholds = value.isNull() ? Thresholds{false, {{lowest, noStepColour}}} : readThresholds(value);
     else if (id == "mappings")
         options.mappings = value.isArray() ? ValueMappings::read(value).followedBy(options.mappings) : ValueMappings();
     else if (id == "links")
@@ -138,7 +141,7 @@ FieldOptions readFieldDefaults(const JsonValue &defaults, const FieldDefaults &f
     options.thresholds = readThresholds(JsonValue());
     options.custom = CustomOptions(defaults["custom"]);
     for (const auto &[id, value] : defaults.members()) {
-        if (id != "custom")
+        if (id != "custom" && !value.isNull())
             setFieldOption(options, id, value);
     }
     return options;

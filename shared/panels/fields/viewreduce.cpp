@@ -48,6 +48,8 @@ std::string rowName(const PanelFrame &frame, const PanelField &field, const std:
         const RowMacros macros{frame, field, row, std::nullopt};
         return replacedForRow(field.options.displayName, macros, context);
     }
+    if (!field.field.config.displayName.empty())
+        return field.field.config.displayName;
     std::string name;
     std::size_t otherNumbers = 0;
     for (const PanelField &other : frame.fields) {

@@ -99,7 +99,7 @@ void upgradeMappings(JsonTree &panel)
         if (!override["properties"].isArray())
             continue;
         for (JsonTree &property : override.at("properties").writableElements()) {
-            if (property["id"].text() == "mappings")
+            if (property["id"].text() == "mappings" && property["value"].isArray())
                 property.set("value", upgradedMappings(property["value"]));
         }
     }

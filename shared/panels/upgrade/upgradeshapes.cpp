@@ -56,12 +56,8 @@ void upgradeThresholds(JsonTree &panel)
         }
         if (!thresholds["steps"].isArray())
             return;
-        bool first = true;
-        for (JsonTree &step : thresholds.at("steps").writableElements()) {
-            if (first || !step["value"].number())
-                step.set("value", JsonTree());
-            first = false;
-        }
+        if (auto &steps = thresholds.at("steps").writableElements(); !steps.empty())
+            steps.front().set("value", JsonTree());
     });
 }
 

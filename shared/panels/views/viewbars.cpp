@@ -84,12 +84,13 @@ Frames plainFrames(const PanelFrames &frames)
 /// Several frames over time as one; nothing if there is only one, or the first has no times.
 Result<std::optional<PanelFrame>> barsJoinedOnTime(const PanelFrames &frames, const PanelFrame &first)
 {
-    if (frames.size() < 2 || !first.first(FieldType::Time))
+    const PanelField *key = first.first(FieldType::Time);
+    if (frames.size() < 2 || !key)
         return std::nullopt;
     const auto joined = joinedFrames(plainFrames(frames), {}, "outer");
     if (!joined)
         return tl::unexpected(joined.error());
-    PanelFrame result{{}, first.refId, {}, {*first.first(FieldType::Time)}};
+    PanelFrame result{{}, first.refId, {}, {*key}};
     for (const PanelFrame &frame : frames) {
         if (const PanelField *time = frame.first(FieldType::Time))
             std::ranges::copy_if(frame.fields, std::back_inserter(result.fields),
