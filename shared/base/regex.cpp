@@ -1,10 +1,12 @@
 #include "base/regex.h"
 
+#include "base/regexwatch.h"
+
 #define PCRE2_CODE_UNIT_WIDTH 8
 #include <pcre2.h>
 
 #include <array>
-#include <atomic>
+#include <ctime>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -12,8 +14,8 @@ namespace mdash {
 namespace {
 
 constexpr std::uint32_t quickLimit = 10'000;
-constexpr std::uint32_t matchLimit = 1'000'000;
-constexpr int mostCostly = 10;
+constexpr std::uint32_t matchLimit = 10'000'000;
+constexpr std::size_t longestQuickSubject = 1024;
 constexpr std::uint32_t heapLimitKiB = 16 * 1024;
 constexpr std::size_t longestPattern = 64 * 1024;
 
@@ -40,14 +42,48 @@ MatchLimits limitsOf(std::uint32_t steps)
     return limits;
 }
 
+RegexWatch::Micros threadTime()
+{
+    timespec used{};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+    return std::chrono::seconds(used.tv_sec) + RegexWatch::Micros(used.tv_nsec / 1'000);
+}
+
+/// Ends a match that has used up its processor time.
+struct MatchDeadline
+{
+    RegexWatch::Micros budget;
+    RegexWatch::Micros begin = threadTime();
+    std::chrono::steady_clock::time_point earliest = std::chrono::steady_clock::now() + budget; // this clock is cheaper to read
+
+    static int check(pcre2_callout_block *, void *self)
+    {
+        const auto &deadline = *static_cast<const MatchDeadline *>(self);
+        const bool isOver = std::chrono::steady_clock::now() >= deadline.earliest && threadTime() - deadline.begin >= deadline.budget;
+        return isOver ? PCRE2_ERROR_MATCHLIMIT : 0;
+    }
+};
+
+/// Calls @p match with the full step limit, and charges its time to @p watch, which may be null.
+template<class Match>
+int matchTimed(RegexWatch *watch, const Match &match)
+{
+    MatchDeadline deadline{watch ? watch->remaining() : RegexWatch::defaultBudget};
+    const MatchLimits limits = limitsOf(matchLimit);
+    pcre2_set_callout(limits.get(), &MatchDeadline::check, &deadline);
+    const int found = match(limits);
+    if (watch)
+        watch->spend(threadTime() - deadline.begin);
+    return found;
+}
+
 } // namespace
 
 struct Regex::Compiled
 {
     std::unique_ptr<pcre2_code, decltype(&pcre2_code_free)> code{nullptr, &pcre2_code_free};
     MatchLimits quick = limitsOf(quickLimit);
-    MatchLimits patient = limitsOf(matchLimit);
-    mutable std::atomic<int> costly = 0; // subjects that took more than the quick limit
+    std::string pattern;
 };
 
 Result<Regex> Regex::compile(std::string_view pattern, std::string_view flags)
@@ -58,8 +94,14 @@ Result<Regex> Regex::compile(std::string_view pattern, std::string_view flags)
     int error = 0;
     PCRE2_SIZE offset = 0;
     auto compiled = std::make_shared<Compiled>();
-    compiled->code.reset(pcre2_compile(reinterpret_cast<PCRE2_SPTR>(pattern.data()), pattern.size(), optionsOf(flags),
-                                       &error, &offset, nullptr));
+    compiled->pattern = pattern;
+    // PCRE2 counts steps again at each starting position; the callout checks the time there. The second form is for what has to
+    // come first, such as (*UCP), and for the position of an error.
+    for (const std::string &source : {"(?C)" + compiled->pattern, compiled->pattern}) {
+        if (!compiled->code)
+            compiled->code.reset(
+                pcre2_compile(reinterpret_cast<PCRE2_SPTR>(source.data()), source.size(), optionsOf(flags), &error, &offset, nullptr));
+    }
     if (!compiled->code) {
         std::array<PCRE2_UCHAR, 256> message{};
         pcre2_get_error_message(error, message.data(), message.size());
@@ -83,19 +125,21 @@ Result<Regex> Regex::fromDashboard(std::string_view text)
 std::optional<RegexMatch> Regex::match(std::string_view subject, std::size_t from) const
 {
     const MatchData data(pcre2_match_data_create_from_pattern(m_compiled->code.get(), nullptr), &pcre2_match_data_free);
-    if (!data || from > subject.size())
+    RegexWatch *const watch = RegexWatch::current();
+    if (!data || from > subject.size() || (watch && watch->hasFailed()))
         return std::nullopt;
     const char *text = subject.data() ? subject.data() : "";
     const auto matchWithin = [&](const MatchLimits &limits) {
         return pcre2_match(m_compiled->code.get(), reinterpret_cast<PCRE2_SPTR>(text), subject.size(), from, 0, data.get(),
                            limits.get());
     };
-    int found = matchWithin(m_compiled->quick);
-    if (found == PCRE2_ERROR_MATCHLIMIT && m_compiled->costly < mostCostly) {
-        ++m_compiled->costly;
-        found = matchWithin(m_compiled->patient);
-    }
-    if (found <= 0) // no match, or a limit was reached
+    const auto isOverLimit = [](int code) { return code < PCRE2_ERROR_NOMATCH; };
+    int found = subject.size() - from > longestQuickSubject ? PCRE2_ERROR_MATCHLIMIT : matchWithin(m_compiled->quick);
+    if (isOverLimit(found))
+        found = matchTimed(watch, matchWithin);
+    if (isOverLimit(found) && watch)
+        watch->report(regexLimitError(m_compiled->pattern));
+    if (found <= 0)
         return std::nullopt;
     const PCRE2_SIZE *bounds = pcre2_get_ovector_pointer(data.get());
     RegexMatch match{.groups = {}, .begin = bounds[0], .end = std::max(bounds[0], bounds[1])};

@@ -24,9 +24,9 @@ struct RegexMatch
     }
 };
 
-/// A regular expression that a person wrote, in the syntax that browsers use as far as PCRE2 agrees with it. Matching
-/// costs at most 10^6 steps and 16 MiB, and 10^4 steps once 10 subjects took more than that, since a table has thousands of
-/// cells: what would cost more does not match. Copies share the compiled form; any thread.
+/// A regular expression that Grafana runs in the browser: JavaScript's syntax, as far as PCRE2 agrees with it. One match may take
+/// 10^7 steps from each starting position, 16 MiB, and the time that the thread's RegexWatch has left. Beyond that it reports "no match"
+/// here and an error to the watch, so run users' patterns under one. Copies share the compiled form; any thread.
 class Regex
 {
 public:

@@ -3,6 +3,7 @@
 #include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/regex.h"
+#include "base/regexwatch.h"
 #include "panels/variables/variablechoice.h"
 
 namespace mdash {
@@ -22,7 +23,9 @@ std::optional<bool> variableFits(const ShowRule::Test &test, const Scope &scope)
     const auto pattern = Regex::compile(test.value);
     if (!pattern)
         return std::nullopt;
-    return std::ranges::any_of(values, [&pattern](const std::string &value) { return pattern->matches(value); });
+    RegexWatch watch(std::chrono::milliseconds(100)); // a dashboard has a rule for each panel
+    const bool fits = std::ranges::any_of(values, [&pattern](const std::string &value) { return pattern->matches(value); });
+    return watch.hasFailed() ? std::nullopt : std::optional(fits);
 }
 
 std::optional<bool> outcomeOfShowTest(const ShowRule::Test &test, const Scope &scope, Millis range, std::optional<bool> hasData)

@@ -91,5 +91,5 @@ def test_a_runaway_pattern_does_not_hold_a_worker_for_minutes(node):
     node.api()("POST", "/api/dashboards/db", json={"dashboard": {"uid": "runaway", "title": "Runaway", "panels": [panel]}})
     begun = time.monotonic()
     shown = node.api()("POST", "/api/dashboards/uid/runaway/view", json={"from": "now-1h", "to": "now"})
-    assert '"total":1000' in shown.text
+    assert '"regex.limit"' in shown.text and "^(a+)+$" in shown.text
     assert time.monotonic() - begun < 20

@@ -1,6 +1,7 @@
 #include "features/panels/panelrun.h"
 
 #include "api/framejson.h"
+#include "base/regexwatch.h"
 #include "features/queries/expressions/expressionengine.h"
 #include "features/queries/prometheus/promframes.h"
 #include "frames/fieldnames.h"
@@ -71,8 +72,14 @@ Frames asShown(const PanelPlan &plan, const std::string &refId, Frames frames)
 Frames afterSteps(Frames frames, const std::vector<JsonValue> &steps, const ViewContext &context)
 {
     std::vector<Notice> notices; // the panel that has the steps says them
-    return transformed(
+    RegexWatch watch;
+    frames = transformed(
         std::move(frames), steps, [&](std::string_view text) { return context.withValues(text); }, context.zone, notices);
+    if (watch.hasFailed()) {
+        frames.assign(1, Frame());
+        frames.front().meta.notices.push_back({"error", watch.result().error().detail.toStdString()});
+    }
+    return frames;
 }
 
 /// The results of other panels, for which their answers are taken out of @p answers.

@@ -1,6 +1,6 @@
 #include "features/selfmetrics/selfqueryevaluator.h"
 
-#include "base/regex.h"
+#include "base/goregex.h"
 #include "base/utf8.h"
 #include "features/selfmetrics/figures.h"
 #include "features/selfmetrics/selfqueryfunctions.h"
@@ -29,7 +29,7 @@ public:
     {
         Matcher made(matcher);
         if (matcher.operation.ends_with('~')) {
-            auto regex = Regex::compile("^(?:" + matcher.value + ")$", "s");
+            auto regex = GoRegex::compile("(?s)" + matcher.value, GoRegex::Extent::WholeSubject);
             if (!regex)
                 return tl::unexpected(regex.error());
             made.m_regex = std::move(*regex);
@@ -37,19 +37,19 @@ public:
         return made;
     }
 
-    [[nodiscard]] bool accepts(const Labels &labels) const
+    [[nodiscard]] Result<bool> accepts(const Labels &labels) const
     {
         const auto found = labels.find(m_matcher.label);
         const std::string_view value = found == labels.end() ? std::string_view{} : std::string_view(found->second);
-        const bool isMatch = m_regex ? m_regex->matches(value) : value == m_matcher.value;
-        return isMatch == (m_matcher.operation.front() == '=');
+        const Result<bool> outcome = m_regex ? m_regex->matches(value) : Result<bool>(value == m_matcher.value);
+        return outcome.map([this](bool isMatch) { return isMatch == (m_matcher.operation.front() == '='); });
     }
 
 private:
     explicit Matcher(SeriesMatcher matcher) : m_matcher(std::move(matcher)) {}
 
     SeriesMatcher m_matcher;
-    std::optional<Regex> m_regex;
+    std::optional<GoRegex> m_regex;
 };
 
 Result<std::vector<Matcher>> matchersOf(const SelfQueryNode &node)
@@ -343,8 +343,12 @@ Result<std::vector<StoredSeries>> selectSeries(const SelfQueryNode &node, const 
         if (isNew) {
             for (const Figure &figure : figures()) {
                 Labels labels = labelsOf(figure, sample.node);
-                const bool isNamed = node.name.empty() || figure.name == node.name;
-                if (!isNamed || !std::all_of(matchers->begin(), matchers->end(), [&](const Matcher &matcher) { return matcher.accepts(labels); }))
+                Result<bool> isWanted = node.name.empty() || figure.name == node.name;
+                for (auto matcher = matchers->begin(); matcher != matchers->end() && isWanted.value_or(false); ++matcher)
+                    isWanted = matcher->accepts(labels);
+                if (!isWanted)
+                    return tl::unexpected(isWanted.error());
+                if (!*isWanted)
                     continue;
                 entry->second.emplace_back(figure.id, series.size());
                 series.push_back({std::move(labels), {}, {}});

@@ -2,6 +2,7 @@
 
 #include "base/asciitext.h"
 #include "base/regex.h"
+#include "base/regexwatch.h"
 #include "base/utf8.h"
 #include "panels/queries/namedvalue.h"
 
@@ -189,11 +190,12 @@ Result<std::vector<VariableOption>> dataSourceOptions(const DataSourceList &sour
         filter = std::move(*compiled);
     }
     std::vector<VariableOption> options;
+    RegexWatch watch;
     for (const DataSourceEntry &entry : sources.ofType(type)) {
         if (!filter || filter->matches(entry.name))
             options.push_back({entry.name, entry.uid});
     }
-    return options;
+    return watch.result().map([&] { return std::move(options); });
 }
 
 Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> &values, std::string_view regex, int sort)
@@ -207,8 +209,11 @@ Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> 
         const auto compiled = Regex::fromDashboard(regex);
         if (!compiled)
             return tl::unexpected(compiled.error());
+        RegexWatch watch;
         for (const std::string &value : values)
             appendMatches(*compiled, optionOfValue(value), options);
+        if (watch.hasFailed())
+            return tl::unexpected(watch.result().error());
     }
     keepFirstOfEachValue(options);
     sortOptions(options, sort);

@@ -1,5 +1,6 @@
 #include "panels/views/view.h"
 
+#include "base/regexwatch.h"
 #include "frames/transformations.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/variables/builtins.h"
@@ -100,7 +101,7 @@ std::string oneOf(std::string_view value, std::initializer_list<std::string_view
     return std::string(std::ranges::find(known, value) == known.end() ? fallback : value);
 }
 
-PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewContext &context)
+static PanelView unwatchedPanelView(const PanelModel &panel, Frames frames, const ViewContext &context)
 {
     PanelView view = emptyView(panel, context);
     const PanelKind *kind = panelKindOf(panel.type);
@@ -134,6 +135,12 @@ PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewConte
                                {}}
             : view::PanelError{"panel.unsupported", "Panels of type " + panel.type + " cannot be drawn here" + ending, {}, {}};
     return view;
+}
+
+PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewContext &context)
+{
+    auto view = withRegexWatch([&] { return Result<PanelView>(unwatchedPanelView(panel, std::move(frames), context)); });
+    return view ? *std::move(view) : buildErrorView(panel, {"regex.limit", view.error().detail.toStdString(), {}, {}}, context);
 }
 
 PanelView buildErrorView(const PanelModel &panel, view::PanelError error, const ViewContext &context)

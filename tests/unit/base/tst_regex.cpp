@@ -1,9 +1,11 @@
 #include "base/regex.h"
 
-#include <QElapsedTimer>
+#include "base/regexwatch.h"
+
 #include <QTest>
 
 using namespace mdash;
+using namespace Qt::Literals::StringLiterals;
 
 static constexpr std::string_view runaway = "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa!"; // for ^(a+)+$
 
@@ -67,24 +69,38 @@ private Q_SLOTS:
         QCOMPARE(found->begin, std::size_t(1));
     }
 
-    void match_givesUpOnRunawayPatterns()
+    void match_reportsRunawayPatternsOnce()
     {
-        QElapsedTimer timer;
-        timer.start();
         const auto regex = Regex::compile("^(a+)+$");
-        QVERIFY(!regex->matches(runaway));
-        QVERIFY(timer.elapsed() < 2000);
+        {
+            RegexWatch watch;
+            for (int cell = 0; cell < 2'000; ++cell) // 2,000 times the limit would take minutes
+                QVERIFY(!regex->matches(runaway));
+            QVERIFY(watch.result().error().detail.contains(u"^(a+)+$"_s));
+        }
+        QVERIFY(regex->matches("aaaaaaaaaaaa"));
     }
 
-    void match_losesPatienceWithPatternsThatRunAwayOnEachCell()
+    void match_countsTheTimeOfAllStartingPositions()
     {
-        QElapsedTimer timer;
-        timer.start();
-        const auto regex = Regex::compile("^(a+)+$");
-        for (int cell = 0; cell < 2'000; ++cell)
-            QVERIFY(!regex->matches(runaway));
-        QVERIFY(timer.elapsed() < 20'000); // 2,000 times 10^6 steps take a minute
-        QVERIFY(regex->matches("aaaaaaaaaaaa"));
+        std::string subject;
+        for (int i = 0; i < 2'000; ++i)
+            subject += std::string(18, 'a') + '!';
+        RegexWatch watch(std::chrono::milliseconds(20));
+        QVERIFY(!Regex::compile("(a+)+[bc]")->matches(subject));
+        QVERIFY(watch.hasFailed());
+    }
+
+    void match_reachesNoLimitWithLongLists()
+    {
+        std::string services = ".*service-0.*";
+        for (int i = 1; i < 100; ++i)
+            services += "|.*service-" + std::to_string(i) + "!.*";
+        const auto regex = Regex::fromDashboard(services);
+        RegexWatch watch;
+        for (int i = 0; i < 60; ++i)
+            QVERIFY(regex->matches(std::string(1'000, 'x') + "service-99!"));
+        QVERIFY(!watch.hasFailed());
     }
 
     void match_acceptsBrokenUtf8()

@@ -111,6 +111,7 @@ private Q_SLOTS:
     {
         const auto options = queryOptions({std::string(5'000, 'a')}, "/(a+)+$|(a|aa)+b/", 0);
         QVERIFY(options);
+        QVERIFY(!queryOptions({std::string(40, 'a') + '!'}, "/^(a+)+$/", 0));
     }
 
     void intervals_comeFromWords()

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/regex.h"
+#include "base/regexwatch.h"
 #include "base/utf8.h"
 #include "features/queries/prometheus/promanswer.h"
 
@@ -133,11 +134,12 @@ Result<std::vector<std::string>> promValuesOf(const PromVariable &variable, cons
     }
     std::vector<std::string> values;
     std::unordered_set<std::string> known;
+    RegexWatch watch;
     for (const std::string &value : found) {
         if ((!pattern || pattern->matches(value)) && known.insert(value).second)
             values.push_back(value);
     }
-    return values;
+    return watch.result().map([&] { return std::move(values); });
 }
 
 std::vector<std::string> promSampleTexts(const PromAnswer &answer)

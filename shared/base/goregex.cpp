@@ -1,0 +1,160 @@
+#include "base/goregex.h"
+
+#include "base/regexwatch.h"
+#include "base/utf8.h"
+
+#include <re2/re2.h>
+
+#include <algorithm>
+#include <mutex>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t longestGoPattern = 64 * 1024;
+constexpr std::int64_t maxRe2Memory = 32 << 20;
+constexpr std::size_t maxRe2Work = 1'000'000'000; // instructions × bytes of the subject
+
+std::unique_ptr<RE2> compileRe2(const std::string &source, std::int64_t memory)
+{
+    RE2::Options options;
+    options.set_log_errors(false);
+    options.set_max_mem(std::min(memory, maxRe2Memory));
+    return std::make_unique<RE2>(source, options);
+}
+
+std::unique_ptr<RE2> compileAsGo(std::string source)
+{
+    // The automaton may grow to this size while it matches, and thousands of patterns are kept.
+    const auto usualMemory = static_cast<std::int64_t>((128u << 10) + 2'048 * source.size());
+    auto regex = compileRe2(source, usualMemory);
+    if (regex->error_code() == RE2::ErrorBadPerlOp) { // Go also reads (?<name>…), which Debian's RE2 spells (?P<name>…)
+        static const RE2 upToNamedGroup(R"(((?s:\\Q.*?\\E|\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]])*\]))|(\(\?)<\w)");
+        re2::StringPiece rest(source), skipped, opening;
+        std::vector<std::size_t> places;
+        while (RE2::FindAndConsume(&rest, upToNamedGroup, &skipped, &opening)) {
+            if (!opening.empty())
+                places.push_back(static_cast<std::size_t>(opening.data() - source.data()) + opening.size());
+        }
+        std::for_each(places.rbegin(), places.rend(), [&](std::size_t place) { source.insert(place, 1, 'P'); });
+        regex = compileRe2(source, usualMemory);
+    }
+    return regex->error_code() == RE2::ErrorPatternTooLarge ? compileRe2(source, maxRe2Memory) : std::move(regex);
+}
+
+/// Keeps a pattern that backtracks on every alert from occupying its threads: slow matches share two seconds a minute.
+class BacktrackingAllowance
+{
+public:
+    [[nodiscard]] RegexWatch::Micros remaining()
+    {
+        const std::lock_guard lock(m_mutex);
+        if (const auto now = std::chrono::steady_clock::now(); now >= m_renewal) {
+            m_renewal = now + std::chrono::minutes(1);
+            m_remaining = std::chrono::seconds(2);
+        }
+        return m_remaining;
+    }
+    void spend(RegexWatch::Micros time)
+    {
+        constexpr std::chrono::milliseconds slow(5);
+        const std::lock_guard lock(m_mutex);
+        if (time > slow)
+            m_remaining -= time;
+    }
+
+private:
+    std::mutex m_mutex;
+    std::chrono::steady_clock::time_point m_renewal;
+    RegexWatch::Micros m_remaining{};
+};
+
+} // namespace
+
+struct GoRegex::Compiled
+{
+    std::string pattern;
+    std::unique_ptr<RE2> re2; // null with a fallback
+    std::optional<Regex> fallback;
+    mutable BacktrackingAllowance allowance;
+
+    [[nodiscard]] std::size_t instructions() const { return re2 ? static_cast<std::size_t>(re2->ProgramSize()) : pattern.size(); }
+    [[nodiscard]] bool isTooLong(std::string_view subject) const { return instructions() * subject.size() > maxRe2Work; }
+
+    [[nodiscard]] Result<std::optional<RegexMatch>> matchByFallback(std::string_view subject, std::size_t from) const
+    {
+        const RegexWatch::Micros budget = allowance.remaining();
+        RegexWatch watch(budget);
+        auto found = fallback->match(subject, from);
+        allowance.spend(budget - watch.remaining());
+        if (watch.hasFailed())
+            return tl::unexpected(regexLimitError(pattern));
+        return found;
+    }
+};
+
+Result<GoRegex> GoRegex::compile(std::string_view pattern, Extent extent)
+{
+    if (pattern.size() > longestGoPattern)
+        return fail(ErrorCode::InvalidInput, u"regular expression: at most %1 bytes are accepted"_s.arg(longestGoPattern));
+    auto compiled = std::make_shared<Compiled>();
+    compiled->pattern = pattern;
+    const std::string source = extent == Extent::WholeSubject ? "^(?:" + compiled->pattern + ")$" : compiled->pattern;
+    auto regex = compileAsGo(source);
+    if (regex->ok())
+        compiled->re2 = std::move(regex);
+    else if (auto fallback = Regex::compile(source))
+        compiled->fallback = *std::move(fallback);
+    else
+        return fail(ErrorCode::InvalidInput, u"regular expression: %1"_s.arg(fromUtf8(regex->error()).left(120)));
+    return GoRegex(std::move(compiled));
+}
+
+Result<bool> GoRegex::matches(std::string_view subject) const
+{
+    if (m_compiled->fallback || m_compiled->isTooLong(subject))
+        return match(subject).map([](const std::optional<RegexMatch> &found) { return found.has_value(); });
+    return m_compiled->re2->Match({subject.data(), subject.size()}, 0, subject.size(), RE2::UNANCHORED, nullptr, 0);
+}
+
+Result<std::optional<RegexMatch>> GoRegex::match(std::string_view subject, std::size_t from) const
+{
+    if (m_compiled->fallback)
+        return m_compiled->matchByFallback(subject, from);
+    if (m_compiled->isTooLong(subject))
+        return tl::unexpected(regexLimitError(m_compiled->pattern));
+    const re2::StringPiece text(subject.data() ? subject.data() : "", subject.size());
+    const int count = m_compiled->re2->NumberOfCapturingGroups() + 1;
+    std::vector<re2::StringPiece> groups(static_cast<std::size_t>(count));
+    if (from > text.size() || !m_compiled->re2->Match(text, from, text.size(), RE2::UNANCHORED, groups.data(), count))
+        return std::nullopt;
+    RegexMatch found;
+    found.begin = static_cast<std::size_t>(groups.front().data() - text.data());
+    found.end = found.begin + groups.front().size();
+    for (const re2::StringPiece &group : groups)
+        found.groups.push_back(group.data() ? std::optional(std::string_view(group.data(), group.size())) : std::nullopt);
+    return found;
+}
+
+std::optional<std::size_t> GoRegex::groupNamed(std::string_view name) const
+{
+    if (m_compiled->fallback)
+        return m_compiled->fallback->groupNamed(name);
+    const auto &names = m_compiled->re2->NamedCapturingGroups();
+    const auto found = names.find(std::string(name));
+    return found == names.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found->second));
+}
+
+bool GoRegex::usesFallback() const
+{
+    return m_compiled->fallback.has_value();
+}
+
+std::size_t GoRegex::weight() const
+{
+    return 2'048 + 3 * m_compiled->pattern.size() + 16 * m_compiled->instructions();
+}
+
+} // namespace mdash

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "base/regex.h"
+
+namespace mdash {
+
+/// A regular expression that Grafana, Alertmanager or Prometheus run in Go. RE2 runs it, in linear time. A pattern that RE2 refuses but
+/// Regex accepts, such as a lookahead, runs there, since earlier releases accepted it. Copies share the compiled form; any thread.
+class GoRegex
+{
+public:
+    enum class Extent { Anywhere, WholeSubject };
+
+    /// Fails with InvalidInput that says what is wrong.
+    [[nodiscard]] static Result<GoRegex> compile(std::string_view pattern, Extent extent = Extent::Anywhere);
+
+    /// These two fail with regexLimitError() when a limit is reached.
+    [[nodiscard]] Result<bool> matches(std::string_view subject) const;
+    /// The first match at or after byte @p from.
+    [[nodiscard]] Result<std::optional<RegexMatch>> match(std::string_view subject, std::size_t from = 0) const;
+
+    [[nodiscard]] std::optional<std::size_t> groupNamed(std::string_view name) const;
+    /// Whether it is not valid in Go, and runs on PCRE2.
+    [[nodiscard]] bool usesFallback() const;
+    /// About the bytes that it takes in memory.
+    [[nodiscard]] std::size_t weight() const;
+
+private:
+    struct Compiled;
+    explicit GoRegex(std::shared_ptr<const Compiled> compiled) : m_compiled(std::move(compiled)) {}
+
+    std::shared_ptr<const Compiled> m_compiled;
+};
+
+} // namespace mdash
