@@ -45,6 +45,24 @@ def test_the_language_is_that_of_go(api, text, expected):
 
 
 @pytest.mark.parametrize("text, expected", [
+    ("{{ .CommonLabels }}|{{ .CommonLabels.SortedPairs }}|{{ .Vars }}", "alertname=Load, a=1, instance=x|alertname=Load, a=1, instance=x|map[]"),
+    ("{{ .GroupLabels.SortedPairs | data.ToJSON }}", '[{"Name":"alertname","Value":"Load"}]'),
+    ('{{ .CommonLabels.Names.Join "+" }}', "alertname+a+instance"),
+    ('{{ with index .Alerts 0 }}{{ printf "%.1f" .Values.Z }} {{ index .Values "Z" }}{{ end }}', "0.0 0"),
+    ('{{ with index .Alerts 0 }}{{ eq .StartsAt.Weekday 0 }} {{ eq .StartsAt.Weekday "Sunday" }}{{ end }}', "true true"),
+    ('{{ toDate "2006-01-02" "2025-03-09" | date "02 Jan" }} {{ (toDate "2006" "never").IsZero }}', "09 Mar true"),
+    ('{{ queryFromGeneratorURL "http://127.0.0.1/graph?g0.tab=1&g0.expr=up+%3E+0#x" }}', "up > 0"),
+    ('{{ grafanaExploreURL "/g" "p" "now-1h" "now" "up" | urlUnescape }}',
+     '/g/explore?left={"range":{"from":"now-1h","to":"now"},"queries":[{"datasource":{"type":"prometheus","uid":"p"},"expr":"up",'
+     '"instant":false,"range":true,"refId":"A"}]}'),
+    ('{{ tenantID }} [{{ routeLabels "team" }}] {{ match "^[0-9]+[.]" .AppVersion }}', "1 [] true"),
+    ('{{ data.JSON "[1234567, 1.5]" }} {{ coll.Dict "a" | toJson }}', '[1234567 1.5] {"a":""}'),
+])
+def test_data_and_functions_are_those_of_grafana_and_alertmanager(api, text, expected):
+    assert tried(api, text).get("text") == expected
+
+
+@pytest.mark.parametrize("text, expected", [
     ("{{ len .Alerts.Firing }} {{ range .Alerts.Resolved }}{{ .Labels.host }} {{ .Values.B }}{{ end }}", "1 b 22"),
     ("{{ range .CommonLabels.SortedPairs }}{{ .Name }}={{ .Value }} {{ end }}", "alertname=Load a=1 instance=x "),
     ('{{ (.CommonLabels.Remove .GroupLabels.Names).SortedPairs.Values | join "+" }}', "1+x"),
@@ -68,7 +86,7 @@ def test_data_and_functions_are_those_of_the_field(api, text, expected):
     ('{{ $x := "ab" }}{{ range 99 }}{{ $x = print $x $x }}{{ end }}', "it takes"),
     ("{{ $x := 1 }}{{ range 99 }}{{ $x = list $x $x }}{{ end }}", "4 MiB"),
     ("{{ $x := 1 }}{{ range 9999 }}{{ $x = list $x }}{{ end }}", "32 levels"),
-    ('{{ range 999 }}{{ match "(a+)+$" "' + "a" * 50 + '!" }}{{ end }}', "too long"),
+    ('{{ range 999 }}{{ match "(?!b)(a+)+$" "' + "a" * 50 + '!" }}{{ end }}', "matching limit"),
     ("{{ " + "(" * 10000 + " }}", "nested"),
     ('{{ printf "' + "%.0[1]s" * 10000 + '" . }}', "it takes"),
     ("{{ 1" + " | not" * 10000 + " }}", "nested"),

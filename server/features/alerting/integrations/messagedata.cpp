@@ -2,6 +2,7 @@
 
 #include "base/percentencoding.h"
 #include "features/alerting/states/alertvalues.h"
+#include "platform/feature/buildinfo.h"
 
 namespace mdash {
 
@@ -40,7 +41,7 @@ tmpl::Value recordOfAlert(const ToldAlert &alert, OrgId orgId)
         {"SilenceURL", {alert.silenceUrl}},
         {"DashboardURL", {alert.dashboardUrl}},
         {"PanelURL", {alert.panelUrl}},
-        {"Values", tmpl::mapOf(values)},
+        {"Values", tmpl::mapOf(values, tmpl::Collection::Kind::Numbers)},
         {"ValueString", {alert.instance.value}},
         {"ImageURL", {alert.imageUrl}},
         {"EmbeddedImage", {std::string()}},
@@ -105,7 +106,8 @@ tmpl::Value MessageData::dot(std::size_t count, const Labels &variables) const
         {"OrgID", {qint64{subject.orgId.value}}},
         {"TruncatedAlerts", {static_cast<qint64>(alerts.size() - count)}},
         {"Notes", tmpl::listOf(std::move(notes))},
-        {"Vars", tmpl::mapOf(variables)},
+        {"Vars", tmpl::mapOf(variables, tmpl::Collection::Kind::Texts)},
+        {"AppVersion", {std::string(compatibilityVersion)}},
     });
 }
 

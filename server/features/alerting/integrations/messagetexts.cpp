@@ -153,7 +153,8 @@ tmpl::RunOptions messageRunOptions(const MessageData &data, const tmpl::Definiti
     return {.steps = std::min<qint64>(50'000 + 2'000 * std::ssize(data.alerts), 2'000'000),
             .longestOutput = longestMessageText,
             .definitions = &definitions,
-            .rootUrl = data.subject.rootUrl};
+            .rootUrl = data.subject.rootUrl,
+            .orgId = data.subject.orgId.value};
 }
 
 MessageTexts messageTexts(const MessageData &data, const IntegrationSettings &settings)

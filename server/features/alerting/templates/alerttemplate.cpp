@@ -129,11 +129,11 @@ std::string AlertTemplate::expand(const Labels &labels, const AlertValues &value
 {
     if (!m_template && m_unreadable.empty())
         return m_text;
-    static const tmpl::Value noLabels = tmpl::mapOf(Labels());
+    static const tmpl::Value noLabels = tmpl::mapOf(Labels(), tmpl::Collection::Kind::Texts);
     const AlertValue *imported = prometheusResult(values);
     const tmpl::RunOptions options = ruleRunOptions(imported != nullptr);
     RuleVariables variables;
-    variables[OfLabels] = imported ? tmpl::mapOf(imported->labels) : tmpl::mapOf(labels, tmpl::Collection::Kind::RuleLabels);
+    variables[OfLabels] = imported ? tmpl::mapOf(imported->labels, tmpl::Collection::Kind::Texts) : tmpl::mapOf(labels, tmpl::Collection::Kind::RuleLabels);
     variables[OfExternalLabels] = noLabels;
     variables[OfExternalUrl] = {std::string(options.rootUrl)};
     if (m_wantsValues)

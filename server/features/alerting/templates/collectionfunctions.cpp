@@ -27,7 +27,7 @@ Value dictionary(const Call &call)
 {
     std::map<std::string, Value> entries;
     for (std::size_t i = 0; i < call.values.size(); i += 2)
-        entries[call.text(i)] = call.at(i + 1);
+        entries[call.text(i)] = i + 1 == call.values.size() && call.name == "coll.Dict" ? Value{std::string()} : call.at(i + 1);
     return mapOf(entries);
 }
 
@@ -36,16 +36,6 @@ Value appended(const Collection &list, std::span<const Value> more)
     std::vector<Value> items = list.items;
     items.insert(items.end(), more.begin(), more.end());
     return listOf(std::move(items));
-}
-
-Value joined(const Call &call)
-{
-    const std::string separator = call.text(0);
-    const std::vector<Value> &items = call.collection(1).items;
-    std::string text;
-    for (std::size_t i = 0; i < items.size(); ++i)
-        checkLength(text.append(i > 0 ? separator : std::string()).append(call.textOf(items[i])));
-    return {text};
 }
 
 Value firstItem(const Call &call)
@@ -108,6 +98,8 @@ Value valueOfJson(const JsonValue &json)
         std::ranges::transform(json.elements(), std::back_inserter(items), valueOfJson);
         return listOf(std::move(items));
     }
+    if (json.isNumber() && json.json().find_first_of(".eE") == std::string::npos && json.integer(1) == json.integer(0))
+        return {json.integer()};
     if (json.isNumber())
         return {json.number()};
     return json.isString() ? Value{std::string(json.string())} : json.isBool() ? Value{json.boolean()} : Value();
@@ -132,7 +124,7 @@ constexpr Function collectionTable[] = {
     {"coll.Dict", 0, Function::any, dictionary},
     {"append", 1, Function::any, [](const Call &call) { return appended(call.collection(0), call.values.subspan(1)); }},
     {"coll.Append", 2, 2, [](const Call &call) { return appended(call.collection(1), call.values.first(1)); }},
-    {"join", 2, 2, joined},
+    {"join", 2, 2, [](const Call &call) { return Value{call.joined(call.collection(1), call.text(0))}; }},
     {"query", 1, 1, [](const Call &) { return listOf({}); }}, // templates wait for no data source
     {"first", 1, 1, firstItem},
     {"value", 1, 1, [](const Call &call) { return fieldOf(call, call.at(0), {"Value"}); }},

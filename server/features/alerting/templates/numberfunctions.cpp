@@ -1,6 +1,8 @@
 #include "features/alerting/templates/templatefunctions.h"
 
 #include "base/duration.h"
+#include "features/alerting/templates/scalarformat.h"
+#include "features/alerting/templates/timelayout.h"
 
 #include <cmath>
 
@@ -54,10 +56,13 @@ std::string inTimeUnits(double seconds)
     return text + std::to_string(whole / 60 % 60) + "m " + std::to_string(whole % 60) + 's';
 }
 
+/// With the arithmetic and the range of Prometheus.
 Value timeAt(double seconds)
 {
-    constexpr double year10000 = 253'402'300'800;
-    return {Time{wholeOf(std::round(std::clamp(seconds, -year10000, year10000) * 1'000))}};
+    constexpr double limit = 0x1p63;
+    if (!(std::abs(seconds * 1e9) < limit))
+        throw Failure{"expected seconds since 1970, before the year 2262, got " + numberText(seconds, 'g', -1)};
+    return {Time{static_cast<qint64>(seconds * 1e9) / 1'000'000}};
 }
 
 std::string asInstant(double seconds)
@@ -98,15 +103,16 @@ Value present(const Call &call)
 
 Value timeSince(const Call &call)
 {
-    return {Duration{wholeOf(static_cast<double>(presentMillis() - call.time(0).millis) * 1e6)}};
+    return {durationOfMillis(presentMillis() - call.time(0).millis)};
 }
 
-Value timeInZone(const Call &call)
+/// toDate gives the zero time where mustToDate fails.
+Value parsedDate(const Call &call)
 {
-    const auto time = inZone(call.time(1), call.text(0));
-    if (!time)
-        call.refuse("a time zone such as Europe/Berlin", '"' + call.text(0) + '"');
-    return {*time};
+    const auto time = parseTime(call.text(1), call.text(0));
+    if (!time && call.name == "mustToDate")
+        call.refuse("a time like \"" + call.text(0) + '"', '"' + call.text(1) + '"');
+    return {time.value_or(Time())};
 }
 
 constexpr Function numberTable[] = {
@@ -123,7 +129,9 @@ constexpr Function numberTable[] = {
     {"time.Now", 0, 0, present},
     {"since", 1, 1, timeSince},
     {"date", 2, 2, [](const Call &call) { return Value{formatTime(call.time(1), call.text(0))}; }},
-    {"tz", 2, 2, timeInZone},
+    {"tz", 2, 2, [](const Call &call) { return Value{call.inZone(0, call.time(1))}; }},
+    {"toDate", 2, 2, parsedDate},
+    {"mustToDate", 2, 2, parsedDate},
 };
 
 } // namespace

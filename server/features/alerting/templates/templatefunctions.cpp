@@ -18,6 +18,8 @@ std::partial_ordering orderOf(const Call &call, const Value &a, const Value &b)
     }
     if (const auto *left = a.as<std::string>(), *right = b.as<std::string>(); left && right)
         return *left <=> *right;
+    if ((!a.name.empty() && b.as<std::string>()) || (a.as<std::string>() && !b.name.empty()))
+        return call.textOf(a) <=> call.textOf(b);
     if (const auto *left = a.as<qint64>(), *right = b.as<qint64>(); left && right)
         return *left <=> *right;
     if (const auto *left = a.as<Time>(), *right = b.as<Time>(); left && right)
@@ -62,7 +64,7 @@ Value indexed(const Call &call)
         const Collection *all = value.collection();
         if (all && all->isMap()) {
             const Value *found = all->find(call.text(i));
-            value = found ? *found : all->kind == Collection::Kind::Map ? Value() : Value{std::string()};
+            value = found ? *found : all->kind == Collection::Kind::RuleLabels ? Value{std::string()} : all->zero();
         } else {
             const std::size_t position = positionOf(call, i, 0, lengthOf(call, value));
             value = all ? all->items[position] : Value{qint64{static_cast<unsigned char>(call.textOf(value)[position])}};
@@ -76,6 +78,8 @@ Value sliced(const Call &call)
     const std::size_t length = lengthOf(call, call.at(0));
     const std::size_t from = call.values.size() > 1 ? positionOf(call, 1, 0, length + 1) : 0;
     const std::size_t to = call.values.size() > 2 ? positionOf(call, 2, from, length + 1) : length;
+    if (call.values.size() > 3) // the capacity
+        static_cast<void>(positionOf(call, 3, to, length + 1));
     if (!call.at(0).collection())
         return {call.text(0).substr(from, to - from)};
     const Collection &all = call.collection(0);
@@ -155,6 +159,22 @@ const Time &Call::time(std::size_t place) const
     return *found;
 }
 
+Time Call::inZone(std::size_t place, const Time &time) const
+{
+    const auto moved = tmpl::inZone(time, text(place));
+    if (!moved)
+        refuse("a time zone such as Europe/Berlin", '"' + text(place) + '"');
+    return *moved;
+}
+
+std::string Call::joined(const Collection &list, const std::string &separator) const
+{
+    std::string all;
+    for (std::size_t i = 0; i < list.items.size(); ++i)
+        checkLength(all.append(i > 0 ? separator : std::string()).append(textOf(list.items[i])));
+    return all;
+}
+
 const Collection &Call::collection(std::size_t place) const
 {
     static const Collection none;
@@ -172,7 +192,7 @@ const Collection &Call::collection(std::size_t place) const
 
 const Function *findFunction(std::string_view name)
 {
-    for (const auto table : {std::span<const Function>(languageTable), textFunctions(), numberFunctions(), collectionFunctions()}) {
+    for (const auto table : {std::span<const Function>(languageTable), textFunctions(), urlFunctions(), numberFunctions(), collectionFunctions()}) {
         if (const auto found = std::ranges::find(table, name, &Function::name); found != table.end())
             return &*found;
     }

@@ -20,6 +20,9 @@ struct Call
     [[nodiscard]] std::string textOf(const Value &value) const;
     [[nodiscard]] double number(std::size_t place) const;
     [[nodiscard]] const Time &time(std::size_t place) const;
+    /// @p time in the zone that the argument at @p place names.
+    [[nodiscard]] Time inZone(std::size_t place, const Time &time) const;
+    [[nodiscard]] std::string joined(const Collection &list, const std::string &separator) const;
     /// Costs the steps of going through it. What is missing is empty.
     [[nodiscard]] const Collection &collection(std::size_t place) const;
 };
@@ -38,9 +41,12 @@ struct Function
 
 // The tables that it looks in, besides that of the language's own functions.
 [[nodiscard]] std::span<const Function> textFunctions();
+[[nodiscard]] std::span<const Function> urlFunctions();
 [[nodiscard]] std::span<const Function> numberFunctions();
 [[nodiscard]] std::span<const Function> collectionFunctions();
 
+/// As Go's Sprint, which puts a space between two arguments that are no texts, or as Sprintln.
+[[nodiscard]] std::string allPrinted(const Call &call, bool isSpaced = false);
 /// For text and attributes of HTML.
 [[nodiscard]] std::string escapedHtml(std::string_view text);
 

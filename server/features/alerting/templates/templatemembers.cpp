@@ -1,6 +1,8 @@
 #include "features/alerting/templates/templatemembers.h"
 
+#include "base/timezone.h"
 #include "features/alerting/templates/templatefunctions.h"
+#include "features/alerting/templates/timelayout.h"
 
 #include <cmath>
 #include <set>
@@ -18,46 +20,80 @@ qint64 inMultiples(const Call &call, qint64 count, qint64 unit)
         return count;
     const qint64 rest = count % unit;
     const bool goesAway = call.name == "Round" && std::abs(rest) >= unit - std::abs(rest);
-    return wholeOf(static_cast<double>(count - rest) + (goesAway ? std::copysign(unit, count) : 0));
+    constexpr qint64 largest = 4'600'000'000'000'000'000; // of both, so the sum does not overflow
+    return std::clamp(count - rest + (goesAway ? (count < 0 ? -unit : unit) : 0), -largest, largest);
 }
 
 Member calendarPart(const Time &time, std::string_view name)
 {
-    static const std::map<std::string_view, std::string_view> layouts{{"Year", "2006"},      {"Month", "January"}, {"Day", "2"},
-                                                                      {"Weekday", "Monday"}, {"YearDay", "002"},   {"Hour", "15"},
-                                                                      {"Minute", "4"},       {"Second", "5"},      {"Location", "MST"}};
-    const auto layout = layouts.find(name);
-    if (layout == layouts.end())
+    const QDateTime wall = time.wallClock();
+    const QDate date = wall.date();
+    const QTime clock = wall.time();
+    if (name == "Month")
+        return Value{.content = qint64{date.month()}, .name = monthName(date.month())};
+    if (name == "Weekday")
+        return Value{.content = qint64{date.dayOfWeek() % 7}, .name = weekdayName(date.dayOfWeek() % 7)};
+    const std::pair<std::string_view, int> numbers[] = {
+        {"Year", std::max(date.year(), 0)}, {"Day", date.day()},        {"YearDay", date.dayOfYear()},           {"Hour", clock.hour()},
+        {"Minute", clock.minute()},         {"Second", clock.second()}, {"Nanosecond", clock.msec() * 1'000'000}};
+    for (const auto &[known, number] : numbers) {
+        if (known == name)
+            return Value{qint64{number}};
+    }
+    return std::nullopt;
+}
+
+Member comparedTimes(const Time &time, const Call &call)
+{
+    const std::string_view name = call.name;
+    if (name != "Sub" && name != "Before" && name != "After" && name != "Equal" && name != "Compare")
         return std::nullopt;
-    const Value text{formatTime(time, layout->second)};
-    const auto number = text.numberInText();
-    return number ? Value{wholeOf(*number)} : text;
+    const qint64 later = time.millis - call.time(0).millis;
+    if (name == "Sub")
+        return Value{durationOfMillis(later)};
+    if (name == "Compare")
+        return Value{std::clamp<qint64>(later, -1, 1)};
+    return Value{name == "Before" ? later < 0 : name == "After" ? later > 0 : later == 0};
+}
+
+Member movedTime(const Time &time, const Call &call)
+{
+    const std::string_view name = call.name;
+    if (name == "UTC" || name == "Local")
+        return Value{inZone(time, std::string(name)).value_or(time)};
+    if (name == "In")
+        return Value{call.inZone(0, time)};
+    if (name == "Add")
+        return Value{time.at(time.millis + wholeOf(call.number(0) / 1e6))};
+    if (name == "AddDate")
+        return Value{time.plusDate(wholeOf(call.number(0)), wholeOf(call.number(1)), wholeOf(call.number(2)))};
+    if (name == "Round" || name == "Truncate") // counted from the year 1, so weeks begin on Monday
+        return Value{time.at(Time::unset + inMultiples(call, time.millis - Time::unset, wholeOf(call.number(0) / 1e6)))};
+    return std::nullopt;
 }
 
 Member methodOfTime(const Time &time, const Call &call)
 {
     const std::string_view name = call.name;
-    const auto at = [&](qint64 millis) { return Value{Time{std::clamp(millis, Time::unset, -4 * Time::unset), time.offset, time.zone}}; };
     if (name == "Format")
         return Value{formatTime(time, call.text(0))};
     if (name == "Unix" || name == "UnixMilli")
-        return Value{name == "Unix" ? time.millis / 1'000 : time.millis};
+        return Value{name == "Unix" ? time.millis / 1'000 - (time.millis % 1'000 < 0 ? 1 : 0) : time.millis};
     if (name == "UnixMicro" || name == "UnixNano") // wraps around as in Go
         return Value{static_cast<qint64>(static_cast<quint64>(time.millis) * (name == "UnixNano" ? 1'000'000 : 1'000))};
-    if (name == "UTC" || name == "Local")
-        return Value{inZone(time, std::string(name)).value_or(time)};
     if (name == "IsZero")
         return Value{time.millis == Time::unset};
-    if (name == "Add")
-        return at(time.millis + wholeOf(call.number(0) / 1e6));
-    if (name == "Round" || name == "Truncate")
-        return at(inMultiples(call, time.millis, wholeOf(call.number(0) / 1e6)));
-    if (name != "Sub" && name != "Before" && name != "After" && name != "Equal")
-        return calendarPart(time, name);
-    const qint64 later = time.millis - call.time(0).millis;
-    if (name == "Sub")
-        return Value{Duration{wholeOf(static_cast<double>(later) * 1e6)}};
-    return Value{name == "Before" ? later < 0 : name == "After" ? later > 0 : later == 0};
+    if (name == "Location")
+        return Value{time.location};
+    if (name == "IsDST") {
+        const auto zone = parseTimeZone(time.location);
+        return Value{zone && zone->isDaylightTime(QDateTime::fromMSecsSinceEpoch(time.millis, Qt::UTC))};
+    }
+    if (Member moved = movedTime(time, call))
+        return moved;
+    if (Member compared = comparedTimes(time, call))
+        return compared;
+    return calendarPart(time, name);
 }
 
 Member methodOfDuration(Duration duration, const Call &call)
@@ -96,11 +132,7 @@ Member methodOfLabels(const Collection &labels, const Call &call)
             names.insert(call.textOf(name));
         return entriesWhere(labels, [&](const std::string &key) { return !names.contains(key); });
     }
-    std::vector<Value> pairs;
-    for (std::size_t i = 0; i < labels.keys.size(); ++i) {
-        pairs.insert(labels.keys[i] == "alertname" ? pairs.begin() : pairs.end(),
-                     recordOf({{"Name", {labels.keys[i]}}, {"Value", labels.items[i]}}));
-    }
+    std::vector<Value> pairs = sortedPairs(labels);
     return call.name == "SortedPairs" ? listOf(std::move(pairs), Collection::Kind::Pairs) : methodOfPairs(pairs, call);
 }
 
@@ -122,10 +154,12 @@ Member methodOfAlerts(const Collection &alerts, const Call &call)
 Member memberOfCollection(const Collection &all, const Call &call)
 {
     using enum Collection::Kind;
+    if (all.kind == List && call.name == "Join")
+        return Value{call.joined(all, call.text(0))};
     if (all.isList())
         return all.kind == Alerts ? methodOfAlerts(all, call) : all.kind == Pairs ? methodOfPairs(all.items, call) : std::nullopt;
     const Value *found = all.find(call.name);
-    if (Member result = !found && (all.kind == Texts || all.kind == RuleLabels) ? methodOfLabels(all, call) : std::nullopt)
+    if (Member result = !found && (all.kind == Texts || all.kind == AlertLabels || all.kind == RuleLabels) ? methodOfLabels(all, call) : std::nullopt)
         return result;
     if (!call.values.empty())
         call.refuse("no arguments", std::to_string(call.values.size()));
@@ -133,7 +167,7 @@ Member memberOfCollection(const Collection &all, const Call &call)
         return *found;
     if (all.isRecord())
         return std::nullopt;
-    return all.kind == Texts ? Value{std::string()} : Value();
+    return all.zero();
 }
 
 Value memberOf(const Value &value, const Call &call)

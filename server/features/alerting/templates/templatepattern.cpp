@@ -7,10 +7,9 @@ namespace mdash::tmpl {
 
 namespace {
 
-Regex searchFor(const Call &call, const std::string &pattern)
+GoRegex searchFor(const Call &call, const std::string &pattern)
 {
-    // Regex bounds the steps from each starting place. Here there is one such place, so the bound holds for the whole search.
-    auto regex = Regex::compile("\\G(?s:.*?)\\K(?:" + pattern + ')');
+    auto regex = GoRegex::compile(pattern);
     if (!regex)
         call.refuse("a regular expression", '"' + pattern + '"');
     return *std::move(regex);
@@ -27,7 +26,10 @@ std::optional<RegexMatch> Pattern::find(std::string_view subject, std::size_t fr
         m_call.refuse("a text of at most 64 KiB", std::to_string(subject.size()) + " bytes");
     m_call.run.spend(stepsOfSearch);
     m_call.run.checkTime();
-    return m_regex.match(subject, from);
+    auto found = m_regex.match(subject, from);
+    if (!found)
+        throw Failure{.sentence = found.error().detail.toStdString(), .isLimit = true};
+    return *std::move(found);
 }
 
 void Pattern::appendReplacement(std::string &out, std::string_view replacement, const RegexMatch &match) const
@@ -44,6 +46,7 @@ void Pattern::appendReplacement(std::string &out, std::string_view replacement, 
         }
         bool isNumber = false;
         const std::size_t number = fromUtf8(name).toUInt(&isNumber);
+        isNumber = isNumber && (name.size() == 1 || name.front() != '0');
         out += match.group(isNumber ? number : m_regex.groupNamed(name).value_or(match.groups.size()));
         replacement.remove_prefix(name.size() + (hasBraces ? 2 : 0));
     }

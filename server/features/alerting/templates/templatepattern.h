@@ -1,6 +1,6 @@
 #pragma once
 
-#include "base/regex.h"
+#include "base/goregex.h"
 #include "features/alerting/templates/templatefunctions.h"
 
 namespace mdash::tmpl {
@@ -21,7 +21,7 @@ private:
     void appendReplacement(std::string &out, std::string_view replacement, const RegexMatch &match) const;
 
     const Call &m_call;
-    const Regex m_regex;
+    const GoRegex m_regex;
 };
 
 } // namespace mdash::tmpl

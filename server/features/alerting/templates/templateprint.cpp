@@ -3,107 +3,32 @@
 #include "base/asciitext.h"
 #include "base/json.h"
 #include "base/utf8.h"
+#include "features/alerting/templates/scalarformat.h"
+#include "features/alerting/templates/timelayout.h"
 
-#include <charconv>
 #include <cmath>
 
 namespace mdash::tmpl {
 
 namespace {
 
-constexpr int widestField = 1'000;
-
-/// `%-8.2f`
-struct Conversion
-{
-    std::string flags;
-    int width = 0, precision = -1;
-    char verb = 'v';
-
-    [[nodiscard]] bool has(char flag) const { return flags.find(flag) != std::string::npos; }
-    [[nodiscard]] bool isOneOf(std::string_view verbs) const { return verbs.find(verb) != std::string_view::npos; }
-};
-
 std::string converted(const Value &value, const Conversion &how, const Printing &printing);
 
-bool beginsCharacter(char byte)
+/// `a=b, c=d`
+std::string pairsText(const std::vector<Value> &pairs, const Printing &printing)
 {
-    return (static_cast<unsigned char>(byte) & 0xc0u) != 0x80u;
-}
-
-std::string padded(std::string text, const Conversion &how)
-{
-    const auto lack = how.width == 0 ? 0 : how.width - std::ranges::count_if(text, beginsCharacter);
-    if (lack <= 0)
-        return text;
-    const auto count = static_cast<std::size_t>(lack);
-    if (how.has('-'))
-        return text.append(count, ' ');
-    return how.has('0') ? text.insert(text.find_first_of("+- ") == 0 ? 1 : 0, count, '0') : text.insert(0, count, ' ');
-}
-
-std::string withSign(std::string digits, const Conversion &how)
-{
-    if (how.isOneOf("XEG"))
-        digits = QByteArray::fromStdString(digits).toUpper().toStdString();
-    if (digits.starts_with('-') || digits.starts_with('+'))
-        return digits;
-    return (how.has('+') && how.verb != 'v' ? "+" : how.has(' ') ? " " : "") + digits;
-}
-
-std::string convertedWhole(qint64 number, const Conversion &how)
-{
-    if (how.verb == 'c') {
-        const auto character = static_cast<char32_t>(number);
-        return QString::fromUcs4(&character, 1).toStdString();
+    std::string text;
+    for (const Value &each : pairs) {
+        if (const Collection *pair = each.collection())
+            text += (text.empty() ? "" : ", ") + printed(pair->items.front(), printing) + '=' + printed(pair->items.back(), printing);
     }
-    const int base = how.isOneOf("xX") ? 16 : how.verb == 'o' ? 8 : how.verb == 'b' ? 2 : 10;
-    const auto size = number < 0 ? 0 - static_cast<quint64>(number) : static_cast<quint64>(number);
-    std::string text = number < 0 ? "-" : "";
-    if (how.has('#') && base != 10)
-        text += base == 16 ? "0x" : base == 8 ? "0" : "0b";
-    return withSign(text + QByteArray::number(size, base).rightJustified(how.precision, '0').toStdString(), how);
-}
-
-std::string convertedNumber(double number, const Conversion &how, const Printing &printing)
-{
-    constexpr int usualDigits = 6;
-    if (how.verb == 'd')
-        return withSign(numberText(number, 'f', 0), how);
-    if (how.isOneOf("eEfF"))
-        return withSign(numberText(number, how.isOneOf("eE") ? 'e' : 'f', how.precision < 0 ? usualDigits : how.precision), how);
-    const bool isPlain = printing.hasPlainNumbers && how.precision < 0 && std::abs(number) >= 1e-6 && std::abs(number) < 1e21;
-    return withSign(numberText(number, isPlain ? 'f' : 'g', how.precision), how);
-}
-
-std::string inQuotes(std::string_view text)
-{
-    constexpr std::string_view special = "\a\b\f\n\r\t\v\\\"", letters = "abfnrtv\\\"";
-    std::string out = "\"";
-    for (const char c : text) {
-        if (const std::size_t place = special.find(c); place != std::string_view::npos)
-            out += {'\\', letters[place]};
-        else if (static_cast<unsigned char>(c) < ' ' || c == '\x7f')
-            out += "\\x" + QByteArray(1, c).toHex().toStdString();
-        else
-            out += c;
-    }
-    return out + '"';
-}
-
-std::string convertedText(std::string text, const Conversion &how)
-{
-    if (how.precision >= 0 && how.isOneOf("svq")) {
-        int count = 0;
-        text.erase(std::ranges::find_if(text, [&](char c) { return beginsCharacter(c) && count++ == how.precision; }), text.end());
-    }
-    if (how.isOneOf("xX"))
-        return withSign(QByteArray::fromStdString(text).toHex().toStdString(), {.verb = how.verb});
-    return how.verb == 'q' || (how.verb == 'v' && how.has('#')) ? inQuotes(text) : text;
+    return text;
 }
 
 std::string convertedCollection(const Collection &all, const Conversion &how, const Printing &printing)
 {
+    if (all.kind == Collection::Kind::AlertLabels || all.kind == Collection::Kind::Pairs)
+        return formatText(pairsText(all.isList() ? all.items : sortedPairs(all), printing), how);
     if (all.kind == Collection::Kind::Sample)
         return converted(all.items.back(), how, printing);
     const bool isLabels = all.kind == Collection::Kind::RuleLabels;
@@ -125,23 +50,25 @@ std::string converted(const Value &value, const Conversion &how, const Printing 
 {
     constexpr std::array types{"<nil>", "bool", "int", "float64", "string", "time.Time", "time.Duration", "interface {}"};
     if (how.verb == 'T')
-        return types.at(value.content.index());
+        return formatText(types.at(value.content.index()), how);
     if (const Collection *all = value.collection())
         return convertedCollection(*all, how, printing);
     if (const auto *whole = value.as<qint64>(); whole && !how.isOneOf("eEfFgG"))
-        return padded(convertedWhole(*whole, how), how);
+        return !value.name.empty() && how.isOneOf("vsqxX") ? formatText(std::string(value.name), how) : formatWhole(*whole, how);
+    if (const auto *duration = value.as<Duration>(); duration && how.verb == 'd')
+        return formatWhole(duration->nanos, how);
     if (const auto number = value.as<double>() || how.isOneOf("deEfFgG") ? value.numberInText() : std::nullopt)
-        return padded(convertedNumber(*number, how, printing), how);
+        return formatReal(*number, how, printing.hasPlainNumbers);
     std::string text(printing.missing);
     if (const auto *own = value.as<std::string>())
         text = *own;
     else if (const auto *truth = value.as<bool>())
-        text = *truth ? "true" : "false";
+        return formatText(*truth ? "true" : "false", {how.flags, how.width, -1, 't'});
     else if (const auto *time = value.as<Time>())
         text = formatTime(*time, "2006-01-02 15:04:05.999 -0700 MST");
     else if (const auto *duration = value.as<Duration>())
         text = durationText(*duration);
-    return padded(convertedText(std::move(text), how), how);
+    return formatText(std::move(text), how);
 }
 
 /// Walks through a format and its values.
@@ -158,34 +85,58 @@ struct FormatCursor
         return isThere;
     }
 
-    int takeNumber()
+    /// `[2]`, which says what value is next.
+    void takeIndex()
     {
-        if (take('*') && next < values.size())
-            return static_cast<int>(std::clamp<qint64>(wholeOf(values[next++].number().value_or(0)), 0, widestField));
+        if (take('[')) {
+            next = static_cast<std::size_t>(std::max(takeDigits(), 1) - 1);
+            take(']');
+        }
+    }
+
+    int takeDigits()
+    {
         int number = 0;
         for (; !rest.empty() && rest.front() >= '0' && rest.front() <= '9'; rest.remove_prefix(1))
             number = std::min(number * 10 + (rest.front() - '0'), widestField);
         return number;
     }
 
+    /// A width or precision. One that `*` takes from the values may be negative.
+    int takeNumber()
+    {
+        takeIndex();
+        if (take('*') && next < values.size())
+            return static_cast<int>(std::clamp<qint64>(wholeOf(values[next++].number().value_or(0)), -widestField, widestField));
+        return takeDigits();
+    }
+
     /// After its %. The verb is 0 if the format ends first.
     Conversion takeConversion()
     {
-        constexpr std::string_view flags = "+-# 0";
-        Conversion how{std::string(rest.substr(0, std::min(rest.find_first_not_of(flags), flags.size())))};
-        rest.remove_prefix(how.flags.size());
-        how.width = takeNumber();
+        Conversion how;
+        for (; !rest.empty() && std::string_view("+-# 0").find(rest.front()) != std::string_view::npos; rest.remove_prefix(1)) {
+            if (!how.has(rest.front()))
+                how.flags += rest.front();
+        }
+        const int width = takeNumber();
+        how.width = std::abs(width);
+        if (width < 0)
+            how.flags += '-';
         if (take('.'))
             how.precision = takeNumber();
-        if (take('[')) {
-            next = static_cast<std::size_t>(std::max(takeNumber(), 1) - 1);
-            take(']');
-        }
+        takeIndex();
         how.verb = rest.empty() ? '\0' : rest.front();
         take(how.verb);
         return how;
     }
 };
+
+/// The name that Grafana gives the field @p key of a record in JSON.
+std::string jsonNameOfField(const std::string &key)
+{
+    return key == "OrgID" ? "orgId" : lowered(key.substr(0, 1)) + key.substr(1);
+}
 
 void appendJson(std::string &out, const Value &value, std::string_view indent, const std::string &margin)
 {
@@ -196,7 +147,7 @@ void appendJson(std::string &out, const Value &value, std::string_view indent, c
             out += (i > 0 ? "," : "") + inner;
             if (!all->isList()) {
                 const std::string &key = all->keys[i];
-                JsonWriter(out).value(all->isRecord() ? lowered(key.substr(0, 1)) + key.substr(1) : repairedUtf8(key));
+                JsonWriter(out).value(all->isRecord() && all->kind != Collection::Kind::Pair ? jsonNameOfField(key) : repairedUtf8(key));
                 out += indent.empty() ? ":" : ": ";
             }
             checkLength(out);
@@ -209,6 +160,8 @@ void appendJson(std::string &out, const Value &value, std::string_view indent, c
         JsonWriter(out).value(formatTime(*time, "2006-01-02T15:04:05.999Z07:00"));
     } else if (const auto *duration = value.as<Duration>()) {
         JsonWriter(out).value(duration->nanos);
+    } else if (const auto *whole = value.as<qint64>()) {
+        JsonWriter(out).value(*whole);
     } else {
         out += std::isfinite(value.number().value_or(0)) ? printed(value, {"null", true}) : "null";
     }
@@ -220,19 +173,6 @@ void checkLength(const std::string &text)
 {
     if (text.size() > longestValue)
         throw Failure{.sentence = "it makes a text of more than 4 MiB", .isLimit = true};
-}
-
-std::string numberText(double number, char verb, int precision)
-{
-    if (!std::isfinite(number))
-        return std::isnan(number) ? "NaN" : number > 0 ? "+Inf" : "-Inf";
-    if (verb == 'g' && precision < 0)
-        verb = number == 0 || (std::abs(number) >= 1e-4 && std::abs(number) < 1e6) ? 'f' : 'e';
-    const auto form = verb == 'f' ? std::chars_format::fixed : verb == 'e' ? std::chars_format::scientific : std::chars_format::general;
-    std::array<char, widestField + 400> text{};
-    char *const end = text.data() + text.size();
-    return {text.data(),
-            (precision < 0 ? std::to_chars(text.data(), end, number, form) : std::to_chars(text.data(), end, number, form, precision)).ptr};
 }
 
 std::string printed(const Value &value, const Printing &printing)

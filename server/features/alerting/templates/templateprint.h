@@ -19,8 +19,6 @@ constexpr std::size_t longestValue = 4u << 20; // by Value::weight(), of what a 
 [[nodiscard]] std::string printed(const Value &value, const Printing &printing);
 /// As Go's Sprintf, but a value of another type than the verb wants is converted, or printed as it is. Throws Failure if it gets too long.
 [[nodiscard]] std::string formatted(std::string_view format, std::span<const Value> values, const Printing &printing);
-/// By the verb e, f or g; a negative @p precision means as many digits as tell the number from all others.
-[[nodiscard]] std::string numberText(double number, char verb, int precision);
 /// As JSON, on several lines if there is an @p indent. Fields of records begin with a small letter.
 [[nodiscard]] std::string jsonOf(const Value &value, std::string_view indent = {});
 /// Throws Failure if @p text is longer than a value may be.

@@ -17,7 +17,8 @@ struct RunOptions
     Escape escape = nullptr; // for all that built-in templates write, which is plain text
     bool escapesValues = false; // also for what other templates insert
     std::string_view rootUrl;
-    bool isOfRule = false; // where `now` is a number
+    bool isOfRule = false; // where `now` is a number, and `title` keeps capitals
+    qint64 orgId = 0;
 };
 
 /// Carries out templates within one budget of steps, depth, processor time and output.

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QtGlobal>
+#include <QDateTime>
 
 #include <optional>
 #include <string>
@@ -15,7 +15,15 @@ struct Time
 
     qint64 millis = unset;
     int offset = 0; // seconds east of UTC
-    std::string zone = "UTC";
+    std::string zone = "UTC"; // the abbreviation, such as CEST; may be empty
+    std::string location = "UTC"; // such as Europe/Berlin; empty for a fixed offset
+
+    /// What clocks show in its zone, as if that were UTC.
+    [[nodiscard]] QDateTime wallClock() const { return QDateTime::fromMSecsSinceEpoch(millis + qint64{offset} * 1'000, Qt::UTC); }
+    /// Another instant in the same location, kept within some thousand years.
+    [[nodiscard]] Time at(qint64 instant) const;
+    /// As Go's AddDate: October 31 and one month is December 1.
+    [[nodiscard]] Time plusDate(qint64 years, qint64 months, qint64 days) const;
 };
 
 struct Duration
@@ -23,11 +31,9 @@ struct Duration
     qint64 nanos = 0;
 };
 
-/// By a layout of Go, which shows how `Mon Jan 2 15:04:05 MST 2006` would be written.
-[[nodiscard]] std::string formatTime(const Time &time, std::string_view layout);
 /// `1h2m3.5s`, `250ms`.
 [[nodiscard]] std::string durationText(Duration duration);
-/// Nullopt if @p zone is neither a name such as Europe/Berlin nor Local.
+/// Nullopt if parseTimeZone() does not know @p zone.
 [[nodiscard]] std::optional<Time> inZone(const Time &time, const std::string &zone);
 
 } // namespace mdash::tmpl

@@ -67,6 +67,13 @@ std::string Value::kindName() const
     return names.at(content.index());
 }
 
+Value Collection::zero() const
+{
+    if (kind == Kind::Numbers)
+        return {0.0};
+    return kind == Kind::Texts || kind == Kind::AlertLabels ? Value{std::string()} : Value();
+}
+
 const Value *Collection::find(std::string_view key) const
 {
     const auto found = isMap() ? std::lower_bound(keys.begin(), keys.end(), key) : std::find(keys.begin(), keys.end(), key);
@@ -107,9 +114,9 @@ Value keyedValue(const Entries &entries, Collection::Kind kind)
 
 } // namespace
 
-Value mapOf(const std::map<std::string, Value> &entries)
+Value mapOf(const std::map<std::string, Value> &entries, Collection::Kind kind)
 {
-    return keyedValue(entries, Collection::Kind::Map);
+    return keyedValue(entries, kind);
 }
 
 Value mapOf(const Labels &labels, Collection::Kind kind)
@@ -120,6 +127,22 @@ Value mapOf(const Labels &labels, Collection::Kind kind)
 Value recordOf(std::initializer_list<std::pair<const char *, Value>> fields, Collection::Kind kind)
 {
     return keyedValue(fields, kind);
+}
+
+std::vector<Value> sortedPairs(const Collection &labels)
+{
+    std::vector<Value> pairs;
+    for (std::size_t i = 0; i < labels.keys.size(); ++i) {
+        pairs.insert(labels.keys[i] == "alertname" ? pairs.begin() : pairs.end(),
+                     recordOf({{"Name", {labels.keys[i]}}, {"Value", labels.items[i]}}, Collection::Kind::Pair));
+    }
+    return pairs;
+}
+
+Duration durationOfMillis(qint64 millis)
+{
+    constexpr qint64 longest = 4'600'000'000'000;
+    return {std::clamp(millis, -longest, longest) * 1'000'000};
 }
 
 qint64 wholeOf(double number)

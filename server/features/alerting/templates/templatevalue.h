@@ -30,6 +30,7 @@ struct Value
 {
     std::variant<std::monostate, bool, qint64, double, std::string, Time, Duration, CollectionPtr> content;
     bool isMarkup = false; // is inserted without escaping
+    std::string_view name{}; // of a month or weekday: a whole number that prints as this
 
     template<class T>
     [[nodiscard]] const T *as() const
@@ -60,10 +61,13 @@ struct Collection
         Alerts,
         // with keys, sorted:
         Map,
+        Numbers, // what is absent is 0
         Texts, // what is absent is empty
+        AlertLabels, // likewise, and is printed as alertname=a, b=c
         RuleLabels, // is printed as a=b, c=d
         // with keys, of which an absent one is an error:
         Record,
+        Pair, // Name and Value
         Sample, // Labels and Value, for which it stands
     };
 
@@ -77,6 +81,8 @@ struct Collection
     [[nodiscard]] bool isList() const { return kind < Kind::Map; }
     [[nodiscard]] bool isRecord() const { return kind >= Kind::Record; }
     [[nodiscard]] bool isMap() const { return !isList() && !isRecord(); }
+    /// What a map gives for a key that is absent.
+    [[nodiscard]] Value zero() const;
     /// Null if it is absent.
     [[nodiscard]] const Value *find(std::string_view key) const;
 };
@@ -84,10 +90,14 @@ struct Collection
 /// Fills in weight and depth.
 [[nodiscard]] Value valueOf(Collection collection);
 [[nodiscard]] Value listOf(std::vector<Value> items, Collection::Kind kind = Collection::Kind::List);
-[[nodiscard]] Value mapOf(const std::map<std::string, Value> &entries);
-[[nodiscard]] Value mapOf(const Labels &labels, Collection::Kind kind = Collection::Kind::Texts);
+[[nodiscard]] Value mapOf(const std::map<std::string, Value> &entries, Collection::Kind kind = Collection::Kind::Map);
+[[nodiscard]] Value mapOf(const Labels &labels, Collection::Kind kind = Collection::Kind::AlertLabels);
 [[nodiscard]] Value recordOf(std::initializer_list<std::pair<const char *, Value>> fields,
                              Collection::Kind kind = Collection::Kind::Record);
+/// The entries of @p labels as Pair records, alertname first.
+[[nodiscard]] std::vector<Value> sortedPairs(const Collection &labels);
+/// Or the nearest that can be negated and added to its like.
+[[nodiscard]] Duration durationOfMillis(qint64 millis);
 /// @p number without its fraction, or the nearest that can be negated and added to its like.
 [[nodiscard]] qint64 wholeOf(double number);
 

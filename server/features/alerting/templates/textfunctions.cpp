@@ -1,27 +1,12 @@
 #include "features/alerting/templates/templatefunctions.h"
 
-#include "base/json.h"
-#include "base/percentencoding.h"
 #include "base/utf8.h"
+#include "features/alerting/templates/scalarformat.h"
 #include "features/alerting/templates/templatepattern.h"
-
-#include <QUrl>
 
 namespace mdash::tmpl {
 
 namespace {
-
-/// As Go's Sprint, which puts a space between two values that are no texts, or as Sprintln.
-std::string allPrinted(const Call &call, bool isSpaced = false)
-{
-    std::string text;
-    for (std::size_t i = 0; i < call.values.size(); ++i) {
-        if (i > 0 && (isSpaced || (!call.at(i - 1).as<std::string>() && !call.at(i).as<std::string>())))
-            text += ' ';
-        text += call.text(i);
-    }
-    return text;
-}
 
 Value printedByFormat(const Call &call)
 {
@@ -32,82 +17,73 @@ Value printedByFormat(const Call &call)
     return {formatted(format, call.values.subspan(1), call.run.options().printing)};
 }
 
-std::string escapedQuery(std::string_view text)
+/// @p text with what @p change makes of each character.
+template<class Change>
+Value withEachCharacter(const std::string &text, Change change)
 {
-    std::string escaped = percentEncode(text, " ");
-    std::ranges::replace(escaped, ' ', '+');
-    return escaped;
+    std::u32string characters = fromUtf8(text).toStdU32String();
+    for (char32_t &character : characters)
+        character = change(character);
+    return {QString::fromStdU32String(characters).toStdString()};
 }
 
-Value unescapedQuery(const Call &call)
+/// One character for another, as in Go. QString would make SS of ß.
+Value inOtherCase(const Call &call)
 {
-    return {QByteArray::fromPercentEncoding(QByteArray::fromStdString(call.text(0)).replace('+', ' ')).toStdString()};
+    const bool isUpper = call.name == "toUpper";
+    return withEachCharacter(call.text(0), [isUpper](char32_t c) { return isUpper ? QChar::toUpper(c) : QChar::toLower(c); });
 }
 
 Value escapedScript(const Call &call)
 {
-    std::string out;
-    for (const char c : allPrinted(call)) {
+    QString out;
+    for (const char32_t c : fromUtf8(allPrinted(call)).toStdU32String()) {
         if (c == '\\' || c == '\'' || c == '"')
-            out += {'\\', c};
-        else if (static_cast<unsigned char>(c) < ' ' || c == '<' || c == '>' || c == '&' || c == '=')
-            out += "\\u00" + QByteArray(1, c).toHex().toUpper().toStdString();
+            out += u'\\';
+        if (c == '<' || c == '>' || c == '&' || c == '=' || (c != 0x7f && !isPrintable(c)))
+            out += QString::asprintf("\\u%04X", static_cast<unsigned>(c));
         else
-            out += c;
+            out += QString::fromUcs4(&c, 1);
     }
-    return {out};
+    return {out.toStdString()};
 }
 
-Value titled(const Call &call)
+/// As Go's strings.Title. It stays so in rules, where another result would change the labels of alerts that are firing.
+Value withCapitalInitials(const std::string &text)
 {
-    QString text = fromUtf8(call.text(0));
     bool isInWord = false;
-    for (QChar &c : text) {
-        if (!std::exchange(isInWord, c.isLetterOrNumber() || c == u'_'))
-            c = c.toTitleCase();
-    }
-    return {text.toStdString()};
+    return withEachCharacter(text, [&](char32_t c) {
+        return std::exchange(isInWord, QChar::isLetterOrNumber(c) || c == '_') ? c : QChar::toTitleCase(c);
+    });
 }
 
-/// Where the colon before the port is; the size of @p address if it has none.
-std::size_t portPlace(std::string_view address)
+/// As Alertmanager: the rest of each word becomes lower case, and a single apostrophe, dot or colon does not end a word.
+Value inTitleCase(const std::string &text)
 {
-    const std::size_t colon = address.rfind(':');
-    if (colon == std::string_view::npos)
-        return address.size();
-    const bool isPort = address.starts_with('[') ? address[colon - 1] == ']' : address.find(':') == colon;
-    return isPort ? colon : address.size();
+    bool isInWord = false, followsJoint = false;
+    return withEachCharacter(text, [&](char32_t c) {
+        const bool isJoint = std::u32string_view(U"'.:·‘’").find(c) != std::u32string_view::npos;
+        if (std::exchange(followsJoint, isJoint) && isJoint)
+            isInWord = false;
+        if (QChar::isLower(c) || QChar::isUpper(c) || QChar::isTitleCase(c))
+            return std::exchange(isInWord, true) ? QChar::toLower(c) : QChar::toTitleCase(c);
+        isInWord = isInWord && (isJoint || c == '_' || QChar::isDigit(c) || QChar::isMark(c));
+        return c;
+    });
 }
 
-Value withoutPort(const Call &call)
+Value fromBase64(const Call &call)
 {
-    const std::string address = call.text(0);
-    const std::size_t port = portPlace(address);
-    return {port == address.size() ? address : std::string(trimmed(std::string_view(address).substr(0, port), "[]"))};
+    const auto bytes = QByteArray::fromBase64Encoding(QByteArray::fromStdString(call.text(0)).replace('\n', "").replace('\r', ""),
+                                                      QByteArray::Base64UrlEncoding | QByteArray::AbortOnBase64DecodingErrors);
+    if (!bytes)
+        call.refuse("Base64 with the alphabet for URLs", '"' + call.text(0) + '"');
+    return {bytes.decoded.toStdString()};
 }
 
-Value withoutDomain(const Call &call)
+Value toBase64(const Call &call)
 {
-    const std::string address = call.text(0), host = address.substr(0, portPlace(address));
-    const bool isNumeric = host.find(':') != std::string::npos || host.find_first_not_of("0123456789.") == std::string::npos;
-    return {isNumeric ? address : host.substr(0, host.find('.')) + address.substr(host.size())};
-}
-
-/// Of an expression as Prometheus links it, or of `{"expr": …, "datasource": …}` as Grafana does.
-Value queryLink(const Call &call)
-{
-    const bool isTable = call.name == "tableLink";
-    const std::string query = call.text(0);
-    const auto document = JsonDocument::parse(query);
-    if (!document || !document->root().isObject())
-        return {"/graph?g0.expr=" + escapedQuery(query) + (isTable ? "&g0.tab=1" : "&g0.tab=0")};
-    const std::string_view source = document->root()["datasource"].string();
-    std::string state;
-    JsonWriter json(state);
-    json.beginObject().member("datasource", source).key("queries").beginArray().beginObject().member("datasource", source);
-    json.member("expr", document->root()["expr"].string()).member("instant", isTable).member("range", !isTable).member("refId", "A");
-    json.endObject().endArray().rawMember("range", R"({"from":"now-1h","to":"now"})").endObject();
-    return {"/explore?left=" + escapedQuery(state)};
+    return {QByteArray::fromStdString(call.text(0)).toBase64(QByteArray::Base64UrlEncoding).toStdString()};
 }
 
 constexpr Function textTable[] = {
@@ -119,29 +95,35 @@ constexpr Function textTable[] = {
          return Value{escapedHtml(allPrinted(call)), true};
      }},
     {"js", 0, Function::any, escapedScript},
-    {"urlquery", 0, Function::any, [](const Call &call) { return Value{escapedQuery(allPrinted(call))}; }},
-    {"urlQueryEscape", 1, 1, [](const Call &call) { return Value{escapedQuery(call.text(0))}; }},
-    {"urlUnescape", 1, 1, unescapedQuery},
     {"safeHtml", 1, 1,
      [](const Call &call) {
          return Value{call.text(0), true};
      }},
     {"safeUrl", 1, 1, [](const Call &call) { return Value{call.text(0)}; }},
-    {"toUpper", 1, 1, [](const Call &call) { return Value{fromUtf8(call.text(0)).toUpper().toStdString()}; }},
-    {"toLower", 1, 1, [](const Call &call) { return Value{fromUtf8(call.text(0)).toLower().toStdString()}; }},
-    {"title", 1, 1, titled},
+    {"toUpper", 1, 1, inOtherCase},
+    {"toLower", 1, 1, inOtherCase},
+    {"title", 1, 1, [](const Call &call) { return (call.run.options().isOfRule ? withCapitalInitials : inTitleCase)(call.text(0)); }},
+    {"base64encode", 1, 1, toBase64},
+    {"base64decode", 1, 1, fromBase64},
+    {"tenantID", 0, 0, [](const Call &call) { return Value{std::to_string(call.run.options().orgId)}; }},
+    {"routeLabels", 1, 1, [](const Call &) { return Value{std::string()}; }}, // Grafana's policies have no labels
     {"trimSpace", 1, 1, [](const Call &call) { return Value{fromUtf8(call.text(0)).trimmed().toStdString()}; }},
     {"match", 2, 2, [](const Call &call) { return Value{Pattern(call, 0).matches(call.text(1))}; }},
     {"reReplaceAll", 3, 3, [](const Call &call) { return Value{Pattern(call, 0).replaced(call.text(2), call.text(1))}; }},
-    {"stripPort", 1, 1, withoutPort},
-    {"stripDomain", 1, 1, withoutDomain},
-    {"graphLink", 1, 1, queryLink},
-    {"tableLink", 1, 1, queryLink},
-    {"externalURL", 0, 0, [](const Call &call) { return Value{std::string(call.run.options().rootUrl)}; }},
-    {"pathPrefix", 0, 0, [](const Call &call) { return Value{QUrl(fromUtf8(call.run.options().rootUrl)).path().toStdString()}; }},
 };
 
 } // namespace
+
+std::string allPrinted(const Call &call, bool isSpaced)
+{
+    std::string text;
+    for (std::size_t i = 0; i < call.values.size(); ++i) {
+        if (i > 0 && (isSpaced || (!call.at(i - 1).as<std::string>() && !call.at(i).as<std::string>())))
+            text += ' ';
+        text += call.text(i);
+    }
+    return text;
+}
 
 std::string escapedHtml(std::string_view text)
 {
@@ -153,6 +135,7 @@ std::string escapedHtml(std::string_view text)
         case '&': out += "&amp;"; break;
         case '"': out += "&#34;"; break;
         case '\'': out += "&#39;"; break;
+        case '\0': out += "\uFFFD"; break;
         default: out += c;
         }
     }
