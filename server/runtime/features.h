@@ -11,6 +11,7 @@
 #include "features/alerting/legacy/legacyalertingfeature.h"
 #include "features/alerting/news/alertnewsfeature.h"
 #include "features/alerting/rehearsal/rehearsalfeature.h"
+#include "features/alerting/routing/routingfeature.h"
 #include "features/alerting/trial/alerttrialfeature.h"
 #include "features/audit/auditfeature.h"
 #include "features/correlations/correlationsfeature.h"
@@ -42,6 +43,7 @@ namespace mdash {
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
                DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode,
+               AlertRoutingNode,
                AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
                ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, NodeRounds, SourceReportsNode, ResourcesNode, NodeReportsNode,
                AlertNewsNode, WhatIfNode, MoveNode>

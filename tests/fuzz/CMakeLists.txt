@@ -2,6 +2,7 @@
 set(parsers
     features/alerting/evaluation/alerttemplate.cpp features/alerting/evaluation/alertvalues.cpp
     features/alerting/routing/labelmatcher.cpp features/alerting/routing/matchertext.cpp
+    features/alerting/routing/matcherpattern.cpp features/alerting/routing/routingproblems.cpp
     features/live/linemetrics.cpp features/yaml/references.cpp features/yaml/yamlvalue.cpp
     features/queries/csvrow.cpp features/queries/expressions/mathparser.cpp features/queries/testdata/csvframe.cpp
     features/queries/answerlimits.cpp features/queries/querymodel.cpp features/queries/sql/sqlmacros.cpp
@@ -14,5 +15,5 @@ file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/server/features/aler
 add_executable(mdash-fuzz targets.cpp ${parsers} ${templates})
 set_target_properties(mdash-fuzz PROPERTIES UNITY_BUILD OFF)
 target_precompile_headers(mdash-fuzz REUSE_FROM mdash_base)
-target_link_libraries(mdash-fuzz PRIVATE mdash_config mdash_panels yaml-cpp)
+target_link_libraries(mdash-fuzz PRIVATE mdash_api mdash_config mdash_panels yaml-cpp)
 target_link_options(mdash-fuzz PRIVATE -fsanitize=fuzzer)

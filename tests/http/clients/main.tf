@@ -154,15 +154,20 @@ resource "grafana_message_template" "short" {
 
 resource "grafana_mute_timing" "days" {
   name = "days"
-  intervals { days_of_month = ["${var.round}:7"] }
+  intervals {
+    days_of_month = ["${var.round}:7"]
+    months        = ["december"]
+    location      = "US/Eastern"
+  }
 }
 
 resource "grafana_notification_policy" "all" {
   contact_point = grafana_contact_point.ops.name
   group_by      = ["alertname"]
   policy {
-    mute_timings = [grafana_mute_timing.days.name]
-    group_wait   = "${var.round}m"
+    mute_timings    = [grafana_mute_timing.days.name]
+    group_wait      = "${var.round}m"
+    repeat_interval = "1d"
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include "api/jsonmembers.h"
 #include "base/duration.h"
+#include "base/regexwatch.h"
 #include "base/timestamp.h"
 #include "features/alerting/alerts/silencesroutes.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
@@ -42,18 +43,20 @@ Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Pr
     const bool active = request.queryBoolean("active", true), silenced = request.queryBoolean("silenced", true),
                inhibited = request.queryBoolean("inhibited", true);
     const QString receiver = request.query("receiver").value_or(QString());
-    return m_states.firing(caller).map([&](FiringAlerts firing) {
+    const LabelMatcher pattern = makeMatcher("receiver", LabelMatcher::Operator::Matches, receiver.toStdString());
+    const bool isPattern = checkMatcher(pattern).has_value(); // a name need not be one
+    return m_states.firing(caller).and_then([&](FiringAlerts firing) {
+        RegexWatch watch;
         std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
             const bool isShown =
                 alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty()) : active;
             const bool isReceived =
                 receiver.isEmpty() || std::ranges::any_of(alert.groups, [&](const AlertGroupKey &each) {
-                    const LabelMatcher pattern{"name", LabelMatcher::Operator::Matches, receiver.toStdString()};
-                    return each.route->receiver == receiver || matches(pattern, {{"name", each.route->receiver.toStdString()}});
+                    return each.route->receiver == receiver || (isPattern && matches(pattern, {{pattern.label, each.route->receiver.toStdString()}}));
                 });
-            return !isShown || !isReceived || !Silence{.matchers = *filter}.covers(alert.instance);
+            return !isShown || !isReceived || !matchesAll(*filter, alert.instance.labels, alert.instance.ruleUid.toStdString());
         });
-        return firing;
+        return watch.result().map([&] { return std::move(firing); });
     });
 }
 

@@ -78,7 +78,8 @@ Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
         return tl::unexpected(instances.error());
     FiringAlerts firing{std::make_shared<const NotificationConfig>(configOf(caller.orgId, *document)), {}, *now};
     std::vector<Labels> labels;
-    std::ranges::transform(*instances, std::back_inserter(labels), &AlertInstance::labels);
+    for (const AlertInstance &instance : *instances)
+        labels.push_back(withRuleUid(instance.labels, instance.ruleUid));
     const Inhibitors inhibitors(firing.config->inhibitRules, labels);
     for (const AlertInstance &instance : *instances) {
         const bool isOfSource = instance.ruleUid.startsWith(u"(source");
@@ -90,12 +91,12 @@ Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
             return tl::unexpected(stored.error());
         ActiveAlert &alert = firing.alerts.emplace_back();
         alert.instance = instance;
-        alert.groups = groupsOf(*firing.config, instance.labels, shown->routesOf(instance.ruleUid, *stored));
+        alert.groups = groupsOf(*firing.config, instance.labels, shown->routesOf(instance.ruleUid, *stored), instance.ruleUid);
         for (const Silence &silence : *silences) {
             if (silence.isActiveAt(*now) && silence.covers(instance))
                 alert.silencedBy.append(silence.id);
         }
-        for (const std::size_t place : inhibitors.of(instance.labels))
+        for (const std::size_t place : inhibitors.of(instance))
             alert.inhibitedBy.push_back((*instances)[place].labelsHash);
     }
     return firing;

@@ -1,5 +1,6 @@
 #include "features/alerting/alerts/rulestatesfilter.h"
 
+#include "api/bodyreader.h"
 #include "base/utf8.h"
 #include "features/alerting/alerts/rulestatesjson.h"
 #include "features/alerting/routing/matchertext.h"
@@ -32,11 +33,18 @@ Result<std::vector<LabelMatcher>> readMatcherParameter(const std::string &text)
     if (!list || list->root().size() != 1)
         return parseMatchers(text);
     const JsonValue object = list->root().elements().at(0);
-    const qint64 type = object.member("type").integer(-1);
-    if (type < 0 || type > static_cast<qint64>(LabelMatcher::Operator::MatchesNot))
+    if (object.isObject() && object.size() == 0)
+        return parseMatchers(text);
+    BodyReader body(object, u"matcher"_s, BodyReader::Types::Converted);
+    const auto type = body.optionalInteger("type");
+    if (!type)
         return readMatchers(list->root());
-    const LabelMatcher matcher{std::string(object.member("name").string()), static_cast<LabelMatcher::Operator>(type),
-                               std::string(object.member("value").string())};
+    if (*type < 0 || *type > static_cast<qint64>(LabelMatcher::Operator::MatchesNot))
+        body.refuse("type", u"a whole number from 0 to %1"_s.arg(3));
+    const std::string name = body.text("name").toStdString(), value = body.text("value").toStdString();
+    if (!body.problem().isEmpty())
+        return fail(ErrorCode::InvalidInput, body.problem());
+    const LabelMatcher matcher = makeMatcher(name, static_cast<LabelMatcher::Operator>(*type), value);
     return checkMatcher(matcher).map([&] { return std::vector{matcher}; });
 }
 
@@ -116,8 +124,11 @@ bool RuleStatesFilter::takes(const AlertRuleStanding &standing) const
     if (!filterAllows(m_states, state) && !m_states.contains(health) && std::ranges::none_of(instances, isInWantedState))
         return false;
     const auto isMatched = [&](const Labels &labels) { return matchesAll(m_matchers, labels); };
-    if (instances.empty() && standing.state.normal.labels.empty())
-        return isMatched(standing.rule.labels);
+    if (instances.empty() && standing.state.normal.labels.empty()) {
+        Labels labels = standing.rule.labels;
+        labels.emplace("alertname", standing.rule.title.toStdString());
+        return isMatched(labels);
+    }
     return std::ranges::any_of(instances, isMatched, &AlertInstance::labels) ||
            std::ranges::any_of(standing.state.normal.labels, isMatched);
 }

@@ -1,5 +1,6 @@
 #include "features/alerting/alerts/rulestatesroutes.h"
 
+#include "base/regexwatch.h"
 #include "base/timestamp.h"
 #include "features/alerting/alerts/rulestatesjson.h"
 
@@ -78,11 +79,12 @@ Result<Response> RuleStatesRoutes::rules(const Request &request, const Principal
     const RuleStatesFormat format{request.queryBoolean("includeInternalLabels"), limitOf(request, {"limit_alerts"}), *filter};
     std::size_t skipped = limitOf(request, {"group_next_token"}), groupsLeft = limitOf(request, {"group_limit"});
     skipped = skipped == std::numeric_limits<std::size_t>::max() ? 0 : skipped;
-    return m_states.rules(caller, filter->stored()).map([&](Standings standings) {
+    return m_states.rules(caller, filter->stored()).and_then([&](Standings standings) -> Result<Response> {
+        RegexWatch watch;
         std::erase_if(standings, [&](const AlertRuleStanding &each) { return !filter->takes(each); });
         const auto totals = totalsOfRules(standings);
         standings.resize(std::min(standings.size(), limitOf(request, {"rule_limit", "limit_rules"})));
-        return Response::json(jsonBody([&](JsonWriter &json) {
+        Response response = Response::json(jsonBody([&](JsonWriter &json) {
             std::size_t number = 0;
             bool isCut = false;
             json.beginObject().member("status", "success").key("data").beginObject().key("groups").beginArray();
@@ -105,6 +107,7 @@ Result<Response> RuleStatesRoutes::rules(const Request &request, const Principal
                 json.member("groupNextToken", std::to_string(number - 1));
             json.endObject().endObject();
         }));
+        return watch.result().map([&] { return std::move(response); });
     });
 }
 

@@ -1,7 +1,9 @@
 #include "features/alerting/alerts/silencesroutes.h"
 
 #include "api/bodyreader.h"
+#include "base/regexwatch.h"
 #include "base/timestamp.h"
+#include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/matchertext.h"
 
 #include <QDateTime>
@@ -19,6 +21,9 @@ void writeSilence(JsonWriter &json, const Silence &silence, qint64 now)
     json.member("startsAt", formatTimestamp(silence.startsAt)).member("endsAt", formatTimestamp(silence.endsAt));
     if (silence.acknowledgement)
         json.member("acknowledgement", true);
+    if (const QString problem = silence.problem(); !problem.isEmpty())
+        json.member("error", problem);
+    writeWarnings(json, matcherWarnings(silence.matchers));
     json.rawMember("matchers", matchersJson(silence.matchers)).endObject();
 }
 
@@ -41,12 +46,10 @@ Result<Silence> readSilence(const JsonValue &object)
     silence.endsAt = readTime(body, "endsAt");
     if (silence.createdBy.size() > 190)
         body.refuse("createdBy", u"at most 190 characters"_s);
-    if (auto matchers = readMatchers(body.value("matchers")))
-        silence.matchers = *std::move(matchers);
-    else
-        body.note("matchers", matchers.error().detail);
-    if (!body.problem().isEmpty())
-        return fail(ErrorCode::InvalidInput, u"silence failed validation: "_s + body.problem());
+    auto matchers = readMatchers(body.value("matchers"));
+    if (const QString problem = matchers ? body.problem() : matchers.error().detail; !problem.isEmpty())
+        return fail(ErrorCode::InvalidInput, u"silence failed validation: "_s + problem);
+    silence.matchers = *std::move(matchers);
     return silence;
 }
 
@@ -95,7 +98,8 @@ Result<Response> SilencesRoutes::list(const Request &request, const Principal &c
     const auto filter = filterOf(request);
     if (!filter)
         return tl::unexpected(filter.error());
-    return m_silences.list(caller.orgId).map([&](const SilencesService::Known &known) {
+    RegexWatch watch;
+    const auto response = m_silences.list(caller.orgId).map([&](const SilencesService::Known &known) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
             for (const Silence &silence : known.silences) {
@@ -105,15 +109,24 @@ Result<Response> SilencesRoutes::list(const Request &request, const Principal &c
             json.endArray();
         }));
     });
+    return watch.result().and_then([&] { return response; });
 }
 
 Result<Response> SilencesRoutes::put(const Request &request, const Principal &caller)
 {
+    QStringList warnings;
     return request.json()
         .and_then([](const JsonDocument &body) { return readSilence(body.root()); })
+        .map([&](Silence silence) {
+            warnings = matcherWarnings(silence.matchers);
+            return silence;
+        })
         .and_then([&](Silence silence) { return m_silences.put(caller, std::move(silence)); })
         .map([&](const QString &id) {
-            return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("silenceID", id).endObject(); }),
+            return Response::json(jsonBody([&](JsonWriter &json) {
+                                      writeWarnings(json.beginObject().member("silenceID", id), warnings);
+                                      json.endObject();
+                                  }),
                                   statusOfNewSilence(request));
         });
 }

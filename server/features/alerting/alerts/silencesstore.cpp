@@ -23,7 +23,7 @@ Silence readSilence(const Row &row)
 {
     Silence silence{row.text(0), {}, row.integer(2), row.integer(3), row.integer(4), row.text(5), row.text(6)};
     const auto document = JsonDocument::parse(row.utf8(1));
-    if (auto matchers = document.and_then([](const JsonDocument &json) { return readMatchers(json.root()); }))
+    if (auto matchers = document.and_then([](const JsonDocument &json) { return readMatchers(json.root(), ReadFrom::Storage); }))
         silence.matchers = *std::move(matchers);
     if (!row.isNull(7))
         silence.acknowledgement = readAnswer<Acknowledgement>(row.utf8(7)).value_or(Acknowledgement());
@@ -68,10 +68,7 @@ Result<std::vector<Silence>> SilencesStore::list(OrgId orgId, qint64 endingAfter
 
 Result<std::vector<Silence>> SilencesStore::select(const QString &conditions, const SqlValues &values)
 {
-    auto found = m_database.select(selectSilence + conditions, values, readSilence);
-    if (found)
-        std::erase_if(*found, [](const Silence &each) { return each.matchers.empty(); }); // a damaged one silences nothing
-    return found;
+    return m_database.select(selectSilence + conditions, values, readSilence);
 }
 
 Result<std::vector<Silence>> SilencesStore::forFlush(OrgId orgId, qint64 now)
@@ -110,7 +107,7 @@ Result<std::optional<Silence>> SilencesStore::find(OrgId orgId, const QString &i
 
 Result<void> SilencesStore::put(OrgId orgId, const Silence &silence)
 {
-    const SqlValues values{SqlValue::text(matchersJson(silence.matchers)),
+    const SqlValues values{SqlValue::text(matchersJson(storedMatchers(silence.matchers))),
                            silence.startsAt,
                            silence.endsAt,
                            silence.createdBy,

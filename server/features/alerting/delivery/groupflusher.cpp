@@ -143,9 +143,9 @@ Result<std::vector<Labels>> GroupFlusher::readFiring(const Group &group, const N
         return known->second;
     std::vector<Labels> sources;
     return m_database
-        .forEach(u"SELECT labels FROM alert_instance WHERE org_id = ? AND state NOT IN ('Normal', 'Pending')"_s, {group.orgId},
+        .forEach(u"SELECT labels, rule_uid FROM alert_instance WHERE org_id = ? AND state NOT IN ('Normal', 'Pending')"_s, {group.orgId},
                  [&](const Row &row) {
-                     if (Labels labels = readLabels(row.utf8(0)); mayInhibit(config, labels))
+                     if (Labels labels = withRuleUid(readLabels(row.utf8(0)), row.text(1)); mayInhibit(config, labels))
                          sources.push_back(std::move(labels));
                  })
         .map([&] { return m_inhibiting[key] = std::move(sources); });

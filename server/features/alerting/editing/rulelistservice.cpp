@@ -1,5 +1,7 @@
 #include "features/alerting/editing/rulelistservice.h"
 
+#include "base/regexwatch.h"
+
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
@@ -68,10 +70,13 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
     if (!edition || !tallies)
         return tl::unexpected(edition ? tallies.error() : edition.error());
     std::vector<const CataloguedRule *> sought;
+    RegexWatch watch;
     for (const auto &each : (*edition)->rules) {
         if (isSoughtRule(*each, search))
             sought.push_back(each.get());
     }
+    if (watch.hasFailed())
+        return tl::unexpected(watch.result().error());
     const auto seen = m_folders.allowed(caller, std::move(sought), Right::View, [](const CataloguedRule *each) { return &each->rule; });
     if (!seen)
         return tl::unexpected(seen.error());

@@ -17,7 +17,7 @@ void AlertGrouping::note(const std::vector<AlertGroupKey> &keys)
 
 void AlertGrouping::add(const AlertInstance &instance)
 {
-    const auto keys = groupsOf(m_config, instance.labels, m_routes);
+    const auto keys = groupsOf(m_config, instance.labels, m_routes, instance.ruleUid);
     note(keys);
     if (!instance.isFiring())
         return;
@@ -62,7 +62,7 @@ Result<void> AlertGrouping::regroup(OrgId orgId, const QString &ruleUid)
                 instance.groups[row.utf8(2)] = {row.utf8(3), readLabels(row.utf8(4)), {}, row.utf8(5)};
         });
     for (auto &[hash, instance] : instances) {
-        const auto keys = groupsOf(m_config, instance.labels, m_routes);
+        const auto keys = groupsOf(m_config, instance.labels, m_routes, ruleUid);
         for (const AlertGroupKey &key : keys) {
             if (const auto known = instance.groups.extract(key.groupId); !known || known.mapped().ownRoute != key.route->own) {
                 note({key});

@@ -39,7 +39,7 @@ std::pair<Labels, OwnRoutes> inPlaceOfErrors(const std::vector<PreparedRulePtr> 
         if (rule == rules.front())
             shared = labels;
         std::erase_if(shared, [&](const auto &label) { return !labels.contains(label.first) || labels.at(label.first) != label.second; });
-        for (const AlertGroupKey &group : groupsOf(config, labels, rule->settings.routes)) {
+        for (const AlertGroupKey &group : groupsOf(config, labels, rule->settings.routes, rule->rule.uid)) {
             const NotificationRoute &route = *group.route;
             const auto [known, isNew] = byReceiver.try_emplace(route.receiver, NotificationPolicy{.receiver = route.receiver,
                                                                                                   .groupBy = {"datasource_uid"},

@@ -109,7 +109,11 @@ Result<NotificationPolicy> readYamlPolicy(const YamlValue &yaml)
 
 Result<MuteTiming> readYamlTiming(const YamlValue &yaml)
 {
-    return yaml.textual().json().and_then(parsedYamlJson).and_then([](const JsonDocument &json) { return readMuteTiming(json.root()); });
+    return yaml.textual().json().and_then(parsedYamlJson).and_then([](const JsonDocument &json) {
+        return readMuteTiming(json.root()).and_then([](MuteTiming timing) {
+            return checkTimeIntervals(timing.intervals).map([&] { return std::move(timing); });
+        });
+    });
 }
 
 Result<MessageTemplate> readYamlTemplate(const YamlValue &yaml)

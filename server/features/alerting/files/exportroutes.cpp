@@ -160,7 +160,7 @@ Result<Response> ExportRoutes::muteTimings(const Request &request, const Princip
         ExportedFile file(request, "muteTimes");
         for (const MuteTiming &timing : document.muteTimings) {
             if (wanted.isEmpty() || timing.name == wanted)
-                file.beginNamed(caller.orgId, timing.name).rawMember("time_intervals", timing.intervals).endObject();
+                file.beginNamed(caller.orgId, timing.name).rawMember("time_intervals", normalizedTimeIntervals(timing.intervals)).endObject();
         }
         return file.finish();
     });

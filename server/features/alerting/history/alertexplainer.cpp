@@ -93,7 +93,7 @@ AlertExplainer::AlertExplainer(OrgId orgId, const PastAlerting &past, std::funct
     for (const PastInstance &each : past.instances) {
         if (each.instance.isFiring()) {
             m_firing.push_back(&each.instance);
-            m_firingLabels.push_back(each.instance.labels);
+            m_firingLabels.push_back(withRuleUid(each.instance.labels, each.instance.ruleUid));
         }
     }
     m_inhibitors.emplace(m_config.inhibitRules, m_firingLabels);
@@ -114,7 +114,7 @@ std::optional<ExplainedReceiver> AlertExplainer::whyQuiet(const Case &which, qin
             return because("acknowledged", u"acknowledged by %1 at %2%3"_s.arg(each.createdBy, spokenTime(each.startsAt), comment));
         return because("silenced", u"silenced by %1 until %2%3"_s.arg(each.createdBy, spokenTime(each.endsAt), comment));
     }
-    for (const std::size_t place : m_inhibitors->of(which.instance.labels)) {
+    for (const std::size_t place : m_inhibitors->of(which.instance)) {
         if (const AlertInstance &source = *m_firing[place]; source.since <= instant)
             return because("inhibited", u"inhibited by "_s + (m_mayName(source.ruleUid) ? alertNameOf(source.labels) : u"another alert"_s));
     }
@@ -192,7 +192,7 @@ ExplainedAlert AlertExplainer::explain(const PastInstance &alert, const OwnRoute
     const AlertInstance &instance = alert.instance;
     ExplainedAlert explained{instance.ruleUid,       instance.labelsHash, withoutInternal(instance.labels),
                              nameOf(instance.state), instance.since,      {}};
-    const auto groups = groupsOf(m_config, instance.labels, routes);
+    const auto groups = groupsOf(m_config, instance.labels, routes, instance.ruleUid);
     const Messages none;
     for (const AlertGroupKey &group : groups) {
         for (const Recipient &recipient : recipientsOf(m_config, group.route->receiver)) {

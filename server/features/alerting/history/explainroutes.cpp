@@ -5,6 +5,7 @@
 #include "features/alerting/history/alertexplainer.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/routing/matchertext.h"
+#include "features/alerting/routing/policyjson.h"
 
 using namespace Qt::StringLiterals;
 
@@ -100,8 +101,8 @@ Result<Response> AlertHistoryWorker::asOf(const Request &request, const Principa
     const bool isFile = request.queryBoolean("download");
     const std::size_t most = isFile ? mostExported : mostExplained;
     const AlertExplainer explainer(caller.orgId, *past, [&](const QString &uid) { return readable->has(uid); });
-    AlertingAsOf answer{past->at,
-                        {past->document.version, past->documentUpdatedAt, past->documentUpdatedBy, {policyText(past->document.policies)}}};
+    const std::string policies = jsonBody([&](JsonWriter &json) { writePolicy(json, past->document.policies); });
+    AlertingAsOf answer{past->at, {past->document.version, past->documentUpdatedAt, past->documentUpdatedBy, {policies}}};
     for (const PastInstance &each : past->instances) {
         if (each.instance.state == AlertState::Normal || !readable->has(each.instance.ruleUid))
             continue;

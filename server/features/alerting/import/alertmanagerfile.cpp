@@ -11,11 +11,13 @@ namespace mdash {
 namespace {
 
 /// What @p route says beyond what was read of it as @p policy.
-void readRestOfRoute(const ImportReading &reading, const YamlValue &route, NotificationPolicy &policy)
+void readRestOfRoute(const ImportReading &reading, const YamlValue &route, NotificationPolicy &policy, TreeDialect dialect)
 {
     reading.leaveOutOthers(route, u"receiver group_by continue matchers match match_re object_matchers mute_time_intervals"
                                   " active_time_intervals routes group_wait group_interval repeat_interval provenance orgId"_s);
-    if (route["group_by"].isList() && policy.groupBy.empty())
+    for (const QString &warning : matcherWarnings(policy.matchers))
+        reading.note(route, warning);
+    if (dialect == TreeDialect::Alertmanager && route["group_by"].isList() && policy.groupBy.empty())
         policy.groupBy = {originLabel}; // one group for all; an empty list would inherit here
     if (constexpr Millis shortest{1'000}; policy.groupInterval.value_or(shortest) < shortest) {
         reading.note(route["group_interval"], u"would make a storm of messages, and is 1s here"_s);
@@ -23,7 +25,7 @@ void readRestOfRoute(const ImportReading &reading, const YamlValue &route, Notif
     }
     const auto children = route["routes"].elements();
     for (std::size_t i = 0; i < children.size() && i < policy.routes.size(); ++i)
-        readRestOfRoute(reading, children[i], policy.routes[i]);
+        readRestOfRoute(reading, children[i], policy.routes[i], dialect);
 }
 
 void readImportedInhibitRule(const ImportReading &reading, const YamlValue &yaml)
@@ -35,6 +37,8 @@ void readImportedInhibitRule(const ImportReading &reading, const YamlValue &yaml
                            .and_then([](const JsonDocument &list) { return readInhibitRules(list.root()); });
     if (!rules)
         return reading.leaveOut(yaml, QString(rules.error().detail).remove("inhibit_rules[0]."_L1));
+    for (const QString &warning : matcherWarnings(rules->front().source) + matcherWarnings(rules->front().target))
+        reading.note(yaml, warning);
     reading.all.inhibitRules.insert(reading.all.inhibitRules.end(), rules->begin(), rules->end());
 }
 
@@ -69,7 +73,7 @@ void readImportedIntegration(const ImportReading &reading, ImportedContactPoint 
     reading.add(point.integrations, yaml, std::move(draft));
 }
 
-void readImportedTree(const ImportReading &reading, const YamlValue &route)
+void readImportedTree(const ImportReading &reading, const YamlValue &route, TreeDialect dialect)
 {
     if (const auto &first = reading.all.tree)
         return reading.leaveOut(route, u"an import has one tree, that of %1"_s.arg(reading.all.report.files.at(first->place.file).name));
@@ -81,7 +85,7 @@ void readImportedTree(const ImportReading &reading, const YamlValue &route)
     if (!std::exchange(tree->matchers, {}).empty())
         reading.leaveOut(route["matchers"], u"the root takes every alert"_s);
     tree->continues = false;
-    readRestOfRoute(reading, route, *tree);
+    readRestOfRoute(reading, route, *tree, dialect);
     reading.all.tree = {reading.place(route), *std::move(tree)};
 }
 
@@ -95,7 +99,9 @@ bool readAlertmanagerDocument(const ImportReading &reading, const YamlValue &roo
     const YamlValue timeout = root["global"]["resolve_timeout"];
     if (const Millis duration = reading.duration(timeout); duration > Millis(0))
         reading.all.resolveTimeout = {reading.place(timeout), duration};
-    readImportedTree(reading, root["route"]);
+    const bool isOfGrafana = std::ranges::any_of(
+        root["receivers"].elements(), [](const YamlValue &receiver) { return receiver["grafana_managed_receiver_configs"].exists(); });
+    readImportedTree(reading, root["route"], isOfGrafana ? TreeDialect::Grafana : TreeDialect::Alertmanager);
     for (const YamlValue &receiver : reading.list(root["receivers"]))
         readImportedReceiver(reading, receiver, receivers);
     for (const YamlValue &rule : reading.list(root["inhibit_rules"]))

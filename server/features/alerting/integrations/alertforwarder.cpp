@@ -23,10 +23,10 @@ constexpr Millis forwardsEach{1'500}, postsAllEach{30'000}, forwardsAgainAfter{5
 constexpr Millis postingTime{10'000};
 constexpr qint64 latestRecording = 60'000; // ms after its tick; a change that is written later is posted with all others
 
-/// Whether all who would be told of @p labels are on trial; also if nobody would, as of a blind rule.
-bool isOnlyOnTrial(const NotificationConfig &config, const Labels &labels)
+/// Whether all who would be told of @p instance are on trial; also if nobody would, as of a blind rule.
+bool isOnlyOnTrial(const NotificationConfig &config, const AlertInstance &instance)
 {
-    return std::ranges::all_of(groupsOf(config, labels, std::nullopt), [&](const AlertGroupKey &group) {
+    return std::ranges::all_of(groupsOf(config, instance.labels, std::nullopt, instance.ruleUid), [&](const AlertGroupKey &group) {
         const ContactPoint *point = config.find(group.route->receiver);
         return point && !point->integrations.empty() && std::ranges::all_of(point->integrations, &Integration::isWithheld);
     });
@@ -120,7 +120,7 @@ Result<void> AlertForwarder::feed(const ForwardingMeans &means, const Alertmanag
             return tl::unexpected(request.error());
         request->method = "POST";
         request->headers.emplace_back("Content-Type", "application/json");
-        std::erase_if(*alerts, [&](const AlertInstance &each) { return isOnlyOnTrial(**config, each.labels); });
+        std::erase_if(*alerts, [&](const AlertInstance &each) { return isOnlyOnTrial(**config, each); });
         post(m_toSources, *request, *alerts, state.line);
     }
     state.posted = std::move(posted);

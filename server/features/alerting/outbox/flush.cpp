@@ -79,7 +79,7 @@ QStringList FlushDecision::suppressorsOf(const AlertInstance &instance, const In
         if (silence.covers(instance))
             names.append(silence.id);
     }
-    if (!inhibitors.of(instance.labels).empty())
+    if (!inhibitors.of(instance).empty())
         names.append(u"inhibited"_s);
     return names;
 }

@@ -52,7 +52,7 @@ private:
 
 void GroupReplay::follow(const ReplayedChange &change)
 {
-    for (const AlertGroupKey &key : groupsOf(m_config, change.instance.labels, change.routes)) {
+    for (const AlertGroupKey &key : groupsOf(m_config, change.instance.labels, change.routes, change.instance.ruleUid)) {
         const auto [group, isNew] = m_groups.try_emplace(key.groupId, Group{key});
         const auto last = m_lastOfGroup.find(key.groupId);
         if (!isNew || last == m_lastOfGroup.end())
@@ -94,9 +94,9 @@ void GroupReplay::apply(const ReplayedChange &change)
     const AlertInstance &instance = change.instance;
     const quint64 hash = toldHashOf(instance);
     m_inhibiting.erase(hash);
-    if (instance.isFiring() && mayInhibit(m_config, instance.labels))
-        m_inhibiting.emplace(hash, instance.labels);
-    for (const AlertGroupKey &key : groupsOf(m_config, instance.labels, change.routes)) {
+    if (Labels labels = withRuleUid(instance.labels, instance.ruleUid); instance.isFiring() && mayInhibit(m_config, labels))
+        m_inhibiting.emplace(hash, std::move(labels));
+    for (const AlertGroupKey &key : groupsOf(m_config, instance.labels, change.routes, instance.ruleUid)) {
         const auto found = m_groups.find(key.groupId);
         if (found == m_groups.end())
             continue;

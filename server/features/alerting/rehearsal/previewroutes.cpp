@@ -3,6 +3,7 @@
 #include "api/alertrehearsal.h"
 #include "api/describedjson.h"
 #include "api/framejson.h"
+#include "base/regexwatch.h"
 #include "base/timestamp.h"
 #include "features/alerting/evaluation/alertprogress.h"
 #include "features/alerting/history/alerthistoryfeature.h"
@@ -188,7 +189,8 @@ Result<Response> PreviewRoutes::routes(const Request &request, const Principal &
     if (!config)
         return tl::unexpected(config.error());
     RoutePreview preview;
-    for (const AlertGroupKey &group : groupsOf(*config, *labels, own->routes)) {
+    RegexWatch watch;
+    for (const AlertGroupKey &group : groupsOf(*config, *labels, own->routes, {})) {
         const NotificationRoute &route = *group.route;
         preview.routes.push_back({{},
                                   group.own != nullptr,
@@ -201,7 +203,7 @@ Result<Response> PreviewRoutes::routes(const Request &request, const Principal &
                                   route.activeTimings});
         findRoutePath(config->root, &route, preview.routes.back().path);
     }
-    return Response::json(jsonOf(preview));
+    return watch.result().map([&] { return Response::json(jsonOf(preview)); });
 }
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 
 #include "api/jsonmembers.h"
+#include "base/utf8.h"
 #include "features/alerting/routing/policyjson.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -54,23 +55,19 @@ Result<void> readTimings(AlertmanagerConfig &config, const std::vector<JsonValue
 
 void writeMuteTiming(JsonWriter &json, const MuteTiming &timing)
 {
-    json.beginObject().member("name", timing.name).rawMember("time_intervals", timing.intervals);
+    json.beginObject().member("name", timing.name).rawMember("time_intervals", normalizedTimeIntervals(timing.intervals));
     writeText(json, "provenance", timing.provenance.toStdString());
     json.endObject();
 }
 
 Result<MuteTiming> readMuteTiming(const JsonValue &object, const QString &place)
 {
-    BodyReader body(object, place);
+    BodyReader body(object, place, BodyReader::Types::Converted);
     MuteTiming timing{body.requiredText("name"), "[]", {}};
-    for (const JsonValue &each : body.elements("time_intervals")) {
-        if (const auto interval = TimeInterval::read(each); !interval)
-            body.note("time_intervals", interval.error().detail);
-    }
+    if (!body.elements("time_intervals").empty())
+        timing.intervals = body.value("time_intervals").json();
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, u"invalid object specification: "_s + body.problem());
-    if (const JsonValue intervals = body.value("time_intervals"); !intervals.isNull())
-        timing.intervals = intervals.json();
     return timing;
 }
 
@@ -104,9 +101,12 @@ Result<AlertmanagerConfig> readAlertmanagerConfig(const JsonValue &object)
     BodyReader outer(object), body(outer.requiredObject("alertmanager_config"), u"alertmanager_config"_s);
     AlertmanagerConfig config;
     config.knownVersion = outer.optionalInteger("version");
-    for (const JsonMember &each : outer.object("template_files").members())
-        config.document.templates.push_back(
-            {QString::fromUtf8(each.key.data(), static_cast<qsizetype>(each.key.size())), std::string(each.value.string()), {}});
+    for (const JsonMember &each : outer.object("template_files").members()) {
+        if (!each.value.isString() && !each.value.isNull())
+            outer.note("template_files." + std::string(each.key), u"expected %1, got %2"_s.arg(u"text"_s, shownValue({}, each.value)));
+        config.document.templates.push_back({fromUtf8(each.key), std::string(each.value.string()), {}});
+    }
+    const auto timings = body.elements("mute_time_intervals"), moreTimings = body.elements("time_intervals");
     const JsonValue route = body.requiredObject("route");
     const auto receivers = body.elements("receivers");
     const QString problem = outer.problem().isEmpty() ? body.problem() : outer.problem();
@@ -118,10 +118,8 @@ Result<AlertmanagerConfig> readAlertmanagerConfig(const JsonValue &object)
             return tl::unexpected(drafts.error());
         config.contactPoints.emplace_back(receivers[i].member("name").text(), *std::move(drafts));
     }
-    for (const std::string_view name : {"mute_time_intervals", "time_intervals"}) {
-        if (auto done = readTimings(config, body.elements(name)); !done)
-            return tl::unexpected(done.error());
-    }
+    if (auto done = readTimings(config, timings).and_then([&] { return readTimings(config, moreTimings); }); !done)
+        return tl::unexpected(done.error());
     config.document.otherSettings.clear();
     JsonWriter others(config.document.otherSettings);
     others.beginObject();
@@ -130,12 +128,30 @@ Result<AlertmanagerConfig> readAlertmanagerConfig(const JsonValue &object)
             others.rawMember(name, value.json());
     }
     others.endObject();
-    if (const auto rules = readInhibitRules(body.value("inhibit_rules")); !rules)
+    const auto rules = readInhibitRules(body.value("inhibit_rules"));
+    if (!rules)
         return tl::unexpected(rules.error());
+    for (const InhibitRule &rule : *rules)
+        config.warnings += matcherWarnings(rule.source) + matcherWarnings(rule.target);
     return readPolicy(route, u"route"_s).map([&](NotificationPolicy policies) {
+        config.warnings += policyWarnings(policies);
         config.document.policies = std::move(policies);
         return std::move(config);
     });
+}
+
+void writeWarnings(JsonWriter &json, const QStringList &warnings)
+{
+    writeSome(json, "warnings", std::vector<QString>(warnings.begin(), warnings.end()), writeValue<QString>);
+}
+
+std::string savedMessageJson(std::string_view message, const QStringList &warnings)
+{
+    std::string text;
+    JsonWriter json(text);
+    writeWarnings(json.beginObject().member("message", message), warnings);
+    json.endObject();
+    return text;
 }
 
 } // namespace mdash

@@ -10,6 +10,7 @@ struct AlertmanagerConfig
     NotificationDocument document; // without contact points
     std::vector<std::pair<QString, std::vector<IntegrationDraft>>> contactPoints; // by name
     std::optional<qint64> knownVersion{}; // that was edited
+    QStringList warnings; // about its matchers
 };
 
 void writeAlertmanagerConfig(JsonWriter &json, const NotificationDocument &document);
@@ -21,6 +22,11 @@ void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &docu
 /// `[{name, …, time_intervals}]`
 void writeMuteTiming(JsonWriter &json, const MuteTiming &timing);
 /// Fails with InvalidInput that names the member.
+/// Leaves the intervals to checkTimeIntervals(), since those that are stored already need not pass it.
 [[nodiscard]] Result<MuteTiming> readMuteTiming(const JsonValue &object, const QString &place = {});
+
+/// Adds the field `warnings` unless there are none.
+void writeWarnings(JsonWriter &json, const QStringList &warnings);
+[[nodiscard]] std::string savedMessageJson(std::string_view message, const QStringList &warnings);
 
 } // namespace mdash

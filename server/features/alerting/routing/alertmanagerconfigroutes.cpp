@@ -32,9 +32,10 @@ Result<Response> AlertmanagerConfigRoutes::replace(const Request &request, const
         .and_then([&](AlertmanagerConfig config) {
             if (!request.queryBoolean("checkVersion")) // backups are posted as they were read
                 config.knownVersion.reset();
-            return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion);
-        })
-        .map([] { return Response::json(R"({"message":"configuration created"})", 202); });
+            return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion).map([&] {
+                return Response::json(savedMessageJson("configuration created", config.warnings), 202);
+            });
+        });
 }
 
 Result<Response> AlertmanagerConfigRoutes::reset(const Request &, const Principal &caller)

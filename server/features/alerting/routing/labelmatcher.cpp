@@ -1,72 +1,126 @@
-#include "base/regex.h"
-#include "base/utf8.h"
-#include "features/alerting/routing/notificationconfig.h"
+#include "features/alerting/routing/labelmatcher.h"
 
-#include <algorithm>
-#include <unordered_map>
+#include "api/bodyreader.h"
+#include "base/utf8.h"
+#include "features/alerting/routing/matcherpattern.h"
+#include "features/alerting/routing/routingproblems.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostCompiled = 1'000; // a thread; policies and silences rarely have more
-
-/// Compiled once a thread, since a flush compares each silence with each instance. Null: @p pattern is no regular expression.
-const Regex *wholeLabelRegex(const std::string &pattern)
+std::shared_ptr<const MatcherPattern> patternOfMatcher(const LabelMatcher &matcher)
 {
-    thread_local std::unordered_map<std::string, std::optional<Regex>> compiled;
-    auto known = compiled.find(pattern);
-    if (known == compiled.end()) {
-        if (compiled.size() >= mostCompiled)
-            compiled.clear();
-        auto regex = Regex::compile("^(?:" + pattern + ")$");
-        known = compiled.emplace(pattern, regex ? std::optional(*std::move(regex)) : std::nullopt).first;
-    }
-    return known->second ? &*known->second : nullptr;
+    return matcher.pattern ? matcher.pattern : MatcherPattern::of(matcher.value);
+}
+
+Result<bool> acceptsValue(const LabelMatcher &matcher, std::string_view value)
+{
+    if (!matcher.isRegex())
+        return (value == matcher.value) == (matcher.op == LabelMatcher::Operator::Equal);
+    const auto lookedUp = matcher.pattern ? nullptr : MatcherPattern::of(matcher.value);
+    const Result<GoRegex> &regex = (lookedUp ? lookedUp : matcher.pattern)->regex;
+    if (!regex)
+        return tl::unexpected(regex.error());
+    return regex->matches(value).map([&](bool isMatch) { return isMatch == (matcher.op == LabelMatcher::Operator::Matches); });
+}
+
+Error aboutMatcher(const LabelMatcher &matcher, Error error)
+{
+    error.detail = u"matcher of \"%1\": %2"_s.arg(fromUtf8(matcher.label).left(60), error.detail);
+    return error;
 }
 
 } // namespace
 
+std::string ruleUidValue(const QString &ruleUid)
+{
+    return ruleUid.startsWith(u'(') ? std::string() : ruleUid.toStdString();
+}
+
+Labels withRuleUid(Labels labels, const QString &ruleUid)
+{
+    if (std::string value = ruleUidValue(ruleUid); !value.empty())
+        labels.emplace(ruleUidLabel, std::move(value));
+    return labels;
+}
+
+LabelMatcher makeMatcher(std::string label, LabelMatcher::Operator op, std::string value)
+{
+    LabelMatcher matcher{std::move(label), op, std::move(value)};
+    if (matcher.isRegex()) {
+        matcher.value = MatcherPattern::restored(std::move(matcher.value));
+        matcher.pattern = MatcherPattern::of(matcher.value);
+    }
+    return matcher;
+}
+
+Result<void> checkMatcher(const LabelMatcher &matcher)
+{
+    if (matcher.label.empty())
+        return fail(ErrorCode::InvalidInput, u"a matcher has no label: expected its name, such as severity"_s);
+    if (const auto pattern = matcher.isRegex() ? patternOfMatcher(matcher) : nullptr; pattern && !pattern->regex)
+        return fail(ErrorCode::InvalidInput, u"matcher of %1: \"%2\" is no regular expression: %3"_s.arg(
+                                                 fromUtf8(matcher.label), fromUtf8(matcher.value).left(200), pattern->regex.error().detail));
+    return {};
+}
+
+QStringList matcherWarnings(const std::vector<LabelMatcher> &matchers)
+{
+    QStringList warnings;
+    for (const LabelMatcher &matcher : matchers) {
+        if (const auto pattern = matcher.isRegex() ? patternOfMatcher(matcher) : nullptr; pattern && !pattern->warning.isEmpty())
+            warnings.append(pattern->warning);
+    }
+    return warnings;
+}
+
+MatchOutcome matchOutcome(const std::vector<LabelMatcher> &matchers, const Labels &labels, std::string_view ruleUid)
+{
+    std::optional<Error> failure;
+    for (const LabelMatcher &matcher : matchers) {
+        const auto label = labels.find(matcher.label);
+        const std::string_view absent = matcher.label == ruleUidLabel ? ruleUid : std::string_view();
+        const Result<bool> isAccepted = acceptsValue(matcher, label == labels.end() ? absent : std::string_view(label->second));
+        if (!isAccepted)
+            failure = aboutMatcher(matcher, isAccepted.error());
+        else if (!*isAccepted)
+            return MatchOutcome::No;
+    }
+    if (failure)
+        reportRoutingProblem(*failure);
+    return failure ? MatchOutcome::Failed : MatchOutcome::Yes;
+}
+
+bool matchesAll(const std::vector<LabelMatcher> &matchers, const Labels &labels, std::string_view ruleUid)
+{
+    return matchOutcome(matchers, labels, ruleUid) == MatchOutcome::Yes;
+}
+
 bool matches(const LabelMatcher &matcher, const Labels &labels)
 {
-    const auto label = labels.find(matcher.label);
-    const std::string_view value = label == labels.end() ? std::string_view() : std::string_view(label->second);
-    switch (matcher.op) {
-    case LabelMatcher::Operator::Equal: return value == matcher.value;
-    case LabelMatcher::Operator::NotEqual: return value != matcher.value;
-    case LabelMatcher::Operator::Matches: {
-        const Regex *regex = wholeLabelRegex(matcher.value);
-        return regex && regex->matches(value);
-    }
-    case LabelMatcher::Operator::MatchesNot: break;
-    }
-    const Regex *regex = wholeLabelRegex(matcher.value);
-    return regex && !regex->matches(value);
+    return matchesAll({matcher}, labels);
 }
 
-bool matchesAll(const std::vector<LabelMatcher> &matchers, const Labels &labels)
-{
-    return std::ranges::all_of(matchers, [&](const LabelMatcher &matcher) { return matches(matcher, labels); });
-}
-
-Result<std::vector<LabelMatcher>> readMatchers(JsonValue array)
+Result<std::vector<LabelMatcher>> readMatchers(JsonValue array, ReadFrom source)
 {
     using enum LabelMatcher::Operator;
+    if (!array.isArray() && !array.isNull())
+        return fail(ErrorCode::InvalidInput, u"%1: expected a list, got %2"_s.arg(u"matchers"_s, shownValue({}, array)));
     std::vector<LabelMatcher> matchers;
     for (const JsonValue &each : array.elements()) {
-        const bool isEqual = each["isEqual"].boolean(true);
-        const bool isRegex = each["isRegex"].boolean();
-        LabelMatcher matcher{.label = std::string(each["name"].string()),
-                             .op = isEqual ? (isRegex ? Matches : Equal) : (isRegex ? MatchesNot : NotEqual),
-                             .value = std::string(each["value"].string())};
-        if (matcher.label.empty())
-            return fail(ErrorCode::InvalidInput, u"matchers: expected a label's name in each"_s);
-        if (isRegex) {
-            if (const auto regex = Regex::compile(matcher.value); !regex)
-                return fail(regex.error().code, u"matcher of \"%1\": %2"_s.arg(fromUtf8(matcher.label), regex.error().detail));
-        }
-        matchers.push_back(std::move(matcher));
+        BodyReader body(each, u"matchers[%1]"_s.arg(matchers.size()), BodyReader::Types::Converted);
+        const bool isEqual = body.optionalBoolean("isEqual").value_or(true);
+        const bool isRegex = body.boolean("isRegex");
+        // Labels may contain NUL characters, which BodyReader refuses.
+        const JsonValue value = body.value("value");
+        matchers.push_back(makeMatcher(body.text("name").toStdString(), isEqual ? (isRegex ? Matches : Equal) : (isRegex ? MatchesNot : NotEqual),
+                                       value.isString() ? std::string(value.string()) : body.text("value").toStdString()));
+        if (const auto valid = source == ReadFrom::Input ? checkMatcher(matchers.back()) : Result<void>(); !valid)
+            body.note(matchers.back().label.empty() ? "name" : "value", valid.error().detail);
+        if (!body.problem().isEmpty())
+            return fail(ErrorCode::InvalidInput, body.problem());
     }
     return matchers;
 }
@@ -78,12 +132,20 @@ std::string matchersJson(const std::vector<LabelMatcher> &matchers)
     JsonWriter writer(json);
     writer.beginArray();
     for (const LabelMatcher &matcher : matchers) {
-        writer.beginObject().member("name", matcher.label).member("value", matcher.value);
-        writer.member("isRegex", matcher.op == Matches || matcher.op == MatchesNot);
+        writer.beginObject().member("name", matcher.label).member("value", matcher.value).member("isRegex", matcher.isRegex());
         writer.member("isEqual", matcher.op == Equal || matcher.op == Matches).endObject();
     }
     writer.endArray();
     return json;
+}
+
+std::vector<LabelMatcher> storedMatchers(std::vector<LabelMatcher> matchers)
+{
+    for (LabelMatcher &matcher : matchers) {
+        if (matcher.isRegex())
+            matcher.value = patternOfMatcher(matcher)->stored;
+    }
+    return matchers;
 }
 
 } // namespace mdash

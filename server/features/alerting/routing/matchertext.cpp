@@ -1,8 +1,8 @@
 #include "features/alerting/routing/matchertext.h"
 
-#include "base/regex.h"
 #include "base/utf8.h"
 
+#include <algorithm>
 #include <array>
 
 using namespace Qt::Literals::StringLiterals;
@@ -13,6 +13,30 @@ namespace {
 using Operator = LabelMatcher::Operator;
 constexpr std::array<std::string_view, 4> operators{"=", "!=", "=~", "!~"};
 
+constexpr std::string_view matcherSpace = " \t\r\n\f";
+
+/// Any other backslash stays, so that `\d` needs no second one.
+std::string unescapedMatcherText(std::string_view text)
+{
+    std::string out;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const bool isEscape = text[i] == '\\' && i + 1 < text.size() && (text[i + 1] == '"' || text[i + 1] == '\\' || text[i + 1] == 'n');
+        i += isEscape ? 1 : 0;
+        out += isEscape && text[i] == 'n' ? '\n' : text[i];
+    }
+    return out;
+}
+
+/// Alertmanager drops a closing brace even where it ends `[0-9]{3}`, which changes the pattern without an error. That one stays here.
+std::string_view withoutMatcherBraces(std::string_view text)
+{
+    text = trimmed(text, matcherSpace);
+    const bool isBraced = text.starts_with('{');
+    if (text.ends_with('}') && (isBraced || std::ranges::count(text, '}') > std::ranges::count(text, '{')))
+        text.remove_suffix(1);
+    return text.substr(isBraced ? 1 : 0);
+}
+
 /// Takes one matcher after the other from a text.
 class MatcherReader
 {
@@ -20,68 +44,53 @@ public:
     explicit MatcherReader(std::string_view text) : m_rest(text) { skipSpace(); }
 
     [[nodiscard]] bool isAtEnd() const { return m_rest.empty(); }
-    bool take(char wanted)
-    {
-        if (!m_rest.starts_with(wanted))
-            return false;
-        m_rest.remove_prefix(1);
-        skipSpace();
-        return true;
-    }
+    /// With the comma after it.
     std::optional<LabelMatcher> next()
     {
-        LabelMatcher matcher;
-        if (m_rest.starts_with('"')) {
-            if (!takeQuoted(matcher.label))
-                return std::nullopt;
-        } else {
-            matcher.label = takeUntil("=!~, \t\n{}\"");
-        }
+        const auto label = m_rest.starts_with('"') ? takeQuoted() : std::string(take(m_rest.find_first_of("=!~, \t\r\n\f{}\"")));
         skipSpace();
-        const auto op = m_rest.size() > 1 ? matcherOperatorOf(m_rest.substr(0, 2)) : std::nullopt;
-        matcher.op = op.value_or(Operator::Equal);
-        if (matcher.label.empty() || (!op && !m_rest.starts_with('=')))
+        const std::size_t length = m_rest.starts_with('!') || m_rest.starts_with("=~") ? 2 : 1;
+        const auto op = matcherOperatorOf(take(length));
+        skipSpace();
+        const auto value = m_rest.starts_with('"') ? takeQuoted() : unescapedMatcherText(trimmed(take(endOfBareValue()), matcherSpace));
+        skipSpace();
+        if (!label || label->empty() || !op || !value || (!isAtEnd() && take(1) != ","))
             return std::nullopt;
-        m_rest.remove_prefix(op ? 2 : 1);
         skipSpace();
-        if (!m_rest.starts_with('"'))
-            matcher.value = takeUntil(",}");
-        else if (!takeQuoted(matcher.value))
-            return std::nullopt;
-        while (matcher.value.ends_with(' ') && !m_wasQuoted)
-            matcher.value.pop_back();
-        skipSpace();
-        return matcher;
+        return makeMatcher(*label, *op, *value);
     }
 
 private:
-    void skipSpace() { m_rest.remove_prefix(std::min(m_rest.find_first_not_of(" \t\r\n"), m_rest.size())); }
-    std::string takeUntil(std::string_view ends)
+    std::string_view take(std::size_t count)
     {
-        m_wasQuoted = false;
-        const std::string taken(m_rest.substr(0, m_rest.find_first_of(ends)));
+        const std::string_view taken = m_rest.substr(0, count);
         m_rest.remove_prefix(taken.size());
         return taken;
     }
-    /// False if the closing quote is missing.
-    bool takeQuoted(std::string &into)
+    void skipSpace() { take(m_rest.find_first_not_of(matcherSpace)); }
+    /// The first comma that is not that of a repetition such as `{1,3}`.
+    [[nodiscard]] std::size_t endOfBareValue() const
     {
-        m_wasQuoted = true;
-        for (std::size_t i = 1; i < m_rest.size(); ++i) {
-            if (m_rest[i] == '"') {
-                m_rest.remove_prefix(i + 1);
-                return true;
-            }
-            if (m_rest[i] == '\\' && i + 1 < m_rest.size() && (m_rest[i + 1] == '"' || m_rest[i + 1] == '\\' || m_rest[i + 1] == 'n'))
-                into += m_rest[++i] == 'n' ? '\n' : m_rest[i];
-            else
-                into += m_rest[i];
+        constexpr std::string_view digits = "0123456789";
+        std::size_t comma = m_rest.find(',');
+        for (; comma != std::string_view::npos && comma > 0; comma = m_rest.find(',', comma + 1)) {
+            const std::size_t open = m_rest.find_last_not_of(digits, comma - 1), close = m_rest.find_first_not_of(digits, comma + 1);
+            if (open >= comma - 1 || close == std::string_view::npos || m_rest[open] != '{' || m_rest[close] != '}')
+                break;
         }
-        return false;
+        return comma;
+    }
+    /// Nothing if the closing quote is missing.
+    std::optional<std::string> takeQuoted()
+    {
+        for (std::size_t i = 1; i < m_rest.size(); i += m_rest[i] == '\\' ? 2 : 1) {
+            if (m_rest[i] == '"')
+                return unescapedMatcherText(take(i + 1).substr(1, i - 1));
+        }
+        return std::nullopt;
     }
 
     std::string_view m_rest;
-    bool m_wasQuoted = false;
 };
 
 } // namespace
@@ -97,44 +106,20 @@ std::optional<Operator> matcherOperatorOf(std::string_view text)
     return found == operators.end() ? std::nullopt : std::optional(static_cast<Operator>(found - operators.begin()));
 }
 
-Result<std::vector<LabelMatcher>> parseMatchers(std::string_view text)
+Result<std::vector<LabelMatcher>> parseMatchers(std::string_view text, ReadFrom source)
 {
-    const auto bad = [&] {
-        return fail(
-            ErrorCode::InvalidInput,
-            u"bad matcher \"%1\": expected a label, one of = != =~ !~ and a value, such as severity=\"high\""_s.arg(fromUtf8(text)));
-    };
-    MatcherReader reader(text);
-    const bool isBraced = reader.take('{');
     std::vector<LabelMatcher> matchers;
-    while (!reader.isAtEnd() && !(isBraced && reader.take('}'))) {
+    for (MatcherReader reader(withoutMatcherBraces(text)); !reader.isAtEnd();) {
         auto matcher = reader.next();
         if (!matcher)
-            return bad();
-        if (auto good = checkMatcher(*matcher); !good)
+            return fail(
+                ErrorCode::InvalidInput,
+                u"bad matcher \"%1\": expected a label, one of = != =~ !~ and a value, such as severity=\"high\""_s.arg(fromUtf8(text)));
+        if (auto good = source == ReadFrom::Input ? checkMatcher(*matcher) : Result<void>(); !good)
             return tl::unexpected(good.error());
         matchers.push_back(*std::move(matcher));
-        if (isBraced && reader.take('}'))
-            break;
-        if (!reader.take(',') && !reader.isAtEnd())
-            return bad();
     }
-    if (!reader.isAtEnd() || matchers.empty())
-        return bad();
     return matchers;
-}
-
-Result<void> checkMatcher(const LabelMatcher &matcher)
-{
-    if (matcher.label.empty())
-        return fail(ErrorCode::InvalidInput, u"a matcher has no label: expected its name, such as severity"_s);
-    if (matcher.op == Operator::Equal || matcher.op == Operator::NotEqual)
-        return {};
-    const auto compiled = Regex::compile("^(?:" + matcher.value + ")$");
-    if (!compiled)
-        return fail(ErrorCode::InvalidInput, u"matcher of %1: \"%2\" is no regular expression: %3"_s.arg(
-                                                 fromUtf8(matcher.label), fromUtf8(matcher.value), compiled.error().detail));
-    return {};
 }
 
 } // namespace mdash

@@ -46,7 +46,7 @@ void nameRoutesBelow(NotificationRoute &parent)
 {
     std::map<std::string, int> equalOnes;
     for (NotificationRoute &route : parent.routes) {
-        const std::string matchers = canonicalText(route.matchers);
+        const std::string matchers = canonicalText(storedMatchers(route.matchers));
         HashedText text;
         text.add(parent.uid);
         text.add(matchers);
@@ -56,7 +56,7 @@ void nameRoutesBelow(NotificationRoute &parent)
     }
 }
 
-Labels groupLabels(const NotificationRoute &route, const Labels &labels)
+Labels groupLabels(const NotificationRoute &route, const Labels &labels, std::string_view ruleUid)
 {
     if (std::ranges::find(route.groupBy, "...") != route.groupBy.end())
         return labels;
@@ -64,22 +64,26 @@ Labels groupLabels(const NotificationRoute &route, const Labels &labels)
     for (const std::string &name : route.groupBy) {
         if (const auto label = labels.find(name); label != labels.end())
             group.insert(*label);
+        else if (name == ruleUidLabel && !ruleUid.empty())
+            group.emplace(name, ruleUid);
     }
     return group;
 }
 
 /// The deepest routes below @p route that match, else @p route itself.
-void addRoutes(std::vector<const NotificationRoute *> &found, const NotificationRoute &route, const Labels &labels)
+void addRoutes(std::vector<const NotificationRoute *> &found, const NotificationRoute &route, const Labels &labels, std::string_view ruleUid)
 {
-    const std::size_t before = found.size();
+    bool isTaken = false;
     for (const NotificationRoute &child : route.routes) {
-        if (!matchesAll(child.matchers, labels))
+        const MatchOutcome outcome = matchOutcome(child.matchers, labels, ruleUid);
+        if (outcome == MatchOutcome::No)
             continue;
-        addRoutes(found, child, labels);
-        if (!child.continues)
+        addRoutes(found, child, labels, ruleUid);
+        isTaken = isTaken || outcome == MatchOutcome::Yes;
+        if (outcome == MatchOutcome::Yes && !child.continues)
             break;
     }
-    if (found.size() == before)
+    if (!isTaken)
         found.push_back(&route);
 }
 
@@ -122,9 +126,9 @@ std::vector<Recipient> recipientsOf(const NotificationConfig &config, const QStr
     return all;
 }
 
-AlertGroupKey groupOf(OrgId orgId, const NotificationRoute &route, const Labels &labels)
+AlertGroupKey groupOf(OrgId orgId, const NotificationRoute &route, const Labels &labels, std::string_view ruleUid)
 {
-    AlertGroupKey key{.groupId = {}, .route = &route, .labels = groupLabels(route, labels)};
+    AlertGroupKey key{.groupId = {}, .route = &route, .labels = groupLabels(route, labels, ruleUid)};
     HashedText text;
     text.add(std::to_string(orgId.value));
     text.add(route.uid);
@@ -136,13 +140,13 @@ AlertGroupKey groupOf(OrgId orgId, const NotificationRoute &route, const Labels 
     return key;
 }
 
-std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels)
+std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels, std::string_view ruleUid)
 {
     std::vector<const NotificationRoute *> routes;
-    addRoutes(routes, config.root, labels);
+    addRoutes(routes, config.root, labels, ruleUid);
     std::vector<AlertGroupKey> groups;
     for (const NotificationRoute *route : routes)
-        groups.push_back(groupOf(config.orgId, *route, labels));
+        groups.push_back(groupOf(config.orgId, *route, labels, ruleUid));
     return groups;
 }
 

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/id.h"
 #include "base/secret.h"
+#include "features/alerting/routing/labelmatcher.h"
 #include "features/alerting/routing/timeinterval.h"
 #include "frames/frame.h"
 
@@ -14,26 +15,6 @@
 #include <vector>
 
 namespace mdash {
-
-struct LabelMatcher
-{
-    enum class Operator { Equal, NotEqual, Matches, MatchesNot };
-    std::string label;
-    Operator op = Operator::Equal;
-    std::string value; // a regular expression for the last two, which has to match the whole label
-
-    friend bool operator==(const LabelMatcher &, const LabelMatcher &) = default;
-};
-
-/// Whether @p labels have what @p matcher asks for; a label that is absent counts as empty. Nothing matches a regular expression that is
-/// none, or that takes more steps than Regex allows.
-[[nodiscard]] bool matches(const LabelMatcher &matcher, const Labels &labels);
-/// All of @p matchers; true if there are none.
-[[nodiscard]] bool matchesAll(const std::vector<LabelMatcher> &matchers, const Labels &labels);
-/// Matchers as silences store them and their API has them: `[{"name":"team","value":"db","isRegex":false,"isEqual":true}]`. Fails with
-/// InvalidInput for an empty name and for what is no regular expression.
-[[nodiscard]] Result<std::vector<LabelMatcher>> readMatchers(JsonValue array);
-[[nodiscard]] std::string matchersJson(const std::vector<LabelMatcher> &matchers);
 
 /// One entry of a contact point: a webhook, a list of mail addresses.
 struct Integration
@@ -89,6 +70,7 @@ struct NotificationConfig
     std::vector<ContactPoint> contactPoints;
     NotificationRoute root;
     std::map<std::string, std::vector<TimeInterval>> timings; // by the names that routes use
+    std::map<std::string, Error> unreadableTimings; // by name; their readable intervals are in `timings`
     std::vector<InhibitRule> inhibitRules;
     std::vector<std::pair<QString, std::string>> templates; // name and text
 
@@ -126,9 +108,10 @@ struct AlertGroupKey
     std::shared_ptr<const NotificationRoute> own;
 };
 
-[[nodiscard]] AlertGroupKey groupOf(OrgId orgId, const NotificationRoute &route, const Labels &labels);
+[[nodiscard]] AlertGroupKey groupOf(OrgId orgId, const NotificationRoute &route, const Labels &labels, std::string_view ruleUid = {});
 
-/// Every group that an instance with @p labels belongs to; at least one. Pure.
-[[nodiscard]] std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels);
+/// Every group that an instance with @p labels belongs to; at least one. Where a route's matchers fail, the instance goes both to
+/// that route and to where it would go otherwise. @p ruleUid is the value of ruleUidLabel.
+[[nodiscard]] std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels, std::string_view ruleUid = {});
 
 } // namespace mdash

@@ -5,6 +5,7 @@
 #include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policyroutes.h"
+#include "features/alerting/routing/routingproblems.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -41,6 +42,11 @@ Integration integrationWithoutSecrets(const StoredIntegration &stored)
     return integration;
 }
 
+Result<NotificationDocument> documentOfStoredText(const std::optional<std::pair<qint64, std::string>> &stored)
+{
+    return stored ? readNotifications(stored->second, stored->first) : defaultNotifications();
+}
+
 } // namespace
 
 NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored)
@@ -57,11 +63,18 @@ NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored)
         for (const JsonValue &each : intervals ? intervals->root().elements() : std::vector<JsonValue>()) {
             if (auto interval = TimeInterval::readStored(each))
                 config.timings[timing.name.toStdString()].push_back(*std::move(interval));
+            else
+                config.unreadableTimings[timing.name.toStdString()] =
+                    fail(ErrorCode::Internal, u"mute timing \"%1\": %2"_s.arg(timing.name, interval.error().detail)).value();
         }
     }
     const auto others = JsonDocument::parse(stored.otherSettings);
-    if (auto rules = others.and_then([](const JsonDocument &each) { return readInhibitRules(each.root()["inhibit_rules"]); }))
-        config.inhibitRules = *std::move(rules);
+    for (const JsonValue &each : others ? others->root()["inhibit_rules"].elements() : std::vector<JsonValue>()) {
+        if (auto rule = readInhibitRule(each, u"inhibit_rules"_s, ReadFrom::Storage))
+            config.inhibitRules.push_back(*std::move(rule));
+        else
+            reportRoutingProblem(rule.error());
+    }
     for (const MessageTemplate &each : stored.templates)
         config.templates.emplace_back(each.name, each.text);
     config.root = routeTreeOf(stored.policies);
@@ -94,23 +107,29 @@ Result<NotificationConfigPtr> NotificationConfigStore::find(OrgId orgId)
     return config;
 }
 
+Result<NotificationConfigStore::StoredText> NotificationConfigStore::newest(OrgId orgId)
+{
+    return m_database.selectOne(u"SELECT version, config FROM alert_config WHERE org_id = ? ORDER BY version DESC LIMIT 1"_s, {orgId},
+                                [](const Row &row) { return std::pair(row.integer(0), row.utf8(1)); });
+}
+
 Result<NotificationDocument> NotificationConfigStore::document(OrgId orgId)
 {
-    const auto newest = m_database.selectOne(u"SELECT version, config FROM alert_config WHERE org_id = ? ORDER BY version DESC LIMIT 1"_s,
-                                             {orgId}, [](const Row &row) { return std::pair(row.integer(0), row.utf8(1)); });
-    if (!newest)
-        return tl::unexpected(newest.error());
-    return *newest ? readNotifications((*newest)->second, (*newest)->first) : defaultNotifications();
+    return newest(orgId).and_then(documentOfStoredText);
 }
 
 Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
-                                             const std::function<Result<void>(NotificationDocument &)> &edit)
+                                             const std::function<Result<void>(NotificationDocument &)> &edit, IfDamaged ifDamaged)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
         const auto number = nextAlertChange(m_database, transaction, AlertChange::Config, orgId);
         if (!number)
             return tl::unexpected(number.error());
-        auto document = this->document(orgId);
+        const auto stored = newest(orgId);
+        auto document = stored.and_then(documentOfStoredText);
+        const bool isSalvaged = stored && !document && ifDamaged == IfDamaged::Salvage;
+        if (isSalvaged)
+            document = salvagedNotifications((*stored)->second, (*stored)->first);
         if (!document)
             return tl::unexpected(document.error());
         const std::string before = notificationsText(*document);
@@ -120,8 +139,10 @@ Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
         if (auto calm = checkGroupIntervals(document->policies); !calm && policyText(document->policies) != formerPolicies)
             return calm;
         const std::string after = notificationsText(*document);
-        if (after == before)
+        if (after == before && !isSalvaged)
             return {};
+        if (auto shallow = checkNotificationsDepth(after); !shallow && checkNotificationsDepth(before))
+            return shallow;
         return m_database
             .execute(u"INSERT INTO alert_config (org_id, version, config, updated_at, updated_by) VALUES (?, ?, ?, DBNOW, ?)"_s,
                      {orgId, *number, SqlValue::text(after), by})

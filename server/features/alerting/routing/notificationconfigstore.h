@@ -12,6 +12,9 @@ namespace mdash {
 /// @p stored as decisions need it, without its secrets.
 [[nodiscard]] NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored);
 
+/// What a change does with a stored document that cannot be read. A reset must work, so it edits salvagedNotifications().
+enum class IfDamaged { Fail, Salvage };
+
 /// Rows of alert_config. One per thread that needs it.
 class NotificationConfigStore
 {
@@ -27,7 +30,8 @@ public:
     [[nodiscard]] Result<NotificationDocument> document(OrgId orgId);
     /// Stores what @p edit makes of the newest document as the next version; nobody else writes meanwhile. Nothing is stored if @p edit
     /// fails or changes nothing. It may run more than once, so it has no effects of its own.
-    Result<void> change(OrgId orgId, const QString &by, const std::function<Result<void>(NotificationDocument &)> &edit);
+    Result<void> change(OrgId orgId, const QString &by, const std::function<Result<void>(NotificationDocument &)> &edit,
+                        IfDamaged ifDamaged = IfDamaged::Fail);
     /// For StoredIntegration::secrets. Call it before change(): it may make the organisation's first data key.
     [[nodiscard]] Result<QByteArray> seal(OrgId orgId, const QString &integrationUid, std::string_view setting, const Secret &secret);
     [[nodiscard]] Result<Secret> open(OrgId orgId, const QString &integrationUid, std::string_view setting, const QByteArray &sealed);
@@ -35,6 +39,9 @@ public:
     [[nodiscard]] Result<std::vector<OrgId>> organisations();
 
 private:
+    using StoredText = std::optional<std::pair<qint64, std::string>>; // with its version
+    [[nodiscard]] Result<StoredText> newest(OrgId orgId);
+
     Database &m_database;
     SecretBox &m_secrets;
 };

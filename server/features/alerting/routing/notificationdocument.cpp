@@ -33,6 +33,29 @@ StoredIntegration readIntegration(const JsonValue &object)
     return integration;
 }
 
+/// Without a limit on its size, and deeper than any request that earlier releases wrapped and stored.
+Result<JsonDocument> parseStoredNotifications(std::string_view text, std::size_t depth = 256)
+{
+    return JsonDocument::parse(text, {.bytes = std::max(JsonLimits().bytes, text.size()), .depth = depth});
+}
+
+NotificationDocument documentWithoutPolicies(const JsonValue &root, qint64 version)
+{
+    NotificationDocument document;
+    document.version = version;
+    for (const JsonValue &point : root["contactPoints"].elements()) {
+        StoredContactPoint &added = document.contactPoints.emplace_back(StoredContactPoint{point["name"].text(), {}});
+        for (const JsonValue &integration : point["integrations"].elements())
+            added.integrations.push_back(readIntegration(integration));
+    }
+    for (const JsonValue &timing : root["muteTimings"].elements())
+        document.muteTimings.push_back({timing["name"].text(), timing["intervals"].json(), timing["provenance"].text()});
+    for (const JsonValue &each : root["templates"].elements())
+        document.templates.push_back({each["name"].text(), std::string(each["text"].string()), each["provenance"].text()});
+    document.otherSettings = root["other"].json();
+    return document;
+}
+
 } // namespace
 
 const QString defaultContactPoint = u"grafana-default-email"_s;
@@ -78,7 +101,7 @@ std::string notificationsText(const NotificationDocument &document)
         json.endArray().endObject();
     }
     json.endArray().key("policies");
-    writePolicy(json, document.policies);
+    writeStoredPolicy(json, document.policies);
     json.member("policiesProvenance", document.policiesProvenance).key("muteTimings").beginArray();
     for (const MuteTiming &timing : document.muteTimings)
         json.beginObject()
@@ -95,26 +118,37 @@ std::string notificationsText(const NotificationDocument &document)
 
 Result<NotificationDocument> readNotifications(std::string_view text, qint64 version)
 {
-    const auto parsed = JsonDocument::parse(text);
-    auto policies = parsed.and_then([](const JsonDocument &each) { return readPolicy(each.root()["policies"]); });
+    const auto parsed = parseStoredNotifications(text);
+    auto policies = parsed.and_then([](const JsonDocument &each) { return readStoredPolicy(each.root()["policies"]); });
     if (!policies)
         return fail(ErrorCode::Internal, u"alert_config: version %1 is damaged: %2"_s.arg(version).arg(policies.error().detail));
-    const JsonValue root = parsed->root();
-    NotificationDocument document;
-    document.version = version;
-    for (const JsonValue &point : root["contactPoints"].elements()) {
-        StoredContactPoint &added = document.contactPoints.emplace_back(StoredContactPoint{point["name"].text(), {}});
-        for (const JsonValue &integration : point["integrations"].elements())
-            added.integrations.push_back(readIntegration(integration));
-    }
+    NotificationDocument document = documentWithoutPolicies(parsed->root(), version);
     document.policies = *std::move(policies);
-    document.policiesProvenance = root["policiesProvenance"].text();
-    for (const JsonValue &timing : root["muteTimings"].elements())
-        document.muteTimings.push_back({timing["name"].text(), timing["intervals"].json(), timing["provenance"].text()});
-    for (const JsonValue &each : root["templates"].elements())
-        document.templates.push_back({each["name"].text(), std::string(each["text"].string()), each["provenance"].text()});
-    document.otherSettings = root["other"].json();
+    document.policiesProvenance = parsed->root()["policiesProvenance"].text();
     return document;
+}
+
+NotificationDocument salvagedNotifications(std::string_view text, qint64 version)
+{
+    NotificationDocument standard = defaultNotifications();
+    standard.version = version;
+    const auto parsed = parseStoredNotifications(text);
+    if (!parsed || !parsed->root()["other"].isObject())
+        return standard;
+    NotificationDocument document = documentWithoutPolicies(parsed->root(), version);
+    if (!document.contactPoint(defaultContactPoint) && !document.integration(defaultContactPoint).second)
+        document.contactPoints.push_back(std::move(standard.contactPoints.front()));
+    document.policies = std::move(standard.policies);
+    return document;
+}
+
+Result<void> checkNotificationsDepth(std::string_view text)
+{
+    constexpr std::size_t maxDepth = 120; // responses and exports add levels, and requests may have 128
+    if (parseStoredNotifications(text, maxDepth))
+        return {};
+    return fail(ErrorCode::InvalidInput,
+                u"the configuration is nested too deeply: at most 55 levels of policies and 110 levels of settings are accepted"_s);
 }
 
 } // namespace mdash

@@ -79,5 +79,9 @@ extern const QString defaultContactPoint; // "grafana-default-email"
 /// The text of alert_config.config, and the reverse. Fails with Internal if the text is damaged.
 [[nodiscard]] std::string notificationsText(const NotificationDocument &document);
 [[nodiscard]] Result<NotificationDocument> readNotifications(std::string_view text, qint64 version);
+/// What can be read of a damaged @p text, with the default in place of the rest.
+[[nodiscard]] NotificationDocument salvagedNotifications(std::string_view text, qint64 version);
+/// Fails with InvalidInput if @p text is nested so deeply that its exports could not be read again.
+[[nodiscard]] Result<void> checkNotificationsDepth(std::string_view text);
 
 } // namespace mdash

@@ -237,9 +237,11 @@ Result<Response> NotificationsRoutes::setPolicies(const Request &request, const 
 {
     return request.json()
         .and_then([](const JsonDocument &body) { return readPolicy(body.root()); })
-        .and_then(
-            [&](const NotificationPolicy &policies) { return m_notifications.setPolicies(caller, policies, provisioningWay(request)); })
-        .map([] { return Response::json(R"({"message":"policies updated"})", 202); });
+        .and_then([&](const NotificationPolicy &policies) {
+            return m_notifications.setPolicies(caller, policies, provisioningWay(request)).map([&] {
+                return Response::json(savedMessageJson("policies updated", policyWarnings(policies)), 202);
+            });
+        });
 }
 
 Result<Response> NotificationsRoutes::resetPolicies(const Request &request, const Principal &caller)

@@ -74,6 +74,16 @@ Result<void> removeNamed(std::vector<Named> &all, const QString &name, ChangedBy
     return checkProvenance(known->provenance, way, u"%1 \"%2\""_s.arg(what, name)).map([&] { all.erase(known); });
 }
 
+/// Validates @p timing, unless it is the stored one, whose spelling it then keeps.
+Result<void> acceptTiming(MuteTiming &timing, const NotificationDocument &document)
+{
+    const auto stored = std::ranges::find(document.muteTimings, timing.name, &MuteTiming::name);
+    if (stored == document.muteTimings.end() || normalizedTimeIntervals(stored->intervals) != normalizedTimeIntervals(timing.intervals))
+        return checkTimeIntervals(timing.intervals);
+    timing.intervals = stored->intervals;
+    return {};
+}
+
 /// Whether people's @p after leaves alone what files and the provisioning API made in @p before.
 Result<void> checkMarked(const NotificationDocument &before, NotificationDocument &after)
 {
@@ -147,15 +157,16 @@ bool mayMoveSecrets(const Principal &caller)
 
 } // namespace
 
-Result<void> NotificationsService::change(const Principal &caller, const Edit &edit, const Edit &also)
+Result<void> NotificationsService::change(const Principal &caller, const Edit &edit, const Edit &also, IfDamaged ifDamaged)
 {
-    return m_store.change(caller.orgId, caller.login, [&](NotificationDocument &document) {
+    const auto checkedEdit = [&](NotificationDocument &document) {
         const NotificationDocument before = document;
         return edit(document)
             .and_then([&] { return checkNotifications(document); })
             .and_then([&] { return also ? also(document) : Result<void>(); })
             .and_then([&] { return m_follow(caller, before, document); });
-    });
+    };
+    return m_store.change(caller.orgId, caller.login, checkedEdit, ifDamaged);
 }
 
 Result<QString> NotificationsService::addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft,
@@ -245,7 +256,7 @@ Result<void> NotificationsService::removeIntegration(const Principal &caller, co
 
 Result<void> NotificationsService::setPolicies(const Principal &caller, const NotificationPolicy &policies, ChangedBy way)
 {
-    return change(caller, [&](NotificationDocument &document) {
+    return overwrite(caller, [&](NotificationDocument &document) {
         return checkProvenance(document.policiesProvenance, way, u"the tree of notification policies"_s).map([&] {
             document.policies = withTrialOf(document, policies);
             document.policiesProvenance = provenanceOf(way);
@@ -255,7 +266,7 @@ Result<void> NotificationsService::setPolicies(const Principal &caller, const No
 
 Result<void> NotificationsService::resetPolicies(const Principal &caller, ChangedBy way)
 {
-    return change(caller, [&](NotificationDocument &document) {
+    return overwrite(caller, [&](NotificationDocument &document) {
         return checkProvenance(document.policiesProvenance, way, u"the tree of notification policies"_s).map([&] {
             NotificationDocument standard = defaultNotifications();
             if (!document.contactPoint(defaultContactPoint))
@@ -275,7 +286,8 @@ Result<void> NotificationsService::setMuteTiming(const Principal &caller, const 
         if (isKnown && presence == Presence::New)
             return fail(ErrorCode::InvalidInput,
                         u"invalid object specification: a mute timing with this name already exists: \"%1\""_s.arg(timing.name));
-        return setNamed(document.muteTimings, timing, way, u"mute timing"_s);
+        MuteTiming accepted = timing;
+        return acceptTiming(accepted, document).and_then([&] { return setNamed(document.muteTimings, accepted, way, u"mute timing"_s); });
     });
 }
 
@@ -311,7 +323,7 @@ Result<void> NotificationsService::replaceAll(const Principal &caller, const Not
                 return sealed;
         }
     }
-    return change(caller, [&](NotificationDocument &document) -> Result<void> {
+    return overwrite(caller, [&](NotificationDocument &document) -> Result<void> {
         if (knownVersion && *knownVersion != document.version)
             return fail(
                 ErrorCode::Conflict,
@@ -319,6 +331,10 @@ Result<void> NotificationsService::replaceAll(const Principal &caller, const Not
                     .arg(document.version),
                 u"alerting.versionMismatch"_s);
         NotificationDocument next = wanted;
+        for (MuteTiming &timing : next.muteTimings) {
+            if (auto accepted = acceptTiming(timing, document); !accepted)
+                return accepted;
+        }
         for (const auto &[name, integrations] : drafts) {
             StoredContactPoint &point = next.contactPoints.emplace_back(StoredContactPoint{name, {}});
             for (const IntegrationDraft &draft : integrations) {
@@ -335,7 +351,7 @@ Result<void> NotificationsService::replaceAll(const Principal &caller, const Not
 
 Result<void> NotificationsService::goBackTo(const Principal &caller, const NotificationDocument &earlier)
 {
-    return change(caller, [&](NotificationDocument &document) { return replaceAsPeople(document, earlier); });
+    return overwrite(caller, [&](NotificationDocument &document) { return replaceAsPeople(document, earlier); });
 }
 
 Result<void> NotificationsService::release(const Principal &caller, const NotificationMarks &provided)
@@ -360,7 +376,7 @@ Result<void> NotificationsService::release(const Principal &caller, const Notifi
 
 Result<void> NotificationsService::resetAll(const Principal &caller)
 {
-    return change(caller, [&](NotificationDocument &document) {
+    return overwrite(caller, [&](NotificationDocument &document) {
         NotificationDocument standard = defaultNotifications();
         standard.policies = withTrialOf(document, std::move(standard.policies));
         return checkMarked(document, standard).map([&] { document = std::move(standard); });

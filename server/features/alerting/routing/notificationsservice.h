@@ -27,7 +27,7 @@ public:
     using Edit = std::function<Result<void>(NotificationDocument &)>;
     /// Stores what @p edit and then @p also make of the document, in one transaction, if that is sound. Rules follow what is renamed;
     /// fails with Conflict if one uses what goes.
-    Result<void> change(const Principal &caller, const Edit &edit, const Edit &also = {});
+    Result<void> change(const Principal &caller, const Edit &edit, const Edit &also = {}, IfDamaged ifDamaged = IfDamaged::Fail);
 
     [[nodiscard]] Result<NotificationDocument> document(OrgId orgId) { return m_store.document(orgId); }
     /// Those that have saved something.
@@ -68,6 +68,9 @@ public:
     Result<void> release(const Principal &caller, const NotificationMarks &provided);
 
 private:
+    /// A change that also works if the stored document cannot be read.
+    Result<void> overwrite(const Principal &caller, const Edit &edit) { return change(caller, edit, {}, IfDamaged::Salvage); }
+
     NotificationConfigStore &m_store;
     const NotificationsFollower m_follow;
 };

@@ -16,10 +16,18 @@ namespace {
 
 using Operator = LabelMatcher::Operator;
 
-void writeDuration(JsonWriter &json, std::string_view name, const std::optional<Millis> &duration)
+/// As Prometheus writes durations: `1d12h`; years and weeks only where nothing remains.
+std::string prometheusDurationText(Millis duration)
 {
-    if (duration)
-        json.member(name, formatDuration(*duration));
+    constexpr Millis day = std::chrono::hours(24);
+    if (duration < day)
+        return formatDuration(duration);
+    const auto days = duration / day;
+    if (duration % day != Millis(0))
+        return std::to_string(days) + 'd' + formatDuration(duration % day);
+    if (days % 365 == 0)
+        return std::to_string(days / 365) + 'y';
+    return days % 7 == 0 ? std::to_string(days / 7) + 'w' : std::to_string(days) + 'd';
 }
 
 void writeMatcher(JsonWriter &json, const LabelMatcher &matcher)
@@ -27,38 +35,68 @@ void writeMatcher(JsonWriter &json, const LabelMatcher &matcher)
     json.beginArray().value(matcher.label).value(textOf(matcher.op)).value(matcher.value).endArray();
 }
 
+/// Writes the fields of @p policy into an open object.
+void writePolicyFields(JsonWriter &json, const NotificationPolicy &policy, bool isStored)
+{
+    writeText(json, "receiver", policy.receiver.toStdString());
+    writeSome(json, "group_by", policy.groupBy, writeValue<std::string>);
+    writeSome(json, "object_matchers", isStored ? storedMatchers(policy.matchers) : policy.matchers, writeMatcher);
+    writeFlag(json, "continue", policy.continues);
+    writeSome(json, "mute_time_intervals", policy.muteTimings, writeValue<std::string>);
+    writeSome(json, "active_time_intervals", policy.activeTimings, writeValue<std::string>);
+    writeSome(json, "routes", policy.routes, [isStored](JsonWriter &writer, const NotificationPolicy &child) {
+        writePolicyFields(writer.beginObject(), child, isStored);
+        writer.endObject();
+    });
+    for (const auto &[name, duration] : {std::pair("group_wait", policy.groupWait), std::pair("group_interval", policy.groupInterval),
+                                         std::pair("repeat_interval", policy.repeatInterval)}) {
+        if (duration)
+            json.member(name, isStored ? formatDuration(*duration) : prometheusDurationText(*duration));
+    }
+}
+
 /// Reads the forms that matchers have had; the first problem is noted in the body.
 class MatchersReader
 {
 public:
-    explicit MatchersReader(BodyReader &body) : m_body(body) {}
+    MatchersReader(BodyReader &body, ReadFrom source) : m_body(body), m_source(source) {}
 
     std::vector<LabelMatcher> matchers;
 
     void readTexts(std::string_view name)
     {
         for (const QString &text : m_body.texts(name))
-            add(name, parseMatchers(text.toStdString()));
+            add(name, parseMatchers(text.toStdString(), m_source));
     }
     void readMap(std::string_view name, Operator op)
     {
-        for (const JsonMember &each : m_body.object(name).members())
-            add(name, {std::string(each.key), op, std::string(each.value.string())});
+        for (const JsonMember &each : m_body.object(name).members()) {
+            if (const auto value = each.value.isNull() ? QString() : asText(each.value))
+                add(name, makeMatcher(std::string(each.key), op, value->toStdString()));
+            else
+                m_body.note(std::string(name) + '.' + std::string(each.key), u"expected %1, got %2"_s.arg(u"text"_s, shownValue({}, each.value)));
+        }
     }
     void readTriples(std::string_view name)
     {
         for (const JsonValue &each : m_body.elements(name)) {
             const auto parts = each.elements();
-            const bool isTriple = parts.size() == 3 && std::ranges::all_of(parts, &JsonValue::isString);
+            const bool isTriple = parts.size() == 3 && parts[0].isString() && asText(parts[2]);
             const auto op = isTriple ? matcherOperatorOf(parts[1].string()) : std::nullopt;
             if (!op)
                 m_body.note(name, u"expected [label, operator, value] with one of = != =~ !~, got %1"_s.arg(fromUtf8(each.json())));
             else
-                add(name, {std::string(parts[0].string()), *op, std::string(parts[2].string())});
+                add(name, makeMatcher(std::string(parts[0].string()), *op, valueOfTriple(*asText(parts[2]))));
         }
     }
 
 private:
+    /// Grafana drops the quotes around a value.
+    [[nodiscard]] std::string valueOfTriple(const QString &text) const
+    {
+        const bool isQuoted = m_source == ReadFrom::Input && text.size() > 1 && text.startsWith(u'"') && text.endsWith(u'"');
+        return (isQuoted ? text.sliced(1, text.size() - 2) : text).toStdString();
+    }
     void add(std::string_view name, const Result<std::vector<LabelMatcher>> &found)
     {
         if (found)
@@ -68,10 +106,11 @@ private:
     }
     void add(std::string_view name, const LabelMatcher &matcher)
     {
-        add(name, checkMatcher(matcher).map([&] { return std::vector{matcher}; }));
+        add(name, (m_source == ReadFrom::Input ? checkMatcher(matcher) : Result<void>()).map([&] { return std::vector{matcher}; }));
     }
 
     BodyReader &m_body;
+    const ReadFrom m_source;
 };
 
 std::vector<std::string> readTexts(BodyReader &body, std::string_view name)
@@ -89,32 +128,14 @@ std::optional<Millis> readPolicyDuration(BodyReader &body, std::string_view name
     if (text.isEmpty())
         return std::nullopt;
     const auto duration = parseDuration(text.toStdString());
-    if (!duration || *duration < least)
+    if (!duration || *duration < least || !body.value(name).isString()) // a number has no unit
         body.refuse(name, least > Millis(0) ? u"a duration above 0, such as 5m"_s : u"a duration such as 30s"_s);
     return duration ? std::optional(*duration) : std::nullopt;
 }
-} // namespace
 
-void writePolicy(JsonWriter &json, const NotificationPolicy &policy, const QString &provenance)
+Result<NotificationPolicy> readPolicyTree(const JsonValue &route, const QString &place, ReadFrom source)
 {
-    json.beginObject();
-    writeText(json, "receiver", policy.receiver.toStdString());
-    writeSome(json, "group_by", policy.groupBy, writeValue<std::string>);
-    writeSome(json, "object_matchers", policy.matchers, writeMatcher);
-    writeFlag(json, "continue", policy.continues);
-    writeSome(json, "mute_time_intervals", policy.muteTimings, writeValue<std::string>);
-    writeSome(json, "active_time_intervals", policy.activeTimings, writeValue<std::string>);
-    writeSome(json, "routes", policy.routes, [](JsonWriter &writer, const NotificationPolicy &child) { writePolicy(writer, child); });
-    writeDuration(json, "group_wait", policy.groupWait);
-    writeDuration(json, "group_interval", policy.groupInterval);
-    writeDuration(json, "repeat_interval", policy.repeatInterval);
-    writeText(json, "provenance", provenance.toStdString());
-    json.endObject();
-}
-
-Result<NotificationPolicy> readPolicy(const JsonValue &route, const QString &place)
-{
-    BodyReader body(route, place);
+    BodyReader body(route, place, BodyReader::Types::Converted);
     NotificationPolicy policy;
     policy.receiver = body.text("receiver");
     policy.groupBy = readTexts(body, "group_by");
@@ -124,7 +145,7 @@ Result<NotificationPolicy> readPolicy(const JsonValue &route, const QString &pla
     policy.repeatInterval = readPolicyDuration(body, "repeat_interval", Millis(1));
     policy.muteTimings = readTexts(body, "mute_time_intervals");
     policy.activeTimings = readTexts(body, "active_time_intervals");
-    MatchersReader reader(body);
+    MatchersReader reader(body, source);
     reader.readTriples("object_matchers");
     reader.readTexts("matchers");
     reader.readMap("match", Operator::Equal);
@@ -135,7 +156,7 @@ Result<NotificationPolicy> readPolicy(const JsonValue &route, const QString &pla
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, u"invalid object specification: "_s + body.problem());
     for (std::size_t i = 0; i < children.size(); ++i) {
-        auto child = readPolicy(children[i], u"%1routes[%2]"_s.arg(place.isEmpty() ? QString() : place + u'.').arg(i));
+        auto child = readPolicyTree(children[i], u"%1routes[%2]"_s.arg(place.isEmpty() ? QString() : place + u'.').arg(i), source);
         if (!child)
             return child;
         policy.routes.push_back(*std::move(child));
@@ -143,21 +164,66 @@ Result<NotificationPolicy> readPolicy(const JsonValue &route, const QString &pla
     return policy;
 }
 
+} // namespace
+
+void writePolicy(JsonWriter &json, const NotificationPolicy &policy, const QString &provenance)
+{
+    writePolicyFields(json.beginObject(), policy, false);
+    writeText(json, "provenance", provenance.toStdString());
+    json.endObject();
+}
+
+void writeStoredPolicy(JsonWriter &json, const NotificationPolicy &policy)
+{
+    writePolicyFields(json.beginObject(), policy, true);
+    json.endObject();
+}
+
+Result<NotificationPolicy> readPolicy(const JsonValue &route, const QString &place)
+{
+    return readPolicyTree(route, place, ReadFrom::Input);
+}
+
+Result<NotificationPolicy> readStoredPolicy(const JsonValue &route)
+{
+    return readPolicyTree(route, {}, ReadFrom::Storage);
+}
+
+QStringList policyWarnings(const NotificationPolicy &policy)
+{
+    QStringList warnings = matcherWarnings(policy.matchers);
+    for (const NotificationPolicy &child : policy.routes)
+        warnings += policyWarnings(child);
+    warnings.removeDuplicates();
+    return warnings;
+}
+
+Result<InhibitRule> readInhibitRule(const JsonValue &rule, const QString &place, ReadFrom source)
+{
+    BodyReader body(rule, place, BodyReader::Types::Converted);
+    const auto readSide = [&](const std::string &side) {
+        MatchersReader reader(body, source);
+        reader.readTexts(side + "_matchers");
+        reader.readMap(side + "_match", Operator::Equal);
+        reader.readMap(side + "_match_re", Operator::Matches);
+        return std::move(reader.matchers);
+    };
+    InhibitRule read{readSide("source"), readSide("target"), readTexts(body, "equal")};
+    if (!body.problem().isEmpty())
+        return fail(ErrorCode::InvalidInput, u"invalid object specification: "_s + body.problem());
+    return read;
+}
+
 Result<std::vector<InhibitRule>> readInhibitRules(const JsonValue &array)
 {
+    if (!array.isArray() && !array.isNull())
+        return fail(ErrorCode::InvalidInput, u"%1: expected a list, got %2"_s.arg(u"inhibit_rules"_s, shownValue({}, array)));
     std::vector<InhibitRule> rules;
     for (const JsonValue &each : array.elements()) {
-        BodyReader body(each, u"inhibit_rules[%1]"_s.arg(rules.size()));
-        MatchersReader source(body), target(body);
-        source.readTexts("source_matchers");
-        source.readMap("source_match", Operator::Equal);
-        source.readMap("source_match_re", Operator::Matches);
-        target.readTexts("target_matchers");
-        target.readMap("target_match", Operator::Equal);
-        target.readMap("target_match_re", Operator::Matches);
-        rules.push_back({std::move(source.matchers), std::move(target.matchers), readTexts(body, "equal")});
-        if (!body.problem().isEmpty())
-            return fail(ErrorCode::InvalidInput, u"invalid object specification: "_s + body.problem());
+        auto rule = readInhibitRule(each, u"inhibit_rules[%1]"_s.arg(rules.size()), ReadFrom::Input);
+        if (!rule)
+            return tl::unexpected(rule.error());
+        rules.push_back(*std::move(rule));
     }
     return rules;
 }

@@ -53,20 +53,20 @@ NotificationRoute routeTreeOf(const NotificationPolicy &root)
 
 std::optional<NotificationRoute> ownRouteOf(const NotificationConfig &config, std::string_view policy)
 {
-    const auto read = JsonDocument::parse(policy).and_then([](const JsonDocument &document) { return readPolicy(document.root()); });
+    const auto read = JsonDocument::parse(policy).and_then([](const JsonDocument &document) { return readStoredPolicy(document.root()); });
     return read ? std::optional(routeBesideTree(config, *read)) : std::nullopt;
 }
 
-std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels, const OwnRoutes &own)
+std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels, const OwnRoutes &own, const QString &ruleUid)
 {
     if (labels.contains(blindLabel))
         return {};
     if (!own)
-        return groupsOf(config, labels);
+        return groupsOf(config, labels, ruleUidValue(ruleUid));
     std::vector<AlertGroupKey> groups;
     for (const NotificationPolicy &policy : *own) {
         const auto route = std::make_shared<const NotificationRoute>(routeBesideTree(config, policy));
-        groups.emplace_back(groupOf(config.orgId, *route, labels)).own = route;
+        groups.emplace_back(groupOf(config.orgId, *route, labels, ruleUidValue(ruleUid))).own = route;
     }
     return groups;
 }
@@ -75,7 +75,7 @@ std::string policyText(const NotificationPolicy &policy)
 {
     std::string text;
     JsonWriter json(text);
-    writePolicy(json, policy);
+    writeStoredPolicy(json, policy);
     return text;
 }
 
@@ -87,7 +87,7 @@ std::string ownRoutesText(const OwnRoutes &routes)
     JsonWriter json(text);
     json.beginArray();
     for (const NotificationPolicy &policy : *routes)
-        writePolicy(json, policy);
+        writeStoredPolicy(json, policy);
     json.endArray();
     return text;
 }
@@ -101,7 +101,7 @@ OwnRoutes ownRoutesIn(std::string_view text)
         return std::nullopt;
     std::vector<NotificationPolicy> routes;
     for (const JsonValue &each : document->root().elements()) {
-        if (auto policy = readPolicy(each))
+        if (auto policy = readStoredPolicy(each))
             routes.push_back(*std::move(policy));
     }
     return routes;

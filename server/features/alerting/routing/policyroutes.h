@@ -16,8 +16,10 @@ inline const std::string blindLabel = "__blind__";
 /// @p policy is NotificationRoute::own. Nullopt if it is damaged.
 [[nodiscard]] std::optional<NotificationRoute> ownRouteOf(const NotificationConfig &config, std::string_view policy);
 /// Every group that an instance with @p labels belongs to; may be none. Pure.
-[[nodiscard]] std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels, const OwnRoutes &own);
+[[nodiscard]] std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels, const OwnRoutes &own,
+                                                  const QString &ruleUid);
 
+/// In the stored form.
 [[nodiscard]] std::string policyText(const NotificationPolicy &policy);
 /// As the history keeps them; empty for none.
 [[nodiscard]] std::string ownRoutesText(const OwnRoutes &routes);

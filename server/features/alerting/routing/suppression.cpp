@@ -1,5 +1,9 @@
 #include "features/alerting/routing/suppression.h"
 
+#include "features/alerting/routing/routingproblems.h"
+
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 namespace {
@@ -16,14 +20,25 @@ std::vector<std::string_view> valuesToBeEqual(const InhibitRule &rule, const Lab
 
 } // namespace
 
+QString Silence::problem() const
+{
+    for (const LabelMatcher &matcher : matchers) {
+        if (const auto valid = checkMatcher(matcher); !valid)
+            return valid.error().detail;
+    }
+    return matchers.empty() ? u"the stored matchers cannot be read"_s : QString();
+}
+
 bool Silence::covers(const AlertInstance &instance) const
 {
     if (acknowledgement)
         return acknowledgement->labelsHash == instance.labelsHash && acknowledgement->ruleUid == instance.ruleUid;
-    return std::ranges::all_of(matchers, [&](const LabelMatcher &matcher) {
-        const bool asksRule = matcher.label == "__alert_rule_uid__" && !instance.labels.contains(matcher.label);
-        return asksRule ? matches(matcher, {{matcher.label, instance.ruleUid.toStdString()}}) : matches(matcher, instance.labels);
-    });
+    if (matchers.empty()) {
+        reportRoutingProblem(fail(ErrorCode::Internal, u"silence %1: %2"_s.arg(id, problem())).value());
+        return false;
+    }
+    const bool namesRule = std::ranges::find(matchers, ruleUidLabel, &LabelMatcher::label) != matchers.end();
+    return matchesAll(matchers, instance.labels, namesRule ? instance.ruleUid.toStdString() : std::string());
 }
 
 bool Silence::acknowledges(const AlertInstance &instance) const
@@ -40,20 +55,22 @@ Inhibitors::Inhibitors(const std::vector<InhibitRule> &rules, const std::vector<
                 continue;
             Sources &sources = byValues[valuesToBeEqual(rule, firing[i])];
             sources.any = i;
-            if (!matchesAll(rule.target, firing[i]))
+            if (matchOutcome(rule.target, firing[i]) == MatchOutcome::No)
                 sources.noTarget = i;
         }
     }
 }
 
-std::vector<std::size_t> Inhibitors::of(const Labels &labels) const
+std::vector<std::size_t> Inhibitors::of(const AlertInstance &instance) const
 {
     std::vector<std::size_t> places;
+    const Labels labels = m_rules.empty() ? Labels() : withRuleUid(instance.labels, instance.ruleUid);
     for (std::size_t i = 0; i < m_rules.size(); ++i) {
         const auto found = m_sources[i].find(valuesToBeEqual(m_rules[i], labels));
         if (found == m_sources[i].end() || !matchesAll(m_rules[i].target, labels))
             continue;
-        if (const auto place = matchesAll(m_rules[i].source, labels) ? found->second.noTarget : found->second.any)
+        const bool maybeSource = matchOutcome(m_rules[i].source, labels) != MatchOutcome::No;
+        if (const auto place = maybeSource ? found->second.noTarget : found->second.any)
             places.push_back(*place);
     }
     return places;
@@ -66,6 +83,14 @@ bool mayInhibit(const NotificationConfig &config, const Labels &labels)
 
 std::optional<QuietTiming> quietTiming(const NotificationConfig &config, const NotificationRoute &route, qint64 instant)
 {
+    const auto isUnreadable = [&](const std::string &name) {
+        const auto found = config.unreadableTimings.find(name);
+        if (found != config.unreadableTimings.end())
+            reportRoutingProblem(found->second);
+        return found != config.unreadableTimings.end();
+    };
+    std::ranges::for_each(route.muteTimings, isUnreadable);
+    const bool mayBeActive = std::ranges::any_of(route.activeTimings, isUnreadable);
     const auto holds = [&](const std::string &name) {
         const auto timing = config.timings.find(name);
         return timing != config.timings.end() &&
@@ -73,7 +98,7 @@ std::optional<QuietTiming> quietTiming(const NotificationConfig &config, const N
     };
     if (const auto mute = std::ranges::find_if(route.muteTimings, holds); mute != route.muteTimings.end())
         return QuietTiming{true, QString::fromStdString(*mute)};
-    if (!route.activeTimings.empty() && std::ranges::none_of(route.activeTimings, holds))
+    if (!route.activeTimings.empty() && !mayBeActive && std::ranges::none_of(route.activeTimings, holds))
         return QuietTiming{false, QString::fromStdString(route.activeTimings.front())};
     return std::nullopt;
 }

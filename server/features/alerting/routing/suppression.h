@@ -29,9 +29,11 @@ struct Silence
     QString createdBy, comment;
     std::optional<Acknowledgement> acknowledgement;
 
+    /// Why its stored matchers cannot be applied; empty if they can.
+    [[nodiscard]] QString problem() const;
     [[nodiscard]] bool isExpiredAt(qint64 now) const { return endsAt <= now; }
     [[nodiscard]] bool isActiveAt(qint64 now) const { return startsAt <= now && now < endsAt; }
-    /// Beside its labels an instance has `__alert_rule_uid__`.
+    /// Beside its labels an instance has `__alert_rule_uid__`. Without matchers, it is damaged and covers nothing.
     [[nodiscard]] bool covers(const AlertInstance &instance) const;
     /// Whether it acknowledges, or did, the time that @p instance fires now or fired last.
     [[nodiscard]] bool acknowledges(const AlertInstance &instance) const;
@@ -41,11 +43,11 @@ struct Silence
 class Inhibitors
 {
 public:
-    /// Both outlive it.
+    /// Both outlive it. @p firing are labels withRuleUid().
     Inhibitors(const std::vector<InhibitRule> &rules, const std::vector<Labels> &firing);
 
     /// Places among those that fire; one for each rule that holds.
-    [[nodiscard]] std::vector<std::size_t> of(const Labels &labels) const;
+    [[nodiscard]] std::vector<std::size_t> of(const AlertInstance &instance) const;
 
 private:
     struct Sources
@@ -58,7 +60,7 @@ private:
     std::vector<std::map<std::vector<std::string_view>, Sources>> m_sources; // by rule and by the values that have to be equal
 };
 
-/// Whether an alert with @p labels is the source of any inhibit rule.
+/// Whether an alert with @p labels, withRuleUid(), is the source of any inhibit rule.
 [[nodiscard]] bool mayInhibit(const NotificationConfig &config, const Labels &labels);
 
 struct QuietTiming
@@ -66,7 +68,7 @@ struct QuietTiming
     bool isMute = true; // else it is an active timing that does not hold
     QString name;
 };
-/// The timing that forbids messages of @p route at @p instant.
+/// The timing that forbids messages of @p route at @p instant. An interval that cannot be read forbids none, and is reported.
 [[nodiscard]] std::optional<QuietTiming> quietTiming(const NotificationConfig &config, const NotificationRoute &route, qint64 instant);
 
 } // namespace mdash

@@ -1,6 +1,9 @@
 #include "features/alerting/routing/timeinterval.h"
 
+#include "api/bodyreader.h"
+#include "api/jsonmembers.h"
 #include "base/asciitext.h"
+#include "base/timezone.h"
 #include "base/utf8.h"
 
 #include <QDateTime>
@@ -69,13 +72,40 @@ Error unexpected(const char *member, const std::string &value, const QString &ex
     return {ErrorCode::InvalidInput, u"%1: expected %2, not %3"_s.arg(QLatin1StringView(member), expected, fromUtf8(value)), {}, {}};
 }
 
+/// A field that is ignored would make the interval hold always.
+Result<void> checkIntervalFields(JsonValue json)
+{
+    constexpr std::array<std::string_view, 5> lists{"times", "weekdays", "days_of_month", "months", "years"};
+    if (!json.isObject())
+        return fail(ErrorCode::InvalidInput, u"expected %1, got %2"_s.arg(u"an object"_s, shownValue({}, json)));
+    BodyReader body(json);
+    for (const JsonMember &each : json.members()) {
+        if (each.key == "location")
+            static_cast<void>(body.text(each.key));
+        else if (std::ranges::find(lists, each.key) != lists.end())
+            static_cast<void>(body.elements(each.key));
+        else if (!each.value.isNull())
+            body.note(each.key.substr(0, 60), u"unknown field, expected times, weekdays, days_of_month, months, years or location"_s);
+    }
+    if (!body.problem().isEmpty())
+        return fail(ErrorCode::InvalidInput, body.problem());
+    return {};
+}
+
+std::string timeOfDayText(int minute)
+{
+    return QString::asprintf("%02d:%02d", minute / 60, minute % 60).toStdString();
+}
+
 } // namespace
 
 Result<TimeInterval> TimeInterval::read(JsonValue json)
 {
-    auto interval = readStored(json);
+    auto interval = checkIntervalFields(json).and_then([&] { return readStored(json); });
     if (interval && std::ranges::any_of(interval->m_weekdays, [](const Range &each) { return each.first > each.last; }))
         return tl::unexpected(unexpected("weekdays", json["weekdays"].json(), u"\"sunday\" by itself, since weeks begin with it"_s));
+    if (interval && std::ranges::any_of(interval->m_days, [](const Range &each) { return each.first < 0 && each.last > 0; }))
+        return tl::unexpected(unexpected("days_of_month", json["days_of_month"].json(), u"a negative last day after a negative first day"_s));
     return interval;
 }
 
@@ -95,11 +125,12 @@ Result<TimeInterval> TimeInterval::readStored(JsonValue json)
                           .and_then([&] { return take(readRanges(json["years"], "years", &yearOf), interval.m_years); });
     if (!done)
         return tl::unexpected(done.error());
-    if (const std::string_view location = json["location"].string(); !location.empty() && location != "UTC") {
-        const QByteArray id(location.data(), static_cast<qsizetype>(location.size()));
-        if (!QTimeZone::isTimeZoneIdAvailable(id))
-            return tl::unexpected(unexpected("location", json["location"].json(), u"a time zone such as \"Europe/Berlin\""_s));
-        interval.m_zone = QTimeZone(id);
+    interval.m_location = json["location"].string();
+    if (!interval.m_location.empty()) {
+        auto zone = parseTimeZone(interval.m_location);
+        if (!zone)
+            return fail(ErrorCode::InvalidInput, u"location: "_s + zone.error().detail);
+        interval.m_zone = *std::move(zone);
     }
     return interval;
 }
@@ -151,6 +182,57 @@ bool TimeInterval::contains(TimePoint instant) const
     }
     return holds(m_minutes, local.time().hour() * 60 + local.time().minute()) && holds(m_weekdays, date.dayOfWeek() % 7) &&
            holds(days, date.day()) && holds(m_months, date.month()) && holds(m_years, date.year());
+}
+
+void TimeInterval::write(JsonWriter &json) const
+{
+    const auto writeRanges = [&](std::string_view name, const Ranges &ranges, const auto &textOf) {
+        writeSome(json, name, ranges, [&](JsonWriter &writer, const Range &range) {
+            writer.value(range.first == range.last ? textOf(range.first) : textOf(range.first) + ':' + textOf(range.last));
+        });
+    };
+    const auto asDigits = [](int number) { return std::to_string(number); };
+    writeSome(json.beginObject(), "times", m_minutes, [](JsonWriter &writer, const Range &range) {
+        writer.beginObject().member("start_time", timeOfDayText(range.first)).member("end_time", timeOfDayText(range.last + 1)).endObject();
+    });
+    writeRanges("weekdays", m_weekdays, [](int day) { return std::string(weekdays.at(static_cast<std::size_t>(day))); });
+    writeRanges("days_of_month", m_days, asDigits);
+    writeRanges("months", m_months, asDigits);
+    writeRanges("years", m_years, asDigits);
+    writeText(json, "location", m_location);
+    json.endObject();
+}
+
+Result<void> checkTimeIntervals(const std::string &intervals)
+{
+    const auto document = JsonDocument::parse(intervals);
+    if (!document)
+        return tl::unexpected(document.error());
+    const auto all = document->root().elements();
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (const auto interval = TimeInterval::read(all[i]); !interval)
+            return fail(ErrorCode::InvalidInput,
+                        u"invalid object specification: "_s + u"time_intervals[%1]: %2"_s.arg(QString::number(i), interval.error().detail));
+    }
+    return {};
+}
+
+std::string normalizedTimeIntervals(const std::string &intervals)
+{
+    const auto document = JsonDocument::parse(intervals);
+    if (!document)
+        return intervals;
+    std::string text;
+    JsonWriter json(text);
+    json.beginArray();
+    for (const JsonValue &each : document->root().elements()) {
+        if (const auto interval = TimeInterval::read(each))
+            interval->write(json);
+        else
+            json.raw(each.json());
+    }
+    json.endArray();
+    return text;
 }
 
 } // namespace mdash

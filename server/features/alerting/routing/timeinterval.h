@@ -18,8 +18,10 @@ public:
     /// "months":["may:august"],"years":["2026:2027"],"location":"Europe/Berlin"}`, each member optional. Fails with InvalidInput that
     /// names member and value.
     [[nodiscard]] static Result<TimeInterval> read(JsonValue json);
-    /// Also takes "saturday:sunday", which the field refuses and older programs of ours have stored.
+    /// Also takes what only earlier releases accepted: "saturday:sunday", unknown fields, and fields of another type, which it ignores.
     [[nodiscard]] static Result<TimeInterval> readStored(JsonValue json);
+    /// As Grafana returns it: months as numbers, weekdays in lower case, no empty fields.
+    void write(JsonWriter &json) const;
     [[nodiscard]] bool contains(TimePoint instant) const;
 
 private:
@@ -37,7 +39,13 @@ private:
     Ranges m_weekdays; // Sunday is 0
     Ranges m_days; // of the month, from 1; from -1 backwards
     Ranges m_months, m_years;
+    std::string m_location; // as written; empty if absent
     QTimeZone m_zone = QTimeZone::utc();
 };
+
+/// Fails with InvalidInput that names the position and field of the first invalid one in the JSON list @p intervals.
+[[nodiscard]] Result<void> checkTimeIntervals(const std::string &intervals);
+/// The JSON list @p intervals as the API returns it. An invalid interval stays as it is.
+[[nodiscard]] std::string normalizedTimeIntervals(const std::string &intervals);
 
 } // namespace mdash

@@ -194,7 +194,7 @@ private Q_SLOTS:
         Scene scene;
         scene.fire("a");
         scene.tell();
-        scene.silences = {{u"s1"_s, {}}};
+        scene.silences = {{u"s1"_s, {{"host", LabelMatcher::Operator::Equal, "a"}}}};
         QCOMPARE(scene.decided().reason, FlushReason::Unchanged);
         scene.resolve("a");
         QCOMPARE(scene.said(), Said(none, a));

@@ -1,6 +1,11 @@
 #include "features/alerting/routing/notificationconfig.h"
 
-#include <QElapsedTimer>
+#include "base/regex.h"
+#include "features/alerting/routing/matchertext.h"
+#include "features/alerting/routing/routingproblems.h"
+#include "features/alerting/routing/suppression.h"
+
+#include <QFile>
 #include <QTest>
 
 #include <algorithm>
@@ -74,13 +79,65 @@ private Q_SLOTS:
         QTEST(mdash::matches(matcher, {{"other", "critical"}}), "onAbsent");
     }
 
-    void matches_givesUpOnPatternsThatRunAway()
+    void aMatcherThatFails_isReportedAndLosesNoAlert()
     {
-        QElapsedTimer timer;
-        timer.start();
-        for (int i = 0; i < 100; ++i)
-            QVERIFY(!mdash::matches({"path", Matches, "(a+)+"}, {{"path", std::string(40, 'a') + "!"}}));
-        QVERIFY(timer.elapsed() < 10'000);
+        for (const char *pattern : {"(?!b)(a+)+", "unreadable("}) {
+            const std::vector<LabelMatcher> matchers{{"alertname", MatchesNot, pattern}};
+            const AlertInstance instance{.labels = {{"alertname", std::string(40, 'a') + '!'}}};
+            const NotificationConfig config = configOf(route(u"default"_s, {}, {route(u"team"_s, matchers)}));
+            QCOMPARE(groupsOf(config, instance.labels).size(), 2u);
+            QVERIFY(!Silence{.matchers = matchers}.covers(instance));
+            const std::vector<InhibitRule> rules{{.target = matchers}};
+            const std::vector<Labels> firing{{{"alertname", "other"}}};
+            QVERIFY(Inhibitors(rules, firing).of(instance).empty());
+            QVERIFY2(recentRoutingProblem().contains(u"matcher of \"alertname\""_s), qPrintable(recentRoutingProblem()));
+        }
+        QVERIFY(!Silence{.id = u"torn"_s}.covers({}));
+        QVERIFY(recentRoutingProblem().contains(u"torn"_s));
+    }
+
+    void theRuleUid_isALabelOnlyWhereItIsNamed()
+    {
+        NotificationRoute ofRule = route(u"pager"_s, {{ruleUidLabel, Equal, "core"}});
+        ofRule.groupBy = {ruleUidLabel};
+        NotificationRoute root = route(u"default"_s, {}, {ofRule});
+        root.groupBy = {"..."};
+        const NotificationConfig config = configOf(root);
+        const Labels labels{{"alertname", "Down"}};
+        QCOMPARE(groupsOf(config, labels, "core").front().labels, (Labels{{ruleUidLabel, "core"}}));
+        QCOMPARE(groupsOf(config, labels, "other").front().groupId, groupsOf(config, labels).front().groupId);
+
+        const std::vector<InhibitRule> rules{{.source = {{ruleUidLabel, Equal, "core"}}, .target = {{ruleUidLabel, Equal, "edge"}}}};
+        const std::vector<Labels> firing{withRuleUid(labels, u"core"_s)};
+        QCOMPARE(Inhibitors(rules, firing).of({.ruleUid = u"edge"_s, .labels = labels}).size(), 1u);
+        QVERIFY(Inhibitors(rules, firing).of({.ruleUid = u"other"_s, .labels = labels}).empty());
+    }
+
+    void storedMatchers_workOnNodesOfRelease2()
+    {
+        for (const auto &[pattern, label] : {std::pair("[\\w-.]+", "db-1.example"), std::pair("[\\x{1F300}-\\x{1F6FF}]", "\U0001F525")}) {
+            const std::string stored = storedMatchers({{"a", Matches, pattern}}).front().value;
+            QVERIFY(Regex::compile("^(?:" + stored + ")$").value().matches(label));
+            QCOMPARE(makeMatcher("a", Matches, stored).value, pattern);
+        }
+        QCOMPARE(storedMatchers({{"a", Matches, "db|web"}}).front().value, "db|web");
+    }
+
+    void parseMatchers_passesTheSharedVectors()
+    {
+        QFile file(QFINDTESTDATA("../../../vectors/matchers.json"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const auto document = JsonDocument::parse(file.readAll().toStdString());
+        for (const JsonValue &row : document->root().elements()) {
+            const auto parsed = parseMatchers(row["text"].string());
+            std::vector<LabelMatcher> expected;
+            for (const JsonValue &triple : row["matchers"].elements()) {
+                const auto parts = triple.elements();
+                expected.push_back({std::string(parts[0].string()), *matcherOperatorOf(parts[1].string()), std::string(parts[2].string())});
+            }
+            QVERIFY2(parsed ? row["matchers"].isArray() && *parsed == expected : row["matchers"].isNull(), row.json().c_str());
+        }
+        QVERIFY(!parseMatchers("a=~(") && parseMatchers("a=~(", ReadFrom::Storage));
     }
 
     void readMatchers_givesWhatMatchersJsonWrote()

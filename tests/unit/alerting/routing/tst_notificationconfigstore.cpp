@@ -1,5 +1,4 @@
 #include "base/json.h"
-#include "features/alerting/routing/matchertext.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/secrets/datakeysstore.h"
@@ -130,38 +129,45 @@ private Q_SLOTS:
         QCOMPARE(*kept, std::vector<QString>({u"b"_s, u"c"_s, u"d"_s})); // b counted until just now
     }
 
-    void matcherTexts_data()
+    void aDamagedDocument_isReplacedOnlyByAReset()
     {
-        QTest::addColumn<QByteArray>("text");
-        QTest::addColumn<QByteArray>("read"); // empty: refused
-        QTest::newRow("quoted") << "severity=\"high, or \\\"low\\\"\""_ba
-                                << "severity = high, or \"low\""_ba;
-        QTest::newRow("bare") << "team=~a|b"_ba
-                              << "team =~ a|b"_ba;
-        QTest::newRow("spaces") << " team != db "_ba
-                                << "team != db"_ba;
-        QTest::newRow("several") << "{a=\"b\",c!~\"d.*\"}"_ba
-                                 << "a = b;c !~ d.*"_ba;
-        QTest::newRow("no operator") << "=="_ba
-                                     << ""_ba;
-        QTest::newRow("no label") << "=b"_ba
-                                  << ""_ba;
-        QTest::newRow("no end") << "a=\"b"_ba
-                                << ""_ba;
-        QTest::newRow("no regular expression") << "a=~("_ba
-                                               << ""_ba;
-        QTest::newRow("nothing") << ""_ba
-                                 << ""_ba;
+        TEST_DATABASE(database);
+        Node node(database);
+        const auto unchanged = [](NotificationDocument &) { return Result<void>(); };
+        QVERIFY(node.store.change(org, {}, [](NotificationDocument &document) -> Result<void> {
+            document.contactPoints.push_back({u"kept"_s, {}});
+            return {};
+        }));
+        QVERIFY(database->execute(u"UPDATE alert_config SET config = REPLACE(config, '\"group_by\"', '\"routes\"')"_s));
+        QVERIFY(!node.store.document(org) && !node.store.change(org, {}, unchanged));
+        QVERIFY(node.store.change(org, {}, unchanged, IfDamaged::Salvage));
+        QVERIFY(node.store.document(org)->contactPoint(u"kept"_s));
+
+        QVERIFY(database->execute(u"UPDATE alert_config SET config = 'torn'"_s));
+        QVERIFY(node.store.change(org, {}, unchanged, IfDamaged::Salvage));
+        QCOMPARE(node.store.document(org)->policies.receiver, defaultContactPoint);
     }
-    void matcherTexts()
+
+    void aDeepTree_isRefusedButReadIfItIsStored()
     {
-        if (TestDatabase::presentKind() != DatabaseKind::Sqlite)
-            return; // needs none
-        QFETCH(const QByteArray, text);
-        QByteArrayList read;
-        for (const LabelMatcher &each : parseMatchers(text.toStdString()).value_or(std::vector<LabelMatcher>()))
-            read.append(QByteArray::fromStdString(each.label + ' ' + std::string(textOf(each.op)) + ' ' + each.value));
-        QTEST(read.join(';'), "read");
+        TEST_DATABASE(database);
+        Node node(database);
+        const auto withLevels = [](int levels) {
+            NotificationDocument document = defaultNotifications();
+            NotificationPolicy *deepest = &document.policies;
+            for (int i = 1; i < levels; ++i)
+                deepest = &deepest->routes.emplace_back(NotificationPolicy{.matchers = {{"a", LabelMatcher::Operator::Equal, "b"}}});
+            return document;
+        };
+        const auto store = [&](int levels) {
+            return node.store.change(org, {}, [&](NotificationDocument &document) -> Result<void> {
+                document = withLevels(levels);
+                return {};
+            });
+        };
+        QVERIFY(store(55));
+        QCOMPARE(store(63).error().code, ErrorCode::InvalidInput);
+        QVERIFY(readNotifications(notificationsText(withLevels(64)), 1));
     }
 };
 

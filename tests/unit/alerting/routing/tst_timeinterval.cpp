@@ -33,6 +33,7 @@ private Q_SLOTS:
         const char *const berlin = R"({"times":[{"start_time":"08:00","end_time":"09:00"}],"location":"Europe/Berlin"})";
         row("winter time", berlin, "2026-12-21T07:30:00Z", true);
         row("summer time", berlin, "2026-07-21T07:30:00Z", false);
+        row("a link to a zone", R"({"times":[{"start_time":"22:00","end_time":"24:00"}],"location":"US/Eastern"})", "2026-12-21T03:30:00Z", true);
         row("all members have to hold", R"({"weekdays":["monday"],"months":["may"]})", "2026-12-21T05:00:00Z", false);
     }
     void contains()
@@ -52,7 +53,8 @@ private Q_SLOTS:
         for (const char *json :
              {R"({"times":[{"start_time":"9:00","end_time":"10:00"}]})", R"({"times":[{"start_time":"22:00","end_time":"06:00"}]})",
               R"({"weekdays":["mon"]})", R"({"days_of_month":["0"]})", R"({"days_of_month":["5:1"]})", R"({"months":["13"]})",
-              R"({"years":["x"]})", R"({"location":"Berlin"})"})
+              R"({"years":["x"]})", R"({"location":"Berlin"})", R"({"location":1})", R"({"weekdays":"monday"})",
+              R"({"weekday":["monday"]})", R"({"days_of_month":["-5:3"]})"})
             QTest::newRow(json) << QByteArray(json);
     }
     void read_namesWhatItDoesNotUnderstand()
