@@ -91,6 +91,8 @@ const silenceDecoder = object({
   createdBy: withDefault(string, ''),
   comment: withDefault(string, ''),
   acknowledgement: flagOrFalse,
+  error: textOrEmpty,
+  warnings: listOf(string),
 })
 export type Matcher = Decoded<typeof matcherDecoder>
 export type Silence = Decoded<typeof silenceDecoder>
@@ -100,9 +102,9 @@ export type SilenceDraft = { id?: string; matchers: Matcher[]; startsAt: string;
 const SILENCES = 'api/alertmanager/grafana/api/v2'
 export const listSilences = (signal: AbortSignal): Promise<Result<Silence[]>> =>
   request(`${SILENCES}/silences`, array(silenceDecoder), { signal, patient: false })
-/** All that fire, received ones too. */
-export const listFiring = (signal: AbortSignal) =>
-  get(`${SILENCES}/alerts`, array(object({ labels, ruleUid: textOrEmpty, status: object({ silencedBy: listOf(string) }) })), signal)
+/** All that fire, received ones too, and fit the matchers in `filter`. */
+export const listFiring = (signal: AbortSignal, filter: string[] = []) =>
+  get(withQuery(`${SILENCES}/alerts`, { filter }), array(object({ labels, status: object({ silencedBy: listOf(string) }) })), signal)
 export const saveSilence = (draft: SilenceDraft): Promise<Result<{ silenceID: string }>> =>
   request(`${SILENCES}/silences`, object({ silenceID: string }), { method: 'POST', body: draft })
 export const endSilence = (id: string): Promise<Result<null>> =>

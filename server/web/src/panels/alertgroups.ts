@@ -1,8 +1,7 @@
 // Which alerts an alert list shows, and under which headings.
 import type { ListBody } from '../../generated/api'
 import type { LabelSet } from '../api/alertcalls'
-import { sinceOf, type AlertRule, type Matcher } from '../api/alerting'
-import { fits } from '../pages/alerting/matchers'
+import { sinceOf, type AlertRule } from '../api/alerting'
 import { RULE_STATES } from '../pages/alerting/words'
 
 export type ListedAlert = { rule: AlertRule; labels: LabelSet; state: string; since: number }
@@ -38,9 +37,9 @@ const ORDERS: Record<NonNullable<ListBody['order']>, (a: AlertHeap, b: AlertHeap
   newest: (a, b) => b.since - a.since,
 }
 
-export function heapsOf(rules: AlertRule[], { states, groupBy, order = 'name' }: ListBody, matchers: Matcher[]): AlertHeap[] {
+export function heapsOf(rules: AlertRule[], { states, groupBy, order = 'name' }: ListBody): AlertHeap[] {
   const heaps = new Map<string, AlertHeap>()
-  const wanted = rules.flatMap(alertsOf).filter((one) => (!states || states.includes(one.state)) && fits(matchers, one.labels))
+  const wanted = rules.flatMap(alertsOf).filter((one) => !states || states.includes(one.state))
   for (const alert of wanted.toSorted((a, b) => worseFirst(a, b) || a.since - b.since)) {
     const name = groupBy?.map((label) => `${label}=${alert.labels[label] ?? ''}`).join(', ')
     const heap = heaps.get(name ?? alert.rule.uid) ?? { name: name ?? alert.rule.name, state: alert.state, since: alert.since, alerts: [] }

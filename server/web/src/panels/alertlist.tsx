@@ -7,7 +7,7 @@ import { isVisitor, sessionKnown } from '../app/session'
 import { useDashboard } from '../dashboards/context'
 import { ruleAddress } from '../pages/alerting/addresses'
 import { instanceText } from '../pages/alerting/labelsets'
-import { fits, parseMatchers } from '../pages/alerting/matchers'
+import { parseMatchers } from '../pages/alerting/matchers'
 import { ruleState } from '../pages/alerting/words'
 import { countText, lengthText } from '../ui/format'
 import { StateWord } from '../ui/glyph'
@@ -26,7 +26,7 @@ export function AlertList({ body }: { body: ListBody }): JSX.Element {
   if (!sessionKnown.value) return <Loading />
   if (isVisitor.value) return <Blank state="unknown" title={t('alerting.notPermitted')} />
   const matchers = parseMatchers(body.matchers ?? '')
-  if (!matchers || matchers.some((one) => fits([one], {}) === undefined))
+  if (!matchers)
     return (
       <Blank state="warning" title={t('alerting.labelsExpected')}>
         {body.matchers}
@@ -41,6 +41,7 @@ function Alerts({ body, matchers }: { body: ListBody; matchers: Matcher[] }): JS
     'search.rule_name': body.query,
     folder_uid: body.folderUid,
     dashboard_uid: body.ofDashboard ? uid : '',
+    matcher: matchers.map((one) => JSON.stringify(one)),
     rule_type: 'alerting',
     limit_alerts: '',
     state: body.states?.some((one) => one === 'normal' || one === 'paused') ? undefined : body.states,
@@ -48,7 +49,7 @@ function Alerts({ body, matchers }: { body: ListBody; matchers: Matcher[] }): JS
   const rules = useLive((signal) => listRules(filter, signal), EVERY_MS, JSON.stringify(filter))
   if (rules.error) return <Failed error={rules.error} />
   if (!rules.value) return <Loading />
-  const heaps = heapsOf(rules.value, body, matchers)
+  const heaps = heapsOf(rules.value, body)
   if (body.countOnly)
     return (
       <a class="alert-count" href={url('alerting/list')}>

@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { fits, isTooWide, matcherText, operatorOf, parseMatcher, parseMatchers, tripleOf, withOperator } from './matchers'
+import { isTooWide, matcherText, operatorOf, parseMatcher, parseMatchers, tripleOf, withOperator } from './matchers'
 
 const matcher = (text: string) => parseMatcher(text) ?? expect.fail(text)
 
@@ -20,20 +22,6 @@ describe('parseMatcher', () => {
   })
 })
 
-describe('fits', () => {
-  it.each([
-    [['team=core'], true],
-    [['team=cor'], false],
-    [['team=~c.*'], true],
-    [['team=~or'], false],
-    [['team!=core'], false],
-    [['team!~x.*'], true],
-    [['team=core', 'zone=eu'], false],
-    [['zone='], true],
-  ])('%j', (texts, expected) => expect(fits(texts.map(matcher), { team: 'core' })).toBe(expected))
-  it('says that it cannot read an expression', () => expect(fits([matcher('team=~(')], { team: 'core' })).toBeUndefined())
-})
-
 describe('isTooWide', () => {
   it.each([
     [['team=core'], false],
@@ -44,21 +32,11 @@ describe('isTooWide', () => {
   ])('%j', (texts, expected) => expect(isTooWide(texts.map(matcher))).toBe(expected))
 })
 
-it.each([
-  [
-    '{a="x, y", b=~"\\\\d+",}',
-    [
-      ['a', '=', 'x, y'],
-      ['b', '=~', '\\d+'],
-    ],
-  ],
-  [
-    'a != x y , b=~c{1,2}',
-    [
-      ['a', '!=', 'x y'],
-      ['b', '=~', 'c{1,2}'],
-    ],
-  ],
-  ['', []],
-  ['a', undefined],
-])('several matchers are read of %j', (text, triples) => expect(parseMatchers(text)?.map(tripleOf)).toEqual(triples))
+type Vector = { text: string; matchers: string[][] | null }
+const vectors = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../../tests/vectors/matchers.json'), 'utf8')) as Vector[]
+
+it.each(vectors)('reads $text as the server does, and writes it so that it reads the same', ({ text, matchers }) => {
+  const parsed = parseMatchers(text)
+  expect(parsed?.map(tripleOf) ?? null).toEqual(matchers)
+  expect(parseMatchers((parsed ?? []).map(matcherText).join(', '))).toEqual(parsed ?? [])
+})

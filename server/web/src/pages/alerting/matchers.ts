@@ -10,7 +10,10 @@ export const withOperator = (matcher: Matcher, operator: string): Matcher => ({
   isRegex: operator.endsWith('~'),
   isEqual: !operator.startsWith('!'),
 })
-export const matcherText = (matcher: Matcher): string => `${matcher.name}${operatorOf(matcher)}${JSON.stringify(matcher.value)}`
+const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`
+/** As parseMatchers and the server read it back. */
+export const matcherText = (matcher: Matcher): string =>
+  `${/[=!~,\s{}"]/.test(matcher.name) ? quoted(matcher.name) : matcher.name}${operatorOf(matcher)}${quoted(matcher.value)}`
 
 /** What a link in a message says: `name=value`, the value as it is. */
 export function parseMatcher(text: string): Matcher | undefined {
@@ -18,20 +21,9 @@ export function parseMatcher(text: string): Matcher | undefined {
   return name && operator ? withOperator({ name, value: value ?? '', isRegex: false, isEqual: true }, operator) : undefined
 }
 
-/** Whether labels fit all matchers; undefined if an expression cannot be read here. */
-export function fits(matchers: Matcher[], labels: Record<string, string>): boolean | undefined {
-  try {
-    return matchers.every(
-      ({ name, value, isRegex, isEqual }) =>
-        (isRegex ? new RegExp(`^(?:${value})$`, 's').test(labels[name] ?? '') : (labels[name] ?? '') === value) === isEqual,
-    )
-  } catch {
-    return undefined
-  }
-}
-
-/** Whether a silence would hold all alerts: none of its matchers refuses one without labels. */
-export const isTooWide = (matchers: Matcher[]): boolean => fits(matchers, {}) === true
+/** Whether a silence would hold all alerts: none of its matchers refuses one without labels. The server checks other regular expressions. */
+export const isTooWide = (matchers: Matcher[]): boolean =>
+  matchers.every(({ value, isRegex, isEqual }) => (isRegex ? isEqual && value === '.*' : (value === '') === isEqual))
 
 export const matcherOf = ([name = '', operator = '=', value = '']: string[]): Matcher =>
   withOperator({ name, value, isRegex: false, isEqual: true }, operator)
@@ -40,18 +32,20 @@ export const tripleOf = (matcher: Matcher): string[] => [matcher.name, operatorO
 export const namedMatchers = (matchers: Matcher[]): Matcher[] =>
   matchers.map((one) => ({ ...one, name: one.name.trim() })).filter((one) => one.name !== '')
 
-const unquoted = (text: string): string =>
-  /^".*"$/s.test(text) ? text.slice(1, -1).replace(/\\(["\\n])/g, (_, sign: string) => (sign === 'n' ? '\n' : sign)) : text
+const unescaped = (text: string): string => text.replace(/\\(["\\n])/g, (_, sign: string) => (sign === 'n' ? '\n' : sign))
 
-/** `{team="core", job=~db.*}`, with or without braces and quotes; undefined if a part is no matcher. */
+/** A quoted or bare name, the operator, and a quoted or bare value. The comma of `{1,3}` does not end a bare value. */
+const NEXT_MATCHER =
+  /\s*(?:"((?:\\.|[^"\\])+)"|([^=!~,\s{}"]+))\s*(=~|!~|!=|=(?!~))\s*(?:"((?:\\.|[^"\\])*)"\s*|(?![\s"])((?:\{\d+,\d*\}|[^,])*))(?:,\s*|$)/gsy
+
+/** `{team="core", job=~db.*}`, with or without braces and quotes; undefined if a part is no matcher. See tests/vectors/matchers.json. */
 export function parseMatchers(text: string): Matcher[] | undefined {
-  const parts =
-    text
-      .trim()
-      .replace(/^\{(.*)\}$/s, '$1')
-      .match(/(?:"(?:\\.|[^"\\])*"|\{[^{}]*\}|[^,])+/gs) ?? []
-  const matchers = parts.filter((part) => part.trim()).map(parseMatcher)
-  return matchers.every((one) => one !== undefined)
-    ? matchers.map((one) => ({ ...one, name: unquoted(one.name), value: unquoted(one.value.trim()) }))
-    : undefined
+  const whole = text.trim()
+  const dropsLastBrace = whole.startsWith('{') || whole.split('}').length > whole.split('{').length
+  const inner = (dropsLastBrace ? whole.replace(/^\{|\}$/g, '') : whole).trim()
+  const parts = [...inner.matchAll(NEXT_MATCHER)]
+  if (parts.map(([part]) => part).join('') !== inner) return undefined
+  return parts.map(([, quotedName = '', name, operator = '', quotedValue, value = '']) =>
+    matcherOf([name ?? unescaped(quotedName), operator, unescaped(quotedValue ?? value.trim())]),
+  )
 }

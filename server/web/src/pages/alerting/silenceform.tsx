@@ -11,7 +11,7 @@ import { useLive } from '../../ui/uselive'
 import { SecondsField } from './forms/fields'
 import { MatcherFields } from './forms/repeated'
 import { FormDialog, refusal } from '../../ui/saving'
-import { fits, isTooWide, matcherOf, namedMatchers } from './matchers'
+import { isTooWide, matcherOf, matcherText, namedMatchers } from './matchers'
 import { Labels } from './parts'
 
 const HOUR = 3_600_000
@@ -80,9 +80,9 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
 
 /** How many alerts would be silenced now: a typing error shows before it is saved. */
 function Affected({ matchers }: { matchers: Matcher[] }): JSX.Element {
-  const firing = useLive(listFiring, 10_000).value
-  const isRead = matchers.length > 0 && matchers.every((one) => fits([one], {}) !== undefined)
-  const held = isRead ? firing?.filter((alert) => fits(matchers, { __alert_rule_uid__: alert.ruleUid, ...alert.labels })) : undefined
+  const filter = matchers.map(matcherText)
+  const firing = useLive((signal) => listFiring(signal, filter), 10_000, filter.join())
+  const held = filter.length > 0 && !firing.error ? firing.value : undefined
   return (
     <div>
       <p class="soft" aria-live="polite">

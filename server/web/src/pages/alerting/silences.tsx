@@ -7,7 +7,7 @@ import { ask } from '../../ui/ask'
 import { Button } from '../../ui/button'
 import { countText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
-import { t } from '../../ui/i18n'
+import { readable, t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { Blank } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
@@ -102,9 +102,22 @@ function useHeld(round: number): Map<string, number> {
   return held
 }
 
+function SilenceMatchers({ silence }: { silence: Silence }): JSX.Element {
+  return (
+    <>
+      <Chips of={silence.matchers.map(matcherText)} />
+      {[silence.error, ...silence.warnings].filter(Boolean).map((text) => (
+        <p key={text} class="soft">
+          {readable(text)}
+        </p>
+      ))}
+    </>
+  )
+}
+
 const columns = (held: Map<string, number>, onChange: (silence: Silence) => void, onEnded: () => void): Column<Silence>[] => [
   { id: 'state', title: t('alerting.state'), cell: (silence) => <StateWord {...silenceState(silence)} /> },
-  { id: 'matchers', title: t('alerting.alerts'), cell: (silence) => <Chips of={silence.matchers.map(matcherText)} /> },
+  { id: 'matchers', title: t('alerting.alerts'), cell: (silence) => <SilenceMatchers silence={silence} /> },
   {
     id: 'held',
     title: t('alerting.heldNow'),
