@@ -159,6 +159,7 @@ resource "grafana_mute_timing" "days" {
   intervals {
     days_of_month = ["${var.round}:7"]
     months        = ["december"]
+    location      = "US/Eastern"
   }
 }
 
