@@ -54,7 +54,8 @@ def test_keys_of_a_data_source_are_for_those_who_can_change_it(node, source):
         shown = viewer("GET", path)
         assert shown.status_code == 200 and "guarded" in shown.text and "canary" not in shown.text, path
     shown = viewer("GET", "/api/datasources/uid/guarded").json()
-    assert shown["url"] == source and shown["jsonData"] == {"httpMethod": "GET", "customQueryParameters": ""}
+    assert shown["url"] == source.replace("://", "://[REDACTED]@") + "?token=[REDACTED]"
+    assert shown["jsonData"] == {"httpMethod": "GET", "customQueryParameters": ""}
 
 
 def test_who_has_no_role_learns_of_no_data_source(node, source):

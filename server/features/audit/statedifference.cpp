@@ -1,14 +1,11 @@
 #include "features/audit/statedifference.h"
 
 #include "base/asciitext.h"
-
-#include <QRegularExpression>
+#include "base/urlcredentials.h"
 
 #include <algorithm>
 #include <unordered_map>
 #include <unordered_set>
-
-using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -23,11 +20,7 @@ bool namesSecret(std::string_view key)
     return std::ranges::any_of(words, [&](std::string_view word) { return name.find(word) != std::string::npos; });
 }
 
-QString withoutCredentials(QString text)
-{
-    static const QRegularExpression userInfo(u"://[^/@\\s]*@"_s);
-    return text.replace(userInfo, u"://[hidden]@"_s);
-}
+constexpr std::string_view hiddenInAudit = "[hidden]";
 
 void writeApart(JsonWriter &json, const JsonValue &state, const JsonValue &other);
 
@@ -43,7 +36,9 @@ void writeMembersApart(JsonWriter &json, const JsonValue &state, const JsonValue
             continue;
         json.key(key);
         if (!value.string().empty() && namesSecret(key))
-            json.value("[hidden]");
+            json.value(hiddenInAudit);
+        else if (key == "customQueryParameters" && value.isString()) // a query string without its URL
+            json.value(withoutUrlCredentials('?' + std::string(value.string()), hiddenInAudit).substr(1));
         else
             writeApart(json, value, theirs);
     }
@@ -70,7 +65,7 @@ void writeApart(JsonWriter &json, const JsonValue &state, const JsonValue &other
     else if (state.isArray())
         writeElementsApart(json, state, other);
     else if (state.isString())
-        json.value(withoutCredentials(state.text()));
+        json.value(withoutUrlCredentials(state.string(), hiddenInAudit));
     else
         json.raw(state.json());
 }

@@ -5,8 +5,10 @@
 
 namespace mdash {
 
-/// @p source as @p reader may see it. Only administrators, who can change it, see what may hold a key: user and query in its
-/// address, and the parameters that are added to its calls.
+[[nodiscard]] QString redactedSourceUrl(const QString &url);
+
+/// @p source as @p reader may see it. Only administrators, who can change it, see what may hold a key: the credentials in its
+/// URL, and the parameters that are added to its calls.
 [[nodiscard]] DataSource shownTo(const Principal &reader, DataSource source);
 
 } // namespace mdash

@@ -189,6 +189,8 @@ Result<Response> DataSourcesRoutes::update(const Request &request, const Princip
     const auto existing = named(request, caller);
     if (!existing)
         return tl::unexpected(existing.error());
+    if (draft->source.url == redactedSourceUrl(existing->url))
+        draft->source.url = existing->url;
     return m_sources.update(caller.orgId, *existing, *draft).map([&](const DataSource &source) {
         logMove(*existing, source, draft->secrets.keys(), caller);
         return savedAnswer(source, caller.orgId, "Datasource updated");

@@ -1,6 +1,7 @@
 #include "features/nodes/nodeanswers.h"
 
 #include "api/describedjson.h"
+#include "base/urlcredentials.h"
 #include "features/live/livefeature.h"
 #include "features/nodes/noderounds.h"
 #include "features/queries/runningqueries.h"
@@ -68,7 +69,7 @@ NodeLogReport NodeAnswers::log(const NodeQuestion &question) const
         for (const QString &secret : secrets)
             message.replace(secret, maskedSecret());
         report.lines.push_back({line->number, line->time, QString::fromLatin1(logLevelNames[static_cast<std::size_t>(line->level)]),
-                                QString::fromUtf8(line->logger), withoutUrlPasswords(message)});
+                                QString::fromUtf8(line->logger), QString::fromStdString(withoutUrlCredentials(withoutUrlPasswords(message).toStdString(), maskedSecret().toStdString()))});
     }
     return report;
 }

@@ -2,6 +2,7 @@
 
 #include "api/bodyreader.h"
 #include "api/jsonmembers.h"
+#include "base/urlcredentials.h"
 #include "base/utf8.h"
 
 #include <QUrl>
@@ -51,7 +52,7 @@ Result<Response> ForwardingRoutes::alertmanagers(const Request &, const Principa
         json.beginObject().member("status", "success").key("data").beginObject();
         writeArray(json, "activeAlertManagers", *sources, [](JsonWriter &writer, const AlertmanagerSource &source) {
             const QUrl url(fromUtf8(std::string(trimmed(source.url, "/")) + '/' + source.path));
-            writer.beginObject().member("url", url.toString(QUrl::RemoveUserInfo)).endObject();
+            writer.beginObject().member("url", withoutUrlCredentials(url.toString(QUrl::RemoveUserInfo).toStdString())).endObject();
         });
         json.rawMember("droppedAlertManagers", "[]").endObject().endObject();
     }));
