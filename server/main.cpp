@@ -7,6 +7,7 @@
 #include "features/sessions/makesignincode.h"
 #include "features/users/resetpassword.h"
 #include "platform/feature/buildinfo.h"
+#include "platform/net/outboundproxy.h"
 #include "runtime/administration.h"
 #include "runtime/importalerts.h"
 #include "runtime/importdatabase.h"
@@ -97,6 +98,8 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
     mdash::setUpLog(options.log);
     if (options.log.file.isOn)
         qInfo("Metrics Dashboard %s starts", qPrintable(QString::fromUtf8(mdash::productVersion)));
+    if (const std::string proxy = mdash::OutboundProxy::ofEnvironment().description(); !proxy.empty())
+        qInfo("outbound HTTP requests use a proxy: %s", proxy.c_str());
     raiseDescriptorLimit();
     std::vector<int> sockets; // listen on between two runtimes
     for (mdash::NodeOptions present = options;;) {

@@ -1,6 +1,6 @@
 # Outgoing HTTP: libcurl on one thread, behind an address check. E-mail on threads of its own.
 find_package(CURL 7.88 REQUIRED)
 mdash_add_library(mdash_net
-    SOURCES addresspolicy.cpp egress.cpp mailer.cpp mailmessage.cpp smtptransfer.cpp transfer.cpp
+    SOURCES addresspolicy.cpp egress.cpp mailer.cpp mailmessage.cpp namelookups.cpp outboundproxy.cpp redirect.cpp smtptransfer.cpp transfer.cpp
     LINKS mdash_base
     PRIVATE_LINKS CURL::libcurl)

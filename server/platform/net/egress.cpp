@@ -1,5 +1,6 @@
 #include "platform/net/egress.h"
 
+#include "platform/net/namelookups.h"
 #include "platform/net/transfer.h"
 
 #include <algorithm>
@@ -19,6 +20,8 @@ struct Egress::Private
 
     void run();
     void startIncoming();
+    void prepare(std::unique_ptr<Transfer> transfer);
+    void startChecked();
     void finishDone();
     void dropCancelled();
     void dropAll();
@@ -28,6 +31,8 @@ struct Egress::Private
     const AddressPolicy policy;
     CURLM *multi = nullptr;
     std::vector<std::unique_ptr<Transfer>> active;
+    std::vector<std::unique_ptr<Transfer>> prepared; // those with a proxy wait here for the lookup of their target
+    NameLookups lookups;
 
     std::mutex mutex;
     std::vector<std::unique_ptr<Transfer>> incoming;
@@ -37,6 +42,7 @@ struct Egress::Private
 
 void Egress::Private::run()
 {
+    constexpr int lookupMs = 5;
     constexpr int sweepMs = 250;
     constexpr int idleMs = 60'000;
     pthread_setname_np(pthread_self(), "egress");
@@ -47,13 +53,14 @@ void Egress::Private::run()
                 break;
         }
         startIncoming();
+        startChecked();
         for (const auto &transfer : active)
             transfer->resumeIfPossible();
         int running = 0;
         curl_multi_perform(multi, &running);
         finishDone();
         dropCancelled();
-        curl_multi_poll(multi, nullptr, 0, active.empty() ? idleMs : sweepMs, nullptr);
+        curl_multi_poll(multi, nullptr, 0, !prepared.empty() ? lookupMs : active.empty() ? idleMs : sweepMs, nullptr);
     }
     dropAll();
 }
@@ -65,9 +72,25 @@ void Egress::Private::startIncoming()
         const std::lock_guard lock(mutex);
         taken.swap(incoming);
     }
-    for (auto &transfer : taken) {
-        if (const auto ready = transfer->prepare(); !ready) {
-            transfer->finish(ready.error());
+    for (auto &transfer : taken)
+        prepare(std::move(transfer));
+}
+
+void Egress::Private::prepare(std::unique_ptr<Transfer> transfer)
+{
+    if (const auto ready = transfer->prepare())
+        prepared.push_back(std::move(transfer));
+    else
+        transfer->finish(ready.error());
+}
+
+void Egress::Private::startChecked()
+{
+    for (auto &transfer : std::exchange(prepared, {})) {
+        if (const auto isChecked = transfer->checkTarget(lookups); !isChecked) {
+            transfer->finish(isChecked.error());
+        } else if (!*isChecked) {
+            prepared.push_back(std::move(transfer));
         } else if (curl_multi_add_handle(multi, transfer->handle()) == CURLM_OK) {
             active.push_back(std::move(transfer));
         } else {
@@ -88,8 +111,12 @@ void Egress::Private::finishDone()
                                         [easy](const auto &transfer) { return transfer->handle() == easy; });
         if (found == active.end())
             continue;
-        (*found)->finish(code);
+        auto next = code == CURLE_OK ? (*found)->takeRedirect() : nullptr;
+        if (!next)
+            (*found)->finish(code);
         remove(static_cast<std::size_t>(found - active.begin()));
+        if (next)
+            prepare(std::move(next));
     }
 }
 
@@ -105,9 +132,12 @@ void Egress::Private::dropCancelled()
 
 void Egress::Private::dropAll()
 {
+    const Error stopping{ErrorCode::Unavailable, u"The node is stopping"_s, {}, {}};
     startIncoming();
+    for (const auto &transfer : std::exchange(prepared, {}))
+        transfer->finish(stopping);
     while (!active.empty()) {
-        active.back()->finish({ErrorCode::Unavailable, u"The node is stopping"_s, {}, {}});
+        active.back()->finish(stopping);
         remove(active.size() - 1);
     }
 }

@@ -3,6 +3,7 @@
 #include "base/error.h"
 #include "base/secret.h"
 #include "platform/net/bodygate.h"
+#include "platform/net/outboundproxy.h"
 
 #include <QFuture>
 
@@ -56,6 +57,13 @@ struct EgressRequest
     std::shared_ptr<BodyGate> gate{};
     bool keepsBeginning = false; // of a body above maxBody, which is then no error
     bool connectsOnly = false; // a new connection is made, with TLS for https, and closed; nothing is sent
+    std::optional<OutboundProxy> proxy{}; // none: that of EgressOptions
+
+    /// At most 10 are followed, each after the address check and all within `timeout`. Not for a request with a sink.
+    enum class Redirects { None, SameOrigin, AnyOrigin };
+    Redirects redirects = Redirects::None;
+    /// Names of the only headers that follow a redirect to another origin. Basic authentication and the client certificate do not.
+    std::vector<std::string> publicHeaders{};
 };
 
 struct EgressResponse
@@ -74,13 +82,15 @@ struct EgressOptions
     std::string userAgent = "Metrics-Dashboard";
     int maxConnectionsPerHost = 32;
     std::chrono::milliseconds timeout{30'000};
+    OutboundProxy proxy = OutboundProxy::ofEnvironment();
 };
 
 /// Every outgoing HTTP request of the node, on one thread of its own (libcurl multi): connection reuse, deadlines, size
-/// caps, no redirects, and an address check after name resolution with the connection pinned to the checked address.
+/// caps, and an address check after name resolution with the connection pinned to the checked address. With a proxy, that check is of
+/// the proxy; the target is checked before, as far as this machine can resolve it.
 /// send() may be called from any thread; the future is finished on the egress thread, so continue elsewhere.
 /// Errors: BadGateway (cannot connect, refused address, broken answer), Timeout, TooLarge; InvalidInput for a header with a
-/// line break or a URL that is none. Whether a port was closed, filtered or not allowed is only in the log.
+/// line break or a URL that is none. Why a connection failed is in Error::reason, unless the address check refused it.
 /// Cancelling the future ends the transfer within 250 ms.
 class Egress
 {

@@ -3,6 +3,8 @@
 #include "base/asciitext.h"
 #include "base/failpoint.h"
 #include "base/utf8.h"
+#include "platform/net/namelookups.h"
+#include "platform/net/redirect.h"
 
 #include <QLoggingCategory>
 
@@ -10,6 +12,8 @@
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 #include <unistd.h>
+
+#include <system_error>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -31,14 +35,12 @@ bool hasLineBreak(std::string_view text)
     return text.find_first_of(std::string_view("\r\n\0", 3)) != std::string_view::npos;
 }
 
-std::string partOf(CURLU *url, CURLUPart part, unsigned flags = 0)
+/// As curl wants it.
+Result<std::string> headerLine(const std::string &name, const std::string &value)
 {
-    char *text = nullptr;
-    if (curl_url_get(url, part, &text, flags) != CURLUE_OK)
-        return {};
-    std::string value(text);
-    curl_free(text);
-    return value;
+    if (name.empty() || hasLineBreak(name) || name.find(':') != std::string::npos || hasLineBreak(value))
+        return fail(ErrorCode::InvalidInput, u"header \"%1\": expected a name without ':' and a value of one line"_s.arg(fromUtf8(name)));
+    return value.empty() ? name + ';' : name + ": " + value;
 }
 
 } // namespace
@@ -46,7 +48,8 @@ std::string partOf(CURLU *url, CURLUPart part, unsigned flags = 0)
 Transfer::Transfer(EgressRequest request, QPromise<Result<EgressResponse>> promise, const AddressPolicy &policy,
                    const EgressOptions &options)
     : m_request(std::move(request)), m_promise(std::move(promise)), m_policy(policy), m_options(options),
-      m_timeout(m_request.timeout.value_or(options.timeout)), m_easy(curl_easy_init())
+      m_timeout(m_request.timeout.value_or(options.timeout)), m_easy(curl_easy_init()), m_url(m_request.url),
+      m_endsAt(std::chrono::steady_clock::now() + m_timeout)
 {
 }
 
@@ -55,6 +58,8 @@ Result<void> Transfer::prepare()
     if (!m_easy)
         return fail(ErrorCode::Unavailable, u"Out of memory"_s);
     if (auto done = parseUrl(); !done)
+        return done;
+    if (auto done = setProxy(); !done)
         return done;
     if (auto done = setHeaders(); !done)
         return done;
@@ -66,21 +71,86 @@ Result<void> Transfer::prepare()
 
 Result<void> Transfer::parseUrl()
 {
-    m_url.reset(curl_url());
-    const bool isUrl = !hasLineBreak(m_request.url)
-                       && curl_url_set(m_url.get(), CURLUPART_URL, m_request.url.c_str(), 0) == CURLUE_OK;
-    const std::string scheme = isUrl ? partOf(m_url.get(), CURLUPART_SCHEME) : std::string();
-    if (scheme != "http" && scheme != "https")
+    if (hasLineBreak(m_request.url) || !m_url.isHttp())
         return fail(ErrorCode::InvalidInput, u"url: expected an address that begins with http:// or https://"_s);
-    m_host = partOf(m_url.get(), CURLUPART_HOST);
-    m_port = std::atoi(partOf(m_url.get(), CURLUPART_PORT, CURLU_DEFAULT_PORT).c_str());
+    m_host = m_url.host();
+    m_port = m_peerPort = m_url.port();
     if (!m_policy.allowsTarget(m_host, m_port)) {
         qCWarning(lcNet) << "request refused" << "host" << fromUtf8(m_host) << "port" << m_port << "reason"
                          << "not allowed";
         return tl::unexpected(unreachable(m_request.server));
     }
-    curl_easy_setopt(handle(), CURLOPT_CURLU, m_url.get());
+    curl_easy_setopt(handle(), CURLOPT_CURLU, m_url.handle());
     return {};
+}
+
+Result<void> Transfer::setProxy()
+{
+    constexpr int socksPort = 1080;
+    const OutboundProxy &proxy = m_request.proxy ? *m_request.proxy : m_options.proxy;
+    const std::string text = proxy.urlFor(m_url.scheme(), m_host, m_port);
+    curl_easy_setopt(handle(), CURLOPT_PROXY, ""); // curl's own reading of the environment would undo the address check
+    if (text.empty())
+        return {};
+    const CurlUrl url(text, CURLU_NON_SUPPORT_SCHEME);
+    const bool isSocks = (url.scheme() == "socks5" || url.scheme() == "socks5h") && !url.host().empty();
+    if (!url.isHttp() && !isSocks)
+        return fail(ErrorCode::BadGateway, u"proxy: expected a URL that begins with http://, https:// or socks5://"_s);
+    m_proxyHost = url.host();
+    m_peerPort = url.port() > 0 ? url.port() : socksPort;
+    if (m_request.proxy && !m_policy.allowsTarget(m_proxyHost, m_peerPort)) // the operator's own needs no entry in the allow-list
+        return tl::unexpected(unreachable(m_request.server));
+    for (const auto &[name, value] : proxy.headers) {
+        const auto line = headerLine(name, value);
+        if (!line)
+            return tl::unexpected(line.error());
+        append(m_proxyHeaders, *line);
+    }
+    const std::string resolving = isSocks ? "socks5h" + text.substr(text.find("://")) : text; // the proxy resolves names
+    curl_easy_setopt(handle(), CURLOPT_PROXY, resolving.c_str());
+    curl_easy_setopt(handle(), CURLOPT_PROXYPORT, static_cast<long>(m_peerPort));
+    curl_easy_setopt(handle(), CURLOPT_NOPROXY, "");
+    curl_easy_setopt(handle(), CURLOPT_PROXYHEADER, m_proxyHeaders.get());
+    curl_easy_setopt(handle(), CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
+    return {};
+}
+
+Result<bool> Transfer::checkTarget(NameLookups &lookups)
+{
+    if (m_proxyHost.empty())
+        return true;
+    const auto addresses = lookups.addressesOf(bareHost(m_host));
+    if (!addresses && !isCancelled() && std::chrono::steady_clock::now() < m_endsAt)
+        return false;
+    if (!addresses || !std::ranges::all_of(*addresses, [this](const IpAddress &each) { return allows(each, m_port); }))
+        return tl::unexpected(unreachable(m_request.server));
+    if (!m_request.sink)
+        curl_easy_setopt(handle(), CURLOPT_TIMEOUT_MS, millisecondsLeft());
+    return true;
+}
+
+/// At least 1, since 0 means no limit to curl.
+long Transfer::millisecondsLeft() const
+{
+    return std::max<long>(1, std::chrono::ceil<std::chrono::milliseconds>(m_endsAt - std::chrono::steady_clock::now()).count());
+}
+
+std::unique_ptr<Transfer> Transfer::takeRedirect()
+{
+    constexpr int mostRedirects = 10;
+    long status = 0;
+    char *location = nullptr;
+    curl_easy_getinfo(handle(), CURLINFO_RESPONSE_CODE, &status);
+    curl_easy_getinfo(handle(), CURLINFO_REDIRECT_URL, &location);
+    if (!location || m_redirects == mostRedirects)
+        return nullptr;
+    auto request = redirectedRequest(m_request, static_cast<int>(status), location);
+    if (!request)
+        return nullptr;
+    auto next = std::make_unique<Transfer>(*std::move(request), std::move(m_promise), m_policy, m_options);
+    next->m_endsAt = m_endsAt;
+    next->m_redirects = m_redirects + 1;
+    return next;
 }
 
 void Transfer::append(std::unique_ptr<curl_slist, FreeList> &list, const std::string &line)
@@ -95,10 +165,10 @@ Result<void> Transfer::setHeaders()
 {
     bool hasContentType = false;
     for (const auto &[name, value] : m_request.headers) {
-        if (name.empty() || hasLineBreak(name) || name.find(':') != std::string::npos || hasLineBreak(value))
-            return fail(ErrorCode::InvalidInput,
-                        u"header \"%1\": expected a name without ':' and a value of one line"_s.arg(fromUtf8(name)));
-        append(m_headers, value.empty() ? name + ';' : name + ": " + value);
+        const auto line = headerLine(name, value);
+        if (!line)
+            return tl::unexpected(line.error());
+        append(m_headers, *line);
         hasContentType = hasContentType || lowered(name) == "content-type";
     }
     if (!hasContentType)
@@ -118,13 +188,12 @@ void Transfer::setLimits()
     curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
     curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "http,https");
     curl_easy_setopt(easy, CURLOPT_FOLLOWLOCATION, 0L);
-    curl_easy_setopt(easy, CURLOPT_PROXY, ""); // a proxy from the environment would undo the address check
     curl_easy_setopt(easy, CURLOPT_HTTP_VERSION, CURL_HTTP_VERSION_1_1);
     if (m_request.sink) { // a slow reader is no fault of the source: curl does not count while it is paused
         curl_easy_setopt(easy, CURLOPT_LOW_SPEED_LIMIT, 1L);
         curl_easy_setopt(easy, CURLOPT_LOW_SPEED_TIME, std::max(1L, timeout / 1000));
     } else {
-        curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, timeout);
+        curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, millisecondsLeft());
     }
     curl_easy_setopt(easy, CURLOPT_MAXFILESIZE_LARGE, static_cast<curl_off_t>(m_request.keepsBeginning ? 0 : m_request.maxBody));
     curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS, std::min(timeout, static_cast<long>(m_request.connectTimeout.count())));
@@ -202,17 +271,18 @@ void Transfer::setTls()
     }
     if (!m_request.tlsServerName.empty()) {
         // The certificate is checked against the URL's host: let that be the wanted name, and connect to the real one.
-        curl_url_set(m_url.get(), CURLUPART_HOST, m_request.tlsServerName.c_str(), 0);
+        curl_url_set(m_url.handle(), CURLUPART_HOST, m_request.tlsServerName.c_str(), 0);
         append(m_connectTo, "::" + m_host + ':' + std::to_string(m_port));
         curl_easy_setopt(easy, CURLOPT_CONNECT_TO, m_connectTo.get());
-        curl_easy_setopt(easy, CURLOPT_CURLU, m_url.get());
+        curl_easy_setopt(easy, CURLOPT_CURLU, m_url.handle());
     }
 }
 
-bool Transfer::allows(const IpAddress &address, int port) const
+bool Transfer::allows(const IpAddress &address, int port)
 {
     if (m_policy.allowsAddress(address, port))
         return true;
+    m_isRefused = true;
     qCWarning(lcNet) << "request refused" << "host" << fromUtf8(m_host) << "port" << port << "reason"
                      << "address not allowed";
     return false;
@@ -220,9 +290,9 @@ bool Transfer::allows(const IpAddress &address, int port) const
 
 curl_socket_t Transfer::onOpenSocket(void *self, curlsocktype, curl_sockaddr *address)
 {
-    const auto &transfer = *static_cast<Transfer *>(self);
+    auto &transfer = *static_cast<Transfer *>(self);
     const auto ip = IpAddress::from(address->addr);
-    if (!ip || !transfer.allows(*ip, transfer.m_port))
+    if (!ip || !transfer.allows(*ip, transfer.m_peerPort))
         return CURL_SOCKET_BAD;
     const curl_socket_t opened = socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
     if (opened != CURL_SOCKET_BAD && transfer.m_request.gate) {
@@ -387,6 +457,30 @@ Error Transfer::errorOf(CURLcode code) const
     }
 }
 
+/// Empty where the error says it all, and after a refusal by the address policy.
+QString Transfer::reasonOf(CURLcode code) const
+{
+    if (m_isRefused || m_isTooLarge || code == CURLE_FILESIZE_EXCEEDED || code == CURLE_ABORTED_BY_CALLBACK)
+        return {};
+    const QString peer = u"%1:%2"_s.arg(fromUtf8(m_proxyHost.empty() ? m_host : m_proxyHost), QString::number(m_peerPort));
+    const QString place = m_proxyHost.empty() ? peer : u"proxy "_s + peer;
+    const QString words = QString::fromUtf8(m_detail[0] ? m_detail.data() : curl_easy_strerror(code));
+    long osError = 0;
+    curl_easy_getinfo(handle(), CURLINFO_OS_ERRNO, &osError);
+    switch (code) {
+    case CURLE_COULDNT_RESOLVE_HOST:
+    case CURLE_COULDNT_RESOLVE_PROXY: return place + u": unknown host"_s;
+    case CURLE_OPERATION_TIMEDOUT: return place + u": timeout"_s;
+    case CURLE_COULDNT_CONNECT:
+        return place + u": "_s + (osError == 0 ? words : fromUtf8(std::generic_category().message(static_cast<int>(osError))).toLower());
+    case CURLE_SSL_CONNECT_ERROR:
+    case CURLE_PEER_FAILED_VERIFICATION:
+    case CURLE_SSL_CACERT_BADFILE:
+    case CURLE_SSL_CERTPROBLEM: return place + u": TLS: "_s + words;
+    default: return place + u": "_s + words;
+    }
+}
+
 /// Once; what comes after it is only the sink's business.
 void Transfer::answer()
 {
@@ -410,7 +504,9 @@ void Transfer::finish(CURLcode code)
     }
     qCWarning(lcNet) << "request failed" << "host" << fromUtf8(m_host) << "port" << m_port << "reason"
                      << (m_detail[0] ? m_detail.data() : curl_easy_strerror(code));
-    finish(errorOf(code));
+    Error error = errorOf(code);
+    error.reason = reasonOf(code);
+    finish(std::move(error));
 }
 
 void Transfer::finish(Error error)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "platform/net/addresspolicy.h"
+#include "platform/net/curlurl.h"
 #include "platform/net/egress.h"
 
 #include <QPromise>
@@ -11,6 +12,8 @@
 #include <memory>
 
 namespace mdash {
+
+class NameLookups;
 
 /// One outgoing request under way: a curl easy handle and what its callbacks need. Lives on the egress thread.
 class Transfer
@@ -23,26 +26,31 @@ public:
 
     /// Fails for what can be said without the network: not a URL, another scheme, a port or host that is not allowed.
     [[nodiscard]] Result<void> prepare();
+    /// After prepare(). False while the target of a proxied request is being looked up; fails if the address policy refuses it.
+    [[nodiscard]] Result<bool> checkTarget(NameLookups &lookups);
     [[nodiscard]] CURL *handle() const { return m_easy.get(); }
     [[nodiscard]] bool isCancelled() const;
     /// Goes on with what waits for the sink or the gate.
     void resumeIfPossible();
 
+    /// curl has a response. If that is a redirect to follow: the next transfer, which takes over who waits. Else null.
+    [[nodiscard]] std::unique_ptr<Transfer> takeRedirect();
     /// curl is done with it: answers whoever waits.
     void finish(CURLcode code);
     void finish(Error error);
 
 private:
     struct FreeEasy { void operator()(CURL *easy) const { curl_easy_cleanup(easy); } };
-    struct FreeUrl { void operator()(CURLU *url) const { curl_url_cleanup(url); } };
     struct FreeList { void operator()(curl_slist *list) const { curl_slist_free_all(list); } };
 
     [[nodiscard]] Result<void> parseUrl();
+    [[nodiscard]] Result<void> setProxy();
     [[nodiscard]] Result<void> setHeaders();
+    [[nodiscard]] long millisecondsLeft() const;
     void setLimits();
     void setMethodAndBody();
     void setTls();
-    [[nodiscard]] bool allows(const IpAddress &address, int port) const;
+    [[nodiscard]] bool allows(const IpAddress &address, int port);
     [[nodiscard]] std::size_t takeBody(std::string_view bytes);
     [[nodiscard]] std::size_t giveBody(char *buffer, std::size_t most);
     void setGatedBody();
@@ -50,6 +58,7 @@ private:
     [[nodiscard]] bool isTooLarge() const;
     void answer();
     [[nodiscard]] Error errorOf(CURLcode code) const;
+    [[nodiscard]] QString reasonOf(CURLcode code) const;
     void append(std::unique_ptr<curl_slist, FreeList> &list, const std::string &line);
 
     static curl_socket_t onOpenSocket(void *self, curlsocktype, curl_sockaddr *address);
@@ -65,11 +74,17 @@ private:
     const EgressOptions &m_options;
     const std::chrono::milliseconds m_timeout;
     std::unique_ptr<CURL, FreeEasy> m_easy;
-    std::unique_ptr<CURLU, FreeUrl> m_url;
+    const CurlUrl m_url;
+    std::chrono::steady_clock::time_point m_endsAt; // of the whole chain of redirects
+    int m_redirects = 0; // followed before this transfer
     std::unique_ptr<curl_slist, FreeList> m_headers;
     std::unique_ptr<curl_slist, FreeList> m_connectTo;
+    std::unique_ptr<curl_slist, FreeList> m_proxyHeaders;
     std::string m_host;
     int m_port = 0;
+    std::string m_proxyHost; // empty: a direct connection
+    int m_peerPort = 0; // of the proxy, or else of the target
+    bool m_isRefused = false; // by the address policy
     bool m_isTooLarge = false;
     bool m_isAnswered = false;
     bool m_isPaused = false; // the sink was full

@@ -218,7 +218,22 @@ private Q_SLOTS:
             QVERIFY2(!answer, url.c_str());
             QCOMPARE(answer.error().code, ErrorCode::BadGateway);
             QCOMPARE(answer.error().detail, u"The server could not be reached"_s);
+            const bool isRefused = url.ends_with("/x");
+            QCOMPARE(answer.error().reason, isRefused ? QString() : u"127.0.0.1:%1: connection refused"_s.arg(closedPort));
         }
+    }
+
+    void send_followsRedirectsOnlyWithinTheAddressPolicy()
+    {
+        FakeUpstream upstream, ourselves;
+        upstream.answer("/in", "", 307, "Location: " + ourselves.url() + "/x\r\n");
+        upstream.answer("/loop", "", 302, "Location: /loop\r\n");
+        Egress egress({.ownPorts = {ourselves.port()}});
+        QVERIFY(!egress.send({.url = upstream.url() + "/in", .redirects = EgressRequest::Redirects::AnyOrigin}).result());
+        QCOMPARE(egress.send({.url = upstream.url() + "/in", .redirects = EgressRequest::Redirects::SameOrigin}).result()->status, 307);
+        QCOMPARE(ourselves.connections(), 0);
+        QCOMPARE(egress.send({.url = upstream.url() + "/loop", .redirects = EgressRequest::Redirects::AnyOrigin}).result()->status, 302);
+        QCOMPARE(upstream.seen().size(), std::size_t{2 + 11});
     }
 
     /// Which addresses are refused is tst_addresspolicy's; here each spelling has to be seen through.
