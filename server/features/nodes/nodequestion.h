@@ -21,6 +21,7 @@ struct NodeQuestion
     LogLevel level = LogLevel::Debug;
     QString round{}, from{};
     QStringList to{}; // ids
+    bool showsFailureReasons = false; // a server administrator wants to know
 };
 template<>
 inline constexpr auto names<NodeQuestion::Kind> = std::array{named(NodeQuestion::Kind::RollCall, "roll-call"),
@@ -40,7 +41,8 @@ template<>
 inline constexpr auto members<NodeQuestion> =
     std::tuple{member("kind", &NodeQuestion::kind),   sparse("orgId", &NodeQuestion::orgId), sparse("subject", &NodeQuestion::subject),
                member("after", &NodeQuestion::after), member("limit", &NodeQuestion::limit), member("level", &NodeQuestion::level),
-               member("round", &NodeQuestion::round), member("from", &NodeQuestion::from),   member("to", &NodeQuestion::to)};
+               member("round", &NodeQuestion::round), member("from", &NodeQuestion::from),   member("to", &NodeQuestion::to),
+               sparse("showsFailureReasons", &NodeQuestion::showsFailureReasons)};
 
 /// Takes a node's answer as JSON: once, on any thread, also after the node has stopped.
 using TellAnswer = std::function<void(std::string)>;

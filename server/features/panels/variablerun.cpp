@@ -1,5 +1,7 @@
 #include "features/panels/variablerun.h"
 
+#include "model/failurereason.h"
+
 #include <utility>
 
 namespace mdash {
@@ -66,7 +68,7 @@ void VariableRun::onAnswer(std::size_t index, const VariableAnswer &values)
 {
     if (!m_onProgress)
         return;
-    m_resolver.answer(index, values);
+    m_resolver.answer(index, values.map_error([this](const Error &error) { return withFailureReason(error, m_showsFailureReasons); }));
     advance();
 }
 

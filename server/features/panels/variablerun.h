@@ -20,6 +20,7 @@ public:
 
     /// Answers may be as old as `keptForReuse`.
     void reuseAnswers() { m_reuses = true; }
+    void showFailureReasons(bool shows) { m_showsFailureReasons = shows; }
     /// Calls @p onProgress now and each time that more is known, until every variable is done.
     void begin(std::function<void()> onProgress);
     /// Asks and tells no more; what nobody else waits for is cancelled.
@@ -38,6 +39,7 @@ private:
     const OrgId m_orgId;
     const TimeRange m_range;
     bool m_reuses = false;
+    bool m_showsFailureReasons = false;
     VariableResolver m_resolver;
     std::function<void()> m_onProgress;
     std::vector<VariableFlights::Ticket> m_tickets;

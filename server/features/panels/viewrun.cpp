@@ -1,6 +1,7 @@
 #include "features/panels/viewrun.h"
 
 #include "base/utf8.h"
+#include "model/failurereason.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/sectionlayout.h"
 #include "panels/variables/interpolate.h"
@@ -59,6 +60,7 @@ void ViewRun::begin()
     m_stream->onDrained(later(&ViewRun::startJobs));
     if (m_subject.request.now)
         m_variables->reuseAnswers();
+    m_variables->showFailureReasons(m_subject.showsFailureReasons());
     m_variables->begin([self = shared_from_this()] { self->onVariables(); });
 }
 
@@ -417,6 +419,10 @@ void ViewRun::draw(std::size_t index)
     m_bytes -= job.bytes;
     if (m_subject.terms.onAnswers)
         m_subject.terms.onAnswers(job.instance, *job.scope, job.plan, job.answers);
+    for (auto &[refId, answer] : job.answers) { // this view's own copies
+        if (answer.error)
+            answer.error = withFailureReason(*answer.error, m_subject.showsFailureReasons());
+    }
     const bool inspects = m_subject.request.inspect;
     const PanelRequest request{job.instance, job.wanted.width, job.wanted.height, inspects,
                                (inspects || m_subject.request.stages) && m_subject.mayQuery};

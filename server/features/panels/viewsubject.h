@@ -34,6 +34,9 @@ struct ViewSubject
     QString orgName;       // if the dashboard names it
     std::vector<MissingSource> missingSources{};
     ViewTerms terms{};
+
+    /// Why a data source could not be reached. Not in views that are published or stored.
+    [[nodiscard]] bool showsFailureReasons() const { return caller.isServerAdmin && !terms.isForVisitor && !terms.onAnswers; }
 };
 
 /// First day of the week of the dashboard, else of its reader, else Monday.

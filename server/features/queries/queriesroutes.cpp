@@ -1,22 +1,23 @@
 #include "features/queries/queriesroutes.h"
 
 #include "features/queries/queryjson.h"
+#include "model/failurereason.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-Result<Response> toAnswer(const QueryResults &results, int statusOfFailure)
+Result<Response> toAnswer(const QueryResults &results, int statusOfFailure, bool isServerAdmin)
 {
     for (const auto &[refId, result] : results) {
         if (result.error && result.error->messageId == "query.dataSourceNotFound"_L1)
             return tl::unexpected(*result.error);
     }
-    return Response::json(writeQueryResults(results), hasError(results) ? statusOfFailure : 200);
+    return Response::json(writeQueryResults(results, isServerAdmin), hasError(results) ? statusOfFailure : 200);
 }
 
-Result<Response> healthAnswer(const Result<std::string> &health, int statusOfFailure)
+Result<Response> healthAnswer(const Result<std::string> &health, int statusOfFailure, bool isServerAdmin)
 {
     if (!health && health.error().code == ErrorCode::NotFound)
         return tl::unexpected(health.error());
@@ -25,7 +26,7 @@ Result<Response> healthAnswer(const Result<std::string> &health, int statusOfFai
                               if (health)
                                   json.member("message", *health);
                               else
-                                  json.member("message", health.error().detail);
+                                  json.member("message", withFailureReason(health.error(), isServerAdmin).detail);
                               json.endObject();
                           }),
                           health ? 200 : statusOfFailure);
@@ -68,8 +69,8 @@ Reply QueriesRoutes::query(const Request &request, const Principal &caller)
     const int statusOfFailure = m_answersMultiStatus ? 207 : 400;
     const auto results = m_queries.run(caller.orgId, std::move(*queries));
     if (results.isFinished()) // nothing to wait for: no way over another thread
-        return toAnswer(takeResultOf(results), statusOfFailure);
-    return thenOn(m_executor, results, [statusOfFailure](const QueryResults &done) { return toAnswer(done, statusOfFailure); });
+        return toAnswer(takeResultOf(results), statusOfFailure, caller.isServerAdmin);
+    return thenOn(m_executor, results, [statusOfFailure, isServerAdmin = caller.isServerAdmin](const QueryResults &done) { return toAnswer(done, statusOfFailure, isServerAdmin); });
 }
 
 Reply QueriesRoutes::health(const Request &request, const Principal &caller)
@@ -79,7 +80,7 @@ Reply QueriesRoutes::health(const Request &request, const Principal &caller)
         return Result<Response>(tl::unexpected(ref.error()));
     const int statusOfFailure = request.queryBoolean("quiet") ? 200 : 400;
     return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref),
-                  [statusOfFailure](const Result<std::string> &health) { return healthAnswer(health, statusOfFailure); });
+                  [statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<std::string> &health) { return healthAnswer(health, statusOfFailure, isServerAdmin); });
 }
 
 } // namespace mdash

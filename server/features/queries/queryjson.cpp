@@ -1,6 +1,7 @@
 #include "features/queries/queryjson.h"
 
 #include "api/framejson.h"
+#include "model/failurereason.h"
 #include "platform/http/response.h"
 
 #include <QTimeZone>
@@ -82,14 +83,14 @@ bool hasError(const QueryResults &results)
     return std::any_of(results.begin(), results.end(), [](const auto &entry) { return entry.second.error.has_value(); });
 }
 
-std::string writeQueryResults(const QueryResults &results)
+std::string writeQueryResults(const QueryResults &results, bool isServerAdmin)
 {
     return jsonBody([&](JsonWriter &json) {
         json.beginObject().key("results").beginObject();
         for (const auto &[refId, result] : results) {
             json.key(refId).beginObject();
             if (result.error)
-                json.member("error", result.error->detail);
+                json.member("error", withFailureReason(*result.error, isServerAdmin).detail);
             json.member("status", result.error ? httpStatus(result.error->code) : 200);
             json.key("frames").beginArray();
             for (const Frame &frame : result.frames)

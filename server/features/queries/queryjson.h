@@ -9,8 +9,8 @@ namespace mdash {
 /// Fails with InvalidInput, messageId query.noQueries, query.invalidDatasourceId or query.tooManyQueries.
 [[nodiscard]] Result<std::vector<DataQuery>> readQueryRequest(const JsonValue &body, TimePoint now);
 
-/// `{"results":{"A":{"status":200,"frames":[…]}}}`.
-[[nodiscard]] std::string writeQueryResults(const QueryResults &results);
+/// `{"results":{"A":{"status":200,"frames":[…]}}}`. For a server administrator, errors say why a connection failed.
+[[nodiscard]] std::string writeQueryResults(const QueryResults &results, bool isServerAdmin = false);
 [[nodiscard]] bool hasError(const QueryResults &results);
 
 } // namespace mdash

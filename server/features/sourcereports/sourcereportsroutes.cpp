@@ -18,7 +18,7 @@ Reply SourceReportsRoutes::healthByNode(const Request &request, const Principal 
     const QString uid = request.param("uid");
     if (const auto source = m_sources.byUid(caller.orgId, uid); !source)
         return Result<Response>(tl::unexpected(source.error()));
-    return m_replies.healthOfAll({NodeQuestion::Kind::SourceHealth, caller.orgId.value, uid});
+    return m_replies.healthOfAll({.kind = NodeQuestion::Kind::SourceHealth, .orgId = caller.orgId.value, .subject = uid, .showsFailureReasons = caller.isServerAdmin});
 }
 
 Result<Response> SourceReportsRoutes::usage(const Request &request, const Principal &caller)

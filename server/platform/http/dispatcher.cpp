@@ -1,6 +1,7 @@
 #include "platform/http/dispatcher.h"
 
 #include "model/accessdenied.h"
+#include "model/failurereason.h"
 #include "platform/http/compression.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/http/resourcestatus.h"
@@ -238,6 +239,9 @@ void Dispatcher::serveAs(HandlerContext &context, const std::shared_ptr<Job> &jo
 {
     const std::vector<std::string> cookies = std::move(who.setCookies);
     const auto staleFor = who.principal.staleFor;
+    const auto failed = [this, job, isServerAdmin = who.principal.isServerAdmin](const Error &error) {
+        return refused(withFailureReason(error, isServerAdmin), job->request);
+    };
     auto reached = reply(context, *job, who);
     const auto send = [this, job, cookies, staleFor](Response response) {
         addCookies(response, cookies);
@@ -250,9 +254,9 @@ void Dispatcher::serveAs(HandlerContext &context, const std::shared_ptr<Job> &jo
     if (!reached)
         return send(refused(reached.error(), job->request));
     if (auto *ready = std::get_if<Result<Response>>(&*reached))
-        return send(ready->has_value() ? std::move(**ready) : refused(ready->error(), job->request));
+        return send(ready->has_value() ? std::move(**ready) : failed(ready->error()));
     whenFinished(std::get<QFuture<Result<Response>>>(*reached),
-                 [this, send, job](const Result<Response> &result) { send(result ? *result : refused(result.error(), job->request)); });
+                 [send, failed](const Result<Response> &result) { send(result ? *result : failed(result.error())); });
 }
 
 } // namespace mdash
