@@ -80,7 +80,7 @@ private Q_SLOTS:
         showTab(page, 3);
         WAIT_LONG_TO_SEE(page, u"<b>two|–|Heard|"_s);
         WAIT_LONG_TO_SEE(page, u"<i>Source|Reached|Reached|"_s);
-        WAIT_LONG_TO_SEE(page, u"<u>ops (webhook)|The receiver could not be reached|The receiver could not be reached|"_s);
+        WAIT_LONG_TO_SEE(page, QRegularExpression(uR"(<u>ops \(webhook\)\|(The receiver could not be reached[^|]*\|){2})"_s));
         QTRY_VERIFY_WITH_TIMEOUT(seenIn(page).contains(QRegularExpression(uR"(<u>ops \(webhook\)\|[\d.,]+ ms\|[\d.,]+ ms\|)"_s)), 45'000);
         savePictures(window, u"nodes-reach"_s);
 

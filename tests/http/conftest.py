@@ -104,8 +104,8 @@ def module_node():
     """Factory of started nodes with settings, for all tests of a module."""
     made = []
 
-    def make(**settings):
-        made.append(Node(fresh_database(), settings).start())
+    def make(environment=None, **settings):
+        made.append(Node(fresh_database(), settings, environment=environment).start())
         return made[-1]
 
     yield make

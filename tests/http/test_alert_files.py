@@ -93,7 +93,6 @@ def test_what_no_file_names_any_more_is_people_s(node):
 @pytest.mark.parametrize("change, words", [
     (("condition: C", "condition: Z"), ["all.yaml", "condition Z does not exist"]),
     (("uid: disk-full\n", "x: y\n"), ["all.yaml", "rules[0].uid"]),
-    (("type: webhook", "type: pigeon"), ["all.yaml", "pigeon"]),
 ])
 def test_a_wrong_file_stops_the_start_and_is_named(node, change, words):
     (node.folder / "provisioning/alerting/all.yaml").write_text(ALERTS.replace(*change))

@@ -49,7 +49,7 @@ route:
     - {match: {code: 500}, match_re: {team: a|b}, matchers: ['env != "dev"'], continue: yes, mute_time_intervals: [past]}
 receivers:
   - name: ops
-    slack_configs: [{channel: "#ops", footer: bye}]
+    slack_configs: [{channel: "#ops", pretext: bye}]
     opsgenie_configs: [{api_key: not-to-be-shown, api_url: "http://127.0.0.1:9/"}]
     sns_configs: [{topic_arn: topic}]
 time_intervals: [{name: past, time_intervals: [{years: [2020]}]}]
@@ -123,7 +123,7 @@ def test_an_import_takes_over_what_it_can_and_names_the_rest(org):
     report = org.take(FILES)
     assert counts(report) == COUNTS
     assert set(notes(report)) == {"document 1: groups[0]", "document 1: groups[0].limit", "document 1: groups[0].rules[2]",
-                                  "global.smtp_from", "receivers[0].slack_configs[0].footer", "receivers[0].sns_configs[0]"}
+                                  "global.smtp_from", "receivers[0].slack_configs[0].pretext", "receivers[0].sns_configs[0]"}
     rules, config = org.everything()
     second = rules["DiskFull (2)"]
     assert (second["alert_name"], second["for"], second["labels"]["release"], second["noDataState"]) == ("DiskFull", "5m", "1.10", "OK")
@@ -188,7 +188,7 @@ def test_what_is_exported_can_be_imported(node, org):
 
     org.take({**FILES, "alertmanager.yml": ALERTMANAGER.replace("#ops", "$ops")})
     other = Organisation(node)
-    assert notes(other.take(exports(org))) == {}
+    assert list(notes(other.take(exports(org))).values()) == ["integrations of type sns are stored, but send nothing"]
     assert "not-to-be-shown" in exports(other)["contact-points"]
     assert [sorted(text.split()) for text in exports(other).values()] == [sorted(text.split()) for text in exports(org).values()]
 
@@ -209,7 +209,7 @@ def test_the_command_imports_a_folder_beside_a_running_node(node, org, tmp_path)
     words = ["import-alerts", "--org", str(org.id), "--datasource", "Old", str(tmp_path)]
     assert "would be taken over: rules 2" in node.run(*words, "--dry-run").stdout and org.rules() == {}
     done = node.run(*words)
-    assert done.returncode == 0 and "sns_configs[0]: not taken over" in done.stdout and len(org.rules()) == 3, done.stderr
+    assert done.returncode == 0 and "sns_configs[0]: integrations of type sns are stored" in done.stdout and len(org.rules()) == 3, done.stderr
     assert "not-to-be-shown" in org.answer("GET", f"{PROVISIONING}/contact-points/export?decrypt=true").text
 
 

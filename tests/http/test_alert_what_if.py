@@ -50,9 +50,10 @@ def test_reach_connects_within_the_guard_and_sends_nothing(scene):
         with listener.accept()[0] as connection:
             connection.settimeout(30)
             assert connection.recv(1) == b""
-    for url in (f"http://127.0.0.1:{free_port()}", scene.node.url):  # the guard keeps a node from its own port
+    closed = f"127.0.0.1:{free_port()}"
+    for url, reason in ((f"http://{closed}", f": {closed}: connection refused"), (scene.node.url, "")):  # the guard refuses its own port
         [failed] = reach("webhook", url=url).json()["nodes"]
-        assert (failed["status"], failed["message"]) == ("ERROR", "The receiver could not be reached")
+        assert (failed["status"], failed["message"]) == ("ERROR", "The receiver could not be reached" + reason)
     [off] = reach("email", addresses="ops@example.org").json()["nodes"]
     assert off["status"] == "ERROR" and "smtp" in off["message"].lower()
 

@@ -181,7 +181,7 @@ def test_administrators_choose_who_gets_alerts(node, incident):
 @pytest.mark.parametrize("kind", SERVICES)
 def test_a_huge_alert_is_cut_to_what_the_service_takes(node, services, kind):
     alert = {"labels": {f"k8s.label-{i}": "🔥<" * 60 for i in range(30)}, "annotations": {"summary": '"é\n' * 15000}}
-    assert not sent(node, services, kind, alert, sendTagsAs="both", priority="2").problem
+    assert not sent(node, services, kind, alert, sendTagsAs="both", priority="P2" if kind == "opsgenie" else "2").problem
 
 
 def test_labels_stay_text(node, services):
@@ -189,9 +189,40 @@ def test_labels_stay_text(node, services):
     assert b"<" not in sent(node, services, "slack", alert).raw
     assert b"<b>" not in sent(node, services, "googlechat", alert).raw.partition(b"textParagraph")[2]
     assert sent(node, services, "discord", alert).body["allowed_mentions"] == {"parse": []}
-    assert sent(node, services, "telegram", alert, message="<i>{{ .CommonLabels.note }}</i>").body["text"].startswith("<i>&lt;!channel")
+    own = {"message": "<i>{{ .CommonLabels.note }}</i>"}
+    assert sent(node, services, "telegram", alert, **own, escapeValues=True).body["text"].startswith("<i>&lt;!channel")
+    assert "&lt;!channel" in sent(node, services, "telegram", alert).body["text"]
+    assert "&lt;!channel" in sent(node, services, "pushover", alert).body["message"]
     for mode in "Markdown", "MarkdownV2":
         assert "b\\_" in sent(node, services, "telegram", alert, parse_mode=mode).body["text"]
+
+
+def test_your_own_template_writes_markup(node, services):
+    alert, own = {"annotations": {"note": "see <b>this</b>"}}, "{{ .CommonAnnotations.note }}"
+    assert sent(node, services, "telegram", alert, message=own).body["text"] == "see <b>this</b>"
+    form = sent(node, services, "pushover", alert, message=own).body
+    assert (form["message"], form["html"]) == ("see <b>this</b>", "1")
+
+
+def test_settings_of_grafana_have_their_effect(node, services):
+    assert sent(node, services, "slack", footer="{{ .Status }}!").body["attachments"][0]["footer"] == "firing!"
+    assert b"buttonList" not in sent(node, services, "googlechat", hide_open_button=True).raw
+    body = sent(node, services, "discord", message="text", use_embed_description=True).body
+    assert (body["content"], body["embeds"][0]["description"]) == ("", "text")
+    assert sent(node, services, "victorops", messageType="acknowledgement").body["message_type"] == "ACKNOWLEDGEMENT"
+    responders = [{"type": '{{ "team" }}', "name": "Ops, EU"}, {"type": "teams", "name": "a,b"}, {"type": "user", "id": "7"}]
+    assert sent(node, services, "opsgenie", responders=responders).body["responders"] == [
+        *({"type": "team", "name": name} for name in ("Ops, EU", "a", "b")), {"type": "user", "id": "7"}]
+
+
+@pytest.mark.parametrize("kind", ["webhook", "teams", "discord", "googlechat", "victorops"])
+def test_the_url_is_a_template(node, services, kind):
+    url = services.url(kind, "tried") + "/{{ .CommonLabels.team }}?n={{ len .Alerts }}"
+    assert sent(node, services, kind, {"labels": {"team": "db ü"}}, url=url).path == "/db%20%C3%BC?n=1"
+
+
+def test_a_webhook_names_the_rule(incident):
+    assert [(alert["ruleUID"], alert["orgId"]) for alert in incident["webhook"][0].body["alerts"]] == [("load", 1)]
 
 
 def test_settings_are_templates(node, services):
@@ -220,12 +251,13 @@ def test_mail_has_its_own_subject_and_message(node, mailbox):
 
 @pytest.mark.parametrize("kind, said", [
     ("slack", {"ok": False, "error": f"invalid_auth {KEY}"}), ("teams", "Microsoft Teams endpoint returned HTTP error 413"),
-    ("pushover", {"status": 0}), ("victorops", {"result": "failure"})])
+    ("pushover", {"status": 0}), ("victorops", {"result": "failure"}), ("slack", "channel_not_found")])
 def test_a_refusal_with_status_200_is_a_refusal(node, services, kind, said):
-    services.answers[f"no-{kind}", 0] = 200, said
-    answer = try_out(node, services.integration(kind, f"no-{kind}"))
+    name = f"no-{len(services.calls)}"
+    services.answers[name, 0] = 200, said
+    answer = try_out(node, services.integration(kind, name))
     assert answer.status_code == 207 and "answered 200" in answer.text and KEY not in answer.text
-    assert states(node, f"no-{kind}") == ["dead"]
+    assert states(node, name) == ["dead"]
 
 
 def test_a_stored_secret_signs_a_custom_payload_and_follows_no_other_address(node, services):
@@ -247,7 +279,11 @@ def test_a_stored_secret_signs_a_custom_payload_and_follows_no_other_address(nod
     assert "elsewhere" not in services.calls
 
 
-@pytest.mark.parametrize("name, value", [("delivery", "twice"), ("fallbackAfter", "soon"), ("maxAlerts", -1), ("headers", {"a b": "c"})])
-def test_a_wrong_setting_is_refused_by_its_name(node, services, name, value):
-    answer = node.api()("POST", POINTS, json={"name": "wrong", **services.integration("webhook", "wrong", **{name: value})})
+@pytest.mark.parametrize("kind, name, value", [
+    ("webhook", "delivery", "twice"), ("webhook", "fallbackAfter", "soon"), ("webhook", "maxAlerts", -1), ("webhook", "maxAlerts", "many"),
+    ("webhook", "headers", {"a b": "c"}), ("webhook", "headers", 5), ("webhook", "title", {"a": "b"}), ("webhook", "password", ["a"]),
+    ("webhook", "hmacConfig", "key"), ("webhook", "url", "http://127.0.0.1:9/{{ end }}"), ("webhook", "http_config", {"oauth2": {"client_id": "a"}}),
+    ("pagerduty", "severity", "page"), ("pushover", "priority", "high"), ("opsgenie", "responders", [{"type": "gang", "name": "a"}])])
+def test_a_wrong_setting_is_refused_by_its_name(node, services, kind, name, value):
+    answer = node.api()("POST", POINTS, json={"name": "wrong", **services.integration(kind, "wrong", **{name: value})})
     assert answer.status_code == 400 and name in answer.json()["message"]

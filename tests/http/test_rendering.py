@@ -176,4 +176,4 @@ def test_a_message_that_is_refused_with_its_picture_goes_without(told):
 
 def test_a_rule_shows_nothing_of_a_folder_that_is_closed_to_its_authors(told):
     assert "files[0]" not in told["closed-discord"][0].body
-    assert requests.get(told["closed-webhook"][0].body["alerts"][0]["imageURL"], timeout=20).status_code == 403
+    assert "imageURL" not in told["closed-webhook"][0].body["alerts"][0]

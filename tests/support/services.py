@@ -65,7 +65,7 @@ def teams(call):
 
 def discord(call):
     [embed] = call.body["embeds"]
-    assert fits(call.body["content"], 2000) and fits(embed["title"], 256) and 0 <= embed["color"] <= 0xFFFFFF
+    assert fits(call.body["content"] or embed["description"], 2000) and fits(embed["title"], 256) and 0 <= embed["color"] <= 0xFFFFFF
     return 204, ""
 
 
@@ -98,7 +98,7 @@ def pushover(call):
 
 
 def victorops(call):
-    assert call.body["message_type"] in ("CRITICAL", "WARNING", "INFO", "RECOVERY") and call.body["entity_id"]
+    assert call.body["message_type"] in ("CRITICAL", "WARNING", "INFO", "ACKNOWLEDGEMENT", "RECOVERY") and call.body["entity_id"]
     assert fits(call.body["state_message"], 20480)
     return 200, {"result": "success"}
 

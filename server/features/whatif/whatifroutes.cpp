@@ -33,7 +33,7 @@ Reply WhatIfRoutes::tryFromEachNode(NodeQuestion::Kind kind, const Request &requ
         return Result<Response>(tl::unexpected(document.error()));
     if (!document->integration(uid).second)
         return Result<Response>(fail(ErrorCode::NotFound, u"no contact point has an integration with uid \"%1\""_s.arg(uid.left(190))));
-    return m_replies.healthOfAll({kind, caller.orgId.value, uid});
+    return m_replies.healthOfAll({.kind = kind, .orgId = caller.orgId.value, .subject = uid, .showsFailureReasons = caller.isServerAdmin});
 }
 
 } // namespace mdash

@@ -145,6 +145,8 @@ resource "grafana_playlist" "wall" {
 resource "grafana_contact_point" "ops" {
   name = "ops"
   email { addresses = ["ops${var.round}@example.org"] }
+  webhook { url = "http://bot:word@127.0.0.1:9/hook?team=db&token=t${var.round}" }
+  teams { url = "http://127.0.0.1:9/workflows/1?api-version=1&sig=s${var.round}" }
 }
 
 resource "grafana_message_template" "short" {

@@ -38,7 +38,7 @@ JsonTree &integrationAt(JsonTree &draft, std::size_t place)
 const JsonTree &settingOf(const JsonTree &settings, const std::string &name)
 {
     const std::size_t dot = name.find('.');
-    return settings.has(name) || dot == std::string::npos ? settings[name] : settings[name.substr(0, dot)][name.substr(dot + 1)];
+    return settings.has(name) || dot == std::string::npos ? settings[name] : settingOf(settings[name.substr(0, dot)], name.substr(dot + 1));
 }
 
 /// Null takes it away.

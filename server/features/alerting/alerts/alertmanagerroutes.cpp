@@ -8,6 +8,7 @@
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/rules/alertruledefinition.h"
+#include "model/failurereason.h"
 #include "platform/feature/buildinfo.h"
 
 #include <algorithm>
@@ -159,7 +160,7 @@ Result<Response> AlertmanagerRoutes::contactPoints(const Request &, const Princi
                 json.member("lastNotifyAttempt", formatTimestamp(attempt.armedAt));
                 json.member("lastNotifyAttemptDuration",
                             formatDuration(Millis(attempt.endedAt.value_or(attempt.armedAt) - attempt.armedAt)));
-                writeText(json, "lastNotifyAttemptError", attempt.isDelivered ? std::string() : attempt.detail.toStdString());
+                writeText(json, "lastNotifyAttemptError", attempt.isDelivered ? std::string() : withFailureReason(attempt.detail, attempt.reason, caller.isServerAdmin).toStdString());
                 json.endObject();
             }
             json.endArray().endObject();
@@ -171,7 +172,7 @@ Result<Response> AlertmanagerRoutes::contactPoints(const Request &, const Princi
 Result<Response> AlertmanagerRoutes::status(const Request &, const Principal &caller)
 {
     return m_notifications.document(caller.orgId).map([&](const NotificationDocument &document) {
-        const std::string whole = jsonBody([&](JsonWriter &json) { writeAlertmanagerConfig(json, document); });
+        const std::string whole = jsonBody([&](JsonWriter &json) { writeAlertmanagerConfig(json, document, SettingsView::Reader); });
         const std::string config(rawMember(whole, "alertmanager_config"));
         std::string original; // tools show it as text: JSON is YAML, too
         JsonWriter(original).value(config);

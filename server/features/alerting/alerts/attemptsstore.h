@@ -13,6 +13,7 @@ struct NewestAttempt
     std::optional<qint64> endedAt;
     bool isDelivered = false;
     QString detail;
+    QString reason; // for server administrators only
 };
 
 /// Reads the ledger of messages, for the state of contact points.

@@ -23,8 +23,8 @@ constexpr Millis idleGroupsKeptFor = 24h;
 /// What the looking thread owns.
 struct AlertDeliveryNode::Graph
 {
-    Graph(std::unique_ptr<Database> connection, KeyRing &keys)
-        : database(std::move(connection)), dataKeys(*database), secrets(keys, dataKeys), configs(*database, secrets)
+    Graph(std::unique_ptr<Database> connection, KeyRing &keys, ContentCatalogue &catalogue, const Settings &settings)
+        : database(std::move(connection)), dataKeys(*database), secrets(keys, dataKeys), configs(*database, secrets), pictures(*database, catalogue, settings)
     {}
 
     /// In that version: one that the database has lost in a fail-over counts no more.
@@ -40,12 +40,13 @@ struct AlertDeliveryNode::Graph
     DataKeysStore dataKeys;
     SecretBox secrets;
     NotificationConfigStore configs;
+    PictureAccess pictures;
     std::map<OrgId, NotificationConfigPtr> configsByOrg;
     std::unique_ptr<Notifier> notifier;
 };
 
 AlertDeliveryNode::AlertDeliveryNode(NodeBase &node, Needs needs)
-    : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_pictures(needs.get<AlertPicturesNode>()), m_metrics(*node.registry)
+    : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_catalogue(needs.get<ContentNode>().catalogue), m_pictures(needs.get<AlertPicturesNode>()), m_metrics(*node.registry)
 {}
 
 AlertDeliveryNode::~AlertDeliveryNode()
@@ -89,7 +90,7 @@ std::unique_ptr<AlertDeliveryNode::Graph> AlertDeliveryNode::connect()
     auto connection = Database::open(m_node.database);
     if (!connection)
         return nullptr;
-    auto graph = std::make_unique<Graph>(*std::move(connection), m_keys);
+    auto graph = std::make_unique<Graph>(*std::move(connection), m_keys, m_catalogue, *m_node.settings);
     const auto state = SchemaStore(*graph->database).state();
     if (!state)
         return nullptr;
@@ -100,7 +101,7 @@ std::unique_ptr<AlertDeliveryNode::Graph> AlertDeliveryNode::connect()
                    .configOf = [&made](OrgId orgId, qint64 version) { return made.configOf(orgId, version); },
                    .whyUnsendable = {},
                    .hasRoom = {},
-                   .imageUrlOf = std::bind_front(&AlertPicturesNode::urlOf, &m_pictures)};
+                   .imageUrlOf = std::bind_front(&AlertPicturesNode::urlOf, &m_pictures, std::ref(made.pictures))};
     graph->notifier = std::make_unique<Notifier>(*graph->database, *m_sender,
                                                  NotifierMeans{.node = std::move(node), .boot = m_node.boot, .metrics = m_metrics});
     return graph;

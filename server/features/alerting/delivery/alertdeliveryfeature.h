@@ -13,7 +13,7 @@ namespace mdash {
 class AlertDeliveryNode
 {
 public:
-    using Needs = Uses<SecretsNode, AlertPicturesNode>;
+    using Needs = Uses<SecretsNode, ContentNode, AlertPicturesNode>;
     AlertDeliveryNode(NodeBase &node, Needs needs);
     ~AlertDeliveryNode();
     void start();
@@ -27,6 +27,7 @@ private:
 
     NodeBase &m_node;
     KeyRing &m_keys;
+    ContentCatalogue &m_catalogue;
     AlertPicturesNode &m_pictures;
     DeliveryMetrics m_metrics;
     std::unique_ptr<MessageSender> m_sender; // from start() to stop()

@@ -3,6 +3,8 @@
 #include "base/failpoint.h"
 #include "base/utf8.h"
 #include "features/alerting/alerts/silencesstore.h"
+#include "features/alerting/delivery/incidentkeys.h"
+#include "features/alerting/integrations/alertmanagerformat.h"
 #include "features/alerting/integrations/messagepayload.h"
 #include "features/alerting/outbox/outboxstore.h"
 #include "features/alerting/routing/policyroutes.h"
@@ -36,15 +38,6 @@ std::string whyJson(const FlushAnswer &answer, const std::vector<std::string> &n
     }
     json.endArray().endObject();
     return text;
-}
-
-std::size_t mostAlertsOf(const Integration &integration)
-{
-    const auto settings = JsonDocument::parse(integration.settings);
-    if (!settings)
-        return 0;
-    const JsonValue most = settings->root()["maxAlerts"]; // forms send text
-    return static_cast<std::size_t>(std::max<qint64>(0, most.isString() ? most.text().toLongLong() : most.integer()));
 }
 
 qint64 waitingSinceOf(const FlushQuestion &question, const IntegrationFlush &flush)
@@ -256,16 +249,40 @@ Result<bool> GroupFlusher::supersede(const ToldIntegration &told)
         .map(anyRow);
 }
 
+Result<MessageSubject> GroupFlusher::subjectOf(const Group &group, const FlushQuestion &question, const IntegrationFlush &flush)
+{
+    const auto [point, integration] = findIntegration(question.config, flush.integrationUid);
+    const IntegrationSettings settings(*integration);
+    MessageSubject subject{.orgId = group.orgId,
+                           .receiver = point->name,
+                           .groupKey = group.routeUid + ':' + writeLabels(group.labels),
+                           .groupLabels = group.labels,
+                           .rootUrl = m_node.rootUrl,
+                           .mostAlerts = static_cast<std::size_t>(std::max<qint64>(0, settings.number("maxAlerts"))),
+                           .config = &question.config,
+                           .integration = integration,
+                           .notes = flush.notes,
+                           .imageUrlOf = m_node.imageUrlOf};
+    if (hasAlertmanagerFormat(settings))
+        subject.groupKey = alertmanagerGroupKey(question.config.root, question.route, group.labels, settings);
+    if (!hasIncidents(integration->type))
+        return subject;
+    return incidentKeyOf(m_database, group.id, *integration, alertmanagerGroupKey(question.config.root, question.route, group.labels, settings))
+        .map([&](const std::string &key) {
+            subject.incidentKey = key;
+            return std::move(subject);
+        });
+}
+
 Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion &question, const IntegrationFlush &flush, qint64 seq,
                                          FlushedGroup &flushed)
 {
     const MessageContent &content = *flush.message;
     const auto [point, integration] = findIntegration(question.config, flush.integrationUid);
-    const MessageSubject subject{group.orgId,      point->name,    group.routeUid + ':' + writeLabels(group.labels),
-                                 group.labels,     m_node.rootUrl, mostAlertsOf(*integration),
-                                 &question.config, integration,    flush.notes,
-                                 m_node.imageUrlOf};
-    MessagePayload payload = messagePayload(subject, question.instances, content);
+    const auto subject = subjectOf(group, question, flush);
+    if (!subject)
+        return tl::unexpected(subject.error());
+    MessagePayload payload = messagePayload(*subject, question.instances, content);
     ClaimedMessage message{.nkey = messageKey(m_node.clusterId, flush.integrationUid, group.id, seq, question.instances, content),
                            .orgId = group.orgId,
                            .groupId = group.id,

@@ -8,6 +8,8 @@
 
 namespace mdash {
 
+struct MessageSubject;
+
 /// What a flush needs to know of its node and cluster. Functions are called on the flushing thread.
 struct FlushNode
 {
@@ -82,6 +84,7 @@ private:
                                const std::vector<Member> &orphans);
     /// False if the last message was taken meanwhile by somebody who sends it.
     Result<bool> supersede(const ToldIntegration &told);
+    Result<MessageSubject> subjectOf(const Group &group, const FlushQuestion &question, const IntegrationFlush &flush);
     Result<std::string> insert(const Group &group, const FlushQuestion &question, const IntegrationFlush &flush, qint64 seq,
                                FlushedGroup &flushed);
     Result<void> nameRules(const ClaimedMessage &message, const FlushQuestion &question, const MessageContent &content);

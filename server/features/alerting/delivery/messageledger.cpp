@@ -1,6 +1,7 @@
 #include "features/alerting/delivery/messageledger.h"
 
 #include "features/alerting/outbox/flush.h"
+#include "model/failurereason.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -10,10 +11,11 @@ namespace {
 constexpr qint64 mostGroups = 5'000;
 const QString entryColumns =
     u"o.nkey, o.group_id, o.integration_uid, o.receiver, o.title, o.kind, o.state, o.firing, o.resolved, o.decided_at,"
-    " o.finished_at, o.attempt, o.amb, o.last_error, COALESCE(n.name, o.owner), o.in_place_of"_s;
+    " o.finished_at, o.attempt, o.amb, o.last_error, COALESCE(n.name, o.owner), o.in_place_of,"
+    " (SELECT MAX(a.reason) FROM alert_attempt a WHERE a.nkey = o.nkey AND a.fence = o.fence AND a.detail = o.last_error)"_s;
 const QString entryTables = u"alert_outbox o LEFT JOIN cluster_node n ON n.node_id = SUBSTR(o.owner, 1, 36)"_s;
 
-NotificationEntry readEntry(const Row &row)
+NotificationEntry readEntry(const Row &row, bool showsReasons)
 {
     return {.nkey = row.text(0),
             .groupId = row.text(1),
@@ -29,7 +31,7 @@ NotificationEntry readEntry(const Row &row)
             .attempts = row.integer(11),
             .isRepeatPossible = row.integer(12) > 0,
             .node = row.text(14),
-            .error = row.text(13),
+            .error = withFailureReason(row.text(13), row.text(16), showsReasons),
             .inPlaceOf = row.text(15)};
 }
 
@@ -102,32 +104,32 @@ Result<std::vector<NotificationEntry>> MessageLedger::list(OrgId orgId, const Fi
         {filter.beforeTime, filter.beforeTime, filter.beforeKey});
     return m_database.select(
         u"SELECT %1 FROM %2 WHERE %3 ORDER BY o.decided_at DESC, o.nkey DESC LIMIT %4"_s.arg(entryColumns, entryTables, where).arg(limit),
-        values, readEntry);
+        values, [&](const Row &row) { return readEntry(row, filter.showsReasons); });
 }
 
-Result<std::optional<MessageLedger::Found>> MessageLedger::find(OrgId orgId, const QString &nkey)
+Result<std::optional<MessageLedger::Found>> MessageLedger::find(OrgId orgId, const QString &nkey, bool showsReasons)
 {
     return m_database.selectOne(
         u"SELECT %1, o.payload, COALESCE(d.name, o.decided_by) FROM %2 LEFT JOIN cluster_node d"
         " ON d.node_id = SUBSTR(o.decided_by, 1, 36) WHERE o.org_id = ? AND o.nkey = ?"_s.arg(entryColumns, entryTables),
-        {orgId, nkey}, [](const Row &row) {
-            return Found{readEntry(row), row.text(17), row.utf8(16)};
+        {orgId, nkey}, [&](const Row &row) {
+            return Found{readEntry(row, showsReasons), row.text(18), row.utf8(17)};
         });
 }
 
-Result<std::vector<NotificationAttempt>> MessageLedger::attempts(const QString &nkey)
+Result<std::vector<NotificationAttempt>> MessageLedger::attempts(const QString &nkey, bool showsReasons)
 {
     return m_database.select(
-        u"SELECT COALESCE(n.name, a.node), a.fence, a.attempt, a.armed_at, a.ended_at, a.outcome, a.detail FROM alert_attempt a"
+        u"SELECT COALESCE(n.name, a.node), a.fence, a.attempt, a.armed_at, a.ended_at, a.outcome, a.detail, a.reason FROM alert_attempt a"
         " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(a.node, 1, 36) WHERE a.nkey = ? ORDER BY a.fence, a.attempt"_s,
-        {nkey}, [](const Row &row) {
+        {nkey}, [&](const Row &row) {
             return NotificationAttempt{.node = row.text(0),
                                        .fence = row.integer(1),
                                        .attempt = row.integer(2),
                                        .armedAt = row.integer(3) > 0 ? std::optional(row.integer(3)) : std::nullopt,
                                        .endedAt = row.optionalInteger(4),
                                        .outcome = row.text(5),
-                                       .detail = row.text(6)};
+                                       .detail = withFailureReason(row.text(6), row.text(7), showsReasons)};
         });
 }
 

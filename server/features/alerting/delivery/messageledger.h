@@ -18,6 +18,7 @@ public:
         /// Of the last message of the page before.
         qint64 beforeTime = 0;
         QString beforeKey;
+        bool showsReasons = false; // why connections failed: for server administrators only
     };
 
     explicit MessageLedger(Database &database) : m_database(database) {}
@@ -30,9 +31,9 @@ public:
         QString decidedBy; // the node's name
         std::string payload;
     };
-    [[nodiscard]] Result<std::optional<Found>> find(OrgId orgId, const QString &nkey);
+    [[nodiscard]] Result<std::optional<Found>> find(OrgId orgId, const QString &nkey, bool showsReasons = false);
     /// In the order in which they were made.
-    [[nodiscard]] Result<std::vector<NotificationAttempt>> attempts(const QString &nkey);
+    [[nodiscard]] Result<std::vector<NotificationAttempt>> attempts(const QString &nkey, bool showsReasons = false);
     /// Uids of rules by message.
     [[nodiscard]] Result<std::map<QString, QStringList>> rulesOf(const std::vector<NotificationEntry> &messages);
 

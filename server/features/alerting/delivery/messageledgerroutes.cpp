@@ -60,6 +60,7 @@ Result<Response> MessageLedgerRoutes::list(const Request &request, const Princip
     if (!visible)
         return tl::unexpected(visible.error());
     const auto limit = static_cast<std::size_t>(std::clamp<qint64>(request.queryInteger("limit", usualPage), 1, largestPage));
+    filter->showsReasons = caller.isServerAdmin;
     NotificationList page;
     for (int i = 0; i < mostPages; ++i) {
         const auto found = m_ledger.list(caller.orgId, *filter, static_cast<qint64>(limit));
@@ -87,7 +88,7 @@ Result<Response> MessageLedgerRoutes::list(const Request &request, const Princip
 Result<MessageLedger::Found> MessageLedgerRoutes::found(const Request &request, const Principal &caller, QStringList *rules)
 {
     const auto missing = fail(ErrorCode::NotFound, u"there is no such message"_s);
-    auto message = m_ledger.find(caller.orgId, request.param("nkey"));
+    auto message = m_ledger.find(caller.orgId, request.param("nkey"), caller.isServerAdmin);
     if (!message)
         return tl::unexpected(message.error());
     if (!*message)
@@ -108,7 +109,7 @@ Result<Response> MessageLedgerRoutes::read(const Request &request, const Princip
 {
     QStringList rules;
     const auto message = found(request, caller, &rules);
-    auto attempts = message ? m_ledger.attempts(message->entry.nkey) : tl::unexpected(message.error());
+    auto attempts = message ? m_ledger.attempts(message->entry.nkey, caller.isServerAdmin) : tl::unexpected(message.error());
     if (!attempts)
         return tl::unexpected(attempts.error());
     NotificationDetails details{.notification = message->entry,

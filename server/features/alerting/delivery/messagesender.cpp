@@ -5,7 +5,6 @@
 #include "features/alerting/integrations/forwardingstore.h"
 #include "features/alerting/integrations/receiptsstore.h"
 #include "features/alerting/integrations/serviceexchange.h"
-#include "platform/work/continuation.h"
 
 #include <QLoggingCategory>
 
@@ -32,7 +31,7 @@ constexpr Millis grace = 5s; // for messages under way when the node stops
 /// A message under way. Its network thread and the noting one hand it to each other.
 struct MessageSender::Sending
 {
-    Sending(const ClaimedMessage &claim, const Integration &integration, Millis now) : outgoing(claim, integration), startedAt(now) {}
+    Sending(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates, Millis now) : outgoing(claim, integration, templates), startedAt(now) {}
 
     OutgoingMessage outgoing;
     const ClaimedMessage &message = outgoing.claim;
@@ -95,9 +94,9 @@ QStringList MessageSender::busyIntegrations() const
     return busy;
 }
 
-void MessageSender::send(const ClaimedMessage &message, const Integration &integration)
+void MessageSender::send(const ClaimedMessage &message, const Integration &integration, const TemplateLibrary::Files &templates)
 {
-    const auto sending = std::make_shared<Sending>(message, integration, m_means.boot.now());
+    const auto sending = std::make_shared<Sending>(message, integration, templates, m_means.boot.now());
     {
         const std::lock_guard lock(m_mutex);
         Receiver &receiver = m_receivers[integration.uid];
@@ -111,13 +110,15 @@ void MessageSender::send(const ClaimedMessage &message, const Integration &integ
         end(sending, {{.result = DeliveryResult::Delivered, .detail = u"it had arrived before"_s}});
     else if (const QString problem = whyUnsendable(integration); !problem.isEmpty())
         end(sending, {{.result = DeliveryResult::Rejected, .detail = problem}});
+    else if (const QString ofUrl = sending->outgoing.urlProblem(); !ofUrl.isEmpty())
+        end(sending, {{.result = DeliveryResult::Rejected, .detail = ofUrl}});
     else
         post({sending, std::nullopt});
 }
 
 void MessageSender::giveUp(const ClaimedMessage &message, const QString &reason)
 {
-    const auto sending = std::make_shared<Sending>(message, Integration(), m_means.boot.now());
+    const auto sending = std::make_shared<Sending>(message, Integration(), TemplateLibrary::Files(), m_means.boot.now());
     post({sending, DeliveryReport{.result = DeliveryResult::Rejected, .detail = reason}});
 }
 
@@ -184,11 +185,10 @@ void MessageSender::sendRequests(const SendingPtr &sending)
         request.connectTimeout = connectTime;
         request.timeout = connectTime + sending->patience;
         request.isUnwanted = m_isEnding;
-        auto answered = m_egress.send(std::move(request));
-        if (counts)
-            whenFinished(answered, [this, sending](const Result<EgressResponse> &answer) {
+        m_client.send(std::move(request), sending->outgoing.settings, [this, sending, counts](const Result<EgressResponse> &answer) {
+            if (counts)
                 end(sending, serviceOutcome(sending->outgoing, answer, sending->armedAt > 0));
-            });
+        });
     }
 }
 

@@ -2,7 +2,9 @@
 
 #include "features/alerting/delivery/deliveryjournal.h"
 #include "features/alerting/delivery/deliverymetrics.h"
+#include "features/alerting/integrations/serviceclient.h"
 #include "features/alerting/outbox/outboxstore.h"
+#include "features/alerting/templates/templatelibrary.h"
 #include "platform/cluster/bootclock.h"
 #include "platform/net/egress.h"
 #include "platform/net/mailer.h"
@@ -51,7 +53,8 @@ public:
     /// Those that have no room.
     [[nodiscard]] QStringList busyIntegrations() const;
 
-    void send(const ClaimedMessage &message, const Integration &integration);
+    /// @p templates are those of the organisation.
+    void send(const ClaimedMessage &message, const Integration &integration, const TemplateLibrary::Files &templates = {});
     /// A message that was claimed and cannot be sent, since @p reason.
     void giveUp(const ClaimedMessage &message, const QString &reason);
     /// Notes in the database what was delivered and only the journal knows.
@@ -125,6 +128,7 @@ private:
     bool m_isOver = false; // nothing is under way any more
     const std::shared_ptr<std::atomic<bool>> m_isEnding = std::make_shared<std::atomic<bool>>(false); // no body is let go any more
     Egress m_egress;
+    const ServiceClient m_client{m_egress};
     std::thread m_thread;
 };
 

@@ -124,7 +124,7 @@ Result<void> Notifier::send(const ClaimedMessage &message)
 {
     return m_means.node.configOf(message.orgId, message.configVersion).map([&](const NotificationConfigPtr &config) {
         if (const Integration *integration = findIntegration(*config, message.integrationUid).second)
-            m_sender.send(message, *integration);
+            m_sender.send(message, *integration, config->templates);
         else
             m_sender.giveUp(message, u"the receiver was removed from its contact point"_s);
     });

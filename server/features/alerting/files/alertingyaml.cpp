@@ -132,6 +132,7 @@ Result<IntegrationDraft> readIntegrationText(const std::string &json)
     return JsonDocument::parse(json).and_then([](const JsonDocument &document) -> Result<IntegrationDraft> {
         BodyReader body(document.root());
         IntegrationDraft draft = readIntegrationDraft(body, false);
+        draft.mayHaveAnyType = true;
         if (!body.problem().isEmpty())
             return fail(ErrorCode::InvalidInput, body.problem());
         return draft;

@@ -3,6 +3,8 @@
 #include "base/duration.h"
 #include "features/alerting/files/hcltext.h"
 #include "features/alerting/files/yamltext.h"
+#include "features/alerting/routing/integrationtree.h"
+#include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/policyjson.h"
 
 #include <algorithm>
@@ -93,15 +95,6 @@ void writeFileGroup(ExportedFile &file, OrgId orgId, const AlertRuleGroup &group
     json.endArray().endObject();
 }
 
-/// @p name may be `outer.inner`.
-std::string withExportedSecret(std::string_view settings, const std::string &name, const std::string &json)
-{
-    const std::string outer = name.substr(0, name.find('.'));
-    const std::string_view object = settings.starts_with('{') ? settings : "{}";
-    return withMembersOfObject(
-        object, {{outer, outer == name ? json : withExportedSecret(rawMember(object, outer), name.substr(outer.size() + 1), json)}});
-}
-
 } // namespace
 
 void ExportRoutes::declare(Router &router)
@@ -179,7 +172,7 @@ Result<std::string> ContactPointExportRoutes::openedSettings(OrgId orgId, const 
         const auto secret = m_configs.open(orgId, integration.uid, name, sealed);
         if (!secret)
             return tl::unexpected(secret.error());
-        settings = withExportedSecret(settings, name, jsonBody([&](JsonWriter &json) { json.value(secret->reveal().toStdString()); }));
+        settings = withSetting(settings, name, jsonBody([&](JsonWriter &json) { json.value(secret->reveal().toStdString()); }));
     }
     return settings;
 }
@@ -196,7 +189,7 @@ Result<Response> ContactPointExportRoutes::contactPoints(const Request &request,
             continue;
         JsonWriter &json = file.beginNamed(caller.orgId, point.name).key("receivers").beginArray();
         for (const StoredIntegration &each : point.integrations) {
-            const auto settings = request.queryBoolean("decrypt") ? openedSettings(caller.orgId, each) : redactedSettings(each);
+            const auto settings = request.queryBoolean("decrypt") ? openedSettings(caller.orgId, each) : redactedSettings(each, SettingsView::Export);
             if (!settings)
                 return tl::unexpected(settings.error());
             json.beginObject().member("uid", each.uid).member("type", each.type).rawMember("settings", file.escaped(*settings));

@@ -42,6 +42,12 @@ std::string hclName(const std::string &block, std::string_view name)
     return lowered(words);
 }
 
+/// The provider has no attribute for it, and takes it in `settings`.
+bool isOwnIntegrationSetting(std::string_view type, std::string_view name)
+{
+    return name == "payloadFormat" || name == "matchRe" || name == "escapeValues" || (type == "pushover" && name == "html");
+}
+
 class HclWriter
 {
 public:
@@ -76,11 +82,12 @@ private:
 
     void members(const std::string &owner, const JsonValue &object)
     {
-        static const std::set<std::string_view> maps{"labels", "annotations", "details", "headers", "vars"};
+        static const std::set<std::string_view> maps{"labels", "annotations", "details", "headers", "vars", "endpoint_params",
+                                                     "proxy_connect_header"};
         for (const auto &[key, value] : object.members()) {
             const std::string name = hclName(owner, key);
             const std::vector<JsonValue> elements = value.elements();
-            if (value.isNull() || key == "metadata")
+            if (value.isNull() || key == "metadata" || isOwnIntegrationSetting(owner, key))
                 continue;
             if (key == "alert_name" || key == "notification_routes")
                 attribute("# unknown to the provider: " + name, value.json());
@@ -127,6 +134,13 @@ private:
         const std::string type = hclName({}, object["type"].string());
         open(type);
         members(type, object["settings"]);
+        std::vector<std::pair<std::string, std::string>> own;
+        for (const auto &[key, value] : object["settings"].members()) {
+            if (isOwnIntegrationSetting(type, key))
+                own.emplace_back(key, value.json());
+        }
+        if (!own.empty())
+            attribute("settings", withMembersOfObject("{}", own));
         attribute("disable_resolve_message", object["disableResolveMessage"].json());
         close();
     }

@@ -1,6 +1,7 @@
 #include "features/alerting/files/notificationfiles.h"
 
 #include "features/alerting/files/alertingyaml.h"
+#include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "features/provisioning/provisionedkind.h"
@@ -148,6 +149,8 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
         for (const auto &[name, draft] : wanted.integrations) {
             marks.integrations.append(draft.integration.uid);
             note(u"contact point "_s + name, m_notifications.putIntegration(caller, name, draft, file));
+            for (const QString &warning : integrationWarnings(draft.integration))
+                rules.tell(u"contact point %1: %2"_s.arg(name, warning));
         }
         if (wanted.policies && !wanted.policies->matchers.empty())
             rules.tell(u"policies: the matchers of the root are left out, since it takes every alert"_s);

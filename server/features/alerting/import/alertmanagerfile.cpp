@@ -98,6 +98,8 @@ bool readAlertmanagerDocument(const ImportReading &reading, const YamlValue &roo
     readImportedTree(reading, root["route"]);
     for (const YamlValue &receiver : reading.list(root["receivers"]))
         readImportedReceiver(reading, receiver, receivers);
+    if (reading.all.tree) // it has been checked
+        noteMatchRe(reading, root["route"]);
     for (const YamlValue &rule : reading.list(root["inhibit_rules"]))
         readImportedInhibitRule(reading, rule);
     for (const char *member : {"mute_time_intervals", "time_intervals"}) {

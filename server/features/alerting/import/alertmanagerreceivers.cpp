@@ -1,7 +1,7 @@
 #include "features/alerting/import/alertmanagerreceivers.h"
 
 #include "api/describedjson.h"
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/routing/integrationtree.h"
 #include "features/provisioning/yamlfields.h"
 
 #include <algorithm>
@@ -18,30 +18,48 @@ struct ReceiverKind
     bool tellsResolved = true; // unless send_resolved says it
 };
 
+/// Of each type that is sent by HTTP.
+constexpr char receiverHttpSettings[] = "~proxy_url ~no_proxy ~proxy_connect_header ~follow_redirects";
+
 // A global setting `slack_api_url` holds where a slack receiver has no `api_url`.
 constexpr ReceiverKind receiverKinds[] = {
     {"discord", "discord", "webhook_url:url title message avatar_url"},
     {"email", "email", "to:addresses text:message html headers.subject:subject", false},
+    {"incidentio", "incidentio", "url"},
+    {"jira", "jira", "api_url"},
+    {"mattermost", "mattermost", "webhook_url"},
     {"msteams", "teams", "webhook_url:url title text:message"},
     {"msteamsv2", "teams", "webhook_url:url title text:message"},
     {"opsgenie", "opsgenie", "api_key:apiKey api_url:apiUrl message description priority responders"},
     {"pagerduty", "pagerduty",
      "service_key:integrationKey routing_key:integrationKey url description:summary severity class component group source client"
      " client_url details"},
-    {"pushover", "pushover", "token:apiToken user_key:userKey title message device sound priority retry expire"},
+    {"pushover", "pushover", "token:apiToken user_key:userKey title message device sound priority retry expire html"},
+    {"rocketchat", "rocketchat", "api_url token token_id", false},
     {"slack", "slack",
      "api_url:url app_url:endpointUrl app_token:token ~bearer_token:token ~authorization.credentials:token channel:recipient title text"
-     " color username icon_emoji icon_url update_message:editInPlace",
+     " color footer username icon_emoji icon_url update_message:editInPlace",
      false},
+    {"sns", "sns", "api_url"},
     {"telegram", "telegram", "bot_token:bottoken chat_id:chatid api_url:apiUrl message parse_mode disable_notifications message_thread_id"},
     {"victorops", "victorops",
      "api_url:url api_key routing_key message_type:messageType entity_display_name:title state_message:description"},
+    {"webex", "webex", "api_url room_id ~authorization.credentials:bot_token ~bearer_token:bot_token"},
     {"webhook", "webhook",
      "url max_alerts:maxAlerts ~basic_auth.username:username ~basic_auth.password:password ~bearer_token:authorization_credentials"
      " ~authorization.type:authorization_scheme ~authorization.credentials:authorization_credentials"
      " ~tls_config.insecure_skip_verify:tlsConfig.insecureSkipVerify ~tls_config.ca:tlsConfig.caCertificate"
-     " ~tls_config.cert:tlsConfig.clientCertificate ~tls_config.key:tlsConfig.clientKey"},
+     " ~tls_config.cert:tlsConfig.clientCertificate ~tls_config.key:tlsConfig.clientKey"
+     " ~oauth2.client_id ~oauth2.client_secret ~oauth2.token_url ~oauth2.scopes ~oauth2.endpoint_params"
+     " ~oauth2.tls_config.insecure_skip_verify:~oauth2.tls_config.insecureSkipVerify ~oauth2.tls_config.ca:~oauth2.tls_config.caCertificate"
+     " ~oauth2.tls_config.cert:~oauth2.tls_config.clientCertificate ~oauth2.tls_config.key:~oauth2.tls_config.clientKey"
+     " ~oauth2.proxy_url:~oauth2.proxy_config.proxy_url ~oauth2.no_proxy:~oauth2.proxy_config.no_proxy"
+     " ~oauth2.proxy_connect_header:~oauth2.proxy_config.proxy_connect_header"
+     " ~oauth2.proxy_from_environment:~oauth2.proxy_config.proxy_from_environment"},
+    {"wechat", "wechat", "api_url api_secret corp_id", false},
 };
+
+constexpr QLatin1StringView proxyFromEnvironment("http_config.proxy_from_environment"); // as it is here in any case
 
 using ReceiverLeaves = std::map<QString, YamlValue>; // by path in small letters
 using ReceiverSettings = QMap<QString, QString>;
@@ -49,15 +67,19 @@ using ReceiverSettings = QMap<QString, QString>;
 ReceiverSettings ourSettingNames(const ReceiverKind &kind)
 {
     ReceiverSettings names;
-    for (const QString &pair : QString::fromLatin1(kind.settings).replace(u'~', "http_config."_L1).split(u' '))
+    QString pairs = QString::fromLatin1(kind.settings);
+    if (integrationTypeOf(kind.ours).option("http_config.proxy_url"))
+        pairs += u' ' + QString::fromLatin1(receiverHttpSettings);
+    for (const QString &pair : pairs.replace(u'~', "http_config."_L1).split(u' '))
         names.insert(pair.section(u':', 0, 0), pair.section(u':', -1));
     return names;
 }
 
 void addReceiverLeaves(ReceiverLeaves &leaves, const YamlValue &yaml, const QString &prefix)
 {
+    static const QStringList ofPairs{u"details"_s, u"endpoint_params"_s, u"proxy_connect_header"_s, u"attributes"_s, u"fields"_s};
     for (const auto &[name, value] : yaml.members()) {
-        if (value.isMapping() && name != "details"_L1 && prefix.count(u'.') < 2)
+        if (value.isMapping() && !ofPairs.contains(name) && prefix.count(u'.') < 3)
             addReceiverLeaves(leaves, value, prefix + name.left(100).toLower() + u'.');
         else if (value.exists())
             leaves.insert_or_assign(prefix + name.toLower(), value);
@@ -100,7 +122,12 @@ Result<void> adaptReceiverSettings(std::string_view type, ReceiverSettings &sett
         settings.insert(u"severity"_s, settings.value(u"severity"_s, u"error"_s));
     if (type == "telegram" && settings.value(u"parse_mode"_s, u"HTML"_s).isEmpty())
         settings.insert(u"parse_mode"_s, u"None"_s);
+    if (type == "telegram")
+        settings.insert(u"escapeValues"_s, u"true"_s);
+    if (type == "webhook")
+        settings.insert(u"payloadFormat"_s, u"alertmanager"_s);
     if (type == "pushover") {
+        settings.insert(u"html"_s, settings.value(u"html"_s, u"false"_s));
         settings.insert(u"okPriority"_s, settings.value(u"priority"_s, u"0"_s));
         settings.insert(u"priority"_s, settings.value(u"priority"_s, u"2"_s));
     }
@@ -127,7 +154,11 @@ struct MappedReceiver
         const auto setJson = [&](const std::string &json) { others.emplace_back(name.toStdString(), json); };
         if (option && option->kind == IntegrationOption::Kind::Switch)
             return value.boolean(false).map(jsonOf<bool>).map(setJson);
-        if (option && option->kind == IntegrationOption::Kind::TemplatePairs)
+        if (option && name == "html"_L1 && !option->isTemplate())
+            return value.boolean(false).map([&](bool isOn) { texts.insert(name, isOn ? u"true"_s : u"false"_s); });
+        const bool takesMany = !option || option->kind == IntegrationOption::Kind::TemplatePairs ||
+                               option->kind == IntegrationOption::Kind::Pairs || name.endsWith("scopes"_L1);
+        if (takesMany && (value.isMapping() || value.isList()))
             return value.textual().json().map(setJson);
         if (name == "retry"_L1 || name == "expire"_L1)
             return readYamlDuration(value, {}).map([&](Millis time) { setJson(std::to_string(time.count() / 1'000)); });
@@ -139,26 +170,31 @@ struct MappedReceiver
         RawMembers all = others;
         for (auto each = texts.begin(); each != texts.end(); ++each)
             all.emplace_back(each.key().toStdString(), jsonOf(each.value()));
-        constexpr std::string_view nested = "tlsConfig.";
-        RawMembers top, tls;
-        for (const auto &[name, value] : all) {
-            if (name.starts_with(nested))
-                tls.emplace_back(name.substr(nested.size()), value);
-            else
-                top.emplace_back(name, value);
-        }
-        if (!tls.empty())
-            top.emplace_back("tlsConfig", withMembersOfObject("{}", tls));
-        return withMembersOfObject("{}", top);
+        std::string settings = "{}";
+        for (const auto &[name, value] : all) // an unknown name stays whole, so that it is seen to be that of a secret
+            settings = type.option(name) ? withSetting(settings, name, value) : withMembersOfObject(settings, {{name, value}});
+        return settings;
     }
 };
+
+/// Adds to the receiver of each route the `match_re` of that route and of those above it.
+void addMatchReLines(std::map<QString, std::set<QString>> &byReceiver, const YamlValue &route, QString receiver, std::set<QString> lines)
+{
+    if (const QString own = route["receiver"].text().value_or(QString()); !own.isEmpty())
+        receiver = own;
+    for (const auto &[label, regex] : route["match_re"].members())
+        lines.insert(label + u'=' + regex.text().value_or(QString()));
+    byReceiver[receiver].insert(lines.begin(), lines.end());
+    for (const YamlValue &child : route["routes"].elements())
+        addMatchReLines(byReceiver, child, receiver, lines);
+}
 
 } // namespace
 
 AlertmanagerReceivers::AlertmanagerReceivers(const ImportReading &reading, const YamlValue &global) : m_reading(reading)
 {
     constexpr std::size_t longest = 16u << 10; // each integration gets a copy
-    std::set<QString> known{u"resolve_timeout"_s};
+    std::set<QString> known{u"resolve_timeout"_s, proxyFromEnvironment};
     for (const ReceiverKind &kind : receiverKinds) {
         for (const QString &path : ourSettingNames(kind).keys())
             known.insert(globalPathOf(kind, path));
@@ -194,10 +230,10 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
     }
     MappedReceiver mapped{*type};
     for (const auto &[path, value] : leaves) {
-        if (path == "send_resolved"_L1 || (path == "http_config.authorization.type"_L1 && type->type == "slack"))
+        if (path == "send_resolved"_L1 || path == proxyFromEnvironment || (path == "http_config.authorization.type"_L1 && type->type == "slack"))
             continue;
-        const auto done =
-            names.contains(path) ? mapped.set(names[path], value) : fail(ErrorCode::InvalidInput, whyReceiverSettingIsLeft(path));
+        const bool isKept = names.contains(path) || (!type->isDeliverable && !path.endsWith("_file"_L1));
+        const auto done = isKept ? mapped.set(names.value(path, path), value) : fail(ErrorCode::InvalidInput, whyReceiverSettingIsLeft(path));
         if (done)
             m_reading.noteVariables(value);
         else
@@ -212,6 +248,20 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
             json.rawMember("settings", mapped.json()).endObject();
             return readIntegrationText(text);
         });
+}
+
+void noteMatchRe(const ImportReading &reading, const YamlValue &tree)
+{
+    std::map<QString, std::set<QString>> byReceiver;
+    addMatchReLines(byReceiver, tree, {}, {});
+    for (auto &point : reading.all.contactPoints) {
+        const std::set<QString> &lines = byReceiver[point.value.name];
+        for (auto &each : point.value.integrations) {
+            StoredIntegration &integration = each.value.integration;
+            if (!lines.empty() && integration.uid.isEmpty() && integrationTypeOf(integration.type).option("matchRe")) // Grafana's have uids
+                integration.settings = withSetting(integration.settings, "matchRe", jsonOf(QStringList(lines.begin(), lines.end()).join(u'\n')));
+        }
+    }
 }
 
 void useRedefinedDefaults(ImportedAlerting &all)

@@ -17,6 +17,9 @@ private:
     std::map<QString, YamlValue> m_global; // by path
 };
 
+/// Sets `matchRe` of the integrations that send Alertmanager's group key: a stored policy does not say how its matchers were written.
+void noteMatchRe(const ImportReading &reading, const YamlValue &tree);
+
 /// When all files are read: a setting that a receiver leaves open calls the template `slack.default.text`, or its like, if they define it.
 void useRedefinedDefaults(ImportedAlerting &all);
 

@@ -4,7 +4,7 @@
 #include "base/duration.h"
 #include "base/utf8.h"
 #include "features/alerting/import/inhibitionmerge.h"
-#include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/rules/rulesettings.h"
@@ -130,15 +130,16 @@ Result<void> NotificationsMerge::addIntegration(StoredContactPoint &point, const
     while (isTaken())
         uid = m_origin.uidOf({point.name, uid, QString::number(number)});
     draft.integration.isWithheld = m_isWithheld;
+    draft.integration.origin = IntegrationOrigin::Imported;
     const StoredIntegration *stored = m_document.integration(uid).second;
     if (auto sealed = m_seal(draft, stored); !sealed)
         return sealed;
-    if (auto integration = completed(draft, stored, true))
+    if (auto integration = completed(draft, stored, {.isAdministrator = true}))
         point.integrations.push_back(*std::move(integration));
     else
         m_all.leaveOut(from.place, integration.error().detail);
-    if (const IntegrationType *known = findIntegrationType(draft.integration.type); known && !known->isDeliverable)
-        m_all.note(from.place, u"integrations of type %1 are stored, but send nothing"_s.arg(type));
+    for (const QString &warning : integrationWarnings(draft.integration))
+        m_all.note(from.place, warning);
     return {};
 }
 

@@ -1,7 +1,9 @@
 # What each kind of receiver is sent, and what its answers mean.
 mdash_add_feature(
-    STORE forwardingstore.cpp messagedata.cpp messagepayload.cpp messagetexts.cpp receiptsstore.cpp servicetext.cpp testmessagesstore.cpp
+    STORE alertmanagerformat.cpp
+        forwardingstore.cpp messagedata.cpp messagepayload.cpp messagetexts.cpp receiptsstore.cpp servicetext.cpp testmessagesstore.cpp
     SERVICE alertmail.cpp alertmanagerpost.cpp discord.cpp googlechat.cpp opsgenie.cpp outgoingmessage.cpp pagerduty.cpp pushover.cpp
         serviceexchange.cpp slack.cpp teams.cpp telegram.cpp victorops.cpp webhook.cpp
+        httpconfig.cpp serviceclient.cpp urltemplate.cpp
     ROUTES alertforwarder.cpp forwardingroutes.cpp integrationsfeature.cpp receivertestroutes.cpp receivertests.cpp samplealert.cpp
         templatetestroutes.cpp)

@@ -38,7 +38,9 @@ QString alertHtml(const JsonValue &alert)
         for (const auto &[name, value] : alert[member].members())
             html += mailRow(fromUtf8(name), value.text());
     }
-    if (!alert["valueString"].string().empty())
+    if (alert["values"]["prometheus_math"].exists()) // a step that the import of a Prometheus rule adds
+        html += mailRow(u"Value"_s, fromUtf8(alert["values"]["query"].json()));
+    else if (!alert["valueString"].string().empty())
         html += mailRow(u"Value"_s, alert["valueString"].text());
     html += mailRow(u"Since"_s, alert["startsAt"].text()) + u"</table>\n<p>"_s;
     html += mailLink(u"Rule"_s, alert["generatorURL"]) + mailLink(u"Dashboard"_s, alert["dashboardURL"]) +

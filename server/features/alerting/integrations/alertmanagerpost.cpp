@@ -3,6 +3,7 @@
 #include "base/asciitext.h"
 #include "base/timestamp.h"
 #include "base/utf8.h"
+#include "features/alerting/integrations/httpconfig.h"
 #include "features/alerting/integrations/servicerequests.h"
 #include "features/alerting/integrations/servicetext.h"
 
@@ -46,6 +47,7 @@ ServiceRequests alertmanagerPosts(const IntegrationSettings &settings)
         EgressRequest &request = requests.emplace_back(jsonPost(address.ends_with(path) ? address : address + path, {}));
         request.basicUser = settings.text("basicAuthUser");
         request.basicPassword = settings.secret("basicAuthPassword");
+        setHttpConfig(request, settings);
     }
     return requests;
 }

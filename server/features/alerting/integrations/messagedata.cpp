@@ -1,6 +1,7 @@
 #include "features/alerting/integrations/messagedata.h"
 
 #include "base/percentencoding.h"
+#include "features/alerting/integrations/alertmanagerformat.h"
 #include "features/alerting/states/alertvalues.h"
 
 namespace mdash {
@@ -13,7 +14,23 @@ std::string annotationOf(const AlertInstance &instance, const std::string &name)
     return found == instance.annotations.end() ? std::string() : found->second;
 }
 
-Labels commonOnes(const std::vector<ToldAlert> &alerts, Labels ToldAlert::*member)
+/// Places of instances, and whether they fire. Firing ones are first, so that a limit cuts the others, unless @p isAsInAlertmanager.
+std::vector<std::pair<std::size_t, bool>> alertsInOrder(const std::vector<AlertInstance> &instances, const MessageContent &content,
+                                                        bool isAsInAlertmanager)
+{
+    std::vector<std::pair<std::size_t, bool>> order;
+    for (const bool isFiring : {true, false}) {
+        for (const std::size_t i : isFiring ? content.firing : content.resolved)
+            order.emplace_back(i, isFiring);
+    }
+    std::stable_sort(order.begin(), order.end(), [&](const auto &a, const auto &b) {
+        return a.second != b.second && !isAsInAlertmanager ? a.second
+                                                           : isBeforeInAlertmanager(instances[a.first].labels, instances[b.first].labels);
+    });
+    return order;
+}
+
+Labels commonOnes(std::span<const ToldAlert> alerts, Labels ToldAlert::*member)
 {
     Labels common = alerts.empty() ? Labels() : alerts.front().*member;
     for (const ToldAlert &alert : alerts)
@@ -71,16 +88,16 @@ MessageData::MessageData(const MessageSubject &about, const std::vector<AlertIns
     : subject(about), status(content.isResolved() ? "resolved" : "firing"), groupLabels(withoutInternal(about.groupLabels))
 {
     alerts.reserve(content.firing.size() + content.resolved.size());
-    for (const bool isFiring : {true, false}) {
-        for (const std::size_t i : isFiring ? content.firing : content.resolved)
-            alerts.emplace_back(instances[i], isFiring, about.orgId, about.rootUrl);
-    }
+    const bool isAsInAlertmanager = about.integration && hasAlertmanagerFormat(IntegrationSettings(*about.integration));
+    for (const auto &[i, isFiring] : alertsInOrder(instances, content, isAsInAlertmanager))
+        alerts.emplace_back(instances[i], isFiring, about.orgId, about.rootUrl);
     if (about.imageUrlOf) {
         for (ToldAlert &alert : alerts)
             alert.imageUrl = about.imageUrlOf(alert.instance);
     }
-    commonLabels = commonOnes(alerts, &ToldAlert::labels);
-    commonAnnotations = commonOnes(alerts, &ToldAlert::annotations);
+    const std::size_t compared = isAsInAlertmanager && about.mostAlerts > 0 ? std::min(about.mostAlerts, alerts.size()) : alerts.size();
+    commonLabels = commonOnes(std::span(alerts).first(compared), &ToldAlert::labels);
+    commonAnnotations = commonOnes(std::span(alerts).first(compared), &ToldAlert::annotations);
 }
 
 tmpl::Value MessageData::dot(std::size_t count, const Labels &variables) const

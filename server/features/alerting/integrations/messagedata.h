@@ -20,7 +20,7 @@ struct ToldAlert
     std::string generatorUrl, silenceUrl, dashboardUrl, panelUrl, imageUrl;
 };
 
-/// The alerts of a message, firing ones first, and what they share. What it is made of outlives it.
+/// The alerts of a message, in the order in which they are sent, and what they share. What it is made of outlives it.
 struct MessageData
 {
     MessageData(const MessageSubject &about, const std::vector<AlertInstance> &instances, const MessageContent &content);

@@ -3,7 +3,9 @@
 #include "base/timestamp.h"
 #include "base/utf8.h"
 #include "features/alerting/integrations/messagetexts.h"
+#include "features/alerting/integrations/servicetext.h"
 #include "features/alerting/states/alertvalues.h"
+#include "platform/feature/buildinfo.h"
 
 namespace mdash {
 
@@ -12,21 +14,36 @@ namespace {
 constexpr std::size_t longestPayload = 1u << 20;
 constexpr std::size_t roomForCount = 64; // of it, for `truncatedAlerts` and brackets
 
+constexpr std::size_t longestPayloadPart = 160u << 10; // one set of labels or annotations
+
+/// Longer ones are cut, so that they leave room for alerts.
+std::string payloadLabels(Labels labels)
+{
+    if (std::string whole = writeLabels(labels); whole.size() <= longestPayloadPart)
+        return whole;
+    for (auto &[name, value] : labels)
+        value = cutToBytes(value, longestPayloadPart / labels.size());
+    return writeLabels(labels);
+}
+
 std::string alertJson(const ToldAlert &alert)
 {
     const AlertInstance &instance = alert.instance;
     std::string text;
     JsonWriter json(text);
     json.beginObject().member("status", alert.isFiring ? "firing" : "resolved");
-    json.rawMember("labels", writeLabels(alert.labels)).rawMember("annotations", writeLabels(alert.annotations));
+    json.rawMember("labels", payloadLabels(alert.labels)).rawMember("annotations", payloadLabels(alert.annotations));
     json.member("startsAt", formatTimestamp(instance.startsAt)).member("endsAt", formatTimestamp(alert.endsAt()));
-    json.member("generatorURL", alert.generatorUrl).member("fingerprint", instance.labelsHash).member("silenceURL", alert.silenceUrl);
+    json.member("generatorURL", alert.generatorUrl).member("fingerprint", instance.labelsHash);
+    json.member("silenceURL", alert.silenceUrl.size() > longestPayloadPart ? std::string() : alert.silenceUrl);
+    if (!instance.ruleUid.startsWith(u'('))
+        json.member("ruleUID", instance.ruleUid).member("orgId", instance.orgId.value);
     if (!alert.imageUrl.empty())
         json.member("imageURL", alert.imageUrl);
     json.member("dashboardURL", alert.dashboardUrl).member("panelURL", alert.panelUrl).key("values").beginObject();
     for (const auto &[refId, number] : readAlertValues(instance.value))
         json.member(refId, number);
-    json.endObject().member("valueString", instance.value).endObject();
+    json.endObject().member("valueString", cutToBytes(instance.value, longestPayloadPart)).endObject();
     return text;
 }
 
@@ -55,9 +72,12 @@ MessagePayload messagePayload(const MessageSubject &subject, const std::vector<A
     json.beginObject().member("receiver", subject.receiver).member("status", data.status).member("orgId", subject.orgId.value);
     json.member("state", content.isResolved() ? "ok" : "alerting");
     writeMessageTexts(json, texts);
-    json.rawMember("groupLabels", writeLabels(data.groupLabels)).rawMember("commonLabels", writeLabels(data.commonLabels));
-    json.rawMember("commonAnnotations", writeLabels(data.commonAnnotations));
-    json.member("externalURL", subject.rootUrl).member("version", "1").member("groupKey", subject.groupKey).key("alerts").beginArray();
+    json.rawMember("groupLabels", payloadLabels(data.groupLabels)).rawMember("commonLabels", payloadLabels(data.commonLabels));
+    json.rawMember("commonAnnotations", payloadLabels(data.commonAnnotations));
+    if (!subject.incidentKey.empty())
+        json.member("incidentKey", subject.incidentKey);
+    json.member("externalURL", subject.rootUrl).member("appVersion", compatibilityVersion).member("version", "1");
+    json.member("groupKey", cutToBytes(subject.groupKey, longestPayloadPart)).key("alerts").beginArray();
     std::size_t written = 0;
     for (const ToldAlert &alert : data.alerts) {
         const std::string one = alertJson(alert);

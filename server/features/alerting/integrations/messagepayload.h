@@ -17,6 +17,7 @@ struct MessageSubject
     const Integration *integration = nullptr; // that is told
     QStringList notes; // sentences that people read before all else: "In place of ops-mail: …"
     std::function<std::string(const AlertInstance &)> imageUrlOf{}; // none: no pictures
+    std::string incidentKey{}; // for a service that has incidents; empty: the id of the group
 };
 
 struct MessagePayload

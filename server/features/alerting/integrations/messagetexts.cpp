@@ -24,6 +24,8 @@ tmpl::Escape escapeOfService(const IntegrationSettings &settings)
         return escapedAngles;
     if (type == "discord" || type == "teams")
         return escapedLinks;
+    if (type == "pushover")
+        return settings.isOnUnlessSet("html", false) ? tmpl::escapedHtml : nullptr;
     const std::string mode = type == "telegram" ? settings.text("parse_mode") : std::string();
     return mode == "HTML" ? tmpl::escapedHtml : mode == "Markdown" ? escapedMarkdown : mode == "MarkdownV2" ? escapedMarkdownV2 : nullptr;
 }
@@ -46,7 +48,9 @@ public:
         const tmpl::Escape escape = escapeOfService(m_settings);
         MessageTexts texts;
         texts.title = textOf({type.titleOption, defaultTitleTemplate, longestLineText});
-        const std::string message = textOf({type.messageOption, defaultMessageTemplate, longestMessageText, escape});
+        const bool escapesValues =
+            type.type == "telegram" && escape == tmpl::escapedHtml && m_settings.isOnUnlessSet("escapeValues", true);
+        const std::string message = textOf({type.messageOption, defaultMessageTemplate, longestMessageText, escape, escapesValues});
         texts.others = otherTexts();
         texts.notes = m_data.subject.notes + m_failures;
         const std::string notes = texts.notes.isEmpty() ? std::string() : texts.notes.join(u'\n').toStdString() + "\n\n";
@@ -59,7 +63,8 @@ private:
     {
         std::string_view name, standard;
         std::size_t longest = 0;
-        tmpl::Escape escape = nullptr;
+        tmpl::Escape escape = nullptr; // for what built-in templates write
+        bool escapesValues = false; // and for what a user's template inserts
     };
 
     std::string otherTexts()
@@ -72,13 +77,15 @@ private:
         for (const IntegrationOption &option : type.options) {
             if (option.kind == TemplatePairs) {
                 json.key(option.name).beginArray();
-                for (const auto &[name, source] : m_settings.pairs(option.name))
-                    json.beginArray().value(name).value(textOf({option.name, {}, longestMessageText}, source)).endArray();
+                for (const auto &[name, source] : m_settings.pairs(option.name)) {
+                    json.beginArray().value(option.name == "responders" ? textOf({option.name, {}, longestLineText}, name) : name);
+                    json.value(textOf({option.name, {}, longestMessageText}, source)).endArray();
+                }
                 json.endArray();
             } else if (option.isTemplate() && option.name != type.titleOption && option.name != type.messageOption) {
                 const std::string text =
                     textOf({option.name, option.standard, option.kind == Template ? longestLineText : longestDocumentText,
-                            option.name == "html" ? tmpl::escapedHtml : nullptr});
+                            option.name == "html" ? tmpl::escapedHtml : nullptr, option.name == "html"});
                 if (!text.empty())
                     json.member(option.name, text);
             }
@@ -99,7 +106,7 @@ private:
         tmpl::RunOptions options = m_bounds;
         options.longestOutput = std::min(field.longest, m_room);
         options.escape = field.escape;
-        options.escapesValues = field.escape == tmpl::escapedHtml;
+        options.escapesValues = field.escapesValues;
         if (source.find("{{") != std::string::npos)
             options.steps = std::clamp<qint64>(m_steps, 0, options.steps);
         auto text = expand(field, source, options);

@@ -22,6 +22,10 @@ void writeOpsgenieLabels(JsonWriter &json, const OutgoingMessage &message)
         json.value(cutToLength(std::string(labels[i].key) + ':' + std::string(labels[i].value.string()), mostOfTag));
     json.endArray().key("details").beginObject().member("url", message.link());
     std::size_t used = ("url" + message.link()).size();
+    if (const std::string image = message.imageUrl(); way != "tags" && !image.empty()) {
+        json.member("image_urls", image);
+        used += ("image_urls" + image).size();
+    }
     for (const auto &[name, value] : labels) {
         const std::size_t size = name.size() + value.string().size();
         if (way == "tags" || name == "url" || used + size > mostOfDetails)
@@ -35,12 +39,13 @@ void writeOpsgenieLabels(JsonWriter &json, const OutgoingMessage &message)
 void writeOpsgenieResponders(JsonWriter &json, const OutgoingMessage &message)
 {
     int room = 50;
+    const bool isList = message.settings.text("responders").starts_with('['); // Grafana's form, where a name may have a comma
     json.key("responders").beginArray();
     for (const auto &[kind, names] : message.renderedPairs("responders")) {
         const std::string type = lowered(kind.substr(0, kind.find(' ')));
         const char *member = kind.ends_with(" id") ? "id" : type == "user" ? "username" : "name";
-        for (const std::string &name : commaSeparated(names)) {
-            if (room-- > 0)
+        for (const std::string &name : isList && type != "teams" ? std::vector{names} : commaSeparated(names)) {
+            if (!name.empty() && !type.empty() && room-- > 0)
                 json.beginObject().member("type", type == "teams" ? "team" : type).member(member, name).endObject();
         }
     }
@@ -66,20 +71,20 @@ ServiceRequests opsgenieRequests(const OutgoingMessage &message)
     constexpr qsizetype mostOfMessage = 130, mostOfDescription = 15'000;
     if (!message.isFiring() && !message.settings.isOn("autoClose"))
         return {};
-    EgressRequest request = jsonPost(std::string(trimmed(message.settings.text("apiUrl"), "/")), {});
+    EgressRequest request = jsonPost(std::string(trimmed(message.url(), "/")), {});
     if (QUrl(fromUtf8(request.url)).path().isEmpty())
         request.url += "/v2/alerts";
     request.headers.emplace_back("Authorization", "GenieKey " + message.settings.text("apiKey"));
     JsonWriter json(request.body);
     json.beginObject().member("source", senderName);
     if (message.isFiring()) {
-        json.member("alias", message.claim.groupId).member("message", cutToLength(message.title(), mostOfMessage));
+        json.member("alias", message.incidentKey()).member("message", cutToLength(message.title(), mostOfMessage));
         json.member("description", cutToLength(message.text(), mostOfDescription));
         writeText(json, "priority", opsgeniePriority(message));
         writeOpsgenieLabels(json, message);
         writeOpsgenieResponders(json, message);
     } else {
-        request.url += '/' + message.claim.groupId + "/close?identifierType=alias";
+        request.url += '/' + message.incidentKey() + "/close?identifierType=alias";
         writeText(json, "note", cutToLength(message.notes(), mostOfDescription));
     }
     json.endObject();

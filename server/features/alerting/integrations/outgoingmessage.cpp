@@ -1,12 +1,20 @@
 #include "features/alerting/integrations/outgoingmessage.h"
 
+#include "features/alerting/integrations/urltemplate.h"
 #include "platform/crypto/random.h"
 
 namespace mdash {
 
-OutgoingMessage::OutgoingMessage(ClaimedMessage message, const Integration &integration)
+OutgoingMessage::OutgoingMessage(ClaimedMessage message, const Integration &integration, const TemplateLibrary::Files &templates)
     : claim(std::move(message)), settings(integration), m_payload(JsonDocument::parse(claim.payload))
-{}
+{
+    for (const IntegrationOption &option : settings.type().options) {
+        if (option.kind != IntegrationOption::Kind::AddressTemplate)
+            continue;
+        const std::string source = settings.text(option.name);
+        m_url = hasTemplate(source) ? expandedUrl(source, payload(), templates) : source;
+    }
+}
 
 SettingPairs OutgoingMessage::renderedPairs(std::string_view setting) const
 {
@@ -43,7 +51,7 @@ std::string OutgoingMessage::imageUrl() const
 bool OutgoingMessage::wantsPicture() const
 {
     const std::string_view type = settings.type().type;
-    return (type == "email" || type == "discord" || type == "telegram" || type == "pushover") && !imageUrl().empty();
+    return (type == "email" || type == "discord" || type == "telegram" || (type == "pushover" && settings.isOn("uploadImage"))) && !imageUrl().empty();
 }
 
 EgressRequest picturePost(std::string url, const SettingPairs &fields, const std::string &fileField, const std::string &png)
@@ -65,7 +73,8 @@ EgressRequest jsonPost(std::string url, std::string body)
             .headers = {{"Content-Type", "application/json"}},
             .body = std::move(body),
             .server = "The receiver",
-            .maxBody = 256u << 10}; // Slack repeats the message
+            .maxBody = 256u << 10, // Slack repeats the message
+            .publicHeaders = {"Content-Type"}};
 }
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "features/alerting/outbox/outboxstore.h"
 #include "features/alerting/routing/integrationsettings.h"
+#include "features/alerting/templates/templatelibrary.h"
 #include "platform/net/egress.h"
 
 namespace mdash {
@@ -10,7 +11,15 @@ namespace mdash {
 class OutgoingMessage
 {
 public:
-    OutgoingMessage(ClaimedMessage message, const Integration &integration);
+    /// @p templates are those of the organisation, for a URL that calls one.
+    OutgoingMessage(ClaimedMessage message, const Integration &integration, const TemplateLibrary::Files &templates = {});
+
+    /// Of a type whose URL may be a template: that URL, expanded. Else empty.
+    [[nodiscard]] std::string url() const { return m_url.value_or(std::string()); }
+    /// Why the URL could not be expanded; else empty.
+    [[nodiscard]] QString urlProblem() const { return m_url ? QString() : settings.withoutSecrets(m_url.error().detail); }
+    /// By which the service knows the incident.
+    [[nodiscard]] std::string incidentKey() const { return std::string(payload()["incidentKey"].string(claim.groupId)); }
 
     [[nodiscard]] JsonValue payload() const { return m_payload ? m_payload->root() : JsonValue(); }
     [[nodiscard]] bool isFiring() const { return payload()["status"].string() == "firing"; }
@@ -37,6 +46,7 @@ public:
 
 private:
     const Result<JsonDocument> m_payload;
+    Result<std::string> m_url;
 };
 
 struct SendOutcome

@@ -30,7 +30,7 @@ ServiceRequests pagerDutyRequests(const OutgoingMessage &message)
 {
     std::string body;
     JsonWriter json(body);
-    json.beginObject().member("routing_key", message.settings.text("integrationKey")).member("dedup_key", message.claim.groupId);
+    json.beginObject().member("routing_key", message.settings.text("integrationKey")).member("dedup_key", message.incidentKey());
     json.member("event_action", message.isFiring() ? "trigger" : "resolve");
     writePagerDutyPayload(json.key("payload"), message);
     if (const std::string url = message.imageUrl(); url.starts_with("https://")) // it takes no others

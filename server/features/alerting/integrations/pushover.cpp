@@ -27,6 +27,8 @@ ServiceRequests pushoverRequests(const OutgoingMessage &message)
         form.add("device", device);
     if (const std::string_view sound = message.rendered(message.isFiring() ? "sound" : "okSound"); !sound.empty() && sound != "default")
         form.add("sound", sound);
+    if (settings.isOnUnlessSet("html", false))
+        form.add("html", "1");
     if (!message.picture.empty())
         form.add("attachment_base64", QByteArray::fromStdString(message.picture).toBase64().toStdString())
             .add("attachment_type", "image/png");

@@ -4,6 +4,7 @@
 #include "base/timestamp.h"
 #include "features/alerting/integrations/messagedata.h"
 #include "features/alerting/integrations/samplealert.h"
+#include "features/alerting/routing/integrationview.h"
 #include "platform/work/continuation.h"
 
 using namespace Qt::StringLiterals;
@@ -40,7 +41,7 @@ int statusOfTests(const std::vector<ReceiverTest> &tests)
     return std::ranges::all_of(tests, [](const ReceiverTest &each) { return each.error().isEmpty(); }) ? 200 : 207;
 }
 
-void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std::vector<ReceiverTest> &tests)
+void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std::vector<ReceiverTest> &tests, bool isServerAdmin)
 {
     const ToldAlert shown(alert, true, alert.orgId, {});
     json.beginObject().key("alert").beginObject().rawMember("labels", writeLabels(shown.labels));
@@ -51,14 +52,15 @@ void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std:
         for (; test != tests.end() && test->receiver == name; ++test) {
             json.beginObject().member("name", name).member("uid", test->draft.integration.uid);
             json.member("status", test->error().isEmpty() ? "ok" : "failed");
-            writeText(json, "error", test->error().toStdString());
+            writeText(json, "error", test->error(isServerAdmin).toStdString());
+            writeIntegrationWarnings(json, test->message ? integrationWarnings(test->draft.integration) : QStringList());
             json.endObject();
         }
         json.endArray().endObject();
     }
     json.endArray();
     if (statusOfTests(tests) >= 400) // where clients look for the reason of any error
-        json.member("message", tests.at(0).error());
+        json.member("message", tests.at(0).error(isServerAdmin));
     json.member("notified_at", formatTimestamp(alert.since)).endObject();
 }
 
@@ -82,8 +84,8 @@ Reply ReceiverTestRoutes::test(const Request &request, const Principal &caller)
     auto running = problem.isEmpty() ? m_tests.run(caller, alert, std::move(tests)) : fail(ErrorCode::InvalidInput, problem);
     if (!running)
         return Result<Response>(tl::unexpected(running.error()));
-    return whenFinished(*running, [alert](const std::vector<ReceiverTest> &done) -> Result<Response> {
-        return Response::json(jsonBody([&](JsonWriter &json) { writeReceiverTests(json, alert, done); }), statusOfTests(done));
+    return whenFinished(*running, [alert, isServerAdmin = caller.isServerAdmin](const std::vector<ReceiverTest> &done) -> Result<Response> {
+        return Response::json(jsonBody([&](JsonWriter &json) { writeReceiverTests(json, alert, done, isServerAdmin); }), statusOfTests(done));
     });
 }
 

@@ -3,8 +3,10 @@
 #include "base/asciitext.h"
 #include "features/alerting/integrations/alertmail.h"
 #include "features/alerting/integrations/samplealert.h"
+#include "features/alerting/integrations/serviceclient.h"
 #include "features/alerting/integrations/serviceexchange.h"
 #include "features/queries/answeredqueries.h"
+#include "model/failurereason.h"
 #include "platform/crypto/random.h"
 #include "platform/work/continuation.h"
 
@@ -50,6 +52,14 @@ struct RunningTests : std::enable_shared_from_this<RunningTests>
     QPromise<std::vector<ReceiverTest>> promise;
 };
 
+TemplateLibrary::Files templatesOf(const NotificationDocument &document)
+{
+    TemplateLibrary::Files files;
+    for (const MessageTemplate &each : document.templates)
+        files.emplace_back(each.name, each.text);
+    return files;
+}
+
 TestMessage testMessageOf(MessageSubject subject, const AlertInstance &alert, const NotificationConfig &config,
                           const Integration &integration)
 {
@@ -77,19 +87,19 @@ TestMessage testMessageOf(MessageSubject subject, const AlertInstance &alert, co
 
 } // namespace
 
-QString ReceiverTest::error() const
+QString ReceiverTest::error(bool isServerAdmin) const
 {
-    return message && message->report.result != DeliveryResult::Delivered ? message->report.detail : problem;
+    return message && message->report.result != DeliveryResult::Delivered ? withFailureReason(message->report.detail, message->report.reason, isServerAdmin) : problem;
 }
 
 Result<Integration> ReceiverTests::integrationOf(const Principal &caller, IntegrationDraft draft, NotificationDocument &stored)
 {
     for (const auto &[name, secret] : draft.secrets) // as good as sealed: they are stored nowhere
         draft.integration.secrets[name] = {};
-    const auto whole = completed(draft, stored.integration(draft.integration.uid).second, false);
+    const auto whole = completed(draft, stored.integration(draft.integration.uid).second, {.isAdministrator = caller.role >= OrgRole::Admin, .mayMoveSecrets = false});
     if (!whole)
         return tl::unexpected(whole.error());
-    Integration integration{.uid = whole->uid, .type = whole->type, .settings = whole->settings, .secrets = draft.secrets};
+    Integration integration{.uid = whole->uid, .type = whole->type, .settings = whole->settings, .secrets = draft.secrets, .origin = whole->origin};
     for (const auto &[name, sealed] : whole->secrets) {
         if (draft.secrets.contains(name))
             continue;
@@ -101,11 +111,13 @@ Result<Integration> ReceiverTests::integrationOf(const Principal &caller, Integr
     return integration;
 }
 
-void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integration, const std::function<void(DeliveryReport)> &done)
+void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates, const std::function<void(DeliveryReport)> &done)
 {
     if (const QString problem = whyIntegrationFails(integration, m_node.mailer.isOn()); !problem.isEmpty())
         return done({.result = DeliveryResult::Rejected, .detail = problem});
-    const auto message = std::make_shared<const OutgoingMessage>(claim, integration);
+    const auto message = std::make_shared<const OutgoingMessage>(claim, integration, templates);
+    if (const QString problem = message->urlProblem(); !problem.isEmpty())
+        return done({.result = DeliveryResult::Rejected, .detail = problem});
     if (integration.type == "email")
         return sendAlertMails(
             m_node.mailer, *message, [] { return true; }, [done](const SendOutcome &outcome) { done(outcome.report); });
@@ -114,7 +126,7 @@ void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integra
         return done({.result = DeliveryResult::Delivered});
     for (std::size_t i = 1; i < requests.size(); ++i)
         static_cast<void>(m_egress.send(requests[i]));
-    whenFinished(m_egress.send(requests.front()),
+    ServiceClient(m_egress).send(requests.front(), message->settings, // a client of its own, so that a test also requests a token
                  [message, done](const Result<EgressResponse> &answer) { done(serviceOutcome(*message, answer, true).report); });
 }
 
@@ -124,9 +136,7 @@ Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &c
     auto stored = m_configs.document(caller.orgId);
     if (!stored)
         return tl::unexpected(stored.error());
-    NotificationConfig config{.orgId = caller.orgId, .version = stored->version};
-    for (const MessageTemplate &each : stored->templates)
-        config.templates.emplace_back(each.name, each.text);
+    const NotificationConfig config{.orgId = caller.orgId, .version = stored->version, .templates = templatesOf(*stored)};
 
     const auto running = std::make_shared<RunningTests>();
     running->tests = std::move(tests);
@@ -144,7 +154,7 @@ Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &c
         TestMessage &message =
             test.message.emplace(testMessageOf(sampleSubject(alert, test.receiver, m_node), alert, config, *integration));
         ++running->open;
-        send(message.claim, *integration, [running, &message](DeliveryReport report) {
+        send(message.claim, *integration, config.templates, [running, &message](DeliveryReport report) {
             message.report = std::move(report);
             running->endOne();
         });
@@ -165,7 +175,10 @@ QFuture<Result<double>> ReceiverTests::connect(const Principal &caller, const Al
         return m_node.mailer.greet();
     const TestMessage message = testMessageOf(sampleSubject(alert, test.receiver, m_node), alert, {.orgId = caller.orgId}, *integration);
     std::vector<QFuture<Result<EgressResponse>>> tries;
-    ServiceRequests requests = serviceRequests(OutgoingMessage(message.claim, *integration));
+    const OutgoingMessage outgoing(message.claim, *integration, templatesOf(*stored));
+    if (const QString problem = outgoing.urlProblem(); !problem.isEmpty())
+        return readyFuture(Result<double>(fail(ErrorCode::InvalidInput, problem)));
+    ServiceRequests requests = serviceRequests(outgoing);
     const auto begun = std::chrono::steady_clock::now();
     for (EgressRequest &request : requests) {
         request.connectsOnly = true;

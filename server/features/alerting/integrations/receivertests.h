@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/integrations/outgoingmessage.h"
 #include "features/alerting/integrations/testmessagesstore.h"
 #include "features/alerting/routing/integrationdraft.h"
 #include "model/principal.h"
@@ -16,8 +17,8 @@ struct ReceiverTest
     QString problem; // with its settings: nothing is sent
     std::optional<TestMessage> message; // once it has been sent
 
-    /// Empty if the message has arrived.
-    [[nodiscard]] QString error() const;
+    /// Empty if the message has arrived. A server administrator also learns why a connection failed.
+    [[nodiscard]] QString error(bool isServerAdmin = false) const;
 };
 
 /// Sends a sample alert by integrations that need not be saved: once, at once and past the outbox. One per worker.
@@ -40,7 +41,7 @@ public:
 
 private:
     Result<Integration> integrationOf(const Principal &caller, IntegrationDraft draft, NotificationDocument &stored);
-    void send(const ClaimedMessage &claim, const Integration &integration, const std::function<void(DeliveryReport)> &done);
+    void send(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates, const std::function<void(DeliveryReport)> &done);
 
     NotificationConfigStore &m_configs;
     NodeBase &m_node;

@@ -2,8 +2,10 @@
 
 #include "base/utf8.h"
 #include "features/alerting/integrations/alertmail.h"
+#include "features/alerting/integrations/httpconfig.h"
 #include "features/alerting/integrations/servicerequests.h"
 #include "features/alerting/integrations/servicetext.h"
+#include "features/alerting/routing/integrationcheck.h"
 
 #include <QDateTime>
 
@@ -79,7 +81,7 @@ DeliveryReport reportWithoutAnswer(const Error &error, bool hasBegun)
     if (error.code == ErrorCode::TooLarge && hasBegun) // it took the message and talks about it
         return {.result = Delivered};
     const DeliveryResult unsent = error.code == ErrorCode::InvalidInput ? Rejected : NotDelivered;
-    return {.result = hasBegun ? Unsure : unsent, .detail = error.detail, .isTimeout = error.code == ErrorCode::Timeout};
+    return {.result = hasBegun ? Unsure : unsent, .detail = error.detail, .isTimeout = error.code == ErrorCode::Timeout, .reason = error.reason};
 }
 
 QString problemOfOption(const IntegrationSettings &settings, const IntegrationOption &option)
@@ -89,7 +91,8 @@ QString problemOfOption(const IntegrationSettings &settings, const IntegrationOp
         return option.isRequired ? u"expected a value, got none"_s : QString();
     if (option.name == "httpMethod" && text != "POST" && text != "PUT")
         return u"expected POST or PUT, not "_s + fromUtf8(text);
-    if (option.kind != IntegrationOption::Kind::Address)
+    const bool isExpanded = option.kind == IntegrationOption::Kind::AddressTemplate && hasTemplate(text);
+    if (!option.isAddress() || isExpanded || isProxySetting(option.name) || (settings.type().type == "webhook" && text == noopUrl))
         return {};
     const auto addresses = settings.type().type == "prometheus-alertmanager" ? commaSeparated(text) : std::vector{text};
     return !addresses.empty() && std::ranges::all_of(addresses, isWebAddress)
@@ -112,13 +115,17 @@ QString whyIntegrationFails(const Integration &integration, bool hasMailServer)
         if (const QString problem = problemOfOption(settings, option); !problem.isEmpty())
             return fromUtf8(option.name) + u": "_s + problem;
     }
-    return {};
+    const auto isFixed = checkHostIsFixed(settings);
+    return isFixed ? QString() : isFixed.error().detail;
 }
 
 ServiceRequests serviceRequests(const OutgoingMessage &message)
 {
     const HttpService *service = httpServiceOf(message);
-    return service ? service->requests(message) : ServiceRequests();
+    ServiceRequests requests = service ? service->requests(message) : ServiceRequests();
+    for (EgressRequest &request : requests)
+        setHttpConfig(request, message.settings);
+    return requests;
 }
 
 SendOutcome serviceOutcome(const OutgoingMessage &message, const Result<EgressResponse> &answer, bool hasBegun)
@@ -133,7 +140,7 @@ SendOutcome serviceOutcome(const OutgoingMessage &message, const Result<EgressRe
         service->readAnswer({message, answer->body, json}, outcome);
     if (outcome.report.result == DeliveryResult::Delivered)
         return outcome;
-    const QString said = message.settings.withoutSecrets(fromUtf8(answer->body)).remove(QChar()).simplified().left(mostShown);
+    const QString said = message.settings.withoutSecrets(fromUtf8(answer->body), message.url()).remove(QChar()).simplified().left(mostShown);
     outcome.report.detail = u"the receiver answered %1"_s.arg(answer->status) + (said.isEmpty() ? said : u": "_s + said);
     outcome.report.retryAfter = std::max(outcome.report.retryAfter, askedWait(*answer, json, message.claim.claimedAt));
     return outcome;

@@ -2,6 +2,7 @@
 
 #include "api/jsonmembers.h"
 #include "base/timestamp.h"
+#include "base/utf8.h"
 #include "features/alerting/integrations/servicetext.h"
 
 namespace mdash {
@@ -42,16 +43,26 @@ std::string slackMentions(const OutgoingMessage &message)
     return text;
 }
 
+/// The rule, if all alerts are of one.
+std::string slackTitleLink(const OutgoingMessage &message)
+{
+    const std::vector<JsonValue> alerts = message.payload()["alerts"].elements();
+    const std::string_view first = alerts.empty() ? "" : alerts.front()["generatorURL"].string();
+    const bool isShared = std::ranges::all_of(alerts, [&](const JsonValue &alert) { return alert["generatorURL"].string() == first; });
+    return isShared && isWebAddress(first) ? std::string(first) : message.link();
+}
+
 void writeSlackAttachment(JsonWriter &json, const OutgoingMessage &message)
 {
-    constexpr qsizetype mostOfTitle = 1'024, mostOfText = 8'000;
+    constexpr qsizetype mostOfTitle = 1'024, mostOfText = 8'000, mostOfFooter = 300;
     const std::string title = cutToLength(escapedAngles(message.title()), mostOfTitle);
     json.beginObject().member("color", message.rendered("color").empty() ? message.colour() : message.rendered("color"));
     writeText(json, "pretext", slackMentions(message));
-    json.member("title", title).member("fallback", title).member("title_link", message.link());
+    json.member("title", title).member("fallback", title).member("title_link", slackTitleLink(message));
     json.member("text", cutToLength(message.text(), mostOfText)).rawMember("mrkdwn_in", R"(["pretext","text"])");
     writeText(json, "image_url", message.imageUrl());
-    json.member("footer", senderName).member("ts", message.claim.decidedAt / 1'000).endObject();
+    const std::string_view footer = message.rendered("footer");
+    json.member("footer", cutToLength(footer.empty() ? senderName : footer, mostOfFooter)).member("ts", message.claim.decidedAt / 1'000).endObject();
 }
 
 } // namespace
@@ -85,6 +96,10 @@ void readSlackAnswer(const ServiceAnswer &answer, SendOutcome &outcome)
     const OutgoingMessage &message = answer.message;
     if (outcome.report.result != Delivered)
         return;
+    if (const std::string_view text = trimmed(answer.body); !answer.json.isObject()) { // of a webhook
+        outcome.report.result = text == "ok" || text.empty() ? Delivered : Rejected;
+        return;
+    }
     const std::string_view error = answer.json["error"].string();
     if (answer.json["ok"].boolean(true)) {
         if (!message.isFiring() || !message.settings.isOn("editInPlace") || answer.json["ts"].string().empty())

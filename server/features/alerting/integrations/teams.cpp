@@ -26,7 +26,7 @@ ServiceRequests teamsRequests(const OutgoingMessage &message)
     json.endArray().key("actions").beginArray();
     json.beginObject().member("type", "Action.OpenUrl").member("title", "Show alerts").member("url", message.link()).endObject();
     json.endArray().endObject().endObject().endArray().endObject();
-    return {jsonPost(message.settings.text("url"), std::move(body))};
+    return {jsonPost(message.url(), std::move(body))};
 }
 
 /// Connectors answer 200, and name the real status in a sentence.

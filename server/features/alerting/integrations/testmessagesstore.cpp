@@ -21,8 +21,9 @@ Result<void> recordTestMessage(Database &database, const QString &owner, const T
                  message.report.detail, message.receiver.left(longestName), message.title.left(longestName)})
             .and_then([&](qint64) {
                 return database.execute(
-                    u"INSERT INTO alert_attempt (nkey, fence, attempt, node, armed_at, ended_at, outcome, detail) VALUES (?, 1, 1, ?, ?, DBNOW, ?, ?)"_s,
-                    {SqlValue::text(claim.nkey), owner, claim.decidedAt, hasArrived ? u"delivered"_s : u"failed"_s, message.report.detail});
+                    u"INSERT INTO alert_attempt (nkey, fence, attempt, node, armed_at, ended_at, outcome, detail, reason)"
+                    " VALUES (?, 1, 1, ?, ?, DBNOW, ?, ?, ?)"_s,
+                    {SqlValue::text(claim.nkey), owner, claim.decidedAt, hasArrived ? u"delivered"_s : u"failed"_s, message.report.detail, message.report.reason});
             })
             .map([](qint64) {});
     });

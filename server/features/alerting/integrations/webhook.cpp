@@ -1,6 +1,8 @@
 #include "features/alerting/integrations/servicerequests.h"
 
 #include "base/asciitext.h"
+#include "features/alerting/integrations/alertmanagerformat.h"
+#include "features/alerting/integrations/httpconfig.h"
 #include "platform/crypto/digest.h"
 
 namespace mdash {
@@ -30,14 +32,23 @@ void signWebhook(EgressRequest &request, const OutgoingMessage &message)
                      HmacKey(settings.secret("hmacConfig.secret")).sign(covered).toHex().toStdString());
 }
 
+std::string webhookBody(const OutgoingMessage &message)
+{
+    if (const std::string_view custom = message.rendered("payload.template"); !custom.empty())
+        return std::string(custom);
+    return hasAlertmanagerFormat(message.settings) ? alertmanagerWebhookBody(message.payload()) : message.claim.payload;
+}
+
 } // namespace
 
 ServiceRequests webhookRequests(const OutgoingMessage &message)
 {
     const IntegrationSettings &settings = message.settings;
     const ClaimedMessage &claim = message.claim;
-    const std::string_view custom = message.rendered("payload.template");
-    EgressRequest request = jsonPost(settings.text("url"), custom.empty() ? claim.payload : std::string(custom));
+    if (message.url() == noopUrl)
+        return {};
+    EgressRequest request = jsonPost(message.url(), webhookBody(message));
+    request.publicHeaders = {"Content-Type", "Idempotency-Key", "X-MD-Sequence", "X-MD-Attempt", "X-MD-Repeat-Possible"};
     request.method = settings.text("httpMethod");
     for (const auto &[name, value] : settings.pairs("headers"))
         setWebhookHeader(request, name, value);
@@ -53,10 +64,7 @@ ServiceRequests webhookRequests(const OutgoingMessage &message)
                          settings.text("authorization_scheme") + ' ' + settings.text("authorization_credentials"));
     if (settings.isSet("hmacConfig.secret"))
         signWebhook(request, message);
-    request.tlsSkipVerify = settings.isOn("tlsConfig.insecureSkipVerify");
-    request.tlsCaCert = settings.secret("tlsConfig.caCertificate");
-    request.tlsClientCert = settings.secret("tlsConfig.clientCertificate");
-    request.tlsClientKey = settings.secret("tlsConfig.clientKey");
+    setTlsConfig(request, settings, "tlsConfig.");
     return {std::move(request)};
 }
 

@@ -3,6 +3,7 @@
 #include "base/duration.h"
 #include "base/timestamp.h"
 #include "features/alerting/integrations/samplealert.h"
+#include "features/alerting/routing/integrationview.h"
 #include "platform/work/continuation.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -18,12 +19,13 @@ void writeAlertChannel(JsonWriter &json, const AlertChannel &channel, bool isWho
     if (isWhole) {
         const bool reminds = channel.reminder > Millis(0);
         json.member("sendReminder", reminds).member("frequency", reminds ? formatDuration(channel.reminder) : std::string());
-        json.member("disableResolveMessage", !integration.tellsResolved).rawMember("settings", integration.settings);
+        json.member("disableResolveMessage", !integration.tellsResolved).rawMember("settings", shownSettings(integration, SettingsView::Editor));
         json.member("created", formatTimestamp(channel.createdAt)).member("updated", formatTimestamp(channel.updatedAt));
         json.key("secureFields").beginObject();
-        for (const auto &[name, sealed] : integration.secrets)
+        for (const std::string &name : secretNamesOf(integration))
             json.member(name, true);
         json.endObject();
+        writeIntegrationWarnings(json, integrationWarnings(integration));
     }
     json.endObject();
 }
@@ -133,13 +135,13 @@ Reply AlertChannelsRoutes::test(const Request &request, const Principal &caller)
     auto running = startTest(request, caller);
     if (!running)
         return Result<Response>(tl::unexpected(running.error()));
-    return whenFinished(*running, [](const std::vector<ReceiverTest> &done) -> Result<Response> {
+    return whenFinished(*running, [isServerAdmin = caller.isServerAdmin](const std::vector<ReceiverTest> &done) -> Result<Response> {
         const ReceiverTest &tried = done.at(0);
         if (tried.error().isEmpty())
             return Response::message("Test notification sent");
         // Not 502, by which balancers would blame this node.
         return fail(tried.message ? ErrorCode::PreconditionFailed : ErrorCode::InvalidInput,
-                    u"Failed to send alert notifications: "_s + tried.error());
+                    u"Failed to send alert notifications: "_s + tried.error(isServerAdmin));
     });
 }
 

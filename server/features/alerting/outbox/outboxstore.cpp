@@ -181,9 +181,9 @@ Result<bool> OutboxStore::finish(const ClaimedMessage &message, const DeliveryRe
         // Whoever took the message over has noted this attempt as lost.
         return m_database
             .execute(m_database.dialect().upsert(u"alert_attempt"_s, {u"nkey"_s, u"fence"_s, u"attempt"_s},
-                                                 {u"node"_s, u"armed_at"_s, u"ended_at"_s, u"outcome"_s, u"detail"_s}),
+                                                 {u"node"_s, u"armed_at"_s, u"ended_at"_s, u"outcome"_s, u"detail"_s, u"reason"_s}),
                      {SqlValue::text(message.nkey), message.fence, attempt, m_owner, report.armedAt, report.endedAt,
-                      QString(nameOf(report)), detail})
+                      QString(nameOf(report)), detail, report.reason})
             .map([&](qint64) { return *counted; });
     });
 }

@@ -1,1 +1,1 @@
-mdash_add_feature(ROUTES alertpicturesfeature.cpp picturelinks.cpp)
+mdash_add_feature(ROUTES alertpicturesfeature.cpp pictureaccess.cpp picturelinks.cpp)

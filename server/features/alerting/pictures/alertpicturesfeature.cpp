@@ -31,14 +31,16 @@ qint64 AlertPicturesNode::now() const
     return (m_node.clock.now() + m_node.clockOffset()).time_since_epoch().count();
 }
 
-std::string AlertPicturesNode::urlOf(const AlertInstance &alert) const
+std::string AlertPicturesNode::urlOf(PictureAccess &access, const AlertInstance &alert) const
 {
     const auto dashboard = alert.annotations.find("__dashboardUid__"), panel = alert.annotations.find("__panelId__");
     if (!m_isOn || dashboard == alert.annotations.end() || panel == alert.annotations.end() || alert.ruleUid.startsWith(u'('))
         return {};
     const qint64 second = now() / 1'000 * 1'000; // so that the alerts of a message share their picture
-    return m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString() + "render/alerts/" +
-           m_links.nameOf({alert.orgId, second, fromUtf8(panel->second).toLongLong(), fromUtf8(dashboard->second), alert.ruleUid});
+    const AlertPicture picture{alert.orgId, second, fromUtf8(panel->second).toLongLong(), fromUtf8(dashboard->second), alert.ruleUid};
+    if (!access.mayShow(picture))
+        return {};
+    return m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString() + "render/alerts/" + m_links.nameOf(picture);
 }
 
 QFuture<Result<std::string>> AlertPicturesNode::png(const QString &url)
@@ -63,7 +65,7 @@ QFuture<Result<std::string>> AlertPicturesNode::png(const QString &url)
 }
 
 AlertPicturesWorker::AlertPicturesWorker(WorkerBase &worker, Needs needs)
-    : m_node(needs.get<AlertPicturesNode>()), m_rules(worker.database), m_dashboards(needs.get<DashboardsWorker>().service),
+    : m_node(needs.get<AlertPicturesNode>()), m_access(worker.database, needs.get<ContentNode>().catalogue, *worker.node.settings),
       m_rendering(needs.get<RenderingWorker>().routes),
       m_timeout(worker.node.settings->duration(u"unified_alerting.screenshots"_s, u"capture_timeout"_s))
 {}
@@ -74,15 +76,9 @@ void AlertPicturesWorker::declare(Router &router)
                 [this](const Request &request, const Principal &) { return fileReply(m_node.png(request.param("code")), "image/png"); }});
 }
 
-/// A rule can name any dashboard. So it shows only those that its authors may see: of its own folder, or open to all editors.
 QFuture<Result<std::string>> AlertPicturesWorker::draw(const AlertPicture &picture)
 {
-    Principal onlooker{.kind = Principal::Kind::ApiKey, .orgId = picture.orgId, .role = OrgRole::Admin};
-    const auto dashboard = m_dashboards.get(onlooker, picture.dashboardUid);
-    const auto rule = m_rules.find(picture.orgId, picture.ruleUid).value_or(std::nullopt);
-    if (!dashboard || !rule || rule->folderUid.isEmpty() || rule->folderUid != dashboard->record.entry.folderUid)
-        onlooker.role = OrgRole::Editor;
-    return m_rendering.draw(onlooker, picture.dashboardUid, {{.panelId = picture.panelId, .width = 1'000, .height = 500}, m_timeout},
+    return m_rendering.draw(m_access.viewerOf(picture), picture.dashboardUid, {{.panelId = picture.panelId, .width = 1'000, .height = 500}, m_timeout},
                             {.from = std::to_string(picture.at - pictureSpan.count()), .to = std::to_string(picture.at)});
 }
 

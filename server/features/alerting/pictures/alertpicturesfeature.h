@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/alerting/pictures/picturelinks.h"
-#include "features/alerting/rules/alertrulesstore.h"
+#include "features/alerting/pictures/pictureaccess.h"
+#include "features/content/contentfeature.h"
 #include "features/rendering/renderingfeature.h"
 
 #include <QCache>
@@ -19,8 +19,8 @@ public:
     explicit AlertPicturesNode(NodeBase &node);
     void attach(PostTo<Worker> post) { m_post = std::move(post); }
 
-    /// Empty if the alert has no panel, or pictures are off.
-    [[nodiscard]] std::string urlOf(const AlertInstance &alert) const;
+    /// Empty if the alert has no panel that it may show, or pictures are off. @p access is the calling thread's.
+    [[nodiscard]] std::string urlOf(PictureAccess &access, const AlertInstance &alert) const;
     /// By its address or the last part of it. Fails with NotFound, or as RenderQueue::render(); cancelled if the workers end.
     [[nodiscard]] QFuture<Result<std::string>> png(const QString &url);
 
@@ -38,7 +38,7 @@ private:
 class AlertPicturesWorker
 {
 public:
-    using Needs = Uses<AlertPicturesNode, DashboardsWorker, RenderingWorker>;
+    using Needs = Uses<AlertPicturesNode, ContentNode, RenderingWorker>;
     AlertPicturesWorker(WorkerBase &worker, Needs needs);
     void declare(Router &router);
 
@@ -46,8 +46,7 @@ public:
 
 private:
     AlertPicturesNode &m_node;
-    AlertRulesStore m_rules;
-    DashboardsService &m_dashboards;
+    PictureAccess m_access;
     RenderRoutes &m_rendering;
     const Millis m_timeout;
 };

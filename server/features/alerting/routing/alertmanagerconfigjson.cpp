@@ -11,16 +11,17 @@ namespace {
 /// What a configuration may say besides; it is given back as it came.
 constexpr std::string_view otherMembers[] = {"global", "inhibit_rules"};
 
-void writeReceiver(JsonWriter &json, const StoredContactPoint &point)
+void writeReceiver(JsonWriter &json, const StoredContactPoint &point, SettingsView view)
 {
     json.beginObject().member("name", point.name).key("grafana_managed_receiver_configs").beginArray();
     for (const StoredIntegration &each : point.integrations) {
         json.beginObject().member("uid", each.uid).member("name", point.name).member("type", each.type);
-        json.member("disableResolveMessage", !each.tellsResolved).rawMember("settings", each.settings).key("secureFields").beginObject();
-        for (const auto &[name, sealed] : each.secrets)
+        json.member("disableResolveMessage", !each.tellsResolved).rawMember("settings", shownSettings(each, view)).key("secureFields").beginObject();
+        for (const std::string &name : secretNamesOf(each))
             json.member(name, true);
         json.endObject();
         writeText(json, "provenance", each.provenance.toStdString());
+        writeIntegrationWarnings(json, view == SettingsView::Reader ? QStringList() : integrationWarnings(each));
         json.endObject();
     }
     json.endArray().endObject();
@@ -74,13 +75,13 @@ Result<MuteTiming> readMuteTiming(const JsonValue &object, const QString &place)
     return timing;
 }
 
-void writeAlertmanagerConfig(JsonWriter &json, const NotificationDocument &document)
+void writeAlertmanagerConfig(JsonWriter &json, const NotificationDocument &document, SettingsView view)
 {
-    writeAlertmanagerMembers(json.beginObject().member("version", document.version), document);
+    writeAlertmanagerMembers(json.beginObject().member("version", document.version), document, view);
     json.endObject();
 }
 
-void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &document)
+void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &document, SettingsView view)
 {
     json.key("template_file_provenances").beginObject();
     for (const MessageTemplate &each : document.templates)
@@ -90,7 +91,7 @@ void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &docu
         json.member(each.name.toStdString(), each.text);
     json.endObject().key("alertmanager_config").beginObject().key("route");
     writePolicy(json, document.policies, document.policiesProvenance);
-    writeArray(json, "receivers", document.contactPoints, writeReceiver);
+    writeArray(json, "receivers", document.contactPoints, [view](JsonWriter &writer, const StoredContactPoint &point) { writeReceiver(writer, point, view); });
     writeArray(json, "templates", document.templates, [](JsonWriter &writer, const MessageTemplate &each) { writer.value(each.name); });
     writeArray(json, "mute_time_intervals", document.muteTimings, writeMuteTiming);
     const auto others = JsonDocument::parse(document.otherSettings);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/alerting/routing/integrationdraft.h"
+#include "features/alerting/routing/integrationview.h"
 
 namespace mdash {
 
@@ -12,9 +13,9 @@ struct AlertmanagerConfig
     std::optional<qint64> knownVersion{}; // that was edited
 };
 
-void writeAlertmanagerConfig(JsonWriter &json, const NotificationDocument &document);
+void writeAlertmanagerConfig(JsonWriter &json, const NotificationDocument &document, SettingsView view);
 /// The same into an open object, without the version.
-void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &document);
+void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &document, SettingsView view);
 /// Fails with InvalidInput that names the member.
 [[nodiscard]] Result<AlertmanagerConfig> readAlertmanagerConfig(const JsonValue &object);
 

@@ -20,21 +20,26 @@ void AlertmanagerConfigRoutes::declare(Router &router)
 
 Result<Response> AlertmanagerConfigRoutes::get(const Request &, const Principal &caller)
 {
-    return m_notifications.document(caller.orgId).map([](const NotificationDocument &document) {
-        return Response::json(jsonBody([&](JsonWriter &json) { writeAlertmanagerConfig(json, document); }));
+    return m_notifications.document(caller.orgId).map([&](const NotificationDocument &document) {
+        return Response::json(jsonBody([&](JsonWriter &json) { writeAlertmanagerConfig(json, document, settingsViewOf(caller)); }));
     });
 }
 
 Result<Response> AlertmanagerConfigRoutes::replace(const Request &request, const Principal &caller)
 {
+    QStringList warnings;
     return request.json()
         .and_then([](const JsonDocument &body) { return readAlertmanagerConfig(body.root()); })
         .and_then([&](AlertmanagerConfig config) {
             if (!request.queryBoolean("checkVersion")) // backups are posted as they were read
                 config.knownVersion.reset();
+            for (const auto &[name, drafts] : config.contactPoints) {
+                for (const IntegrationDraft &draft : drafts)
+                    warnings += integrationWarnings(draft.integration);
+            }
             return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion);
         })
-        .map([] { return Response::json(R"({"message":"configuration created"})", 202); });
+        .map([&] { return Response::json(acceptedWithWarnings("configuration created", warnings), 202); });
 }
 
 Result<Response> AlertmanagerConfigRoutes::reset(const Request &, const Principal &caller)
@@ -54,7 +59,7 @@ Result<Response> AlertmanagerConfigRoutes::history(const Request &request, const
         json.beginArray();
         for (const ConfigHistoryStore::Entry &each : *entries) {
             json.beginObject().member("id", each.document.version).member("last_applied", formatTimestamp(each.updatedAt));
-            writeAlertmanagerMembers(json.member("updatedBy", each.updatedBy), each.document);
+            writeAlertmanagerMembers(json.member("updatedBy", each.updatedBy), each.document, settingsViewOf(caller));
             json.endObject();
         }
         json.endArray();

@@ -7,15 +7,20 @@
 
 namespace mdash {
 
-/// Stands for a stored secret in what people read, and means "leave it" in what they send back.
-inline constexpr std::string_view redacted = "[REDACTED]";
-
 /// An integration as people send it, its secrets taken out of the settings.
 struct IntegrationDraft
 {
     StoredIntegration integration; // without secrets
     std::map<std::string, Secret> secrets;
     std::set<std::string> kept; // secrets that stay as they are stored
+    bool mayHaveAnyType = false; // of a file, whose other content must not be lost over a type that only a newer Grafana has
+};
+
+/// What the person who saves or tests an integration may do.
+struct IntegrationPermissions
+{
+    bool isAdministrator = false; // may set a proxy
+    bool mayMoveSecrets = isAdministrator; // to another address, without entering them again
 };
 
 /// Reads the members uid, type, settings, secureSettings, disableResolveMessage. Problems are noted in @p body. With
@@ -27,11 +32,9 @@ Result<void> keepSameSecrets(NotificationConfigStore &store, OrgId orgId, Integr
 /// Seals the secrets of @p draft. Call it before NotificationConfigStore::change().
 Result<void> sealSecrets(NotificationConfigStore &store, OrgId orgId, IntegrationDraft &draft);
 
-/// What is to be stored: @p draft with the secrets of @p stored that it keeps; null for a new one. Fails with InvalidInput if a setting is
-/// missing, and if somebody who @p mayMoveSecrets not would have kept secrets sent to another address.
-[[nodiscard]] Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredIntegration *stored, bool mayMoveSecrets);
-
-/// The settings with `[REDACTED]` for each stored secret.
-[[nodiscard]] std::string redactedSettings(const StoredIntegration &integration);
+/// What is to be stored: @p draft with the secrets and redacted values of @p stored that it keeps; null for a new one. Fails with
+/// InvalidInput if a setting is missing or wrong, or if kept secrets would go to another address; with Forbidden for a proxy.
+[[nodiscard]] Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredIntegration *stored,
+                                                  const IntegrationPermissions &permissions);
 
 } // namespace mdash

@@ -1,9 +1,8 @@
 #include "features/alerting/routing/integrationsettings.h"
 
 #include "base/asciitext.h"
-#include "base/duration.h"
+#include "base/urlcredentials.h"
 #include "base/utf8.h"
-#include "features/alerting/templates/templatelibrary.h"
 
 #include <QUrl>
 
@@ -13,8 +12,15 @@ namespace mdash {
 
 namespace {
 
+/// A list of strings gives them with commas between.
 std::string settingText(const JsonValue &value)
 {
+    if (const auto elements = value.elements(); value.isArray() && std::ranges::all_of(elements, &JsonValue::isString)) {
+        std::string text;
+        for (const JsonValue &element : elements)
+            text.append(text.empty() ? "" : ", ").append(element.string());
+        return text;
+    }
     return value.isString() || value.isNull() ? std::string(value.string()) : value.json();
 }
 
@@ -28,11 +34,37 @@ SettingPairs pairsInLines(std::string_view text)
     return pairs;
 }
 
-SettingPairs pairsIn(const JsonValue &value)
+JsonValue settingValueIn(const JsonValue &object, std::string_view name)
+{
+    JsonValue found = object[name];
+    for (std::size_t dot = name.find('.'); !found.exists() && dot != name.npos; dot = name.find('.', dot + 1)) {
+        if (const JsonValue inner = object[name.substr(0, dot)]; inner.isObject())
+            found = settingValueIn(inner, name.substr(dot + 1));
+    }
+    return found;
+}
+
+/// What must not be shown of a URL. With @p isSecret, that includes its path.
+QStringList credentialsInUrl(const std::string &text, bool isSecret)
+{
+    const QUrl url(fromUtf8(text));
+    QStringList parts{url.password()};
+    if (isSecret)
+        parts << url.path(QUrl::FullyEncoded) << url.query(QUrl::FullyEncoded);
+    for (const QString &parameter : url.query(QUrl::FullyEncoded).split(u'&')) {
+        if (const QString value = parameter.section(u'=', 1); isCredentialName(parameter.section(u'=', 0, 0).toStdString()))
+            parts << value << QUrl::fromPercentEncoding(value.toUtf8());
+    }
+    return parts;
+}
+
+} // namespace
+
+SettingPairs settingPairsIn(const JsonValue &value)
 {
     if (value.isString()) {
         const auto json = JsonDocument::parse(value.string());
-        return json && json->root().size() > 0 ? pairsIn(json->root()) : pairsInLines(value.string());
+        return json && json->root().size() > 0 ? settingPairsIn(json->root()) : pairsInLines(value.string());
     }
     SettingPairs pairs;
     for (const auto &[name, member] : value.members())
@@ -44,54 +76,19 @@ SettingPairs pairsIn(const JsonValue &value)
     return pairs;
 }
 
-Result<void> checkSettingPairs(const IntegrationOption &option, const SettingPairs &pairs)
+bool hasCredentialPair(const SettingPairs &pairs)
 {
-    constexpr std::size_t mostPairs = 100;
-    if (pairs.size() > mostPairs)
-        return fail(ErrorCode::InvalidInput,
-                    u"%1: expected at most %2, got %3"_s.arg(fromUtf8(option.name)).arg(mostPairs).arg(pairs.size()));
-    for (const auto &[name, text] : pairs) {
-        const QString place = fromUtf8(option.name + '.' + name);
-        if (auto good = option.kind == IntegrationOption::Kind::TemplatePairs ? checkTemplate(place, text) : Result<void>(); !good)
-            return good;
-        const bool isHeader = !name.empty() && std::ranges::all_of(name, [](char c) { return isWord(c) || c == '-' || c == '.'; }) &&
-                              text.find_first_of("\r\n") == std::string::npos;
-        if (option.name == "headers" && !isHeader)
-            return fail(ErrorCode::InvalidInput, place + u": expected a name such as X-Team and a value of one line"_s);
-    }
-    return {};
+    return std::ranges::any_of(pairs, [](const auto &pair) { return isCredentialName(pair.first); });
 }
-
-/// Empty if @p text is that.
-QString expectedOfSetting(const IntegrationOption &option, const std::string &text)
-{
-    using enum IntegrationOption::Kind;
-    if (option.kind == Number && text.find_first_not_of("0123456789") != std::string::npos)
-        return u"a whole number from 0"_s;
-    if (option.kind == Duration && !parseDuration(text))
-        return u"a duration such as 5m"_s;
-    if (option.kind == Switch && lowered(text) != "true" && lowered(text) != "false")
-        return u"true or false"_s;
-    QStringList choices;
-    std::ranges::transform(option.choices, std::back_inserter(choices), fromUtf8);
-    return choices.contains(fromUtf8(text)) ? QString() : choices.join(" or "_L1);
-}
-
-} // namespace
 
 IntegrationSettings::IntegrationSettings(const Integration &integration)
-    : m_type(findIntegrationType(integration.type)), m_document(JsonDocument::parse(integration.settings)), m_secrets(integration.secrets)
-{
-    static const IntegrationType unknown;
-    if (!m_type)
-        m_type = &unknown;
-}
+    : m_type(&integrationTypeOf(integration.type)), m_document(JsonDocument::parse(integration.settings)), m_secrets(integration.secrets),
+      m_origin(integration.origin)
+{}
 
 JsonValue IntegrationSettings::value(std::string_view name) const
 {
-    const JsonValue root = m_document ? m_document->root() : JsonValue();
-    const std::size_t dot = name.find('.');
-    return root[name].exists() || dot == std::string_view::npos ? root[name] : root[name.substr(0, dot)][name.substr(dot + 1)];
+    return settingValueIn(m_document ? m_document->root() : JsonValue(), name);
 }
 
 Secret IntegrationSettings::secret(std::string_view name) const
@@ -133,45 +130,53 @@ qint64 IntegrationSettings::number(std::string_view name) const
 SettingPairs IntegrationSettings::pairs(std::string_view name) const
 {
     const IntegrationOption *option = m_type->option(name);
-    const SettingPairs set = pairsIn(value(name));
+    const SettingPairs set = settingPairsIn(value(name));
     SettingPairs all = pairsInLines(option ? option->standard : "");
     std::erase_if(all, [&](const auto &each) { return std::ranges::count(set, each.first, &SettingPairs::value_type::first) > 0; });
     all.insert(all.end(), set.begin(), set.end());
     return all;
 }
 
-QString IntegrationSettings::withoutSecrets(QString text) const
+bool IntegrationSettings::isOnUnlessSet(std::string_view name, bool wasOn) const
 {
-    constexpr qsizetype shortest = 4; // less would be found in every word
-    for (const auto &[name, hidden] : m_secrets) {
-        const QString whole = QString::fromUtf8(hidden.reveal().trimmed());
-        const QUrl address(name == "url" ? whole : QString());
-        for (const QString &part : {whole, address.path(QUrl::FullyEncoded), address.query(QUrl::FullyEncoded)}) {
-            if (part.size() >= shortest)
-                text.replace(part, "[REDACTED]"_L1);
-        }
-    }
-    return text;
+    return isSet(name) ? isOn(name) : wasOn == (m_origin == IntegrationOrigin::Release2);
 }
 
-Result<void> checkSettingValues(const IntegrationSettings &settings)
+bool IntegrationSettings::hasCredentials() const
 {
-    for (const IntegrationOption &option : settings.type().options) {
-        if (option.isSecret || !settings.isSet(option.name))
-            continue;
-        const std::string text = settings.text(option.name);
-        Result<void> good;
-        if (option.isTemplate())
-            good = checkTemplate(fromUtf8(option.name), settings.value(option.name).string());
-        else if (option.kind == IntegrationOption::Kind::Pairs || option.kind == IntegrationOption::Kind::TemplatePairs)
-            good = checkSettingPairs(option, settings.pairs(option.name));
-        else if (const QString expected = expectedOfSetting(option, text); !expected.isEmpty())
-            good = fail(ErrorCode::InvalidInput,
-                        u"%1: expected %2, got \"%3\""_s.arg(fromUtf8(option.name), expected, fromUtf8(text).left(100)));
-        if (!good)
-            return good;
+    const auto holdsOne = [this](const IntegrationOption &option) {
+        const std::string set = given(option.name);
+        return option.isSecret ? !set.empty() : option.kind == IntegrationOption::Kind::AddressTemplate && withoutUrlCredentials(set) != set;
+    };
+    return !m_secrets.empty() || hasCredentialPair(pairs("headers")) || std::ranges::any_of(m_type->options, holdsOne);
+}
+
+QString IntegrationSettings::withoutSecrets(QString text, const std::string &expandedUrl) const
+{
+    constexpr qsizetype shortest = 4; // less would be found in every word
+    const bool isUrlSecret = m_type->isSecret("url") || m_type->type == "teams"; // its connectors have their key in the path
+    QStringList parts = credentialsInUrl(expandedUrl, isUrlSecret);
+    for (const IntegrationOption &option : m_type->options) {
+        if (option.isSecret)
+            parts << fromUtf8(given(option.name));
+        if (option.isAddress())
+            parts << credentialsInUrl(given(option.name), isUrlSecret && option.name == "url");
+        for (const auto &[name, content] : option.kind == IntegrationOption::Kind::Pairs ? pairs(option.name) : SettingPairs()) {
+            if (isCredentialName(name))
+                parts << fromUtf8(content);
+        }
     }
-    return {};
+    std::sort(parts.begin(), parts.end(), [](const QString &a, const QString &b) { return a.size() > b.size(); });
+    for (const QString &part : std::as_const(parts)) {
+        if (part.size() >= shortest)
+            text.replace(part, fromUtf8(redacted));
+    }
+    return fromUtf8(withoutUrlCredentials(text.toStdString()));
+}
+
+bool hasTemplate(std::string_view text)
+{
+    return text.find("{{") != text.npos;
 }
 
 bool isWebAddress(std::string_view text)

@@ -13,6 +13,7 @@ struct IntegrationOption
         Text,
         Lines,
         Address,
+        AddressTemplate, // expanded at each attempt, since it may hold secrets
         Number,
         Duration,
         Switch,
@@ -33,6 +34,7 @@ struct IntegrationOption
     std::vector<std::string_view> choices;
 
     [[nodiscard]] bool isTemplate() const { return kind == Kind::Template || kind == Kind::LongTemplate; }
+    [[nodiscard]] bool isAddress() const { return kind == Kind::Address || kind == Kind::AddressTemplate; }
 };
 
 /// A kind of integration that contact points may have: how messages reach people.
@@ -46,6 +48,10 @@ struct IntegrationType
 
     /// Null if there is none of that name.
     [[nodiscard]] const IntegrationOption *option(std::string_view optionName) const;
+    /// Whether @p settingName is an object that holds options, such as `hmacConfig`.
+    [[nodiscard]] bool isGroup(std::string_view settingName) const;
+    /// Of a type that is only stored, every setting that is named like a credential is a secret.
+    [[nodiscard]] bool isSecret(std::string_view settingName) const;
 };
 
 inline constexpr std::string_view defaultTitleTemplate = R"({{ template "default.title" . }})";
@@ -55,5 +61,9 @@ inline constexpr std::string_view defaultMessageTemplate = R"({{ template "defau
 [[nodiscard]] const std::vector<IntegrationType> &integrationTypes();
 /// Null if there is no such kind.
 [[nodiscard]] const IntegrationType *findIntegrationType(std::string_view type);
+/// Without options if there is no such kind.
+[[nodiscard]] const IntegrationType &integrationTypeOf(std::string_view type);
+/// Whether the setting says which proxy is used, or how.
+[[nodiscard]] bool isProxySetting(std::string_view name);
 
 } // namespace mdash

@@ -35,6 +35,9 @@ struct LabelMatcher
 [[nodiscard]] Result<std::vector<LabelMatcher>> readMatchers(JsonValue array);
 [[nodiscard]] std::string matchersJson(const std::vector<LabelMatcher> &matchers);
 
+/// How an integration came to be. Some defaults depend on it, so that an upgrade does not change stored ones.
+enum class IntegrationOrigin { Release2, Created, Imported };
+
 /// One entry of a contact point: a webhook, a list of mail addresses.
 struct Integration
 {
@@ -48,6 +51,7 @@ struct Integration
     bool isWithheld = false; // on trial: its messages are decided and not sent
     std::optional<Millis> fallbackAfter; // when another one is told in its place, if it has not accepted a message
     QString fallbackTo; // that contact point; empty: the next integration of its own
+    IntegrationOrigin origin = IntegrationOrigin::Release2;
 };
 
 struct ContactPoint

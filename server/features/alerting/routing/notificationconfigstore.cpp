@@ -1,5 +1,6 @@
 #include "features/alerting/routing/notificationconfigstore.h"
 
+#include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/json.h"
 #include "features/alerting/routing/alertchange.h"
@@ -32,9 +33,10 @@ Integration integrationWithoutSecrets(const StoredIntegration &stored)
     integration.tellsResolved = stored.tellsResolved;
     integration.provenance = stored.provenance;
     integration.isWithheld = stored.isWithheld;
+    integration.origin = stored.origin;
     const auto document = JsonDocument::parse(stored.settings);
     const JsonValue settings = document ? document->root() : JsonValue();
-    integration.repeatsWhenUnsure = settings["delivery"].string() != "at_most_once";
+    integration.repeatsWhenUnsure = lowered(settings["delivery"].string()) != "at_most_once";
     integration.fallbackTo = settings["fallbackTo"].text();
     if (const std::string_view after = settings["fallbackAfter"].string(); !after.empty() || !integration.fallbackTo.isEmpty())
         integration.fallbackAfter = parseDuration(after).value_or(std::chrono::minutes(5));

@@ -16,6 +16,8 @@ void writeIntegration(JsonWriter &json, const StoredIntegration &integration)
     json.endObject().member("tellsResolved", integration.tellsResolved).member("provenance", integration.provenance);
     if (integration.isWithheld)
         json.member("withheld", true);
+    if (integration.origin != IntegrationOrigin::Release2)
+        json.member("origin", integration.origin == IntegrationOrigin::Imported ? "imported" : "created");
     json.endObject();
 }
 
@@ -30,6 +32,8 @@ StoredIntegration readIntegration(const JsonValue &object)
     integration.tellsResolved = object["tellsResolved"].boolean(true);
     integration.provenance = object["provenance"].text();
     integration.isWithheld = object["withheld"].boolean();
+    if (const std::string_view origin = object["origin"].string(); !origin.empty())
+        integration.origin = origin == "imported" ? IntegrationOrigin::Imported : IntegrationOrigin::Created;
     return integration;
 }
 

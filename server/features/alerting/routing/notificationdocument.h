@@ -30,6 +30,7 @@ struct StoredIntegration
     bool tellsResolved = true;
     QString provenance;
     bool isWithheld = false; // on trial: its messages are decided and not sent
+    IntegrationOrigin origin = IntegrationOrigin::Release2;
 
     friend bool operator==(const StoredIntegration &, const StoredIntegration &) = default;
 };

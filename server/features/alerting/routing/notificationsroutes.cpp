@@ -3,6 +3,7 @@
 #include "api/jsonmembers.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/integrationtypes.h"
+#include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "platform/crypto/digest.h"
@@ -20,11 +21,12 @@ constexpr std::string_view policiesPath = "/api/v1/provisioning/policies";
 constexpr std::string_view timingsPath = "/api/v1/provisioning/mute-timings";
 constexpr std::string_view templatesPath = "/api/v1/provisioning/templates";
 
-void writeContactPoint(JsonWriter &json, const QString &pointName, const StoredIntegration &integration)
+void writeContactPoint(JsonWriter &json, const QString &pointName, const StoredIntegration &integration, const QStringList &warnings = {})
 {
     json.beginObject().member("uid", integration.uid).member("name", pointName).member("type", integration.type);
-    json.rawMember("settings", redactedSettings(integration)).member("disableResolveMessage", !integration.tellsResolved);
+    json.rawMember("settings", redactedSettings(integration, SettingsView::Whole)).member("disableResolveMessage", !integration.tellsResolved);
     writeText(json, "provenance", integration.provenance.toStdString());
+    writeIntegrationWarnings(json, warnings);
     json.endObject();
 }
 
@@ -204,8 +206,8 @@ Result<Response> NotificationsRoutes::addContactPoint(const Request &request, co
     return m_notifications.addIntegration(caller, sent->name, sent->draft, provisioningWay(request)).and_then([&](const QString &uid) {
         return m_notifications.document(caller.orgId).map([&](NotificationDocument document) {
             const StoredIntegration *made = document.integration(uid).second;
-            return Response::json(
-                jsonBody([&](JsonWriter &json) { writeContactPoint(json, sent->name, made ? *made : sent->draft.integration); }), 202);
+            const StoredIntegration &shown = made ? *made : sent->draft.integration;
+            return Response::json(jsonBody([&](JsonWriter &json) { writeContactPoint(json, sent->name, shown, integrationWarnings(shown)); }), 202);
         });
     });
 }
@@ -216,8 +218,8 @@ Result<Response> NotificationsRoutes::replaceContactPoint(const Request &request
     if (!sent)
         return tl::unexpected(sent.error());
     sent->draft.integration.uid = request.param("uid");
-    return m_notifications.replaceIntegration(caller, sent->name, sent->draft, provisioningWay(request)).map([] {
-        return Response::json(R"({"message":"contactpoint updated"})", 202);
+    return m_notifications.replaceIntegration(caller, sent->name, sent->draft, provisioningWay(request)).map([&] {
+        return Response::json(acceptedWithWarnings("contactpoint updated", integrationWarnings(sent->draft.integration)), 202);
     });
 }
 

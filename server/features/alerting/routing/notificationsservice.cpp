@@ -139,10 +139,9 @@ Result<void> replaceAsPeople(NotificationDocument &document, NotificationDocumen
     return checkMarked(document, next).map([&] { document = std::move(next); });
 }
 
-/// Whoever may change everything may also send stored secrets elsewhere.
-bool mayMoveSecrets(const Principal &caller)
+IntegrationPermissions integrationPermissionsOf(const Principal &caller)
 {
-    return caller.role >= OrgRole::Admin;
+    return {.isAdministrator = caller.role >= OrgRole::Admin};
 }
 
 } // namespace
@@ -164,7 +163,7 @@ Result<QString> NotificationsService::addIntegration(const Principal &caller, co
     if (draft.integration.uid.isEmpty())
         draft.integration.uid = randomUid();
     draft.integration.provenance = provenanceOf(way);
-    const auto integration = sealSecrets(m_store, caller.orgId, draft).and_then([&] { return completed(draft, nullptr, true); });
+    const auto integration = sealSecrets(m_store, caller.orgId, draft).and_then([&] { return completed(draft, nullptr, integrationPermissionsOf(caller)); });
     if (!integration)
         return tl::unexpected(integration.error());
     return change(
@@ -196,7 +195,7 @@ Result<void> NotificationsService::replaceIntegration(const Principal &caller, c
                 return fail(ErrorCode::NotFound, u"object not found: contact point with uid '%1' not found"_s.arg(uid));
             if (auto allowed = checkProvenance(stored->provenance, way, nameOfPoint(point->name)); !allowed)
                 return allowed;
-            const auto wanted = completed(draft, stored, mayMoveSecrets(caller));
+            const auto wanted = completed(draft, stored, integrationPermissionsOf(caller));
             if (!wanted)
                 return tl::unexpected(wanted.error());
             if (point->name != pointName && point->integrations.size() == 1 && !document.contactPoint(pointName)) {
@@ -323,7 +322,7 @@ Result<void> NotificationsService::replaceAll(const Principal &caller, const Not
             StoredContactPoint &point = next.contactPoints.emplace_back(StoredContactPoint{name, {}});
             for (const IntegrationDraft &draft : integrations) {
                 const StoredIntegration *stored = document.integration(draft.integration.uid).second;
-                auto integration = completed(draft, stored, mayMoveSecrets(caller));
+                auto integration = completed(draft, stored, integrationPermissionsOf(caller));
                 if (!integration)
                     return tl::unexpected(integration.error());
                 point.integrations.push_back(*std::move(integration));

@@ -25,8 +25,9 @@ constexpr std::string_view builtInTexts = R"go(
 {{ define "__text_pairs" }}{{ range $name, $text := . }} - {{ $name }} = {{ $text }}
 {{ end }}{{ end }}
 
-{{ define "__text_alert_list" }}{{ range . }}{{ with .ValueString }}Value: {{ . }}
-{{ end }}Labels:
+{{ define "__text_alert_list" }}{{ range . }}{{ if index .Values "prometheus_math" }}Value: {{ .Values.query }}
+{{ else }}{{ with .ValueString }}Value: {{ . }}
+{{ end }}{{ end }}Labels:
 {{ template "__text_pairs" .Labels }}{{ with .Annotations }}Annotations:
 {{ template "__text_pairs" . }}{{ end }}{{ with .GeneratorURL }}Source: {{ . }}
 {{ end }}{{ if eq .Status "firing" }}Silence: {{ .SilenceURL }}

@@ -45,6 +45,7 @@ const integrationDecoder = editable(
     disableResolveMessage: boolean,
     secureFields: record(boolean),
     secureSettings: record(string),
+    warnings: array(string),
     provenance: string,
   },
 )

@@ -1,4 +1,5 @@
 #include "alertrows.h"
+#include "platform/crypto/digest.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace mdash;
@@ -80,6 +81,31 @@ private Q_SLOTS:
         rows.fire("x");
         deliver();
         QCOMPARE(rows.states().size(), 3);
+    }
+
+    void incidents_keepTheKeyThatOpenedThem()
+    {
+        TEST_DATABASE(database);
+        AlertRows rows(database);
+        GroupFlusher flusher(database, rows.node(u"a/1"_s));
+        const auto nextKey = [&] {
+            rows.letTimePass();
+            const auto payload = JsonDocument::parse((*flusher.flush(rows.groupId))->messages.at(0).payload);
+            static_cast<void>(database->execute(u"UPDATE alert_outbox SET state = 'sent'"_s));
+            return std::string(payload->root()["incidentKey"].string());
+        };
+        rows.setReceiver("http://127.0.0.1:9", "pagerduty");
+        rows.fire("x");
+        QCOMPARE(nextKey(), rows.groupId);
+        QVERIFY(database->execute(u"UPDATE alert_outbox SET payload = '{}'"_s)); // release 2 stored no key
+
+        auto imported = std::make_shared<NotificationConfig>(*rows.config);
+        imported->contactPoints[0].integrations[0].origin = IntegrationOrigin::Imported;
+        rows.config = imported;
+        rows.resolve("x");
+        QCOMPARE(nextKey(), rows.groupId);
+        rows.fire("x");
+        QCOMPARE(nextKey(), sha256Hex(R"({}:{alertname="Down"})"_ba).toStdString());
     }
 
     void silences_areReadWithTheGroup()

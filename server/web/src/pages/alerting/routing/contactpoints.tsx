@@ -170,6 +170,7 @@ type LineProps = {
 
 function IntegrationLine({ name, integration, notifier, last }: LineProps): JSX.Element {
   const { addresses, recipient, chatid, fallbackAfter, fallbackTo } = integration.settings
+  const warnings = notifier?.deliverable === false ? [] : integration.warnings
   const at = Date.parse(last?.lastNotifyAttempt ?? '')
   return (
     <li>
@@ -190,6 +191,11 @@ function IntegrationLine({ name, integration, notifier, last }: LineProps): JSX.
         {at > 0 && <StateWord {...attemptOutcome({ outcome: last?.lastNotifyAttemptError ? 'failed' : 'delivered' })} />}
         <span class="soft">{readable(last?.lastNotifyAttemptError ?? '')}</span>
       </p>
+      {warnings?.map((warning) => (
+        <p key={warning} class="caption">
+          <StateWord state="warning" word={readable(warning)} />
+        </p>
+      ))}
       {fallbackAfter ? (
         <p class="caption soft">
           {fallbackTo

@@ -7,3 +7,9 @@ it('shows and changes a setting where it is stored', () => {
   expect(withSettingAt(stored, 'payload.template', 'b')).toEqual({ ...stored, payload: { template: 'b', vars: {} } })
   expect(withSettingAt(stored, 'hmacConfig.header', 'Y')).toEqual({ ...stored, 'hmacConfig.header': 'Y' })
 })
+
+it('follows objects of any depth', () => {
+  const stored = { http_config: { oauth2: { client_id: 'a', scopes: ['b'] } } }
+  expect(settingAt(stored, 'http_config.oauth2.client_id')).toBe('a')
+  expect(withSettingAt(stored, 'http_config.oauth2.client_id', 'c')).toEqual({ http_config: { oauth2: { client_id: 'c', scopes: ['b'] } } })
+})

@@ -1,18 +1,19 @@
-// The node names a setting such as `hmacConfig.header`; other tools store it within an object `hmacConfig`, and both count.
+// The node names a setting such as `http_config.oauth2.client_id`; other tools store it within nested objects, and both count.
 type Settings = Record<string, unknown>
 
 function nested(settings: Settings, name: string): { outer: string; inner: string; object: Settings } | undefined {
-  const [outer, inner] = name.split('.')
+  const [outer, ...rest] = name.split('.')
+  const inner = rest.join('.')
   const object = outer && !(name in settings) ? settings[outer] : undefined
   return outer && inner && object && typeof object === 'object' ? { outer, inner, object: { ...object } } : undefined
 }
 
 export function settingAt(settings: Settings, name: string): unknown {
   const place = nested(settings, name)
-  return place ? place.object[place.inner] : settings[name]
+  return place ? settingAt(place.object, place.inner) : settings[name]
 }
 
 export function withSettingAt(settings: Settings, name: string, value: unknown): Settings {
   const place = nested(settings, name)
-  return place ? { ...settings, [place.outer]: { ...place.object, [place.inner]: value } } : { ...settings, [name]: value }
+  return place ? { ...settings, [place.outer]: withSettingAt(place.object, place.inner, value) } : { ...settings, [name]: value }
 }

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "base/json.h"
+#include "features/alerting/routing/notificationdocument.h"
+
+#include <QStringList>
+
+#include <set>
+
+namespace mdash {
+
+struct Principal;
+
+/// How much of an integration's settings is shown. Secrets never are.
+enum class SettingsView {
+    Whole,
+    Editor, // without the credentials of a proxy; as Reader if the integration is provisioned
+    Export, // without credentials in URLs and headers
+    Reader, // also without unknown settings
+};
+[[nodiscard]] SettingsView settingsViewOf(const Principal &caller);
+
+/// Of the encrypted secrets, and of those that an earlier release stored as unknown settings.
+[[nodiscard]] std::set<std::string> secretNamesOf(const StoredIntegration &integration);
+/// JSON without the secrets.
+[[nodiscard]] std::string shownSettings(const StoredIntegration &integration, SettingsView view);
+/// The same with `[REDACTED]` for each secret.
+[[nodiscard]] std::string redactedSettings(const StoredIntegration &integration, SettingsView view);
+
+/// What is stored but has no effect: the type, or else unknown settings.
+[[nodiscard]] QStringList integrationWarnings(const StoredIntegration &integration);
+/// The field `warnings` of an open object, unless there are none.
+void writeIntegrationWarnings(JsonWriter &json, const QStringList &warnings);
+/// `{"message": …, "warnings": […]}`
+[[nodiscard]] std::string acceptedWithWarnings(std::string_view message, const QStringList &warnings);
+
+} // namespace mdash

@@ -1,0 +1,90 @@
+"""Imported receivers get what Debian's Alertmanager sends for the same file and the same alerts."""
+import datetime
+import json
+
+import pytest
+import requests
+from httpmock import HttpMock
+from ports import accepts, free_port, wait_until
+from processes import Process
+
+LEDGER = "/api/alerting/notifications"
+LABELS = [{"alertname": "Disk", "team": "db", "site": 'Köln "2"', "env": "prod", **more} for more in (
+    {"instance": "b", "job": "node"}, {"instance": "a", "job": "node"}, {"instance": "c", "job": "api"}, {"instance": "a"},
+    {"mount": "/", "disk": "1"}, {"mount": "/var"}, {"disk": "2"})] + [{"alertname": "Other"}]
+GROUPS = 2
+
+
+def configuration(url):
+    nested = {"matchers": ['site=~"K.*"', 'env!="a\\"b"'], "group_by": ["site", "alertname"], "receiver": "db.team"}
+    integrations = {"webhook_configs": [{"url": f"{url}/all"}, {"url": f"{url}/few", "max_alerts": 2}],
+                    "pagerduty_configs": [{"routing_key": "k", "url": f"{url}/pagerduty"}],
+                    "opsgenie_configs": [{"api_key": "k", "api_url": f"{url}/opsgenie/"}],
+                    "victorops_configs": [{"api_key": "k", "routing_key": "r", "api_url": f"{url}/victorops/"}]}
+    return json.dumps({"route": {"receiver": "rest", "group_wait": "1s", "group_interval": "1s",
+                                 "routes": [{"match": {"env": "prod"}, "match_re": {"team": "db|web"}, "routes": [nested]}]},
+                       "receivers": [{"name": name, **integrations} for name in ("rest", "db.team")]})
+
+
+def alerts(starts, ends=None):
+    return [{"labels": labels, "annotations": {"summary": "full", "place": str(place)}, "generatorURL": "http://127.0.0.1:9/graph",
+             "startsAt": starts, **({"endsAt": ends} if ends else {})} for place, labels in enumerate(LABELS)]
+
+
+def moment(minutes_ago):
+    return (datetime.datetime.now(datetime.UTC) - datetime.timedelta(minutes=minutes_ago)).strftime("%Y-%m-%dT%H:%M:%SZ")
+
+
+def bodies(mock, path):
+    return [json.loads(each.body) for each in mock.requests if each.target.startswith(path)]
+
+
+@pytest.fixture(scope="module")
+def sent(node, tmp_path_factory):
+    """Mocks that got the notifications of: Alertmanager, an import, and an import in shadow mode that was promoted before the alerts ended."""
+    folder, port, starts = tmp_path_factory.mktemp("alertmanager"), free_port(), moment(5)
+    root = node.api()("GET", "/api/frontend/settings").json()["appUrl"]
+
+    def post(org, path, body=None):
+        answer = node.api()("POST", path, json=body, headers={"X-Grafana-Org-Id": str(org)})
+        assert answer.ok, answer.text
+
+    def withheld():
+        return node.api()("GET", f"{LEDGER}?state=withheld", headers={"X-Grafana-Org-Id": str(shadow)}).json()["notifications"]
+
+    with HttpMock() as theirs, HttpMock() as ours, HttpMock() as promoted:
+        (folder / "alertmanager.yml").write_text(configuration(theirs.url))
+        manager = Process(["prometheus-alertmanager", "--config.file=alertmanager.yml", f"--web.listen-address=127.0.0.1:{port}",
+                           f"--web.external-url={root}", "--storage.path=data", "--cluster.listen-address="], folder / "log", folder).start()
+        try:
+            shadow = node.api()("POST", "/api/orgs", json={"name": "shadow"}).json()["orgId"]
+            for org, path, mock in (1, "/api/alerting/import", ours), (shadow, "/api/alerting/trial", promoted):
+                post(org, path, {"files": [{"name": "alertmanager.yml", "content": configuration(mock.url)}]})
+                post(org, "/api/alertmanager/grafana/api/v2/alerts", alerts(starts))
+            wait_until(lambda: accepts(port), 20, "Alertmanager listens")
+            assert requests.post(f"http://127.0.0.1:{port}/api/v2/alerts", json=alerts(starts), timeout=10).ok
+            wait_until(lambda: min(len(theirs.requests), len(ours.requests), len(withheld())) == 5 * GROUPS, 30, "all have fired", 0.2)
+        finally:
+            manager.kill()
+        post(shadow, "/api/alerting/trial/promote")
+        post(shadow, "/api/alertmanager/grafana/api/v2/alerts", alerts(starts, moment(1)))
+        wait_until(lambda: len(promoted.requests) == 5 * GROUPS, 30, "all have resolved")
+    return theirs, ours, promoted
+
+
+@pytest.mark.parametrize("path", ["/all", "/few"])
+def test_a_webhook_gets_the_body_of_alertmanager(sent, path):
+    theirs, ours = ({body["groupKey"]: body for body in bodies(mock, path)} for mock in sent[:2])
+    assert len(theirs) == GROUPS and ours.keys() == theirs.keys()
+    for key, expected in theirs.items():  # ours has Grafana's fields besides
+        body = ours[key] | {"alerts": [{field: alert[field] for field in expected["alerts"][0]} for alert in ours[key]["alerts"]]}
+        assert {field: body[field] for field in expected} == expected
+
+
+@pytest.mark.parametrize("path, field", [("/pagerduty", "dedup_key"), ("/opsgenie", "alias"), ("/victorops", "entity_id")])
+def test_incidents_have_the_keys_of_alertmanager_and_are_closed_after_a_promotion(sent, path, field):
+    theirs, ours, promoted = sent
+    opened = {body[field] for body in bodies(theirs, path)}
+    assert len(opened) == GROUPS and {body[field] for body in bodies(ours, path)} == opened
+    closing = [each.target + each.body for each in promoted.requests if each.target.startswith(path)]
+    assert all(any(key in request for request in closing) for key in opened)
