@@ -20,8 +20,8 @@ void AlertmanagerConfigRoutes::declare(Router &router)
 
 Result<Response> AlertmanagerConfigRoutes::get(const Request &, const Principal &caller)
 {
-    return m_notifications.document(caller.orgId).map([](const NotificationDocument &document) {
-        return Response::json(jsonBody([&](JsonWriter &json) { writeAlertmanagerConfig(json, document); }));
+    return m_notifications.document(caller.orgId).map([&](const NotificationDocument &document) {
+        return Response::json(jsonBody([&](JsonWriter &json) { writeAlertmanagerConfig(json, document, settingsViewOf(caller)); }));
     });
 }
 
@@ -32,6 +32,10 @@ Result<Response> AlertmanagerConfigRoutes::replace(const Request &request, const
         .and_then([&](AlertmanagerConfig config) {
             if (!request.queryBoolean("checkVersion")) // backups are posted as they were read
                 config.knownVersion.reset();
+            for (const auto &[name, drafts] : config.contactPoints) {
+                for (const IntegrationDraft &draft : drafts)
+                    config.warnings += integrationWarnings(draft.integration);
+            }
             return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion).map([&] {
                 return Response::json(savedMessageJson("configuration created", config.warnings), 202);
             });
@@ -55,7 +59,7 @@ Result<Response> AlertmanagerConfigRoutes::history(const Request &request, const
         json.beginArray();
         for (const ConfigHistoryStore::Entry &each : *entries) {
             json.beginObject().member("id", each.document.version).member("last_applied", formatTimestamp(each.updatedAt));
-            writeAlertmanagerMembers(json.member("updatedBy", each.updatedBy), each.document);
+            writeAlertmanagerMembers(json.member("updatedBy", each.updatedBy), each.document, settingsViewOf(caller));
             json.endObject();
         }
         json.endArray();
