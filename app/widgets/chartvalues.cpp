@@ -1,5 +1,7 @@
 #include "widgets/chartvalues.h"
 
+#include "base/csvtext.h"
+
 #include "frames/valueformat.h"
 #include "models/texts.h"
 
@@ -17,13 +19,6 @@ namespace {
 auto firstPointFrom(const std::vector<QPointF> &points, double time)
 {
     return std::ranges::lower_bound(points, time, {}, &QPointF::x);
-}
-
-QString csvHeading(QString name)
-{
-    if (!name.isEmpty() && u"=+-@\t\r"_s.contains(name.front()))
-        name.prepend(u'\'');
-    return u'"' + name.replace(u'"', u"\"\""_s) + u'"';
 }
 
 } // namespace
@@ -96,7 +91,7 @@ QByteArray chartCsv(const ChartContent &content)
 {
     QString text = u"time"_s;
     for (const ChartLine &line : content.lines)
-        text += u',' + csvHeading(line.name);
+        text += u',' + csvCell(line.name);
     for (const auto &[time, values] : chartRows(content)) {
         text += u"\r\n"_s + QDateTime::fromMSecsSinceEpoch(time, Qt::UTC).toString(Qt::ISODateWithMs);
         for (const double value : values)

@@ -1,5 +1,7 @@
 #include "base/json.h"
 
+#include "base/jsonsyntax.h"
+
 #include <charconv>
 #include <cmath>
 
@@ -132,8 +134,10 @@ Result<JsonDocument> JsonDocument::parse(std::string_view text, const JsonLimits
         if (!error)
             error = parser->parse(repaired.data(), repaired.size()).get(root);
     }
-    if (error)
-        return fail(ErrorCode::InvalidInput, u"not valid JSON: %1"_s.arg(QLatin1StringView(simdjson::error_message(error))));
+    if (error) {
+        const QString mistake = firstJsonMistake(text, limits.depth).value_or(QString::fromLatin1(simdjson::error_message(error)));
+        return fail(ErrorCode::InvalidInput, u"not valid JSON: %1"_s.arg(mistake));
+    }
     return JsonDocument(std::move(parser), root);
 }
 

@@ -1,18 +1,12 @@
 #include "pages/access/csvtable.h"
 
+#include "base/csvtext.h"
 #include "pages/access/accesstexts.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 namespace {
-
-bool needsApostrophe(QStringView cell)
-{
-    while (cell.startsWith(u'\''))
-        cell = cell.sliced(1);
-    return !cell.isEmpty() && QStringView(u"=+-@\t\r").contains(cell.front());
-}
 
 /// Takes a cell and what ends it from @p text; @p ending is a null character at the end of the text. Nothing if its quote stays open.
 std::optional<QString> takeCsvCell(QStringView &text, QChar separator, QChar &ending)
@@ -48,8 +42,7 @@ Result<std::vector<CsvLine>> csvLinesOf(QStringView text, QChar separator)
             if (!cell)
                 return fail(ErrorCode::InvalidInput, AccessTexts::tr("Line %1: a quotation mark is never closed.").arg(number));
             number += static_cast<int>(cell->count(u'\n'));
-            const QString bare = cell->trimmed();
-            line.cells.append(bare.startsWith(u'\'') && needsApostrophe(bare) ? bare.sliced(1) : bare);
+            line.cells.append(withFormulasAgain(cell->trimmed()));
         }
         if (!line.cells.join(QString()).isEmpty())
             lines.push_back(std::move(line));
@@ -60,11 +53,8 @@ Result<std::vector<CsvLine>> csvLinesOf(QStringView text, QChar separator)
 QString csvLineText(const QStringList &cells)
 {
     QStringList quoted;
-    for (QString cell : cells) {
-        if (needsApostrophe(cell))
-            cell.prepend(u'\'');
-        quoted.append(u'"' + cell.replace(u'"', u"\"\""_s) + u'"');
-    }
+    for (const QString &cell : cells)
+        quoted.append(csvCell(cell));
     return quoted.join(u',') + u"\r\n"_s;
 }
 

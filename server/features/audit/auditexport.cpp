@@ -1,6 +1,7 @@
 #include "features/audit/auditexport.h"
 
 #include "api/describedjson.h"
+#include "base/csvtext.h"
 #include "base/timeformat.h"
 #include "platform/work/bodystream.h"
 #include "platform/work/workers.h"
@@ -13,14 +14,6 @@ namespace {
 constexpr qint64 auditExportPage = 500;
 constexpr std::string_view auditCsvHead =
     "\xEF\xBB\xBFid,time,actor,actorKind,userId,orgId,node,address,action,kind,object,result,status,message,reason,traceId,before,after\r\n";
-
-/// An apostrophe keeps spreadsheets from taking the text for a formula.
-QString auditCsvCell(QString text)
-{
-    if (!text.isEmpty() && u"=+-@\t\r"_s.contains(text.front()))
-        text.prepend(u'\'');
-    return u'"' + text.replace(u'"', u"\"\""_s) + u'"';
-}
 
 std::string auditCsvLine(const AuditEvent &event)
 {
@@ -43,7 +36,7 @@ std::string auditCsvLine(const AuditEvent &event)
                       event.traceId,
                       state(event.before),
                       state(event.after)};
-    std::ranges::transform(cells, cells.begin(), auditCsvCell);
+    std::ranges::transform(cells, cells.begin(), csvCell);
     return cells.join(u',').toStdString() + "\r\n";
 }
 

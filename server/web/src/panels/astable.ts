@@ -49,8 +49,8 @@ export function asTable(view: PanelView, zone: string): TableBody | null {
 }
 
 const quoted = (value: string) => (/[",;\t\r\n]/.test(value) ? `"${value.replace(/"/g, '""')}"` : value)
-/** A text that a spreadsheet would take for a formula is told to be text. In many languages it also begins a cell behind a semicolon. */
-const harmless = (value: string) => (/^-\d+(?:\.\d+)?$/.test(value) ? value : value.replace(/^(?=\s*[=+@-]|[\t\r])|;(?="*[=+@-])/g, "$&'"))
+/** An apostrophe wherever a spreadsheet would start a formula, as in shared/base/csvtext.cpp. */
+export const harmless = (value: string): string => (/^-\d+(?:\.\d+)?$/.test(value) ? value : value.replace(/(^|[;\t\r\n])(?='*[ "]*[=+@-])/g, "$1'"))
 
 /** RFC 4180, UTF-8: plain numbers where there are numbers, ISO times. */
 export function csvOf(table: TableBody): string {

@@ -1,0 +1,10 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { harmless } from './astable'
+
+const vectors = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../tests/vectors/formulas.json'), 'utf8')) as [string, string][]
+
+test.each(vectors)('%j starts no formula in CSV, as on the server', (text, guarded) => {
+  expect(harmless(text)).toBe(guarded)
+})
