@@ -4,6 +4,7 @@ set(parsers
     features/alerting/routing/labelmatcher.cpp features/alerting/routing/matchertext.cpp
     features/live/linemetrics.cpp features/yaml/references.cpp features/yaml/yamlvalue.cpp
     features/queries/csvrow.cpp features/queries/expressions/mathparser.cpp features/queries/testdata/csvframe.cpp
+    features/queries/testdata/csvtable.cpp
     features/queries/answerlimits.cpp features/queries/querymodel.cpp features/queries/sql/sqlmacros.cpp
     features/queries/sql/sqlrows.cpp features/queries/sql/sqlstatements.cpp
     features/selfmetrics/selfquery.cpp features/selfmetrics/selfqueryfunctions.cpp

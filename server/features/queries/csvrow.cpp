@@ -2,7 +2,7 @@
 
 namespace mdash {
 
-std::vector<std::string> takeCsvRow(std::string_view &text)
+std::vector<std::string> takeCsvRow(std::string_view &text, char separator)
 {
     std::vector<std::string> row(1);
     bool isQuoted = false;
@@ -14,12 +14,12 @@ std::vector<std::string> takeCsvRow(std::string_view &text)
             ++i;
         } else if (c == '"') {
             isQuoted = !isQuoted;
-        } else if (c == ',' && !isQuoted) {
+        } else if (c == separator && !isQuoted) {
             row.emplace_back();
-        } else if (c == '\n' && !isQuoted) {
-            ++i;
+        } else if ((c == '\n' || c == '\r') && !isQuoted) {
+            i += text.substr(i).starts_with("\r\n") ? 2 : 1;
             break;
-        } else if (c != '\r' || isQuoted) {
+        } else {
             row.back() += c;
         }
     }

@@ -126,6 +126,25 @@ private Q_SLOTS:
         QVERIFY(frameFromCsv("a,b\n1\n")->fields[1].values.isNull(0));
     }
 
+    void csvIsReadAsSpreadsheetsSaveIt()
+    {
+        const auto plain = frameFromCsv("time,value,ok\n2024-05-31T14:30:00Z,1.5,true\n2024-06-01,2,false\n");
+        for (const char *saved : {"time;value;ok\r\n31.05.2024 14:30;1,5;TRUE\r\n01.06.2024;2;FALSE\r\n",
+                                  "\xEF\xBB\xBFtime\tvalue\tok\n2024/05/31 14:30:00\t1.5\ttrue\n2024/06/01\t2\tfalse",
+                                  "\rtime,value,ok\r5/31/2024 2:30 PM,1.5,true\r6/1/2024,2,false\r",
+                                  "sep=|\ntime|value|ok\n31/05/2024 14:30|1.5|true\n01/06/2024|2|false\n"})
+            QVERIFY2(frameFromCsv(saved).value_or(Frame()) == *plain, saved);
+        QCOMPARE(frameFromCsv("a;b,c\n1,2\n")->fields[0].name, "a;b");
+    }
+
+    void csvThatMayBeMeantOtherwiseIsRefusedOrGetsANotice()
+    {
+        QVERIFY(frameFromCsv("Sales,,\nday,a,b\n1,2,3\n").error().detail.contains(u"title"));
+        QVERIFY(frameFromCsv("a,b\n\"1,2\n").error().detail.contains(u"never closed"));
+        for (const char *text : {"Sales\nday;a\n1;2\n", "date,a\n5/1/2024,1\n", "Time,a\n01-May-24,1\n"})
+            QVERIFY2(frameFromCsv(text)->meta.notices.size() == 1, text);
+    }
+
     void scenarios_data()
     {
         QTest::addColumn<QByteArray>("scenario");

@@ -3,6 +3,7 @@
 #include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/queries/csvrow.h"
+#include "features/queries/testdata/csvtable.h"
 
 #include <QDateTime>
 
@@ -15,7 +16,6 @@ namespace mdash {
 namespace {
 
 using Row = std::vector<std::string>;
-constexpr std::size_t mostCsvRows = 100'000;
 
 bool isMissing(const std::string &cell)
 {
@@ -61,7 +61,7 @@ FieldType typeOf(const std::string &heading, const std::vector<Row> &rows, std::
         const std::string &cell = row[column];
         hasValue = true;
         isNumber = isNumber && asNumber(cell);
-        isBoolean = isBoolean && (cell == "true" || cell == "false");
+        isBoolean = isBoolean && (lowered(cell) == "true" || lowered(cell) == "false");
         isTime = isTime && asTime(cell);
     }
     if (!hasValue)
@@ -85,7 +85,7 @@ Column columnOf(const std::string &heading, const std::vector<Row> &rows, std::s
         switch (values.type()) {
         case FieldType::Time: values.append(*asMillis(cell)); break;
         case FieldType::Number: values.append(asNumber(cell).value_or(0)); break;
-        case FieldType::Boolean: values.append(cell == "true"); break;
+        case FieldType::Boolean: values.append(lowered(cell) == "true"); break;
         case FieldType::String: values.append(cell); break;
         }
     }
@@ -96,29 +96,16 @@ Column columnOf(const std::string &heading, const std::vector<Row> &rows, std::s
 
 Result<Frame> frameFromCsv(std::string_view text)
 {
-    Frame frame;
-    if (text.find_first_not_of(" \t\r\n") == std::string_view::npos)
+    return readCsvTable(text).map([](CsvTable table) {
+        Frame frame;
+        for (std::size_t column = 0; column < table.header.size(); ++column) {
+            const std::string &name = table.header[column];
+            frame.fields.push_back({.name = name, .labels = {}, .values = columnOf(name, table.rows, column), .config = {}});
+        }
+        for (const QString &warning : table.warnings)
+            frame.meta.notices.push_back({.severity = "warning", .text = warning.toStdString()});
         return frame;
-    const Row header = takeCsvRow(text);
-    std::vector<Row> rows;
-    while (!text.empty()) {
-        Row row = takeCsvRow(text);
-        for (std::string &cell : row)
-            cell = std::string(trimmed(cell));
-        if (row.size() == 1 && row.front().empty())
-            continue;
-        if (row.size() > header.size())
-            return fail(ErrorCode::InvalidInput, u"CSV row %1 has %2 cells: expected at most %3, as the first row has"_s
-                                                     .arg(rows.size() + 2)
-                                                     .arg(row.size())
-                                                     .arg(header.size()));
-        rows.push_back(std::move(row));
-        if (rows.size() > mostCsvRows)
-            return fail(ErrorCode::TooLarge, u"The CSV text has more than %1 rows"_s.arg(mostCsvRows));
-    }
-    for (std::size_t column = 0; column < header.size(); ++column)
-        frame.fields.push_back({.name = std::string(trimmed(header[column])), .labels = {}, .values = columnOf(header[column], rows, column), .config = {}});
-    return frame;
+    });
 }
 
 Column columnFromCsv(std::string_view line)

@@ -8,8 +8,7 @@
 namespace mdash {
 
 /// A frame from CSV text: the first row names the columns, and what all cells of a column are decides its type (number,
-/// true/false, ISO time, else text). Empty cells and `null` are missing. Quotes as in RFC 4180.
-/// Fails with InvalidInput at a row with more cells than the first, with TooLarge above 100,000 rows.
+/// true/false, ISO time, else text). Empty cells and `null` are missing. The text is read, and refused, as by readCsvTable().
 [[nodiscard]] Result<Frame> frameFromCsv(std::string_view text);
 
 /// The cells of one line as a column, typed as there.
