@@ -131,6 +131,30 @@ def test_pushed_measurements_become_frames_whose_schema_is_told_once(node):
     assert wrong.status_code == 400 and "line 1" in wrong.json()["message"]
 
 
+def test_measurements_are_pushed_over_a_websocket(node):
+    def agent(role):
+        key = node.api()("POST", "/api/auth/keys", json={"name": f"agent-{role}", "role": role}).json()["key"]
+        return LiveSocket(node.url, {"Authorization": f"Bearer {key}"}, path="/api/live/push/mill?gf_live_frame_format=wide")
+
+    with pytest.raises(Refused, match="403"):
+        agent("Editor")
+    with LiveSocket.of_person(admin(node)).connect() as link, agent("Admin") as pusher:
+        link.ask("subscribe", channel="1/stream/mill/wind")
+        pusher.send_frame(TEXT, b"wind speed=")
+        assert "line 1" in pusher.wait_for(lambda message: True)["message"]
+        pusher.send_frame(2, b"wind speed=7 1700000000000000000")  # binary, as Telegraf sends it
+        assert link.publication()["data"]["data"]["values"] == [[1700000000000], [7]]
+
+
+def test_testdata_streams_a_random_walk(node):
+    with LiveSocket.of_person(member(node, "vera")).connect() as link:
+        schema = link.ask("subscribe", channel="1/plugin/testdata/random-2s-stream")["subscribe"]["data"]["schema"]
+        assert [field["name"] for field in schema["fields"]] == ["Time", "Value", "Min", "Max"]
+        [at], [value], [low], [high] = link.publication(10)["data"]["data"]["values"]
+        assert low < value < high and abs(at / 1000 - time.time()) < 60
+        assert "error" in link.ask("publish", channel="1/plugin/testdata/random-2s-stream", data={})
+
+
 def test_queries_are_answered_as_over_http(node):
     data = {"queries": [{"refId": "A", "datasource": {"uid": "__expr__"}, "type": "math", "expression": "6 * 7"}], "from": "now-1h", "to": "now"}
     with LiveSocket.of_person(member(node, "vera")).connect() as link:

@@ -13,6 +13,7 @@ QString whoMay(const Access &access)
     switch (access.kind) {
     case Access::Kind::Public: return u"everybody"_s;
     case Access::Kind::SignedIn: return u"signed in"_s;
+    case Access::Kind::Member: return u"members"_s;
     case Access::Kind::User: return u"a person"_s;
     case Access::Kind::ServerAdmin: return u"server administrators"_s;
     case Access::Kind::Action: break;

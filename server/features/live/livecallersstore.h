@@ -21,7 +21,7 @@ struct LiveCallers
         [[nodiscard]] bool fits(OrgId orgId, OrgRole role, bool wasServerAdmin) const
         {
             const auto found = roles.find(orgId);
-            return wasServerAdmin == isServerAdmin && role == (found == roles.end() ? OrgRole::None : found->second);
+            return wasServerAdmin == isServerAdmin && (found == roles.end() ? isServerAdmin && role == OrgRole::None : role == found->second);
         }
     };
     std::set<SessionId> sessions;

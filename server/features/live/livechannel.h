@@ -32,6 +32,11 @@ struct LiveChannel
     [[nodiscard]] bool isBroadcast() const { return address.starts_with("grafana/broadcast/"); }
     /// Data frames that programs push.
     [[nodiscard]] bool isStream() const { return address.starts_with("stream/"); }
+    /// See RandomStream. The plugin has had two ids.
+    [[nodiscard]] bool isRandomStream() const
+    {
+        return address == "plugin/testdata/random-2s-stream" || address == "plugin/grafana-testdata-datasource/random-2s-stream";
+    }
 
     friend bool operator==(const LiveChannel &, const LiveChannel &) = default;
 };

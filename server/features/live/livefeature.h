@@ -58,7 +58,7 @@ struct LiveWorker
           service(needs.get<LiveNode>().hub, needs.get<LiveNode>().presence, needs.get<DashboardsWorker>().service,
                   needs.get<ContentWorker>().dashboards, needs.get<PeopleWorker>().users, callers, needs.get<SessionsNode>().lifetimes,
                   {needs.get<QueriesWorker>().service, needs.get<PermissionsWorker>().authorizer(), worker.node.clock}),
-          routes(needs.get<LiveNode>().hub, service, worker.node.clock)
+          routes(needs.get<LiveNode>().hub, service)
     {}
     void declare(Router &router) { routes.declare(router); }
 

@@ -94,7 +94,8 @@ Result<void> LiveHub::subscribe(LiveClient &client, qint64 id, const LiveChannel
         return fail(ErrorCode::Conflict, u"already subscribed"_s);
     if (member->second.channels.size() >= mostSubscriptions)
         return fail(ErrorCode::TooManyRequests, u"too many subscriptions"_s);
-    client.send(liveSubscribed(id, position, m_last.find(name)));
+    client.send(liveSubscribed(id, position, channel.isRandomStream() ? std::string(RandomStream::schemaJson()) : m_last.find(name)));
+    m_channels[name].isRandomStream = channel.isRandomStream();
     member->second.channels.insert(name);
     m_channels[name].subscribers.push_back({&client, position ? position->offset : 0});
     return {};
@@ -253,7 +254,13 @@ void LiveHub::tick()
     static const auto ping = std::make_shared<const std::string>("{}");
     const std::lock_guard lock(m_mutex);
     ++m_ticks;
+    for (auto &[name, audience] : m_channels) {
+        if (audience.isRandomStream && m_ticks % RandomStream::intervalSeconds == 0)
+            send(audience, livePublication(name, m_randomStream.nextJson(m_clock.now())));
+    }
     for (const auto &[key, member] : m_members) {
+        if (member.client->isPushing())
+            continue; // does not speak the protocol
         const qint64 age = m_ticks - member.since;
         if (!member.client->isIntroduced() && age > longestSilence)
             member.client->close(LiveEnd::stale, "expected connect");

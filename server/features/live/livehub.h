@@ -3,6 +3,7 @@
 #include "features/live/lastmessages.h"
 #include "features/live/livechannel.h"
 #include "features/live/liveprotocol.h"
+#include "features/live/randomstream.h"
 
 #include <functional>
 #include <memory>
@@ -41,6 +42,7 @@ public:
     bool run(Task task) const { return m_desk(std::move(task)); }
 
     [[nodiscard]] const LiveOptions &options() const { return m_options; }
+    [[nodiscard]] TimePoint now() const { return m_clock.now(); }
     [[nodiscard]] int clientCount() const;
     [[nodiscard]] std::vector<std::shared_ptr<LiveClient>> clients() const;
     /// Sends him to another node if this one has as many as it may have. A refused upgrade would be an error in his browser's console.
@@ -73,7 +75,7 @@ public:
     [[nodiscard]] qint64 lowestOffset(const std::string &channel) const;
     [[nodiscard]] std::vector<LastMessages::Entry> streams(OrgId orgId) const;
 
-    /// Each second: pings those whose time has come, and ends those who opened a socket and say nothing.
+    /// Each second: feeds the random stream, pings those whose time has come, and ends those who opened a socket and say nothing.
     void tick();
     /// Sends a fifth of the clients to other nodes, and tells them to come there at different times; call each second.
     void moveSome();
@@ -95,6 +97,7 @@ private:
     {
         std::vector<Subscriber> subscribers; // at least one
         MinuteCount rate;
+        bool isRandomStream = false;
     };
     void send(Audience &audience, std::string message, const std::function<bool(const LiveClient &)> &mayHear = {});
     void leave(const LiveClient &client, const std::string &channel);
@@ -108,6 +111,7 @@ private:
     std::unordered_map<const LiveClient *, Member> m_members;
     std::unordered_map<std::string, Audience> m_channels;
     LastMessages m_last;
+    RandomStream m_randomStream;
     qint64 m_ticks = 0;
     std::size_t m_leavingAtOnce = 0;
 };

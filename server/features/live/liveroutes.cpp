@@ -1,7 +1,5 @@
 #include "features/live/liveroutes.h"
 
-#include "api/framejson.h"
-#include "features/live/linemetrics.h"
 #include "features/live/liveclient.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -10,18 +8,24 @@ namespace mdash {
 
 void LiveRoutes::declare(Router &router)
 {
-    router.add({Method::Get, "/api/live/ws", Access::signedIn(), 0, handler(this, &LiveRoutes::connect)});
-    router.add({Method::Post, "/api/live/publish", Access::signedIn(), 1_MiB, handler(this, &LiveRoutes::publish)});
+    router.add({Method::Get, "/api/live/ws", Access::member(), 0, handler(this, &LiveRoutes::connect)});
+    router.add({Method::Post, "/api/live/publish", Access::member(), 1_MiB, handler(this, &LiveRoutes::publish)});
     router.add({Method::Post, "/api/live/push/:streamId", Access::to("live:publish"), 1_MiB, handler(this, &LiveRoutes::push)});
-    router.add({Method::Get, "/api/live/list", Access::signedIn(), 0, handler(this, &LiveRoutes::list)});
-    router.add({Method::Get, "/api/live/info/*channel", Access::signedIn(), 0, handler(this, &LiveRoutes::info)});
+    router.add({Method::Get, "/api/live/push/:streamId", Access::to("live:publish"), 0, handler(this, &LiveRoutes::push)});
+    router.add({Method::Get, "/api/live/list", Access::member(), 0, handler(this, &LiveRoutes::list)});
+    router.add({Method::Get, "/api/live/info/*channel", Access::member(), 0, handler(this, &LiveRoutes::info)});
 }
 
 Result<Response> LiveRoutes::connect(const Request &request, const Principal &caller)
 {
+    return open(request, caller, std::nullopt);
+}
+
+Result<Response> LiveRoutes::open(const Request &request, const Principal &caller, std::optional<LivePush> push)
+{
     if (m_hub.options().mostClients == 0)
         return fail(ErrorCode::NotFound, u"Live messages are off: [live] max_connections is 0"_s, u"live.off"_s);
-    return upgradeToWebSocket(request, std::make_shared<LiveClient>(m_hub, caller));
+    return upgradeToWebSocket(request, std::make_shared<LiveClient>(m_hub, caller, std::move(push)));
 }
 
 Result<Response> LiveRoutes::publish(const Request &request, const Principal &caller)
@@ -34,22 +38,16 @@ Result<Response> LiveRoutes::publish(const Request &request, const Principal &ca
         .map([] { return Response::json("{}"); });
 }
 
-/// Measurements in InfluxDB's line protocol, as agents send them; each becomes a channel stream/<streamId>/<measurement>.
+/// The measurements are the body of a POST, or the messages of the WebSocket that a GET opens.
 Result<Response> LiveRoutes::push(const Request &request, const Principal &caller)
 {
     const QString form = request.query("gf_live_frame_format").value_or(u"labels_column"_s);
     if (form != "labels_column"_L1 && form != "wide"_L1)
         return fail(ErrorCode::InvalidInput, u"gf_live_frame_format is \"%1\": expected labels_column or wide"_s.arg(form));
-    const auto frames = readLineMetrics(request.body, form == "wide"_L1 ? LineForm::Wide : LineForm::LabelsColumn, m_clock.now());
-    if (!frames)
-        return tl::unexpected(frames.error());
-    for (const Frame &frame : *frames) {
-        const auto channel = LiveChannel::parse(caller.orgId, "stream/" + request.param("streamId").toStdString() + "/" + frame.name);
-        if (!channel)
-            return tl::unexpected(channel.error());
-        m_hub.publish(*channel, jsonBody([&](JsonWriter &json) { writeFrame(json, frame); }));
-    }
-    return Response::text({});
+    const LivePush push{caller.orgId, request.param("streamId").toStdString(), form == "wide"_L1 ? LineForm::Wide : LineForm::LabelsColumn};
+    if (request.method != Method::Post)
+        return open(request, caller, push);
+    return push.publish(m_hub, request.body).map([] { return Response::text({}); });
 }
 
 Result<Response> LiveRoutes::list(const Request &, const Principal &caller)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/live/livepush.h"
 #include "features/live/liveservice.h"
 #include "platform/http/router.h"
 
@@ -9,10 +10,11 @@ namespace mdash {
 class LiveRoutes
 {
 public:
-    LiveRoutes(LiveHub &hub, LiveService &live, const Clock &clock) : m_hub(hub), m_live(live), m_clock(clock) {}
+    LiveRoutes(LiveHub &hub, LiveService &live) : m_hub(hub), m_live(live) {}
     void declare(Router &router);
 
 private:
+    Result<Response> open(const Request &request, const Principal &caller, std::optional<LivePush> push);
     Result<Response> connect(const Request &request, const Principal &caller);
     Result<Response> publish(const Request &request, const Principal &caller);
     Result<Response> push(const Request &request, const Principal &caller);
@@ -21,7 +23,6 @@ private:
 
     LiveHub &m_hub;
     LiveService &m_live;
-    const Clock &m_clock;
 };
 
 } // namespace mdash

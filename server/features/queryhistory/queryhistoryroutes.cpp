@@ -56,7 +56,7 @@ Result<QueryHistoryEntry> readEntry(const JsonValue &value, const QString &place
 void QueryHistoryRoutes::declare(Router &router)
 {
     const std::string all = "/api/query-history";
-    const Access anyone = Access::signedIn();
+    const Access anyone = Access::member();
     router.add({Method::Get, all, anyone, 0, handler(this, &QueryHistoryRoutes::list)});
     router.add({Method::Post, all, anyone, 256_KiB, handler(this, &QueryHistoryRoutes::create)});
     router.add({Method::Post, all + "/migrate", anyone, 1_MiB, handler(this, &QueryHistoryRoutes::migrate)});

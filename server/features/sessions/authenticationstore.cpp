@@ -18,6 +18,7 @@ Credentials readCredentials(const Row &row, OrgId wantedOrg)
     found.identity.orgId = wantedOrg.isSet() ? wantedOrg : row.id<OrgId>(6);
     found.identity.lastSeenAt = row.optionalInteger(7);
     found.identity.role = roleAt(row, 8);
+    found.identity.isMember = !row.isNull(8);
     return found;
 }
 

@@ -19,6 +19,7 @@ struct Identity
     OrgId orgId{};  // of the request
     OrgRole role = OrgRole::None; // there; None if he is no member
     std::optional<qint64> lastSeenAt{}; // ms
+    bool isMember = true; // of that organisation
 };
 
 } // namespace mdash

@@ -48,7 +48,8 @@ Principal principalOf(const Identity &identity, Principal::Kind kind)
     Principal who;
     who.kind = kind;
     who.userId = identity.userId;
-    who.orgId = identity.orgId;
+    // A user is in no organisation where they are not a member. A server administrator manages all of them, without a role.
+    who.orgId = identity.isMember || identity.isServerAdmin ? identity.orgId : OrgId{};
     who.role = identity.role;
     who.isServerAdmin = identity.isServerAdmin;
     who.login = identity.login;

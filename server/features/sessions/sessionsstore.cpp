@@ -37,6 +37,7 @@ StoredSession readSession(const Row &row, OrgId wantedOrg)
     identity.orgId = wantedOrg.isSet() ? wantedOrg : row.id<OrgId>(13);
     identity.lastSeenAt = row.optionalInteger(14);
     identity.role = row.isNull(15) ? OrgRole::None : parseRole(row.text(15)).value_or(OrgRole::None);
+    identity.isMember = !row.isNull(15);
     session.state.now = row.integer(6);
     session.state.userIsGoneOrDisabled = !identity.userId.isSet() || identity.isDisabled;
     session.writesUntil = row.optionalInteger(16);

@@ -30,8 +30,8 @@ Result<void> check(const QString &path)
 
 void ShortUrlsRoutes::declare(Router &router)
 {
-    router.add({Method::Post, "/api/short-urls", Access::signedIn(), 16_KiB, handler(this, &ShortUrlsRoutes::create)});
-    router.add({Method::Get, "/goto/:uid", Access::signedIn(), 0, handler(this, &ShortUrlsRoutes::follow)});
+    router.add({Method::Post, "/api/short-urls", Access::member(), 16_KiB, handler(this, &ShortUrlsRoutes::create)});
+    router.add({Method::Get, "/goto/:uid", Access::member(), 0, handler(this, &ShortUrlsRoutes::follow)});
 }
 
 Result<Response> ShortUrlsRoutes::create(const Request &request, const Principal &caller)

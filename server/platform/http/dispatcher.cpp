@@ -142,6 +142,8 @@ std::optional<Error> Dispatcher::refusal(HandlerContext &context, const Route &r
         return std::nullopt;
     if (!caller.isSignedIn() || (route.access.kind == Access::Kind::User && !caller.isUser()))
         return unauthenticated;
+    if (route.access.kind == Access::Kind::Member && !caller.orgId.isSet())
+        return accessDenied(u"member of the organisation"_s);
     if (route.access.kind == Access::Kind::ServerAdmin && !caller.isServerAdmin)
         return accessDenied(u"server administrator"_s);
     if (route.access.kind == Access::Kind::Action) {

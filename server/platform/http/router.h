@@ -17,12 +17,14 @@ namespace mdash {
 /// Who may call a route. There is no default: each route names it.
 struct Access
 {
-    enum class Kind { Public, SignedIn, User, ServerAdmin, Action };
+    enum class Kind { Public, SignedIn, Member, User, ServerAdmin, Action };
     Kind kind;
     std::string action; // of Kind::Action, e.g. "datasources:create"; several that suffice: "a|b"
 
     static Access everyone() { return {Kind::Public, {}}; }
     static Access signedIn() { return {Kind::SignedIn, {}}; }
+    /// Of the request's organisation, with any role.
+    static Access member() { return {Kind::Member, {}}; }
     /// A person; tokens and anonymous get 401.
     static Access user() { return {Kind::User, {}}; }
     static Access serverAdmin() { return {Kind::ServerAdmin, {}}; }
