@@ -178,6 +178,8 @@ qtTrId("collections.newPanel");
 qtTrId("collections.snapshots");
 //% "Public dashboards"
 qtTrId("collections.public");
+//% "Recently deleted"
+qtTrId("trash.title");
 //% "A program signs in with a token of a service account, not with the password of a person."
 qtTrId("admin.accountsAbout");
 //% "Programs that use its tokens are refused from now on."
@@ -410,6 +412,30 @@ qtTrId("collections.revokeEffect");
 qtTrId("collections.dashboard");
 //% "Paused"
 qtTrId("collections.paused");
+//% "Deleted dashboards and folders can be restored for 30 days."
+qtTrId("trash.about");
+//% "Folder"
+qtTrId("trash.folder");
+//% "Deleted"
+qtTrId("trash.deletedAt");
+//% "Deleted by"
+qtTrId("trash.deletedBy");
+//% "Restore"
+qtTrId("trash.restore");
+//% "Restore “%1”?"
+qtTrId("trash.restoreTitle");
+//% "It comes back with its permissions, versions, annotations and stars."
+qtTrId("trash.effect");
+//% "Also restored: %1"
+qtTrId("trash.others");
+//% "Public links that work again: %1"
+qtTrId("trash.links");
+//% "Public links that stay paused: %1"
+qtTrId("trash.pausedLinks");
+//% "Alert rules that come back: %1"
+qtTrId("trash.rules");
+//% "Restored “%1”"
+qtTrId("trash.restored");
 //% "Make a dashboard public"
 qtTrId("collections.publish");
 //% "Everybody who has the link of a public dashboard sees its live data, without signing in."

@@ -110,7 +110,7 @@ qtTrId("browse.deleteFolderTitle");
 //~ one Delete %n item
 //~ other Delete %n items
 qtTrId("browse.deleteTitle", n);
-//% "Dashboards and their versions are deleted for everybody."
+//% "Dashboards are deleted for everybody. They can be restored for 30 days."
 qtTrId("browse.deleteEffect");
 //% "Everything inside the folders is deleted too, for everybody."
 qtTrId("browse.deleteEffectFolders");

@@ -34,6 +34,7 @@
 #include "features/snapshots/snapshotsfeature.h"
 #include "features/sourcereports/sourcereportsfeature.h"
 #include "features/stars/starsfeature.h"
+#include "features/trash/trashfeature.h"
 #include "features/whatif/whatiffeature.h"
 
 namespace mdash {
@@ -54,7 +55,8 @@ struct WorkerFeatureParts final
     : PartList<WorkerBase, NodeFeatureParts, SecretsWorker, QuotasWorker, PeopleWorker, OrganisationsWorker, UsersWorker, TeamsWorker,
                SessionsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker, PermissionsWorker, ServiceAccountsWorker,
                ContentWorker, FoldersWorker, DashboardsWorker, AuditWorker, ContentRightsWorker, AnnotationsWorker, LibraryWorker,
-               SearchWorker, AccessControlWorker, StarsWorker, PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker, CorrelationsWorker,
+               SearchWorker, TrashWorker, AccessControlWorker, StarsWorker, PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker,
+               CorrelationsWorker,
                QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker,
                ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker, RehearsalWorker, PanelsWorker, SnapshotsWorker,
                PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,

@@ -39,7 +39,7 @@ def findings(node):
 @pytest.fixture
 def nodes(make_cluster):
     """Three nodes with equal files, ready."""
-    cluster = make_cluster(balancer=None, start=False)
+    cluster = make_cluster(balancer=None, start=False, settings={"dashboards.missing_file_grace_period": "0s"})
     for node in cluster.nodes:
         write(node, ["alpha", "beta"])
     return cluster.start().nodes

@@ -10,8 +10,8 @@ from ports import wait_until
 def provisioned(make_node):
     """Factory: a started node with files at `path -> text` below its provisioning folder."""
 
-    def make(files):
-        node = make_node()
+    def make(files, **settings):
+        node = make_node(**settings)
         for path, text in files.items():
             place = node.folder / "provisioning" / path
             place.parent.mkdir(parents=True, exist_ok=True)
@@ -114,8 +114,32 @@ def test_dashboards_follow_their_provider_to_another_folder(provisioned):
     assert boards(node.api()) == {"one": "Other"}
 
 
+def test_a_missing_file_has_a_grace_period_and_its_dashboard_returns_whole(provisioned):
+    files = {"dashboards/b.yaml": provider(updateIntervalSeconds=1), "boards/one.json": board("one"), "boards/two.json": board("two")}
+    node = provisioned(files, **{"dashboards.missing_file_grace_period": "2s"})
+    api = node.api()
+    folder = api("GET", "/api/dashboards/uid/two").json()["meta"]["folderUid"]
+    assert api("POST", f"/api/folders/{folder}/permissions", json={"items": []}).ok
+    assert api("POST", "/api/annotations", json={"dashboardUID": "two", "text": "Outage"}).ok
+    token = api("POST", "/api/dashboards/uid/two/public-dashboards", json={"isEnabled": True}).json()["accessToken"]
+    before = api("GET", "/api/dashboards/uid/two").json()["dashboard"]
+
+    change(node, {"boards/two.json": None})
+    assert "two" in boards(api) and "dashboard two moves to the trash in 2s" in node.text()
+    wait_until(lambda: "two" not in boards(api), 20, "the grace period ends without another change of files")
+    assert [hit["uid"] for hit in api("GET", "/api/search?deleted=true").json()] == ["two"]
+    change(node, {"boards/one.json": None})
+    assert api("DELETE", f"/api/folders/{folder}").ok
+
+    change(node, {"boards/two.json": board("two")})
+    after = api("GET", "/api/dashboards/uid/two").json()
+    assert after["dashboard"] == before and after["meta"]["provisioned"] and after["meta"]["folderUid"] == folder
+    assert api("GET", f"/api/folders/{folder}/permissions").json() == []
+    assert len(api("GET", "/api/annotations?dashboardUID=two").json()) == 1 and api("GET", f"/api/public/dashboards/{token}").ok
+
+
 def test_a_dashboard_without_its_file(provisioned):
-    node = provisioned({"dashboards/b.yaml": provider(), "boards/one.json": board("one")})
+    node = provisioned({"dashboards/b.yaml": provider(), "boards/one.json": board("one")}, **{"dashboards.missing_file_grace_period": "0s"})
     change(node, {"boards/one.json": None})
     assert boards(node.api()) == {}
 

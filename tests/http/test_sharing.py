@@ -121,6 +121,13 @@ def test_a_dashboard_shows_its_annotations_and_those_of_its_tags(api, editor, bo
     assert marks(view(editor, uid)) == [("for all", None)]
 
 
+@pytest.mark.parametrize("when", [1_468_324_800, 1_468_324_800_000])
+def test_a_graphite_event_has_its_time_in_seconds_or_milliseconds(api, when):
+    path = f"{NOTES}/{api('POST', f'{NOTES}/graphite', {'what': 'Deploy', 'when': when})['id']}"
+    assert api("GET", path)["time"] == 1_468_324_800_000
+    api("DELETE", path)
+
+
 def test_annotations_have_the_rights_and_the_life_of_their_dashboard(api, editor, stranger, board):
     path = f"{NOTES}/{api('GET', NOTES, dashboardUID=board)[0]['id']}"
     for method, body in ("GET", None), ("PUT", {"text": "x"}), ("DELETE", None):

@@ -254,6 +254,17 @@ describe('administration by keyboard', () => {
     assert.match(await page.locator('tbody tr').first().innerText(), /Shop 199/)
   })
 
+  it('restores a dashboard, and names its public link first', async () => {
+    await api('POST', 'dashboards/db', { dashboard: { uid: 'binned', title: 'Binned' } })
+    await api('POST', 'dashboards/uid/binned/public-dashboards', { isEnabled: true })
+    await api('DELETE', 'dashboards/uid/binned')
+    await go('/dashboard/recently-deleted')
+    await press('Restore: Binned')
+    await seen('Public links that work again: Binned', dialog())
+    await confirm('Restore')
+    await seen('Restored “Binned”')
+  })
+
   it('shows the other lists', async () => {
     await api('POST', 'snapshots', { name: MARKUP, dashboard: { title: 'Then', panels: [] } })
     await api('POST', 'org/invites', { loginOrEmail: 'guest@example.org', name: MARKUP, role: 'Editor' })

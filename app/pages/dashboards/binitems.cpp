@@ -8,6 +8,8 @@
 
 #include <QSet>
 
+#include <map>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
@@ -42,6 +44,29 @@ struct BinReading
     std::vector<BinItem> items = {};
 };
 
+/// The last step. A node of an earlier release lacks the route, and restores neither links nor rules.
+void readBinAttachments(const std::shared_ptr<BinReading> &reading)
+{
+    const ApiCall call{.path = u"/api/trash"_s};
+    reading->client.send(call, reading->context, [reading](const Result<ApiAnswer> &answer) {
+        if (!answer && answer.error().code != ErrorCode::NotFound)
+            return reading->done(tl::unexpected(answer.error()));
+        const auto trash = JsonDocument::parse(answer ? answer->body.toStdString() : std::string("{}"));
+        if (!trash)
+            return reading->done(tl::unexpected(trash.error()));
+        std::map<QString, JsonValue> newest;
+        for (const JsonValue &each : trash->root()["items"].elements())
+            newest.emplace(each["kind"].text() + each["uid"].text(), each);
+        for (BinItem &item : reading->items) {
+            const JsonValue found = newest[(isFolderHit(item.hit) ? u"folder"_s : u"dashboard"_s) + item.hit.uid];
+            item.hasPublicLink = found["publicLink"].exists();
+            for (const JsonValue &title : found["alertRules"].elements())
+                item.alertRules.append(title.text());
+        }
+        reading->done(reading->items);
+    });
+}
+
 void readBinPage(const std::shared_ptr<BinReading> &reading, bool isFolder, const QString &token, int page)
 {
     const QString query = u"limit=100&continue="_s + QString::fromLatin1(QUrl::toPercentEncoding(token));
@@ -58,7 +83,7 @@ void readBinPage(const std::shared_ptr<BinReading> &reading, bool isFolder, cons
         }
         if (const QString next = list->root()["metadata"]["continue"].text(); !next.isEmpty() && page < 50)
             return readBinPage(reading, isFolder, next, page + 1);
-        isFolder ? readBinPage(reading, false, {}, 1) : reading->done(reading->items);
+        isFolder ? readBinPage(reading, false, {}, 1) : readBinAttachments(reading);
     });
 }
 
@@ -79,8 +104,7 @@ public:
 Order restoringOrder(const ContentHit &hit, const JsonValue &item, const QString &version, const QSet<QString> &folderUids)
 {
     JsonTree metadata(item["metadata"]);
-    for (const std::string_view name : {"resourceVersion", "uid", "deletionTimestamp"})
-        metadata.remove(name);
+    metadata.remove("resourceVersion"); // uid and deletionTimestamp tell the node that this is a restore
     if (!folderUids.contains(fromUtf8(metadata["annotations"][binFolderAnnotation].text())))
         metadata.at("annotations").remove(binFolderAnnotation);
     const QString path = binKindPath(isFolderHit(hit), version, item["metadata"]["namespace"].text());

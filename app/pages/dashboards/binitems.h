@@ -10,6 +10,8 @@ struct BinItem
 {
     ContentHit hit; // with uid, title, type and folderUid
     QString deletedAt; // ISO time
+    bool hasPublicLink = false;
+    QStringList alertRules = {}; // titles of those that are restored with it
 };
 
 /// @p tops and all of @p hits that is in them, each folder before what it holds.

@@ -102,13 +102,16 @@ void BinPane::askAboutWanted()
 
 void BinPane::list(const std::vector<BinItem> &items)
 {
+    m_items = items;
     m_deleted.clear();
     std::ranges::transform(items, std::back_inserter(m_deleted), &BinItem::hit);
     std::vector<ContentHit> all = m_hits;
     all.insert(all.end(), m_deleted.begin(), m_deleted.end());
     const DashboardFolders folders(all);
     std::vector<Row> rows;
-    for (const auto &[hit, deletedAt] : items) {
+    for (const BinItem &item : items) {
+        const ContentHit &hit = item.hit;
+        const QString &deletedAt = item.deletedAt;
         const QString path = folders.pathText(hit.folderUid.value_or(QString()));
         rows.push_back({hit.type + u'/' + hit.uid,
                         {{hit.title, {}, State::None, hit.title, -1, isFolderHit(hit) ? u"folder"_s : u"layout-dashboard"_s},
@@ -135,9 +138,28 @@ void BinPane::ask()
             }
         }
     }
-    m_question->say(State::Warning, tr("Bring back %1?").arg(titlesText(m_chosen)),
-                    tr("History and own permissions do not come back: whoever may see the folder, or the top level, sees it."),
-                    tr("Bring back"));
+    m_question->say(State::Warning, tr("Bring back %1?").arg(titlesText(m_chosen)), effectText(), tr("Bring back"));
+}
+
+QString BinPane::effectText() const
+{
+    QSet<QString> chosen;
+    for (const ContentHit &hit : m_chosen)
+        chosen.insert(hit.type + hit.uid);
+    QStringList links, rules;
+    for (const BinItem &item : m_items) {
+        if (!chosen.contains(item.hit.type + item.hit.uid))
+            continue;
+        if (item.hasPublicLink)
+            links.append(item.hit.title);
+        rules.append(item.alertRules);
+    }
+    QStringList text{tr("Permissions, versions, annotations and stars are restored too.")};
+    if (!links.isEmpty())
+        text.append(tr("Public links that come back: %1.").arg(links.join(u", "_s)));
+    if (!rules.isEmpty())
+        text.append(tr("Alert rules that come back: %1.").arg(rules.join(u", "_s)));
+    return text.join(u' ');
 }
 
 void BinPane::restore()

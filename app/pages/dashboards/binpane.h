@@ -37,6 +37,7 @@ private:
     void list(const std::vector<BinItem> &items);
     void askAboutWanted();
     void ask();
+    [[nodiscard]] QString effectText() const;
     void restore();
 
     ClusterClient &m_client;
@@ -46,6 +47,7 @@ private:
     Banner *m_question;
     QPushButton *m_restore;
     std::vector<ContentHit> m_hits, m_deleted, m_chosen;
+    std::vector<BinItem> m_items;
     QString m_wanted; // uid
     bool m_isReading = false, m_isStale = false;
 };

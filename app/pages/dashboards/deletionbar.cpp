@@ -150,7 +150,7 @@ void DeletionBar::offerUndo(const std::vector<ContentHit> &deleted, const std::v
     };
     m_banner->say(
         State::Info, {},
-        tr("Deleted: %1. Undo brings dashboards and folders back from the bin, without history and own permissions.").arg(deleted.size()),
+        tr("Deleted: %1. Undo restores dashboards and folders with their permissions, public links and alert rules.").arg(deleted.size()),
         tr("Undo"));
 }
 

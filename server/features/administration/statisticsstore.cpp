@@ -36,7 +36,8 @@ Result<Statistics> StatisticsStore::count()
 Result<void> StatisticsStore::countTables(Statistics &all)
 {
     const QString counts = u"SELECT (SELECT COUNT(*) FROM org), (SELECT COUNT(*) FROM team), (SELECT COUNT(*) FROM dashboard),"
-                           " (SELECT COUNT(*) FROM dashboard_version), (SELECT COUNT(*) FROM folder), (SELECT COUNT(*) FROM star),"
+                           " (SELECT COUNT(*) FROM dashboard_version v JOIN dashboard d ON d.id = v.dashboard_id),"
+                           " (SELECT COUNT(*) FROM folder), (SELECT COUNT(*) FROM star s JOIN dashboard d ON d.id = s.dashboard_id),"
                            " (SELECT COUNT(*) FROM user_account WHERE is_service_account = 1), (SELECT COUNT(*) FROM api_token),"
                            " (SELECT COUNT(*) FROM data_key), (SELECT COUNT(*) FROM dashboard_snapshot),"
                            " (SELECT COUNT(*) FROM playlist), (SELECT COUNT(*) FROM alert_rule),"

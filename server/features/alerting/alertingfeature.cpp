@@ -1,5 +1,7 @@
 #include "features/alerting/alertingfeature.h"
 
+#include "features/trash/trashfeature.h"
+
 namespace mdash {
 
 AlertingWorker::AlertingWorker(WorkerBase &worker, Needs needs)
@@ -8,13 +10,15 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Needs needs)
       configs(worker.database, needs.get<SecretsWorker>().box), receivers(worker.database, rulesStore, folders, configs),
       rules(worker.database, rulesStore, folders, receivers),
       groups(worker.database, rulesStore, rules, folders, needs.get<QuotasWorker>().service, receivers), contents(rulesStore),
+      restorer(worker.database, receivers, needs.get<QuotasWorker>().service), access(worker.database, folders),
       configHistory(worker.database), notifications(configs, std::bind_front(&RuleReceivers::follow, &receivers)),
-      silencesStore(worker.database), silences(worker.database, silencesStore), statesStore(worker.database), attempts(worker.database),
-      states(rules, statesStore, silencesStore, configs),
+      silencesStore(worker.database), silences(worker.database, silencesStore, access), statesStore(worker.database), attempts(worker.database),
+      states(rules, access, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, needs.get<FoldersWorker>().service), notificationFiles(notifications),
-      m_alertmanager(states, notifications, attempts, worker.node.rootUrl.toString().toStdString())
+      m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString())
 {
     needs.get<FoldersWorker>().service.add(contents);
+    needs.get<TrashWorker>().service.add(restorer);
     needs.get<ProvisioningWorker>().add(notificationFiles);
     needs.get<ProvisioningWorker>().add(ruleFiles);
 }

@@ -11,6 +11,7 @@
 #include "features/alerting/rules/alertrulefolders.h"
 #include "features/alerting/rules/provisionedrulesroutes.h"
 #include "features/alerting/rules/rulereceivers.h"
+#include "features/alerting/rules/rulerestorer.h"
 #include "features/alerting/rules/rulerroutes.h"
 #include "features/folders/foldersfeature.h"
 #include "features/provisioning/provisioningfeature.h"
@@ -21,7 +22,8 @@ namespace mdash {
 /// Alerting as people and tools define it and see it. Who evaluates and who sends have parts of their own.
 struct AlertingWorker
 {
-    using Needs = Uses<SecretsWorker, QuotasWorker, PermissionsWorker, ContentNode, ContentWorker, FoldersWorker, ProvisioningWorker>;
+    using Needs = Uses<SecretsWorker, QuotasWorker, PermissionsWorker, ContentNode, ContentWorker, FoldersWorker, ProvisioningWorker,
+                       TrashWorker>;
     AlertingWorker(WorkerBase &worker, Needs needs);
     void declare(Router &router);
 
@@ -32,6 +34,8 @@ struct AlertingWorker
     AlertRulesService rules;
     AlertGroupsService groups;
     AlertRuleFolders contents;
+    RuleRestorer restorer;
+    RuleAccess access;
     ConfigHistoryStore configHistory;
     NotificationsService notifications;
     SilencesStore silencesStore;

@@ -58,18 +58,18 @@ Result<StoredAnnotation> readNewAnnotation(const JsonDocument &document)
 
 Result<StoredAnnotation> readGraphiteEvent(const JsonDocument &document)
 {
-    constexpr double latest = 253'402'300'799;
+    constexpr double lastSecond = 253'402'300'799; // of the year 9999; in milliseconds, a day in 1978
     BodyReader body(document.root());
     StoredAnnotation note{.text = body.requiredText("what")};
     if (const QString more = body.text("data"); !more.isEmpty())
         note.text += u'\n' + more;
     note.tags = body.value("tags").isString() ? body.text("tags").split(u' ') : body.texts("tags");
     const JsonValue when = body.value("when");
-    if (!when.isNull() && (!when.isNumber() || std::abs(when.number()) > latest))
-        body.refuse("when", u"seconds since 1970"_s);
+    if (!when.isNull() && (!when.isNumber() || std::abs(when.number()) > lastSecond * 1'000))
+        body.refuse("when", u"seconds or milliseconds since 1970"_s);
     if (!body.problem().isEmpty())
         return refuse(u"Failed to save Graphite annotation"_s, body.problem());
-    note.time = std::llround(when.number() * 1'000);
+    note.time = std::llround(when.number() * (std::abs(when.number()) > lastSecond ? 1 : 1'000));
     return note;
 }
 

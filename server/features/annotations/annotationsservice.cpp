@@ -83,14 +83,37 @@ Result<void> AnnotationsService::dropHidden(const Principal &caller, const Conte
     return {};
 }
 
-/// Notes, or changes of state if the filter is without notes. Reads on, in growing batches, for those that rights took away.
+Result<std::vector<qint64>> AnnotationsService::visibleIds(const Principal &caller, const AnnotationFilter &filter,
+                                                           const ContentRights &known)
+{
+    const auto ofDashboards = [&](const std::vector<qint64> &ids) {
+        return m_rights.dashboards(caller, {ids.begin(), ids.end()}).map([&](const ContentRights &others) {
+            ContentRights all = known;
+            all.insert(others.begin(), others.end());
+            return all;
+        });
+    };
+    const auto holders = filter.withNotes ? m_store.dashboardIds(caller.orgId).and_then(ofDashboards) : m_rights.folders(caller);
+    return holders.map([](const ContentRights &all) {
+        std::vector<qint64> ids;
+        for (const auto &[id, holder] : all) {
+            if (holder.right >= Right::View)
+                ids.push_back(id);
+        }
+        return ids;
+    });
+}
+
+/// Notes, or changes of state if the filter is without notes. Reads on, in growing batches, for those that rights took away; if they are
+/// many, it starts again and lets the database leave them out.
 Result<std::vector<StoredAnnotation>> AnnotationsService::visible(const Principal &caller, AnnotationFilter filter,
                                                                   const ContentRights &known)
 {
     constexpr qsizetype mostOfAll = 20, mostOfAny = 500; // each of "all" is a join
     if (const qsizetype most = filter.matchesAnyTag ? mostOfAny : mostOfAll; filter.tags.size() > most)
         return badRequestData(u"tags: expected at most %1, got %2"_s.arg(most).arg(filter.tags.size()));
-    constexpr qint64 largestBatch = 20'000;
+    constexpr qint64 largestBatch = 20'000, manyHidden = 500;
+    constexpr std::size_t maxVisibleIds = 16'384; // parameters of a statement
     const auto wanted = static_cast<std::size_t>(filter.limit);
     std::vector<StoredAnnotation> all;
     for (qint64 offset = 0; all.size() < wanted; filter.limit = std::min(filter.limit * 4, largestBatch)) {
@@ -104,6 +127,16 @@ Result<std::vector<StoredAnnotation>> AnnotationsService::visible(const Principa
         if (isLast)
             break;
         offset += filter.limit;
+        if (filter.visibleIds || all.size() >= wanted || offset - std::ssize(all) < manyHidden)
+            continue;
+        auto ids = visibleIds(caller, filter, known);
+        if (!ids)
+            return tl::unexpected(ids.error());
+        if (ids->size() <= maxVisibleIds) {
+            filter.visibleIds = *std::move(ids);
+            filter.limit = static_cast<qint64>(wanted);
+            return visible(caller, std::move(filter), known);
+        }
     }
     all.resize(std::min(all.size(), wanted));
     return all;

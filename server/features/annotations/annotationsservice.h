@@ -40,6 +40,7 @@ public:
 private:
     Result<ContentRight> holder(const Principal &caller, const QString &uid, qint64 id, Right least);
     Result<std::vector<StoredAnnotation>> visible(const Principal &caller, AnnotationFilter filter, const ContentRights &known);
+    Result<std::vector<qint64>> visibleIds(const Principal &caller, const AnnotationFilter &filter, const ContentRights &known);
     Result<void> dropHidden(const Principal &caller, const ContentRights &known, std::vector<StoredAnnotation> &found);
 
     Database &m_database;

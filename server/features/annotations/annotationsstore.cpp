@@ -5,6 +5,8 @@
 #include "platform/crypto/digest.h"
 #include "platform/storage/dialect.h"
 
+#include <bit>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -39,6 +41,15 @@ const QString selectStateChange =
     " FROM alert_transition t JOIN alert_rule r ON r.org_id = t.org_id AND r.uid = t.rule_uid"
     " JOIN folder f ON f.org_id = r.org_id AND f.uid = r.folder_uid"
     " LEFT JOIN dashboard d ON d.org_id = r.org_id AND d.uid = r.dashboard_uid"_s;
+
+/// Transitions are stored by uid. One is of a deleted rule that had the uid in another folder or dashboard, unless its alert has left the
+/// state Normal since the deletion.
+const QString isChangeOfDeletedRule =
+    u"EXISTS (SELECT 1 FROM alert_rule_version v WHERE v.org_id = t.org_id AND v.uid = t.rule_uid AND v.deleted_at <> 0"
+    " AND (v.folder_uid <> r.folder_uid OR v.dashboard_uid <> r.dashboard_uid OR f.created_at > ABS(v.deleted_at)"
+    " OR d.created_at > ABS(v.deleted_at))"
+    " AND NOT EXISTS (SELECT 1 FROM alert_transition n WHERE n.org_id = t.org_id AND n.rule_uid = t.rule_uid"
+    " AND n.labels_hash = t.labels_hash AND n.tick > ABS(v.deleted_at) AND n.tick <= t.tick AND n.from_state = 'Normal'))"_s;
 
 StoredAnnotation readStateChangeRow(const Row &row)
 {
@@ -83,6 +94,17 @@ void restrictToId(SqlConditions &where, const QString &column, qint64 id)
         where.add(column + u" = ?"_s, {id});
 }
 
+/// Repeats the last id up to a power of two, so that few statements are prepared.
+void restrictToVisible(SqlConditions &where, const QString &column, const AnnotationFilter &filter)
+{
+    if (!filter.visibleIds)
+        return;
+    SqlValues ids(filter.visibleIds->begin(), filter.visibleIds->end());
+    while (!ids.empty() && !std::has_single_bit(ids.size()))
+        ids.emplace_back(filter.visibleIds->back());
+    where.addAnyOf(column, ids);
+}
+
 void restrictToAnyTag(SqlConditions &where, const QStringList &tags)
 {
     SqlValues pairs, keys;
@@ -102,6 +124,7 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::notes(OrgId orgId, const
     if (filter.from > 0 && filter.to > 0)
         where.add(u"a.ends_at >= ? AND a.begins_at <= ?"_s, {filter.from, filter.to});
     restrictToId(where, u"a.dashboard_id"_s, filter.dashboardId);
+    restrictToVisible(where, u"a.dashboard_id"_s, filter);
     restrictToId(where, u"a.panel_id"_s, filter.panelId);
     restrictToId(where, u"a.user_id"_s, filter.userId);
     if (filter.matchesAnyTag && !filter.tags.isEmpty()) {
@@ -126,6 +149,8 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::stateChanges(OrgId orgId
                   {orgId, orgId, filter.dashboardId});
     restrictToId(where, u"r.panel_id"_s, filter.panelId);
     restrictToId(where, u"r.id"_s, filter.ruleId);
+    restrictToVisible(where, u"f.id"_s, filter);
+    where.add(u"NOT "_s + isChangeOfDeletedRule, {});
     if (!filter.ruleUid.isEmpty())
         where.add(u"t.org_id = ? AND t.rule_uid = ?"_s, {orgId, filter.ruleUid});
     return m_database.select(selectStateChange + where.sql +
@@ -135,7 +160,14 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::stateChanges(OrgId orgId
 
 Result<std::optional<StoredAnnotation>> AnnotationsStore::find(OrgId orgId, qint64 id)
 {
-    return m_database.selectOne(selectNote + u" WHERE a.org_id = ? AND a.id = ?"_s, {orgId, id}, readNoteRow);
+    return m_database.selectOne(selectNote + u" WHERE a.org_id = ? AND a.id = ? AND (a.dashboard_id = 0 OR EXISTS"
+                                             " (SELECT 1 FROM dashboard d WHERE d.id = a.dashboard_id))"_s, {orgId, id}, readNoteRow);
+}
+
+Result<std::vector<qint64>> AnnotationsStore::dashboardIds(OrgId orgId)
+{
+    return m_database.select(u"SELECT DISTINCT dashboard_id FROM annotation WHERE org_id = ?"_s, {orgId},
+                             [](const Row &row) { return row.integer(0); });
 }
 
 Result<std::vector<AnnotationsStore::TagUse>> AnnotationsStore::tagsWith(OrgId orgId, const QString &text)

@@ -22,7 +22,10 @@ public:
     [[nodiscard]] Result<std::vector<StoredAnnotation>> notes(OrgId orgId, const AnnotationFilter &filter, qint64 offset);
     /// The same of the history of alerts, of which no copy is kept here.
     [[nodiscard]] Result<std::vector<StoredAnnotation>> stateChanges(OrgId orgId, const AnnotationFilter &filter, qint64 offset);
+    /// None while its dashboard is in the trash.
     [[nodiscard]] Result<std::optional<StoredAnnotation>> find(OrgId orgId, qint64 id);
+    /// Those that have notes; 0 for the organisation.
+    [[nodiscard]] Result<std::vector<qint64>> dashboardIds(OrgId orgId);
 
     struct TagUse
     {

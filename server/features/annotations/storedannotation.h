@@ -4,7 +4,9 @@
 
 #include <QStringList>
 
+#include <optional>
 #include <string>
+#include <vector>
 
 namespace mdash {
 
@@ -35,6 +37,8 @@ struct AnnotationFilter
     bool matchesAnyTag = false;
     bool withNotes = true, withAlerts = true;
     qint64 limit = 100;
+    /// Ids of the dashboards whose notes, or of the folders whose alerts, the caller may see. None: not known.
+    std::optional<std::vector<qint64>> visibleIds{};
 };
 
 /// Without white space around them, empty ones and repetitions.

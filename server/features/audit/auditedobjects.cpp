@@ -81,6 +81,8 @@ constexpr AuditedObject auditedObjects[] = {
     {"/api/teams/:id/members", "team", "id", "", true},
     {"/api/teams/:id/preferences", "team", "id", "/api/teams/:id/preferences"},
     {"/api/teams", "team", "id teamId", "/api/teams/:id"},
+    {"/api/trash/dashboards", "dashboard", "uid id"},
+    {"/api/trash/folders", "folder", "uid id"},
     {"/api/user/invite", "invitation", "id"},
     {"/api/user/preferences", "preferences", "", "/api/user/preferences"},
     {"/api/user/revoke-auth-token", "session"},

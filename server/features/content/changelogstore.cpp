@@ -1,5 +1,7 @@
 #include "features/content/changelogstore.h"
 
+#include "features/content/trashstore.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -51,10 +53,9 @@ Result<void> ChangeLogStore::noteDeleted(ContentKind kind, OrgId orgId, qint64 i
 
 Result<qint64> ChangeLogStore::prune(qint64 most)
 {
-    constexpr qint64 kept = 30LL * 24 * 3'600'000;
     return m_database.execute(u"DELETE FROM content_change WHERE id IN (SELECT id FROM"
                               " (SELECT id FROM content_change WHERE updated_at < SCANNOW - ? LIMIT ?) AS aged)"_s,
-                              {kept, most});
+                              {TrashStore::keptFor, most});
 }
 
 } // namespace mdash

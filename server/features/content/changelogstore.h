@@ -30,7 +30,7 @@ public:
 
     /// After a folder or a playlist was written. Dashboards have their versions instead.
     Result<void> noteWritten(ContentKind kind, qint64 id);
-    /// Before the object and its grants go.
+    /// Before the object is deleted.
     Result<void> noteDeleted(ContentKind kind, OrgId orgId, qint64 id, qint64 seq, UserId by);
     /// Deletes at most @p most rows that are older than 30 days. Answers how many.
     Result<qint64> prune(qint64 most);

@@ -3,9 +3,8 @@
 #include "base/json.h"
 
 namespace mdash {
-namespace {
 
-QStringList readTags(const std::string &json)
+QStringList readDashboardTags(const std::string &json)
 {
     QStringList tags;
     if (const auto document = JsonDocument::parse(json)) {
@@ -15,7 +14,16 @@ QStringList readTags(const std::string &json)
     return tags;
 }
 
-} // namespace
+QString dashboardTagsJson(const QStringList &tags)
+{
+    std::string text;
+    JsonWriter writer(text);
+    writer.beginArray();
+    for (const QString &tag : tags)
+        writer.value(tag);
+    writer.endArray();
+    return QString::fromStdString(text);
+}
 
 FolderEntry readFolder(const Row &row)
 {
@@ -25,7 +33,7 @@ FolderEntry readFolder(const Row &row)
 
 DashboardEntry readDashboard(const Row &row)
 {
-    return {row.id<DashboardId>(0), row.text(1),    row.text(2),    row.text(3),           readTags(row.utf8(4)),
+    return {row.id<DashboardId>(0), row.text(1),    row.text(2),    row.text(3),           readDashboardTags(row.utf8(4)),
             static_cast<int>(row.integer(5)), row.integer(6), row.integer(7), row.id<UserId>(8), row.id<UserId>(9), {}};
 }
 

@@ -10,4 +10,8 @@ namespace mdash {
 /// id, uid, folder_uid, title, tags, version, created_at, updated_at, created_by, updated_by.
 [[nodiscard]] DashboardEntry readDashboard(const Row &row);
 
+/// The column dashboard.tags.
+[[nodiscard]] QStringList readDashboardTags(const std::string &json);
+[[nodiscard]] QString dashboardTagsJson(const QStringList &tags);
+
 } // namespace mdash

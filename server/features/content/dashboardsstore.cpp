@@ -1,6 +1,5 @@
 #include "features/content/dashboardsstore.h"
 
-#include "base/json.h"
 #include "features/content/contentrows.h"
 #include "platform/storage/dialect.h"
 
@@ -8,17 +7,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
-
-QString tagsJson(const QStringList &tags)
-{
-    std::string text;
-    JsonWriter writer(text);
-    writer.beginArray();
-    for (const QString &tag : tags)
-        writer.value(tag);
-    writer.endArray();
-    return QString::fromStdString(text);
-}
 
 DashboardRecord readRecordToSave(const Row &row)
 {
@@ -48,6 +36,13 @@ DashboardVersion readVersion(const Row &row)
 {
     return {row.integer(0), row.id<DashboardId>(1), static_cast<int>(row.integer(2)), static_cast<int>(row.integer(3)),
             static_cast<int>(row.integer(4)), row.integer(5), row.id<UserId>(6), row.text(7), row.text(8)};
+}
+
+DashboardsStore::Provisioned readProvisioned(const Row &row)
+{
+    const qint64 missingSince = row.integer(4);
+    return {row.id<DashboardId>(0), row.text(1), row.text(2), row.text(3),
+            missingSince > 0 ? std::optional(row.integer(5) - missingSince) : std::nullopt};
 }
 
 const QString entryColumns =
@@ -116,7 +111,7 @@ Result<DashboardId> DashboardsStore::insert(OrgId orgId, const DashboardEntry &d
     return m_database
         .insert(u"INSERT INTO dashboard (org_id, uid, folder_uid, title, tags, version, changed_seq, created_at, created_by,"
                 " updated_at, updated_by) VALUES (?, ?, ?, ?, ?, ?, ?, DBNOW, ?, DBNOW, ?)"_s,
-                {orgId, dashboard.uid, dashboard.folderUid, dashboard.title, tagsJson(dashboard.tags), dashboard.version, seq,
+                {orgId, dashboard.uid, dashboard.folderUid, dashboard.title, dashboardTagsJson(dashboard.tags), dashboard.version, seq,
                  dashboard.updatedBy, dashboard.updatedBy})
         .map([](qint64 id) { return DashboardId{id}; });
 }
@@ -125,7 +120,7 @@ Result<void> DashboardsStore::update(OrgId orgId, const DashboardEntry &dashboar
 {
     return m_database.defer(u"UPDATE dashboard SET uid = ?, folder_uid = ?, title = ?, tags = ?, version = ?, updated_at = DBNOW,"
                             " updated_by = ?, changed_seq = (SELECT seq FROM content_seq WHERE org_id = ?) WHERE id = ?"_s,
-                            {dashboard.uid, dashboard.folderUid, dashboard.title, tagsJson(dashboard.tags), dashboard.version,
+                            {dashboard.uid, dashboard.folderUid, dashboard.title, dashboardTagsJson(dashboard.tags), dashboard.version,
                              dashboard.updatedBy, orgId, dashboard.id});
 }
 
@@ -144,22 +139,9 @@ Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid
 
 Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
 {
-    for (const QString &sql :
-         {u"DELETE FROM dashboard_version WHERE dashboard_id = ?"_s, u"DELETE FROM dashboard_provisioning WHERE dashboard_id = ?"_s,
-          u"DELETE FROM library_connection WHERE dashboard_id = ?"_s}) {
-        if (auto done = m_database.execute(sql, {id}); !done)
-            return tl::unexpected(done.error());
-    }
-    for (const QString &sql :
-         {u"DELETE FROM annotation WHERE org_id = ? AND dashboard_id = ?"_s,
-          u"DELETE FROM annotation_tag WHERE org_id = ? AND dashboard_id = ?"_s,
-          u"DELETE FROM public_dashboard WHERE org_id = ? AND dashboard_id = ?"_s,
-          u"DELETE FROM star WHERE org_id = ? AND dashboard_id = ?"_s, u"DELETE FROM source_choice WHERE org_id = ? AND dashboard_id = ?"_s,
-          u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s}) {
-        if (auto done = m_database.execute(sql, {orgId, id}); !done)
-            return tl::unexpected(done.error());
-    }
-    return {};
+    return m_database.execute(u"DELETE FROM public_dashboard WHERE org_id = ? AND dashboard_id = ?"_s, {orgId, id})
+        .and_then([&](qint64) { return m_database.execute(u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s, {orgId, id}); })
+        .map([](qint64) {});
 }
 
 Result<void> DashboardsStore::insertVersion(const DashboardVersion &version, const std::string &data)
@@ -207,11 +189,32 @@ Result<std::vector<DashboardId>> DashboardsStore::starredBy(OrgId orgId, UserId 
 
 Result<std::vector<DashboardsStore::Provisioned>> DashboardsStore::provisionedBy(OrgId orgId, const QString &provider)
 {
-    return m_database.select(u"SELECT d.id, d.uid, p.external_id, p.checksum FROM dashboard_provisioning p"
+    return m_database.select(u"SELECT d.id, d.uid, p.external_id, p.checksum, p.missing_since, DBNOW FROM dashboard_provisioning p"
                              " JOIN dashboard d ON d.id = p.dashboard_id WHERE d.org_id = ? AND p.provider = ?"_s,
-                             {orgId, provider}, [](const Row &row) {
-                                 return Provisioned{row.id<DashboardId>(0), row.text(1), row.text(2), row.text(3)};
-                             });
+                             {orgId, provider}, readProvisioned);
+}
+
+Result<std::vector<DashboardsStore::Provisioned>> DashboardsStore::trashedBy(OrgId orgId, const QString &provider)
+{
+    return m_database.select(u"SELECT c.object_id, c.uid, p.external_id, p.checksum, p.missing_since, DBNOW FROM dashboard_provisioning p"
+                             " JOIN content_change c ON c.kind = 2 AND c.object_id = p.dashboard_id AND c.is_deletion = 1"
+                             " WHERE c.org_id = ? AND p.provider = ? AND p.missing_since > 0 ORDER BY c.id DESC"_s,
+                             {orgId, provider}, readProvisioned);
+}
+
+Result<void> DashboardsStore::setFileMissing(DashboardId id, bool isMissing)
+{
+    const QString sql = u"UPDATE dashboard_provisioning SET missing_since = %1 WHERE dashboard_id = ?"_s;
+    return m_database.execute(sql.arg(isMissing ? u"DBNOW"_s : u"0"_s), {id}).map([](qint64) {});
+}
+
+Result<bool> DashboardsStore::hasFileMissingFor(qint64 milliseconds)
+{
+    return m_database
+        .selectOne(u"SELECT 1 FROM dashboard_provisioning p JOIN dashboard d ON d.id = p.dashboard_id"
+                   " WHERE p.missing_since > 0 AND p.missing_since <= SCANNOW - ? LIMIT 1"_s,
+                   {milliseconds}, [](const Row &) { return true; })
+        .map([](const std::optional<bool> &found) { return found.has_value(); });
 }
 
 Result<std::vector<DashboardsStore::Provider>> DashboardsStore::providers()

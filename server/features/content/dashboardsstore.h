@@ -53,7 +53,7 @@ public:
     Result<void> markChanged(OrgId orgId, DashboardId id);
     /// What lies in the folder @p formerUid lies in @p uid from now on.
     Result<void> renameFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq);
-    /// With its versions, tags, stars, provisioning, annotations, connections to the library and public link.
+    /// With its public link. Call TrashStore::add() first: the trash deletes everything else when the item expires.
     Result<void> remove(OrgId orgId, DashboardId id);
 
     Result<void> insertVersion(const DashboardVersion &version, const std::string &data);
@@ -73,10 +73,17 @@ public:
     {
         DashboardId id;
         QString uid, externalId, checksum;
+        std::optional<qint64> missingFor{}; // ms since its file was found missing
     };
     [[nodiscard]] Result<std::vector<Provisioned>> provisionedBy(OrgId orgId, const QString &provider);
     Result<void> setProvisioned(DashboardId id, const QString &provider, const QString &externalId, const QString &checksum, bool allowsChanges);
     Result<void> clearProvisioned(DashboardId id);
+    /// Starts or ends the grace period of a dashboard's missing file.
+    Result<void> setFileMissing(DashboardId id, bool isMissing);
+    /// Whether any dashboard's file has been missing for at least @p milliseconds.
+    [[nodiscard]] Result<bool> hasFileMissingFor(qint64 milliseconds);
+    /// Those in the trash because their file was missing, most recently deleted first.
+    [[nodiscard]] Result<std::vector<Provisioned>> trashedBy(OrgId orgId, const QString &provider);
 
     struct Provider
     {

@@ -37,19 +37,6 @@ Result<JsonDocument> parseModel(const std::string &model)
     return document;
 }
 
-QStringList tagsOf(const JsonValue &model)
-{
-    constexpr qsizetype longest = 190;
-    QStringList tags;
-    for (const JsonValue &tag : model["tags"].elements()) {
-        if (tag.isString() && !tag.string().empty())
-            tags.append(tag.text().left(longest));
-    }
-    tags.sort();
-    tags.removeDuplicates();
-    return tags;
-}
-
 /// The refresh to store instead of one that is shorter than @p shortest, as JSON text; else empty.
 std::string raisedRefresh(const JsonValue &model, Millis shortest)
 {
@@ -82,6 +69,19 @@ Result<void> checkTypes(const JsonValue &model)
 
 } // namespace
 
+QStringList dashboardTagsOf(const JsonValue &model)
+{
+    constexpr qsizetype longest = 190;
+    QStringList tags;
+    for (const JsonValue &tag : model["tags"].elements()) {
+        if (tag.isString() && !tag.string().empty())
+            tags.append(tag.text().left(longest));
+    }
+    tags.sort();
+    tags.removeDuplicates();
+    return tags;
+}
+
 Result<SavedDashboard> DashboardsService::save(const Principal &caller, const SaveDashboard &command)
 {
     if (command.parsed.exists())
@@ -103,7 +103,7 @@ Result<SavedDashboard> DashboardsService::save(const Principal &caller, const Sa
     draft.uid = model["uid"].text();
     draft.id = idOf(model);
     draft.version = model["version"].isNumber() ? std::optional(model["version"].integer()) : std::nullopt;
-    draft.tags = tagsOf(model);
+    draft.tags = dashboardTagsOf(model);
     draft.hasAlerts = hasPanelAlerts(model);
     draft.refresh = raisedRefresh(model, m_settings.minRefreshInterval);
     if (draft.title.isEmpty())
@@ -310,7 +310,8 @@ Result<void> DashboardsService::writeRow(const Principal &caller, const SaveDash
     const auto lock = [&] { return draft.locksLast ? m_content.nextSequenceIfUntouched(caller.orgId, seq, entry) : Result<void>(); };
     if (draft.existing) {
         const ObjectRef former{ObjectRef::Kind::Dashboard, draft.existing->entry.uid};
-        auto done = lock().and_then([&] { return m_dashboards.update(caller.orgId, entry); });
+        auto done = entry.uid == former.uid ? Result<void>() : TrashStore(m_database).checkUidChange(caller, ContentKind::Dashboard, entry.uid);
+        done = done.and_then(lock).and_then([&] { return m_dashboards.update(caller.orgId, entry); });
         if (done && entry.uid != former.uid) // lists and searches know it by its uid
             done = m_content.sequence(caller.orgId).and_then([&](qint64 now) { return m_content.noteDeleted(caller.orgId, now, former); });
         return done;

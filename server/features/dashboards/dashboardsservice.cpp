@@ -143,17 +143,33 @@ Result<DashboardView> DashboardsService::getById(const Principal &caller, Dashbo
     });
 }
 
-Result<void> DashboardsService::removeRow(Transaction &transaction, OrgId orgId, const DashboardEntry &entry, qint64 seq,
-                                          const Principal &by)
+Result<void> DashboardsService::moveToTrash(Transaction &transaction, const Principal &by, const QString &uid)
 {
-    return ChangeLogStore(m_database)
-        .noteDeleted(ContentKind::Dashboard, orgId, entry.id.value, seq, by.userId)
-        .and_then([&] { return m_dashboards.remove(orgId, entry.id); })
-        .and_then([&] { return m_alerts ? m_alerts->remove(transaction, orgId, entry.id, by.login) : Result<void>(); })
-        .and_then([&] { return m_permissions.forget(orgId, SecuredObject::Kind::Dashboard, entry.id.value); })
-        .and_then([&] {
-            return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Dashboard, entry.uid});
-        });
+    transaction.publish(u"dashboard"_s, uid + u" %1 %2"_s.arg(by.userId.value).arg(by.orgId.value)); // nothing else says who it was
+    const auto seq = m_content.nextSequence(by.orgId);
+    const auto record = seq.and_then([&](qint64) { return m_dashboards.findToSave(by.orgId, uid); });
+    if (!record || !*record)
+        return record.map([](const auto &) {});
+    const DashboardId id = (*record)->entry.id;
+    return m_folders.path(by.orgId, (*record)->entry.folderUid)
+        .and_then([&](std::vector<FolderEntry> path) {
+            return m_permissions.suspend(by.orgId, secured({.record = **record, .folders = std::move(path)}));
+        })
+        .and_then([&](RoleRights roles) {
+            return TrashStore(m_database).add({by.orgId, *seq, by.userId}, ContentKind::Dashboard, id.value, uid, roles);
+        })
+        .and_then([&] { return m_dashboards.remove(by.orgId, id); })
+        .and_then([&] { return m_alerts ? m_alerts->remove(transaction, by.orgId, id, by.login) : Result<void>(); });
+}
+
+Result<void> DashboardsService::followRestored(Transaction &transaction, const Principal &caller, const DashboardEntry &entry,
+                                               std::string_view json, const JsonValue &model)
+{
+    transaction.publish(u"dashboard"_s, entry.uid + u" 0 %1 %2"_s.arg(caller.orgId.value).arg(entry.version));
+    auto done = m_alerts && hasPanelAlerts(model) ? m_alerts->follow(transaction, caller.orgId, entry, json, caller.login) : Result<void>();
+    for (DashboardObserver *observer : m_observers)
+        done = done.and_then([&] { return observer->saved(transaction, caller, entry, model); });
+    return done;
 }
 
 Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const QString &uid, const BeforeCommit &last)
@@ -166,12 +182,8 @@ Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const 
     if (dashboard->record.isProvisioned)
         return fail(ErrorCode::InvalidInput, u"provisioned dashboard cannot be deleted"_s);
     const auto done = m_database.transact([&](Transaction &transaction) {
-        transaction.publish(u"dashboard"_s,
-                            uid + u" %1 %2"_s.arg(caller.userId.value).arg(caller.orgId.value)); // nothing else says who it was
-        return m_content.nextSequence(caller.orgId).and_then([&](qint64 seq) {
-            const auto removed = removeRow(transaction, caller.orgId, dashboard->record.entry, seq, caller);
-            return removed && last ? last() : removed;
-        });
+        const auto removed = moveToTrash(transaction, caller, uid);
+        return removed && last ? last() : removed;
     });
     if (!done)
         return tl::unexpected(done.error());
@@ -180,16 +192,7 @@ Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const 
 
 Result<void> DashboardsService::removeProvisioned(OrgId orgId, const QString &uid)
 {
-    return m_database.transact([&](Transaction &transaction) -> Result<void> {
-        transaction.publish(u"dashboard"_s, uid + u" 0 %1"_s.arg(orgId.value));
-        const auto seq = m_content.nextSequence(orgId);
-        if (!seq)
-            return tl::unexpected(seq.error());
-        const auto record = m_dashboards.find(orgId, uid, UserId{});
-        if (!record)
-            return tl::unexpected(record.error());
-        return *record ? removeRow(transaction, orgId, (*record)->entry, *seq, {}) : Result<void>();
-    });
+    return m_database.transact([&](Transaction &transaction) { return moveToTrash(transaction, {.orgId = orgId}, uid); });
 }
 
 Result<void> DashboardsService::releaseProvisioned(DashboardId id, const QString &uid)

@@ -4,6 +4,7 @@
 #include "features/content/contentcatalogue.h"
 #include "features/content/dashboardsstore.h"
 #include "features/content/foldersstore.h"
+#include "features/content/trashstore.h"
 #include "features/dashboards/dashboardalerts.h"
 #include "features/dashboards/dashboardmemory.h"
 #include "features/dashboards/dashboardobserver.h"
@@ -49,6 +50,9 @@ struct DashboardSettings
     bool hasQuota = false;
 };
 
+/// The tags by which a dashboard with the JSON @p model is found; sorted.
+[[nodiscard]] QStringList dashboardTagsOf(const JsonValue &model);
+
 /// Rules of dashboards. One per worker.
 /// Errors carry the texts and the `status` member that clients know.
 class DashboardsService
@@ -69,6 +73,9 @@ public:
     [[nodiscard]] Result<DashboardEntry> remove(const Principal &caller, const QString &uid, const BeforeCommit &last = {});
     /// Provisioning removes what its files no longer have.
     Result<void> removeProvisioned(OrgId orgId, const QString &uid);
+    /// Call in the transaction that restores a dashboard from the trash: panel alerts and other features follow it as after a save.
+    Result<void> followRestored(Transaction &transaction, const Principal &caller, const DashboardEntry &entry, std::string_view json,
+                                const JsonValue &model);
     /// From now on the dashboard is one like those that people make.
     Result<void> releaseProvisioned(DashboardId id, const QString &uid);
 
@@ -102,7 +109,8 @@ private:
     Result<void> write(const Principal &caller, const SaveDashboard &command, Draft &draft, qint64 seq);
     Result<void> writeRow(const Principal &caller, const SaveDashboard &command, Draft &draft, qint64 seq);
     Result<void> writeVersion(const Principal &caller, const SaveDashboard &command, const Draft &draft);
-    Result<void> removeRow(Transaction &transaction, OrgId orgId, const DashboardEntry &entry, qint64 seq, const Principal &by);
+    /// Succeeds also if there is no such dashboard.
+    Result<void> moveToTrash(Transaction &transaction, const Principal &by, const QString &uid);
 
     Database &m_database;
     DashboardsStore &m_dashboards;

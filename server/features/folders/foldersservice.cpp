@@ -192,14 +192,17 @@ Result<void> FoldersService::checkPlace(OrgId orgId, const FolderEntry &folder, 
     return {};
 }
 
-Result<void> FoldersService::changeUid(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq)
+Result<void> FoldersService::changeUid(const Principal &caller, const QString &formerUid, const QString &uid, qint64 seq)
 {
+    const OrgId orgId = caller.orgId;
     const auto taken = m_folders.find(orgId, uid);
     if (!taken)
         return tl::unexpected(taken.error());
     if (*taken)
         return folderUidTaken();
-    return m_folders.renameParent(orgId, formerUid, uid, seq)
+    return TrashStore(m_database)
+        .checkUidChange(caller, ContentKind::Folder, uid)
+        .and_then([&] { return m_folders.renameParent(orgId, formerUid, uid, seq); })
         .and_then([&] { return m_dashboards.renameFolder(orgId, formerUid, uid, seq); })
         .and_then([&] { return m_content.noteDeleted(orgId, seq, {ObjectRef::Kind::Folder, formerUid}); });
 }
@@ -259,7 +262,7 @@ Result<FolderView> FoldersService::write(const Principal &caller, const Found &f
             return tl::unexpected(seq.error());
         auto done = isMoved ? checkMove(caller.orgId, folder) : hasNewTitle ? checkPlace(caller.orgId, folder, 1) : Result<void>();
         if (done && folder.uid != former.uid)
-            done = changeUid(caller.orgId, former.uid, folder.uid, *seq);
+            done = changeUid(caller, former.uid, folder.uid, *seq);
         done = done.and_then([&] { return m_folders.update(caller.orgId, folder, folder.version, *seq); }).and_then([&](bool isUpdated) {
             return isUpdated ? m_changes.noteWritten(ContentKind::Folder, folder.id.value) : folderChangedByOthers();
         });
@@ -299,46 +302,52 @@ Result<void> FoldersService::removeAlertRules(Transaction &transaction, const Pr
     return {};
 }
 
+Result<std::vector<DashboardEntry>> FoldersService::addToTrash(const TrashStore::Deletion &deletion, const FolderEntry &folder)
+{
+    auto path = m_folders.path(deletion.orgId, folder.uid).map(idsOf);
+    auto dashboards = path.and_then([&](const auto &) { return m_dashboards.inFolder(deletion.orgId, folder.uid); });
+    if (!dashboards)
+        return dashboards;
+    if (path->empty() || path->back() != folder.id)
+        return folderNotFound(); // deleted meanwhile
+    const auto add = [&](ContentKind kind, const SecuredObject &object, const QString &uid) {
+        return m_permissions.suspend(deletion.orgId, object).and_then([&](RoleRights roles) {
+            return TrashStore(m_database).add(deletion, kind, object.id, uid, roles);
+        });
+    };
+    for (const DashboardEntry &dashboard : *dashboards) {
+        if (const auto done = add(ContentKind::Dashboard, SecuredObject::dashboard(dashboard.id, *path), dashboard.uid); !done)
+            return tl::unexpected(done.error());
+    }
+    path->pop_back();
+    return add(ContentKind::Folder, SecuredObject::folder(folder.id, *path), folder.uid).map([&] { return *std::move(dashboards); });
+}
+
 Result<void> FoldersService::removeTree(Transaction &transaction, const Principal &caller, const FolderEntry &folder, bool withAlertRules)
 {
     const auto seq = m_content.nextSequence(caller.orgId);
-    if (!seq)
-        return tl::unexpected(seq.error());
-    auto folders = m_folders.descendants(caller.orgId, folder.uid);
+    auto folders = seq.and_then([&](qint64) { return m_folders.descendants(caller.orgId, folder.uid); });
     if (!folders)
         return tl::unexpected(folders.error());
+    std::ranges::reverse(*folders); // children first: the trash notes the permissions that they inherit
     folders->push_back(folder);
-    if (auto done = removeAlertRules(transaction, caller, *folders, withAlertRules); !done)
-        return done;
+    std::vector<DashboardEntry> dashboards;
     for (const FolderEntry &each : *folders) {
-        if (auto done = m_library ? m_library->remove(transaction, caller.orgId, each.uid, caller.login) : Result<void>(); !done)
-            return done;
+        const auto inside = addToTrash({caller.orgId, *seq, caller.userId}, each);
+        if (!inside)
+            return tl::unexpected(inside.error());
+        dashboards.insert(dashboards.end(), inside->begin(), inside->end());
     }
+    auto done = removeAlertRules(transaction, caller, *folders, withAlertRules);
     for (const FolderEntry &each : *folders) {
-        const auto dashboards = m_dashboards.inFolder(caller.orgId, each.uid);
-        if (!dashboards)
-            return tl::unexpected(dashboards.error());
-        for (const DashboardEntry &dashboard : *dashboards) {
-            auto done =
-                m_changes.noteDeleted(ContentKind::Dashboard, caller.orgId, dashboard.id.value, *seq, caller.userId)
-                    .and_then([&] { return m_dashboards.remove(caller.orgId, dashboard.id); })
-                    .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Dashboard, dashboard.id.value); })
-                    .and_then([&] {
-                        return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Dashboard, dashboard.uid});
-                    });
-            if (!done)
-                return done;
-        }
-        auto done = m_changes.noteDeleted(ContentKind::Folder, caller.orgId, each.id.value, *seq, caller.userId)
-                        .and_then([&] { return m_folders.remove(caller.orgId, each.id); })
-                        .and_then([&] { return m_permissions.forget(caller.orgId, SecuredObject::Kind::Folder, each.id.value); })
-                        .and_then([&] {
-                            return m_content.noteDeleted(caller.orgId, *seq, {ObjectRef::Kind::Folder, each.uid});
-                        });
-        if (!done)
-            return done;
+        if (done && m_library)
+            done = m_library->remove(transaction, caller.orgId, each.uid, caller.login);
     }
-    return {};
+    for (const DashboardEntry &dashboard : dashboards)
+        done = done.and_then([&] { return m_dashboards.remove(caller.orgId, dashboard.id); });
+    for (const FolderEntry &each : *folders)
+        done = done.and_then([&] { return m_folders.remove(caller.orgId, each.id); });
+    return done;
 }
 
 Result<FolderEntry> FoldersService::remove(const Principal &caller, const QString &uid, bool withAlertRules, const BeforeCommit &last)

@@ -4,6 +4,7 @@
 #include "features/content/contentcatalogue.h"
 #include "features/content/dashboardsstore.h"
 #include "features/content/foldersstore.h"
+#include "features/content/trashstore.h"
 #include "features/folders/foldercontents.h"
 #include "features/permissions/permissionsservice.h"
 
@@ -69,6 +70,11 @@ public:
     /// The folder with its rights, for the permission routes. Fails unless the caller may administrate it.
     [[nodiscard]] Result<std::pair<FolderEntry, SecuredObject>> administrated(const Principal &caller, const QString &uid);
 
+    /// Fails with Conflict if a dashboard beside @p folder has its name, with InvalidInput if its tree of @p levels gets too deep.
+    Result<void> checkPlace(OrgId orgId, const FolderEntry &folder, std::size_t levels);
+    /// Fails unless the caller may create folders and dashboards in @p parentUid.
+    Result<void> requireCreateIn(const Principal &caller, const QString &parentUid);
+
 private:
     struct Found
     {
@@ -81,11 +87,10 @@ private:
     Result<void> removeTree(Transaction &transaction, const Principal &caller, const FolderEntry &folder, bool withAlertRules);
     Result<void> removeAlertRules(Transaction &transaction, const Principal &caller, const std::vector<FolderEntry> &folders,
                                   bool isWanted);
-    /// Fails with Conflict if a dashboard beside @p folder has its name, with InvalidInput if its tree of @p levels gets too deep.
-    Result<void> checkPlace(OrgId orgId, const FolderEntry &folder, std::size_t levels);
+    /// Adds @p folder and its dashboards to the trash. Returns the dashboards.
+    Result<std::vector<DashboardEntry>> addToTrash(const TrashStore::Deletion &deletion, const FolderEntry &folder);
     /// Call in the transaction that gives the folder its new uid: takes along what refers to it by the former one.
-    Result<void> changeUid(OrgId orgId, const QString &formerUid, const QString &uid, qint64 seq);
-    Result<void> requireCreateIn(const Principal &caller, const QString &parentUid);
+    Result<void> changeUid(const Principal &caller, const QString &formerUid, const QString &uid, qint64 seq);
     Result<void> checkMove(OrgId orgId, const FolderEntry &folder);
     /// Makes @p folder of what was @p found.
     Result<FolderView> write(const Principal &caller, const Found &found, FolderEntry folder, const BeforeCommit &last);

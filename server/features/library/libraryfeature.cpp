@@ -3,7 +3,7 @@
 namespace mdash {
 
 LibraryWorker::LibraryWorker(WorkerBase &worker, Needs needs)
-    : store(worker.database), service(store, needs.get<ContentRightsWorker>().service), upkeep(store, needs.get<ContentWorker>().folders),
+    : store(worker.database), service(store, needs.get<ContentRightsWorker>().service), upkeep(store, needs.get<ContentWorker>().folders, needs.get<PermissionsWorker>().service),
       routes(service)
 {
     needs.get<DashboardsWorker>().service.add(upkeep);

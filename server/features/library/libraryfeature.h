@@ -10,7 +10,7 @@ namespace mdash {
 
 struct LibraryWorker
 {
-    using Needs = Uses<ContentWorker, ContentRightsWorker, FoldersWorker, DashboardsWorker>;
+    using Needs = Uses<ContentWorker, PermissionsWorker, ContentRightsWorker, FoldersWorker, DashboardsWorker>;
     LibraryWorker(WorkerBase &worker, Needs needs);
     void declare(Router &router) { routes.declare(router); }
 

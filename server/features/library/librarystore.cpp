@@ -169,6 +169,17 @@ Result<std::vector<LibraryConnection>> LibraryStore::connections(OrgId orgId, co
                              });
 }
 
+Result<std::vector<std::pair<QString, FolderId>>> LibraryStore::unconnected(OrgId orgId, DashboardId dashboard, int version,
+                                                                            const QStringList &uids)
+{
+    SqlConditions where(u"org_id = ? AND folder_id <> 0 AND NOT EXISTS (SELECT 1 FROM library_connection c"
+                        " WHERE c.dashboard_id = ? AND c.element_uid = e.uid AND c.dashboard_version >= ?)"_s,
+                        {orgId, dashboard, version});
+    where.addAnyOf(u"uid"_s, SqlValues(uids.begin(), uids.end()));
+    return m_database.select(u"SELECT uid, folder_id FROM library_element e"_s + where.sql, where.values,
+                             [](const Row &row) { return std::pair(row.text(0), row.id<FolderId>(1)); });
+}
+
 Result<void> LibraryStore::connect(OrgId orgId, DashboardId dashboard, int version, const QStringList &uids)
 {
     SqlValues values;

@@ -30,6 +30,9 @@ public:
     Result<void> removeInFolder(OrgId orgId, const QString &folderUid);
 
     [[nodiscard]] Result<std::vector<LibraryConnection>> connections(OrgId orgId, const QString &uid);
+    /// Uid and folder id of those among @p uids that are in a folder, and to which @p dashboard has no connection from @p version on.
+    [[nodiscard]] Result<std::vector<std::pair<QString, FolderId>>> unconnected(OrgId orgId, DashboardId dashboard, int version,
+                                                                                const QStringList &uids);
     Result<void> connect(OrgId orgId, DashboardId dashboard, int version, const QStringList &uids);
 
 private:

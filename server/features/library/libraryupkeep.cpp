@@ -1,5 +1,6 @@
 #include "features/library/libraryupkeep.h"
 
+#include "features/folders/foldersservice.h"
 #include "features/library/libraryreferences.h"
 #include "features/library/libraryservice.h"
 
@@ -9,8 +10,36 @@ namespace mdash {
 
 Result<void> LibraryUpkeep::saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model)
 {
-    const QStringList uids = libraryUidsIn(model);
-    return uids.isEmpty() ? Result<void>() : m_store.connect(caller.orgId, dashboard.id, dashboard.version, uids);
+    QStringList uids = libraryUidsIn(model);
+    return (uids.isEmpty() || caller.role == OrgRole::Admin ? Result<void>() : dropHidden(caller, dashboard, uids)).and_then([&] {
+        return uids.isEmpty() ? Result<void>() : m_store.connect(caller.orgId, dashboard.id, dashboard.version, uids);
+    });
+}
+
+Result<void> LibraryUpkeep::dropHidden(const Principal &caller, const DashboardEntry &dashboard, QStringList &uids)
+{
+    const auto added = m_store.unconnected(caller.orgId, dashboard.id, dashboard.version - 1, uids);
+    if (!added)
+        return tl::unexpected(added.error());
+    for (const auto &[uid, folderId] : *added) {
+        const auto isVisible = maySee(caller, folderId);
+        if (!isVisible)
+            return tl::unexpected(isVisible.error());
+        if (!*isVisible)
+            uids.removeAll(uid);
+    }
+    return {};
+}
+
+/// By the rows: the catalogue must not be read within a transaction.
+Result<bool> LibraryUpkeep::maySee(const Principal &caller, FolderId folderId)
+{
+    return m_folders.find(caller.orgId, folderId)
+        .and_then([&](const std::optional<FolderEntry> &folder) { return m_folders.path(caller.orgId, folder ? folder->parentUid : QString()); })
+        .and_then([&](const std::vector<FolderEntry> &parents) {
+            return m_permissions.rightOn(caller, SecuredObject::folder(folderId, idsOf(parents)));
+        })
+        .map([](Right right) { return right >= Right::View; });
 }
 
 /// What cannot be an element is left out: the imported dashboard has its own copy of each panel.

@@ -210,22 +210,66 @@ Result<void> PermissionsService::grantCreator(const Principal &creator, const Se
     return m_store.insert(creator.orgId, object.kind, object.id, {creator.userId, TeamId{}, OrgRole::None}, Right::Admin);
 }
 
-Result<void> PermissionsService::keepRoles(OrgId orgId, const SecuredObject &object)
+Result<RoleRights> PermissionsService::roleRightsOn(OrgId orgId, const SecuredObject &object)
 {
-    const auto grants = grantsOn(orgId, object);
-    if (!grants)
-        return tl::unexpected(grants.error());
-    for (const OrgRole role : rolesWithDefaults) {
-        Right right = Right::None;
-        for (const ObjectGrant &grant : *grants) {
-            if (grant.grantee.role == role)
-                right = std::max(right, grant.right);
+    return grantsOn(orgId, object).map([](const std::vector<ObjectGrant> &grants) {
+        RoleRights roles;
+        for (const ObjectGrant &grant : grants) {
+            if (grant.grantee.role == OrgRole::Viewer)
+                roles.viewer = std::max(roles.viewer, grant.right);
+            else if (grant.grantee.role == OrgRole::Editor)
+                roles.editor = std::max(roles.editor, grant.right);
         }
-        const auto row = right == defaultRight(role) ? std::nullopt : std::optional(right);
+        return roles;
+    });
+}
+
+Result<void> PermissionsService::setRoleRights(OrgId orgId, const SecuredObject &object, RoleRights roles)
+{
+    for (const OrgRole role : rolesWithDefaults) {
+        const auto row = roles.of(role) == defaultRight(role) ? std::nullopt : std::optional(roles.of(role));
         if (auto done = m_store.changeOne(orgId, object.kind, object.id, granteeOf(role), row); !done)
             return done;
     }
     return {};
+}
+
+Result<void> PermissionsService::keepRoles(OrgId orgId, const SecuredObject &object)
+{
+    return roleRightsOn(orgId, object).and_then([&](RoleRights roles) { return setRoleRights(orgId, object, roles); });
+}
+
+Result<RoleRights> PermissionsService::suspend(OrgId orgId, const SecuredObject &object)
+{
+    return roleRightsOn(orgId, object).and_then([&](RoleRights roles) {
+        roles.editor = std::max(roles.editor, roles.viewer); // an editor is a viewer too
+        return m_store.setSuspended(orgId, object.kind, object.id, true).map([&] { return roles; });
+    });
+}
+
+Result<void> PermissionsService::restoreRoles(const Principal &caller, const SecuredObject &object, RoleRights roles)
+{
+    return setRoleRights(caller.orgId, object, roles).and_then([&] { return rightOn(caller, object); }).and_then([&](Right right) {
+        if (right >= Right::Edit || !caller.userId.isSet())
+            return Result<void>();
+        return m_store.changeOne(caller.orgId, object.kind, object.id, {caller.userId, TeamId{}, OrgRole::None}, Right::Edit);
+    });
+}
+
+Result<bool> PermissionsService::inheritsMoreThan(const Principal &caller, const SecuredObject &object, RoleRights before)
+{
+    return grantsOn(caller.orgId, object).map([&](const std::vector<ObjectGrant> &grants) {
+        std::set<Grantee> couldSee{Grantee{caller.userId, TeamId{}, OrgRole::None}};
+        for (const ObjectGrant &grant : grants) {
+            if (!grant.isInherited)
+                couldSee.insert(grant.grantee);
+        }
+        return std::ranges::any_of(grants, [&](const ObjectGrant &grant) {
+            if (grant.grantee.role != OrgRole::None)
+                return grant.isInherited && grant.right > before.of(grant.grantee.role);
+            return before.viewer == Right::None && !couldSee.contains(grant.grantee);
+        });
+    });
 }
 
 } // namespace mdash

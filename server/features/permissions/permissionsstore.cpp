@@ -207,6 +207,15 @@ Result<void> PermissionsStore::removeAll(OrgId orgId, SecuredObject::Kind kind, 
         .map([](qint64) {});
 }
 
+Result<void> PermissionsStore::setSuspended(OrgId orgId, SecuredObject::Kind kind, qint64 id, bool isSuspended)
+{
+    return m_database
+        .execute(u"UPDATE object_grant SET granted = -granted WHERE org_id = ? AND kind = ? AND object_id = ? AND granted %1 0"_s.arg(
+                     isSuspended ? u">"_s : u"<"_s),
+                 {orgId, kindText(kind), id})
+        .map([](qint64) {});
+}
+
 Result<void> PermissionsStore::replace(OrgId orgId, SecuredObject::Kind kind, qint64 id,
                                        const std::vector<std::pair<Grantee, Right>> &grants)
 {

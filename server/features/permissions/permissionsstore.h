@@ -50,6 +50,8 @@ public:
     /// As change() for one grantee, but within the caller's transaction.
     Result<void> changeOne(OrgId orgId, SecuredObject::Kind kind, qint64 id, const Grantee &grantee, std::optional<Right> right);
     Result<void> removeAll(OrgId orgId, SecuredObject::Kind kind, qint64 id);
+    /// A suspended grant is stored negated and gives nothing, but is still deleted with its user or team.
+    Result<void> setSuspended(OrgId orgId, SecuredObject::Kind kind, qint64 id, bool isSuspended);
     /// The object's grants become exactly @p grants, in one transaction.
     Result<void> replace(OrgId orgId, SecuredObject::Kind kind, qint64 id, const std::vector<std::pair<Grantee, Right>> &grants);
 

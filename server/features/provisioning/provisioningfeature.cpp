@@ -1,6 +1,7 @@
 #include "features/provisioning/provisioningfeature.h"
 
 #include "features/audit/auditstore.h"
+#include "features/trash/trashfeature.h"
 #include "platform/storage/sqlfailure.h"
 
 #include <QDebug>
@@ -79,8 +80,10 @@ std::vector<MustMatch> ProvisioningNode::mustMatch() const
 }
 
 ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Needs needs)
-    : service(worker.database, needs.get<DataSourcesWorker>().service, needs.get<DashboardsWorker>().service,
-              needs.get<FoldersWorker>().service, kinds, worker.node.settings->path(u"paths"_s, u"provisioning"_s), environmentOfProcess()),
+    : missingFiles(worker.database, needs.get<DashboardsWorker>().service, needs.get<TrashWorker>().service,
+                   worker.node.settings->duration(u"dashboards"_s, u"missing_file_grace_period"_s)),
+      service(worker.database, needs.get<DataSourcesWorker>().service, needs.get<DashboardsWorker>().service,
+              needs.get<FoldersWorker>().service, missingFiles, kinds, worker.node.settings->path(u"paths"_s, u"provisioning"_s), environmentOfProcess()),
       turn(
           worker.database, service, *worker.node.leases, worker.node.nodeId,
           [&prints = needs.get<ProvisioningNode>().prints](const QString &hash) { return prints.print(provisioningFilesName(), hash); },

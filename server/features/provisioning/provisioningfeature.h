@@ -9,6 +9,7 @@
 namespace mdash {
 
 struct ProvisioningWorker;
+struct TrashWorker;
 
 /// Has a worker apply the provisioning files: at the start, and when they have changed.
 class ProvisioningNode
@@ -40,13 +41,14 @@ private:
 
 struct ProvisioningWorker
 {
-    using Needs = Uses<ProvisioningNode, DataSourcesWorker, FoldersWorker, DashboardsWorker>;
+    using Needs = Uses<ProvisioningNode, DataSourcesWorker, FoldersWorker, DashboardsWorker, TrashWorker>;
     ProvisioningWorker(WorkerBase &worker, Needs needs);
     void declare(Router &router) { routes.declare(router); }
     /// Called by the feature that reads them, when its worker part is made.
     void add(ProvisionedKind &kind) { kinds.push_back(&kind); }
 
     ProvisionedKinds kinds;
+    MissingFiles missingFiles;
     ProvisioningService service;
     ProvisioningTurn turn;
     ProvisioningRoutes routes;

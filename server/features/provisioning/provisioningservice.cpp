@@ -66,10 +66,10 @@ struct ProvisioningService::File
 };
 
 ProvisioningService::ProvisioningService(Database &database, DataSourcesService &sources, DashboardsService &dashboards,
-                                         FoldersService &folders, const ProvisionedKinds &others, QString root,
-                                         QMap<QString, QString> environment)
+                                         FoldersService &folders, MissingFiles &missingFiles, const ProvisionedKinds &others,
+                                         QString root, QMap<QString, QString> environment)
     : m_store(database), m_organisations(database), m_sources(sources), m_dashboards(dashboards), m_dashboardsStore(database),
-      m_folders(folders), m_foldersStore(database), m_others(others), m_root(std::move(root)), m_environment(std::move(environment))
+      m_folders(folders), m_foldersStore(database), m_missingFiles(missingFiles), m_others(others), m_root(std::move(root)), m_environment(std::move(environment))
 {}
 
 Result<QString> ProvisioningService::filesHash() const
@@ -314,9 +314,8 @@ Result<void> ProvisioningService::deleteUnnamed(const DashboardProvider &provide
     if (!known)
         return tl::unexpected(known.error());
     for (const DashboardsStore::Provisioned &each : *known) {
-        if (named.contains(each.externalId))
-            continue;
-        auto done = isDeleted ? m_dashboards.removeProvisioned(provider.orgId, each.uid) : m_dashboards.releaseProvisioned(each.id, each.uid);
+        const bool isMissing = !named.contains(each.externalId);
+        auto done = isDeleted || !isMissing ? m_missingFiles.follow(provider, each, isMissing) : m_dashboards.releaseProvisioned(each.id, each.uid);
         if (!done)
             return done;
     }
@@ -345,7 +344,15 @@ Result<void> ProvisioningService::checkOwner(const DashboardProvider &provider, 
 
 Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, const File &file, Known &known)
 {
-    const auto before = std::find_if(known.begin(), known.end(), [&](const auto &each) { return each.externalId == file.path; });
+    const auto isOfFile = [&](const auto &each) { return each.externalId == file.path; };
+    if (std::ranges::none_of(known, isOfFile)) {
+        const auto restored = m_missingFiles.restore(provider, file.path, file.content, [&] { return folderFor(provider, file); });
+        if (!restored)
+            return tl::unexpected(restored.error());
+        if (*restored)
+            known.push_back(**restored);
+    }
+    const auto before = std::ranges::find_if(known, isOfFile);
     if (before != known.end() && before->checksum == file.checksum)
         return {};
     auto folder = folderFor(provider, file);

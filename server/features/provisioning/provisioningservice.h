@@ -4,6 +4,7 @@
 #include "features/datasources/datasourcesservice.h"
 #include "features/folders/foldersservice.h"
 #include "features/people/organisationsstore.h"
+#include "features/provisioning/missingfiles.h"
 #include "features/provisioning/provisioningfiles.h"
 #include "features/provisioning/provisioningstore.h"
 
@@ -15,13 +16,15 @@ class ProvisioningService
 {
 public:
     ProvisioningService(Database &database, DataSourcesService &sources, DashboardsService &dashboards, FoldersService &folders,
-                        const ProvisionedKinds &others, QString root, QMap<QString, QString> environment);
+                        MissingFiles &missingFiles, const ProvisionedKinds &others, QString root, QMap<QString, QString> environment);
 
     /// See hashOfFiles().
     [[nodiscard]] Result<QString> filesHash() const;
     [[nodiscard]] QString yamlHash() const;
     /// The shortest `updateIntervalSeconds` of the providers: the cluster agrees on all files at once.
     [[nodiscard]] qint64 updateSeconds() const;
+    /// Whether unchanged files have to be applied again, to delete a dashboard whose grace period is over.
+    [[nodiscard]] Result<bool> isDeletionDue() { return m_missingFiles.isAnyDue(); }
 
     using Rules = ProvisioningRules;
     /// True if all of it was applied. Fails only if a file cannot be understood; that is then for the operator to mend.
@@ -56,6 +59,7 @@ private:
     DashboardsStore m_dashboardsStore;
     FoldersService &m_folders;
     FoldersStore m_foldersStore;
+    MissingFiles &m_missingFiles;
     const ProvisionedKinds &m_others;
     QString m_root;
     QMap<QString, QString> m_environment;

@@ -59,9 +59,10 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
     const QString print = m_print(m_hash.value());
     const QString kept = QString::fromLatin1(sha256Hex(print.toUtf8())); // of the print, since the files may name secrets
     const auto applied = m_store.applied();
-    if (!applied)
-        return tl::unexpected(applied.error());
-    if (!again && applied->hash == kept && applied->hasDeleted)
+    const auto isDeletionDue = applied.and_then([&](const auto &) { return m_provisioning.isDeletionDue(); });
+    if (!isDeletionDue)
+        return tl::unexpected(isDeletionDue.error());
+    if (!again && applied->hash == kept && applied->hasDeleted && !*isDeletionDue)
         return Outcome::Applied;
     const auto votes = this->votes(print);
     if (!votes)

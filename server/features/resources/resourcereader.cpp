@@ -12,7 +12,7 @@ namespace {
 
 constexpr qint64 resourcesAtOnce = 200;
 
-/// Grants go with what is deleted. What is left of them gives no more than the caller had, where its folder still exists.
+/// The grants of a deleted object are suspended. What is left of them gives no more than the caller had, where its folder still exists.
 Right rightOnResource(const Principal &caller, const CallerRights &rights, const OrgContent &content, ContentKind kind,
                       const Resource &resource)
 {

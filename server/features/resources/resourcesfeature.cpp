@@ -10,6 +10,7 @@
 #include "features/resources/subresourcesroutes.h"
 #include "features/search/searchfeature.h"
 #include "features/sessions/sessionsfeature.h"
+#include "features/trash/trashfeature.h"
 #include "platform/cluster/eventbus.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -19,9 +20,11 @@ namespace mdash {
 std::vector<PeriodicJob> ResourcesNode::jobs(NodeBase &)
 {
     return {guardedJob(u"trash"_s, std::chrono::hours(24), [](Database &database) {
-        return ChangeLogStore(database).prune(Jobs::batchRows).and_then([&](qint64 rows) {
-            return ResourcesStore::pruneMetadata(database, Jobs::batchRows - rows).map([rows](qint64 more) { return rows + more; });
-        });
+        const auto plus = [](qint64 rows) { return [rows](qint64 more) { return rows + more; }; };
+        return ChangeLogStore(database)
+            .prune(Jobs::batchRows)
+            .and_then([&](qint64 rows) { return TrashStore(database).purge(Jobs::batchRows - rows).map(plus(rows)); })
+            .and_then([&](qint64 rows) { return ResourcesStore::pruneMetadata(database, Jobs::batchRows - rows).map(plus(rows)); });
     })};
 }
 
@@ -53,7 +56,8 @@ struct ResourcesWorker::Parts
                  needs.get<PermissionsWorker>().service),
           writer(worker.database, needs.get<ContentWorker>().tree, reader,
                  {needs.get<DashboardsWorker>().service, needs.get<FoldersWorker>().service, needs.get<PlaylistsWorker>().service,
-                  worker.node.settings->duration(u"dashboards"_s, u"min_refresh_interval"_s)}),
+                  worker.node.settings->duration(u"dashboards"_s, u"min_refresh_interval"_s)},
+                 needs.get<TrashWorker>().list, needs.get<TrashWorker>().service),
           routes(reader, writer, needs.get<ResourcesNode>().watches),
           subresources(reader, needs.get<DashboardsWorker>().service, needs.get<FoldersWorker>().service, needs.get<SearchWorker>().service,
                        worker.node.subUrl())

@@ -17,6 +17,7 @@ struct PlaylistsWorker;
 struct ResourcesWorker;
 struct SearchWorker;
 struct SessionsNode;
+struct TrashWorker;
 
 struct ResourcesNode
 {
@@ -38,7 +39,7 @@ private:
 struct ResourcesWorker
 {
     using Needs = Uses<ResourcesNode, SessionsNode, ContentNode, ContentWorker, PermissionsWorker, FoldersWorker, DashboardsWorker,
-                       SearchWorker, PlaylistsWorker>;
+                       SearchWorker, PlaylistsWorker, TrashWorker>;
     ResourcesWorker(WorkerBase &worker, Needs needs);
     ~ResourcesWorker();
     void declare(Router &router);

@@ -1,5 +1,6 @@
 #include "features/resources/resourcewriter.h"
 
+#include "base/timestamp.h"
 #include "base/utf8.h"
 #include "features/content/slug.h"
 #include "features/resources/jsonpatch.h"
@@ -42,6 +43,18 @@ Result<Resource> againWhileOvertaken(const std::function<Result<Resource>()> &at
     }
 }
 
+/// Whether @p body is @p item as the trash lists it, and not an export from before its deletion or another object of that name.
+bool isListedTrashItem(const ResourceBody &body, const TrashItem &item)
+{
+    const JsonValue metadata = body.document.root()["metadata"];
+    if (!body.preconditions.uid.isEmpty())
+        return metadata["deletionTimestamp"].isString() &&
+               body.preconditions.uid == Resource{.id = item.id, .createdAt = item.createdAt}.uid(item.kind);
+    // Earlier consoles remove uid and deletionTimestamp.
+    return metadata["labels"]["grafana.app/deprecatedInternalID"].text() == QString::number(item.id) &&
+           metadata["annotations"]["grafana.app/updatedTimestamp"].string() == formatTimestamp(item.deletedAt);
+}
+
 } // namespace
 
 Result<Resource> ResourceWriter::commit(const ResourceWrite &write, const Resource &former, qint64 generation, const ResourceBody &body,
@@ -78,12 +91,39 @@ Result<Resource> ResourceWriter::create(const ResourceWrite &write, const Resour
                     u"metadata.resourceVersion: expected none in a new object, got \"%1\""_s.arg(version.left(60)));
     if (problemWithUid(body.name))
         return resourceInvalid(u"metadata.name"_s, u"expected 1 to 40 letters, digits, '-' and '_', got \"%1\""_s.arg(body.name.left(60)));
+    const auto deleted = m_trashList.list(write.caller, {.kind = write.type.content, .uid = body.name});
+    if (!deleted)
+        return tl::unexpected(deleted.error());
+    if (const auto item = std::ranges::find_if(*deleted, std::bind_front(isListedTrashItem, std::cref(body))); item != deleted->end())
+        return restore(write, *item, body);
     auto made =
         commit(write, {}, 1, body, [&](const BeforeCommit &last) { return m_kinds.save(write.caller, write.type, body, true, last); });
     const bool mayBeTaken = !made && (made.error().code == ErrorCode::Conflict || made.error().code == ErrorCode::PreconditionFailed);
     if (mayBeTaken && m_reader.store(write.caller, write.type.content).find(body.name).value_or(std::nullopt))
         return resourceExists(write.type.content, body.name);
     return made;
+}
+
+/// What the client changed in the item is then saved as an update.
+Result<Resource> ResourceWriter::restore(const ResourceWrite &write, const TrashItem &item, ResourceBody body)
+{
+    ResourcesStore store = m_reader.store(write.caller, item.kind);
+    Resource restored;
+    const auto last = [&] {
+        return store.find(item.uid)
+            .and_then([&](const std::optional<Resource> &found) { return store.load(restored = found.value_or(Resource())); })
+            .and_then([&](bool) { return write.isDryRun ? endOfDryRun() : Result<void>(); });
+    };
+    const auto warnings = m_trash.restore(write.caller, {item}, {.folderUid = body.folder, .last = last});
+    if (!warnings && warnings.error() == endOfDryRun().value())
+        return restored;
+    if (!warnings)
+        return tl::unexpected(warnings.error());
+    for (const QString &warning : *warnings)
+        qWarning().noquote() << warning;
+    body.preconditions = {};
+    body.folder = restored.folder;
+    return update(write, item.uid, [&](const JsonValue &) { return body; });
 }
 
 Result<Resource> ResourceWriter::update(const ResourceWrite &write, const QString &name, const Change &change)

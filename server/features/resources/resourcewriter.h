@@ -2,6 +2,7 @@
 
 #include "features/resources/resourcekinds.h"
 #include "features/resources/resourcereader.h"
+#include "features/trash/trashservice.h"
 
 namespace mdash {
 
@@ -21,10 +22,12 @@ public:
     /// Makes the wanted object of the present one.
     using Change = std::function<Result<ResourceBody>(const JsonValue &)>;
 
-    ResourceWriter(Database &database, ContentStore &content, ResourceReader &reader, ResourceKinds kinds)
-        : m_database(database), m_content(content), m_reader(reader), m_kinds(kinds)
+    ResourceWriter(Database &database, ContentStore &content, ResourceReader &reader, ResourceKinds kinds, TrashListService &trashList,
+                   TrashService &trash)
+        : m_database(database), m_content(content), m_reader(reader), m_kinds(kinds), m_trashList(trashList), m_trash(trash)
     {}
 
+    /// Restores the object if @p body is an item of the trash.
     [[nodiscard]] Result<Resource> create(const ResourceWrite &write, const ResourceBody &body);
     [[nodiscard]] Result<Resource> update(const ResourceWrite &write, const QString &name, const Change &change);
     /// Answers what was.
@@ -32,6 +35,7 @@ public:
 
 private:
     using Step = std::function<Result<void>(const BeforeCommit &)>;
+    Result<Resource> restore(const ResourceWrite &write, const TrashItem &item, ResourceBody body);
     Result<Resource> updateOnce(const ResourceWrite &write, const QString &name, const Change &change);
     /// Runs @p step, which has to lead from @p former to @p generation, and stores the metadata of @p body with it.
     Result<Resource> commit(const ResourceWrite &write, const Resource &former, qint64 generation, const ResourceBody &body,
@@ -42,6 +46,8 @@ private:
     ContentStore &m_content;
     ResourceReader &m_reader;
     ResourceKinds m_kinds;
+    TrashListService &m_trashList;
+    TrashService &m_trash;
 };
 
 } // namespace mdash

@@ -55,13 +55,14 @@ SearchQuery queryOf(const Request &request)
     return query;
 }
 
-ContentHit reportOf(const SearchHit &hit, const QString &subUrl)
+ContentHit reportOf(const SearchHit &hit, const QString &subUrl, bool isDeleted)
 {
     ContentHit report{hit.id, hit.uid, hit.title, u"db/"_s + hit.slug};
     report.url = hit.isFolder ? folderUrlOfSlug(subUrl, hit.uid, hit.slug) : dashboardUrlOfSlug(subUrl, hit.uid, hit.slug);
     report.type = hit.isFolder ? u"dash-folder"_s : u"dash-db"_s;
     report.tags = hit.tags;
     report.isStarred = hit.isStarred;
+    report.isDeleted = isDeleted;
     if (hit.folderId.isSet()) {
         report.folderId = hit.folderId.value;
         report.folderUid = hit.folderUid;
@@ -83,18 +84,17 @@ void SearchRoutes::declare(Router &router)
 
 Result<Response> SearchRoutes::search(const Request &request, const Principal &caller)
 {
-    if (request.queryBoolean("deleted"))
-        return Response::json("[]"); // nothing is kept of what was deleted
+    const bool isOfTrash = request.queryBoolean("deleted");
     const SearchQuery query = queryOf(request);
     if (query.limit > mostHits)
         return fail(ErrorCode::Unprocessable, u"Limit is above maximum allowed (5000), use page parameter to access hits beyond limit"_s);
     if (!query.dashboardIds.empty() && !query.dashboardUids.isEmpty())
         return fail(ErrorCode::InvalidInput, u"search supports UIDs or IDs, not both"_s);
-    return m_search.search(caller, query).map([&](const std::vector<SearchHit> &hits) {
+    return (isOfTrash ? searchTrash(caller, query) : m_search.search(caller, query)).map([&](const std::vector<SearchHit> &hits) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
             for (const SearchHit &hit : hits)
-                writeJson(json, reportOf(hit, m_subUrl));
+                writeJson(json, reportOf(hit, m_subUrl, isOfTrash));
             json.endArray();
         }));
     });

@@ -13,6 +13,9 @@ public:
     SearchRoutes(SearchService &search, QString subUrl) : m_search(search), m_subUrl(std::move(subUrl)) {}
     void declare(Router &router);
 
+    /// For `deleted=true`. The trash sets it when its worker part is created.
+    std::function<Result<std::vector<SearchHit>>(const Principal &, const SearchQuery &)> searchTrash;
+
 private:
     Result<Response> search(const Request &request, const Principal &caller);
     Result<Response> sorting(const Request &request, const Principal &caller);

@@ -120,7 +120,7 @@ QString SettingKey::expectation() const
     switch (type) {
     case Type::Boolean: return u"true or false"_s;
     case Type::Integer: return u"a whole number from %1 to %2"_s.arg(*least).arg(*most);
-    case Type::Duration: return u"a duration from %1 to %2, such as 30s or 5m"_s.arg(readable(*least), readable(*most));
+    case Type::Duration: return u"a duration from %1 to %2, such as %3"_s.arg(readable(*least), readable(*most), defaultValue);
     case Type::Enum: {
         QStringList named = choices;
         const bool mayBeEmpty = named.removeAll(QString()) > 0;

@@ -35,6 +35,7 @@ constexpr std::array braced = {
     Token{"serial"_L1,
           {"INTEGER PRIMARY KEY AUTOINCREMENT"_L1, "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY"_L1,
            "BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY"_L1}},
+    Token{"ownid"_L1, {""_L1, "OVERRIDING SYSTEM VALUE"_L1, ""_L1}}, // after the columns of an INSERT that sets a {serial} one
     Token{"forupdate"_L1, {""_L1, "FOR UPDATE"_L1, "FOR UPDATE"_L1}},
     Token{"skiplocked"_L1, {""_L1, "SKIP LOCKED"_L1, "SKIP LOCKED"_L1}},
 };

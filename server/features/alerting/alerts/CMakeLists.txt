@@ -1,4 +1,4 @@
 mdash_add_feature(
     STORE attemptsstore.cpp silencesstore.cpp
-    SERVICE alertstatesservice.cpp silencesservice.cpp
+    SERVICE alertstatesservice.cpp ruleaccess.cpp silencesservice.cpp
     ROUTES alertmanagerroutes.cpp rulestatesfilter.cpp rulestatesjson.cpp rulestatesroutes.cpp silencesroutes.cpp)

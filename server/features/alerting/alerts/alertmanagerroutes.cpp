@@ -8,6 +8,7 @@
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/rules/alertruledefinition.h"
+#include "platform/cluster/nodesstore.h"
 #include "platform/feature/buildinfo.h"
 
 #include <algorithm>
@@ -19,6 +20,20 @@ namespace mdash {
 namespace {
 
 constexpr qint64 resolveTimeout = 5 * 60'000; // ms after which an Alertmanager forgets what nobody tells it again
+
+/// The members `cluster` and `uptime`: the live nodes, and when the oldest of them started. Only server administrators see the addresses.
+void writeAlertmanagerCluster(JsonWriter &json, const ClusterState &cluster, const Principal &caller)
+{
+    qint64 startedAt = cluster.now;
+    json.key("cluster").beginObject().member("status", "ready").key("peers").beginArray();
+    for (const ClusterNode &node : cluster.nodes) {
+        if (!node.isLive())
+            continue;
+        json.beginObject().member("name", node.name).member("address", caller.isServerAdmin ? node.address : QString()).endObject();
+        startedAt = std::min(startedAt, node.startedAt);
+    }
+    json.endArray().endObject().member("uptime", formatTimestamp(startedAt));
+}
 
 } // namespace
 
@@ -170,16 +185,18 @@ Result<Response> AlertmanagerRoutes::contactPoints(const Request &, const Princi
 
 Result<Response> AlertmanagerRoutes::status(const Request &, const Principal &caller)
 {
+    const auto cluster = NodesStore(m_database).state();
+    if (!cluster)
+        return tl::unexpected(cluster.error());
     return m_notifications.document(caller.orgId).map([&](const NotificationDocument &document) {
         const std::string whole = jsonBody([&](JsonWriter &json) { writeAlertmanagerConfig(json, document); });
         const std::string config(rawMember(whole, "alertmanager_config"));
         std::string original; // tools show it as text: JSON is YAML, too
         JsonWriter(original).value(config);
         return Response::json(jsonBody([&](JsonWriter &json) {
-            json.beginObject().key("cluster").beginObject().member("status", "ready").key("peers").beginArray().endArray().endObject();
+            writeAlertmanagerCluster(json.beginObject(), *cluster, caller);
             json.rawMember("config", withMembersOfObject(config, {{"original", original}}));
-            json.member("uptime", formatTimestamp(0))
-                .key("versionInfo")
+            json.key("versionInfo")
                 .beginObject()
                 .member("version", productVersion)
                 .member("revision", productCommit);

@@ -12,8 +12,9 @@ class AlertmanagerRoutes
 {
 public:
     /// @p rootUrl ends with '/'.
-    AlertmanagerRoutes(AlertStatesService &states, NotificationsService &notifications, AttemptsStore &attempts, std::string rootUrl)
-        : m_states(states), m_notifications(notifications), m_attempts(attempts), m_rootUrl(std::move(rootUrl))
+    AlertmanagerRoutes(Database &database, AlertStatesService &states, NotificationsService &notifications, AttemptsStore &attempts,
+                       std::string rootUrl)
+        : m_database(database), m_states(states), m_notifications(notifications), m_attempts(attempts), m_rootUrl(std::move(rootUrl))
     {}
     void declare(Router &router);
 
@@ -26,6 +27,7 @@ private:
     Result<FiringAlerts> wanted(const Request &request, const Principal &caller);
     void write(JsonWriter &json, const ActiveAlert &alert, qint64 now) const;
 
+    Database &m_database;
     AlertStatesService &m_states;
     NotificationsService &m_notifications;
     AttemptsStore &m_attempts;

@@ -9,6 +9,40 @@
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+namespace {
+
+void hidePredecessor(AlertRuleState &state, const AlertRule &rule, const HiddenPredecessor &predecessor)
+{
+    if (state.lastTick <= predecessor.deletedAt)
+        state.lastError.clear();
+    const auto isHidden = [&](const Labels &labels) { return predecessor.ownsCurrent(labels, rule); };
+    std::erase_if(state.instances, [&](const AlertInstance &instance) { return isHidden(instance.labels); });
+    state.normal.count -= static_cast<qint64>(std::erase_if(state.normal.labels, isHidden));
+}
+
+} // namespace
+
+bool ReadableAlerts::has(const AlertInstance &instance) const
+{
+    const auto predecessor = predecessors.find(instance.ruleUid);
+    return has(instance.ruleUid) && (predecessor == predecessors.end() || !predecessor->second.owns(instance));
+}
+
+bool ReadableAlerts::hasFiring(const AlertInstance &instance) const
+{
+    const auto predecessor = predecessors.find(instance.ruleUid);
+    const auto rule = rules.find(instance.ruleUid);
+    if (predecessor == predecessors.end() || rule == rules.end())
+        return has(instance.ruleUid);
+    return !predecessor->second.ownsCurrent(instance.labels, rule->second);
+}
+
+bool ReadableAlerts::hasNotification(const QString &ruleUid, qint64 groupStartedAt, qint64 decidedAt) const
+{
+    const auto predecessor = predecessors.find(ruleUid);
+    return has(ruleUid) && (predecessor == predecessors.end() || !predecessor->second.mayBeIn(groupStartedAt, decidedAt));
+}
+
 OwnRoutes ReadableAlerts::routesOf(const QString &ruleUid, std::string_view otherwise, qint64 at) const
 {
     const auto rule = rules.find(ruleUid);
@@ -36,7 +70,10 @@ Result<ReadableAlerts> AlertStatesService::readable(const Principal &caller, con
     }
     if (caller.role != OrgRole::Admin)
         readable.uids = std::move(uids);
-    return readable;
+    return m_access.hiddenPredecessors(caller).map([&](HiddenPredecessors hidden) {
+        readable.predecessors = std::move(hidden);
+        return std::move(readable);
+    });
 }
 
 Result<std::vector<AlertRuleStanding>> AlertStatesService::rules(const Principal &caller, const AlertRulesStore::Filter &filter)
@@ -50,6 +87,9 @@ Result<std::vector<AlertRuleStanding>> AlertStatesService::rules(const Principal
     if (!states || !evaluatedTo)
         return tl::unexpected(states ? evaluatedTo.error() : states.error());
     std::map<QString, AlertRuleState *> byUid;
+    const auto hidden = m_access.hiddenPredecessors(caller);
+    if (!hidden)
+        return tl::unexpected(hidden.error());
     for (AlertRuleState &state : *states)
         byUid.emplace(state.ruleUid, &state);
     std::vector<AlertRuleStanding> standings;
@@ -60,6 +100,8 @@ Result<std::vector<AlertRuleStanding>> AlertStatesService::rules(const Principal
         if (state == byUid.end())
             continue;
         standing.state = std::move(*state->second);
+        if (const auto predecessor = hidden->find(standing.rule.uid); predecessor != hidden->end())
+            hidePredecessor(standing.state, standing.rule, predecessor->second);
         const AlertGrid grid = AlertGrid::of(standing.rule);
         const qint64 newest = standing.rule.isPaused ? 0 : grid.newest((*evaluatedTo)[static_cast<std::size_t>(grid.shard)]);
         standing.lastEvaluation = std::max(standing.state.lastTick, newest); // what changes nothing writes no row
@@ -83,7 +125,7 @@ Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
     for (const AlertInstance &instance : *instances) {
         const bool isOfSource = instance.ruleUid.startsWith(u"(source");
         const bool isDeleted = !instance.ruleUid.startsWith(u'(') && !shown->rules.contains(instance.ruleUid);
-        if (!shown->has(instance.ruleUid) || isDeleted)
+        if (!shown->hasFiring(instance) || isDeleted)
             continue;
         const auto stored = isOfSource ? m_states.ownRoutes(caller.orgId, instance.ruleUid) : std::string();
         if (!stored)

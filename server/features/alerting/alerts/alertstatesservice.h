@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/alerting/alerts/ruleaccess.h"
 #include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/routing/notificationconfigstore.h"
 #include "features/alerting/routing/policyroutes.h"
@@ -40,8 +41,14 @@ struct ReadableAlerts
 {
     std::map<QString, AlertRule> rules; // by uid
     std::optional<std::set<QString>> uids; // AlertInstance::ruleUid; none: all, also of deleted rules
+    HiddenPredecessors predecessors{};
 
     [[nodiscard]] bool has(const QString &ruleUid) const { return !uids || uids->contains(ruleUid); }
+    [[nodiscard]] bool has(const AlertInstance &instance) const;
+    /// For an instance that fires now.
+    [[nodiscard]] bool hasFiring(const AlertInstance &instance) const;
+    /// For a notification that lists alerts of @p ruleUid. Both times are ms.
+    [[nodiscard]] bool hasNotification(const QString &ruleUid, qint64 groupStartedAt, qint64 decidedAt) const;
     /// @p otherwise for a rule that is not here, or was changed after @p at.
     [[nodiscard]] OwnRoutes routesOf(const QString &ruleUid, std::string_view otherwise,
                                      qint64 at = std::numeric_limits<qint64>::max()) const;
@@ -51,8 +58,9 @@ struct ReadableAlerts
 class AlertStatesService
 {
 public:
-    AlertStatesService(AlertRulesService &rules, AlertStatesStore &states, SilencesStore &silences, NotificationConfigStore &configs)
-        : m_rules(rules), m_states(states), m_silences(silences), m_configs(configs)
+    AlertStatesService(AlertRulesService &rules, RuleAccess &access, AlertStatesStore &states, SilencesStore &silences,
+                       NotificationConfigStore &configs)
+        : m_rules(rules), m_access(access), m_states(states), m_silences(silences), m_configs(configs)
     {}
 
     /// In the order of folder, group and place.
@@ -64,6 +72,7 @@ public:
 
 private:
     AlertRulesService &m_rules;
+    RuleAccess &m_access;
     AlertStatesStore &m_states;
     SilencesStore &m_silences;
     NotificationConfigStore &m_configs;

@@ -95,7 +95,7 @@ Result<Response> SilencesRoutes::list(const Request &request, const Principal &c
     const auto filter = filterOf(request);
     if (!filter)
         return tl::unexpected(filter.error());
-    return m_silences.list(caller.orgId).map([&](const SilencesService::Known &known) {
+    return m_silences.list(caller).map([&](const SilencesService::Known &known) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
             for (const Silence &silence : known.silences) {
@@ -120,14 +120,14 @@ Result<Response> SilencesRoutes::put(const Request &request, const Principal &ca
 
 Result<Response> SilencesRoutes::get(const Request &request, const Principal &caller)
 {
-    return m_silences.find(caller.orgId, request.param("id")).map([](const SilencesService::Known &known) {
+    return m_silences.find(caller, request.param("id")).map([](const SilencesService::Known &known) {
         return Response::json(jsonBody([&](JsonWriter &json) { writeSilence(json, known.silences.front(), known.now); }));
     });
 }
 
 Result<Response> SilencesRoutes::expire(const Request &request, const Principal &caller)
 {
-    return m_silences.expire(caller.orgId, request.param("id")).map([] { return Response::message("silence deleted"); });
+    return m_silences.expire(caller, request.param("id")).map([] { return Response::message("silence deleted"); });
 }
 
 } // namespace mdash

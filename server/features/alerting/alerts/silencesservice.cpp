@@ -42,17 +42,41 @@ bool canChange(const Silence &stored, const Silence &wanted, qint64 now)
     return stored.isActiveAt(now) ? isSameSecond(stored.startsAt, wanted.startsAt) : wanted.startsAt >= now;
 }
 
+/// The matchers of an acknowledgement are the labels of its alert, which stay as private as the rule.
+void keepTieToRule(Silence &silence, const Silence &former)
+{
+    if (former.acknowledgement && !former.acknowledgement->ruleUid.startsWith(u'('))
+        silence.matchers.push_back({std::string(silencedRuleLabel), LabelMatcher::Operator::Equal, former.acknowledgement->ruleUid.toStdString()});
+}
+
 } // namespace
 
-Result<SilencesService::Known> SilencesService::list(OrgId orgId)
+Result<SilencesService::Known> SilencesService::list(const Principal &caller)
 {
     const auto now = m_store.now();
     if (!now)
         return tl::unexpected(now.error());
-    return m_store.list(orgId, *now - listedMs).map([&](std::vector<Silence> silences) { return Known{std::move(silences), *now}; });
+    return m_store.list(caller.orgId, *now - listedMs)
+        .and_then([&](std::vector<Silence> all) { return m_access.allowed(caller, std::move(all), Right::View); })
+        .map([&](std::vector<Silence> silences) { return Known{std::move(silences), *now}; });
 }
 
-Result<SilencesService::Known> SilencesService::find(OrgId orgId, const QString &id)
+Result<SilencesService::Known> SilencesService::find(const Principal &caller, const QString &id, Right least)
+{
+    return read(caller.orgId, id).and_then([&](Known known) {
+        return m_access.require(caller, known.silences.front(), least).map([&] { return std::move(known); });
+    });
+}
+
+Result<void> SilencesService::requireWrite(const Principal &caller, Silence wanted)
+{
+    const QString id = std::exchange(wanted.id, {}); // its matchers are judged as those of a new silence
+    return m_access.require(caller, wanted, Right::Edit).and_then([&] {
+        return id.isEmpty() ? Result<void>() : find(caller, id, Right::Edit).map([](const Known &) {});
+    });
+}
+
+Result<SilencesService::Known> SilencesService::read(OrgId orgId, const QString &id)
 {
     const auto now = m_store.now();
     auto silence = now.and_then([&](qint64) { return m_store.find(orgId, id); });
@@ -65,6 +89,8 @@ Result<SilencesService::Known> SilencesService::find(OrgId orgId, const QString 
 
 Result<QString> SilencesService::put(const Principal &caller, Silence wanted)
 {
+    if (const auto allowed = requireWrite(caller, wanted); !allowed)
+        return tl::unexpected(allowed.error());
     if (wanted.createdBy.isEmpty())
         wanted.createdBy = caller.login;
     const QString newId = QUuid::createUuid().toString(QUuid::WithoutBraces);
@@ -86,6 +112,8 @@ Result<QString> SilencesService::put(const Principal &caller, Silence wanted)
             silence.id = newId;
         else if (isSameSecond((*stored)->endsAt, silence.endsAt)) // who gives it an end of his own makes it a usual silence
             silence.acknowledgement = (*stored)->acknowledgement;
+        if (*stored && (*stored)->matchers == silence.matchers && !silence.acknowledgement)
+            keepTieToRule(silence, **stored);
         const auto ended = *stored && !staysItself ? expireAt(caller.orgId, **stored, *now) : Result<void>();
         return ended.and_then([&] { return m_store.put(caller.orgId, silence); })
             .and_then([&] { return m_store.removeOld(caller.orgId, *now - keptMs); })
@@ -93,11 +121,13 @@ Result<QString> SilencesService::put(const Principal &caller, Silence wanted)
     });
 }
 
-Result<void> SilencesService::expire(OrgId orgId, const QString &id)
+Result<void> SilencesService::expire(const Principal &caller, const QString &id)
 {
-    return m_database.transact([&](Transaction &) -> Result<void> {
-        const auto found = find(orgId, id);
-        return found ? expireAt(orgId, found->silences.front(), found->now) : tl::unexpected(found.error());
+    return find(caller, id, Right::Edit).and_then([&](const Known &) {
+        return m_database.transact([&](Transaction &) -> Result<void> {
+            const auto found = read(caller.orgId, id);
+            return found ? expireAt(caller.orgId, found->silences.front(), found->now) : tl::unexpected(found.error());
+        });
     });
 }
 

@@ -140,10 +140,8 @@ AlertDeliveryWorker::AlertDeliveryWorker(WorkerBase &worker, Needs needs)
     : ledger(worker.database),
       routes(ledger, worker.node.clock,
              [states = &needs.get<AlertingWorker>().states, rights = &needs.get<PermissionsWorker>().service](const Principal &caller) {
-                 return rights->rightsOf(caller).and_then([&](const CallerRights &all) -> Result<std::optional<std::set<QString>>> {
-                     if (all.uniform().value_or(Right::None) >= Right::View)
-                         return std::nullopt;
-                     return states->readable(caller).map([](const ReadableAlerts &readable) { return readable.uids; });
+                 return rights->rightsOf(caller).and_then([&](const CallerRights &all) {
+                     return all.uniform().value_or(Right::None) >= Right::View ? ReadableAlerts() : states->readable(caller);
                  });
              })
 {}

@@ -131,9 +131,9 @@ Result<std::vector<NotificationAttempt>> MessageLedger::attempts(const QString &
         });
 }
 
-Result<std::map<QString, QStringList>> MessageLedger::rulesOf(const std::vector<NotificationEntry> &messages)
+Result<std::map<QString, MessageLedger::Rules>> MessageLedger::rulesOf(const std::vector<NotificationEntry> &messages)
 {
-    std::map<QString, QStringList> rules;
+    std::map<QString, Rules> rules;
     SqlValues keys;
     for (const NotificationEntry &message : messages)
         keys.push_back(message.nkey);
@@ -141,8 +141,15 @@ Result<std::map<QString, QStringList>> MessageLedger::rulesOf(const std::vector<
         return rules;
     const QString marks = QStringList(static_cast<qsizetype>(keys.size()), u"?"_s).join(u',');
     return m_database
-        .forEach(u"SELECT nkey, rule_uid FROM alert_message_rule WHERE nkey IN (%1) ORDER BY rule_uid"_s.arg(marks), keys,
-                 [&](const Row &row) { rules[row.text(0)].append(row.text(1)); })
+        .forEach(u"SELECT r.nkey, r.rule_uid, o.grid_from, o.decided_at FROM alert_message_rule r JOIN alert_outbox o ON o.nkey = r.nkey"
+                 " WHERE r.nkey IN (%1) ORDER BY r.rule_uid"_s.arg(marks),
+                 keys,
+                 [&](const Row &row) {
+                     Rules &named = rules[row.text(0)];
+                     named.uids.append(row.text(1));
+                     named.groupStartedAt = row.integer(2);
+                     named.decidedAt = row.integer(3);
+                 })
         .map([&] { return std::move(rules); });
 }
 
@@ -169,7 +176,7 @@ Result<std::vector<MessageLedger::Group>> MessageLedger::groups(OrgId orgId)
 {
     std::map<QString, Group> found;
     const auto read = m_database.forEach(
-        u"SELECT group_id, group_labels, next_flush_at, last_why FROM alert_group WHERE org_id = ? ORDER BY next_flush_at LIMIT %1"_s.arg(
+        u"SELECT group_id, group_labels, next_flush_at, last_why, grid_from FROM alert_group WHERE org_id = ? ORDER BY next_flush_at LIMIT %1"_s.arg(
             mostGroups),
         {orgId}, [&](const Row &row) {
             NotificationGroup group{
@@ -180,7 +187,7 @@ Result<std::vector<MessageLedger::Group>> MessageLedger::groups(OrgId orgId)
                 group.nextLookAt = row.integer(2);
             readWhy(row.utf8(3), group);
             const QString id = group.groupId;
-            found[id].group = std::move(group);
+            found[id] = {std::move(group), {{}, row.integer(4), row.integer(4)}};
         });
     const auto members = read.and_then([&] {
         return m_database.forEach(
@@ -189,7 +196,7 @@ Result<std::vector<MessageLedger::Group>> MessageLedger::groups(OrgId orgId)
                 const auto group = found.find(row.text(0));
                 if (group == found.end())
                     return;
-                group->second.rules.append(row.text(1));
+                group->second.rules.uids.append(row.text(1));
                 group->second.group.alerts += row.integer(2);
             });
     });

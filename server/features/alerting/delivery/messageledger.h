@@ -33,8 +33,14 @@ public:
     [[nodiscard]] Result<std::optional<Found>> find(OrgId orgId, const QString &nkey);
     /// In the order in which they were made.
     [[nodiscard]] Result<std::vector<NotificationAttempt>> attempts(const QString &nkey);
-    /// Uids of rules by message.
-    [[nodiscard]] Result<std::map<QString, QStringList>> rulesOf(const std::vector<NotificationEntry> &messages);
+    /// Whose alerts a message or a group has.
+    struct Rules
+    {
+        QStringList uids;
+        qint64 groupStartedAt = 0, decidedAt = 0; // ms; both are its start for a group
+    };
+    /// By message.
+    [[nodiscard]] Result<std::map<QString, Rules>> rulesOf(const std::vector<NotificationEntry> &messages);
 
     /// Ends the doubt about a message in state unknown; false if it is in another one. @p who did it stands among the attempts.
     Result<bool> settle(OrgId orgId, const QString &nkey, bool hasArrived, const QString &who);
@@ -42,7 +48,7 @@ public:
     struct Group
     {
         NotificationGroup group;
-        QStringList rules;
+        Rules rules;
     };
     /// Groups that have something to tell, or had lately.
     [[nodiscard]] Result<std::vector<Group>> groups(OrgId orgId);

@@ -2,6 +2,7 @@
 
 #include "api/describedjson.h"
 #include "base/timerange.h"
+#include "features/alerting/alerts/alertstatesservice.h"
 #include "features/alerting/delivery/messageexplanation.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -12,12 +13,12 @@ namespace {
 constexpr qint64 usualPage = 100, largestPage = 500;
 constexpr int mostPages = 20; // read for one that is asked for, since the caller may not see all
 
-bool isVisible(const QStringList &rules, const std::optional<std::set<QString>> &visible)
-{
-    return !visible || std::ranges::all_of(rules, [&](const QString &rule) { return visible->contains(rule); });
-}
-
 } // namespace
+
+bool isReadableNotification(const MessageLedger::Rules &rules, const ReadableAlerts &readable)
+{
+    return std::ranges::all_of(rules.uids, [&](const QString &uid) { return readable.hasNotification(uid, rules.groupStartedAt, rules.decidedAt); });
+}
 
 void MessageLedgerRoutes::declare(Router &router)
 {
@@ -63,13 +64,12 @@ Result<Response> MessageLedgerRoutes::list(const Request &request, const Princip
     NotificationList page;
     for (int i = 0; i < mostPages; ++i) {
         const auto found = m_ledger.list(caller.orgId, *filter, static_cast<qint64>(limit));
-        const auto rules = found && *visible ? m_ledger.rulesOf(*found) : Result<std::map<QString, QStringList>>();
+        auto rules = found && visible->uids ? m_ledger.rulesOf(*found) : Result<std::map<QString, MessageLedger::Rules>>();
         if (!found || !rules)
             return tl::unexpected(found ? rules.error() : found.error());
         page.next.reset();
         for (const NotificationEntry &entry : *found) {
-            const auto named = rules->find(entry.nkey);
-            if (isVisible(named == rules->end() ? QStringList() : named->second, *visible))
+            if (isReadableNotification((*rules)[entry.nkey], *visible))
                 page.notifications.push_back(entry);
             filter->beforeTime = entry.decidedAt;
             filter->beforeKey = entry.nkey;
@@ -96,11 +96,11 @@ Result<MessageLedger::Found> MessageLedgerRoutes::found(const Request &request, 
     const auto visible = named ? m_visibleRules(caller) : tl::unexpected(named.error());
     if (!visible)
         return tl::unexpected(visible.error());
-    const QStringList uids = named->empty() ? QStringList() : named->begin()->second;
-    if (!isVisible(uids, *visible))
+    const MessageLedger::Rules listed = named->empty() ? MessageLedger::Rules() : named->begin()->second;
+    if (!isReadableNotification(listed, *visible))
         return missing;
     if (rules)
-        *rules = uids;
+        *rules = listed.uids;
     return **std::move(message);
 }
 
@@ -143,7 +143,7 @@ Result<Response> MessageLedgerRoutes::groups(const Request &, const Principal &c
     NotificationGroupList list;
     for (MessageLedger::Group &group : *groups) {
         // A group without alerts tells nothing of anybody's rules but its labels.
-        if (isVisible(group.rules, *visible) && (!group.rules.isEmpty() || !*visible))
+        if (isReadableNotification(group.rules, *visible) && (!group.rules.uids.isEmpty() || !visible->uids))
             list.groups.push_back(std::move(group.group));
     }
     return Response::json(jsonOf(list));

@@ -5,16 +5,19 @@
 #include "platform/http/router.h"
 
 #include <functional>
-#include <set>
 
 namespace mdash {
+
+struct ReadableAlerts;
+
+/// Whether all alerts of @p rules are among the @p readable ones.
+[[nodiscard]] bool isReadableNotification(const MessageLedger::Rules &rules, const ReadableAlerts &readable);
 
 /// /api/alerting/notifications and /api/alerting/groups: what was told to whom, and why something was not. One per worker.
 class MessageLedgerRoutes
 {
 public:
-    /// Uids of the rules that a caller may read; nullopt: all.
-    using VisibleRules = std::function<Result<std::optional<std::set<QString>>>(const Principal &)>;
+    using VisibleRules = std::function<Result<ReadableAlerts>(const Principal &)>;
 
     MessageLedgerRoutes(MessageLedger &ledger, const Clock &clock, VisibleRules visibleRules)
         : m_ledger(ledger), m_clock(clock), m_visibleRules(std::move(visibleRules))

@@ -1,6 +1,9 @@
 #include "features/alerting/editing/ruleversionsservice.h"
 
+#include "model/accessdenied.h"
+
 #include <algorithm>
+#include <set>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -29,34 +32,47 @@ Result<AlertRule> RuleVersionsService::restore(const Principal &caller, const QS
 
 Result<std::vector<PastRule>> RuleVersionsService::bin(const Principal &caller)
 {
-    return m_store.bin(caller.orgId, {}).and_then([&](std::vector<PastRule> rules) {
-        return m_folders.allowed(caller, std::move(rules), Right::View, [](const PastRule &each) { return &each.rule; });
-    });
+    return m_store.bin(caller.orgId, {})
+        .and_then([&](std::vector<PastRule> rules) { return m_folders.allowedDeleted(caller, std::move(rules), Right::View); })
+        .map([](std::vector<PastRule> rules) {
+            std::set<QString> uids;
+            std::erase_if(rules, [&](const PastRule &each) { return !uids.insert(each.rule.uid).second; });
+            return rules;
+        });
 }
 
-/// For whoever may change it.
-Result<AlertRule> RuleVersionsService::inBin(const Principal &caller, const QString &uid)
+Result<std::vector<PastRule>> RuleVersionsService::inBin(const Principal &caller, const QString &uid)
 {
-    const auto found = m_store.bin(caller.orgId, uid);
-    if (!found)
-        return tl::unexpected(found.error());
-    if (found->empty())
+    auto found = m_store.bin(caller.orgId, uid);
+    if (found && found->empty())
         return fail(ErrorCode::NotFound, u"the bin has no rule with uid \"%1\""_s.arg(uid), u"alerting.ruleNotFound"_s);
-    return m_folders.require(caller, found->front().rule, Right::Edit).map([&] { return found->front().rule; });
+    found = found.and_then([&](const std::vector<PastRule> &rules) { return m_folders.allowedDeleted(caller, rules, Right::Edit); });
+    if (found && found->empty())
+        return tl::unexpected(accessDenied(u"alert.rules:write"_s));
+    return found;
 }
 
 Result<AlertRule> RuleVersionsService::undelete(const Principal &caller, const QString &uid, const QString &folderUid)
 {
-    return inBin(caller, uid).and_then([&](AlertRule rule) {
+    return inBin(caller, uid).and_then([&](const std::vector<PastRule> &found) {
+        AlertRule rule = found.front().rule;
         if (!folderUid.isEmpty())
             rule.folderUid = folderUid;
         return m_rules.create(caller, std::move(rule), ChangedBy::People, {.isFromBin = true});
     });
 }
 
+/// With the earlier rules of that uid in the same folder, which would else take its place in the list.
 Result<void> RuleVersionsService::purge(const Principal &caller, const QString &uid)
 {
-    return inBin(caller, uid).and_then([&](const AlertRule &rule) { return m_store.purge(rule); });
+    return inBin(caller, uid).and_then([&](const std::vector<PastRule> &found) {
+        Result<void> done;
+        for (const PastRule &each : found) {
+            if (done && each.rule.folderUid == found.front().rule.folderUid)
+                done = m_store.purge(each.rule);
+        }
+        return done;
+    });
 }
 
 } // namespace mdash

@@ -18,13 +18,15 @@ public:
     /// Saves an earlier version as the next one. The rule stays in its folder and group, and paused or not.
     Result<AlertRule> restore(const Principal &caller, const QString &uid, int version);
 
+    /// Of each uid, the last one that the caller may see.
     [[nodiscard]] Result<std::vector<PastRule>> bin(const Principal &caller);
     /// As a rule of people's, into its former folder if @p folderUid is empty.
     Result<AlertRule> undelete(const Principal &caller, const QString &uid, const QString &folderUid);
     Result<void> purge(const Principal &caller, const QString &uid);
 
 private:
-    Result<AlertRule> inBin(const Principal &caller, const QString &uid);
+    /// The rules of @p uid that the caller may change, most recently deleted first; at least one.
+    Result<std::vector<PastRule>> inBin(const Principal &caller, const QString &uid);
 
     RuleVersionsStore &m_store;
     AlertRulesService &m_rules;

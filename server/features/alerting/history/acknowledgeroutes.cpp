@@ -81,7 +81,7 @@ Result<Response> AlertHistoryWorker::acknowledge(const Request &request, const P
         return fail(ErrorCode::InvalidInput, u"worseByPercent is %1, expected 0 or more"_s.arg(asked->worseByPercent));
     if (asked->idleMinutes < 0 || asked->idleMinutes > mostMinutes)
         return fail(ErrorCode::InvalidInput, u"idleMinutes is %1, expected 0 to %2"_s.arg(asked->idleMinutes).arg(mostMinutes));
-    if (!*instance || !(*instance)->isFiring() || !readable->has(asked->ruleUid))
+    if (!*instance || !(*instance)->isFiring() || !readable->hasFiring(**instance))
         return fail(ErrorCode::NotFound,
                     u"no alert of rule \"%1\" fires with the fingerprint \"%2\""_s.arg(asked->ruleUid, fromUtf8(asked->fingerprint)));
 
@@ -97,7 +97,7 @@ Result<Response> AlertHistoryWorker::acknowledge(const Request &request, const P
     const auto meanwhile = id.and_then([&](const QString &) { return read(); }); // its end would have found no acknowledgement to end
     return meanwhile
         .and_then([&](const std::optional<AlertInstance> &one) {
-            return one && one->isFiring() ? Result<void>() : m_alerting.silences.expire(caller.orgId, *id);
+            return one && one->isFiring() ? Result<void>() : m_alerting.silences.expire(caller, *id);
         })
         .map([&] { return Response::json(R"({"silenceID":)" + jsonOf(*id) + '}'); });
 }

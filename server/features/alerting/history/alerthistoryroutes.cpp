@@ -90,7 +90,7 @@ Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, cons
         .map([&](const std::vector<PastInstance> &found) {
             StateChangeList list;
             for (const auto &[one, before, routes] : found) {
-                if (!readable->has(one.ruleUid) || !matchesAll(labels, one.labels) || std::ssize(list.transitions) == limit)
+                if (!readable->has(one) || !matchesAll(labels, one.labels) || std::ssize(list.transitions) == limit)
                     continue;
                 const auto rule = readable->rules.find(one.ruleUid);
                 list.transitions.push_back({one.ruleUid, one.labelsHash, withoutInternal(one.labels), one.since, nameOf(before),

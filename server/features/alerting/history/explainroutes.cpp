@@ -1,7 +1,7 @@
 #include "api/describedjson.h"
 #include "base/timestamp.h"
 #include "base/utf8.h"
-#include "features/alerting/delivery/messageledger.h"
+#include "features/alerting/delivery/messageledgerroutes.h"
 #include "features/alerting/history/alertexplainer.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/routing/matchertext.h"
@@ -22,6 +22,18 @@ SilenceAsOf silenceAsOf(const Silence &silence)
     return shown;
 }
 
+/// A silence that the caller may not read still explains why an alert of theirs is quiet, without its id, author and comment.
+void anonymiseOtherSilences(std::vector<Silence> &silences, const std::vector<Silence> &allowed)
+{
+    std::set<QString> ids;
+    for (const Silence &each : allowed)
+        ids.insert(each.id);
+    for (Silence &each : silences) {
+        if (!ids.contains(each.id))
+            std::tie(each.id, each.createdBy, each.comment) = std::tuple(QString(), u"?"_s, QString());
+    }
+}
+
 Result<void> addMessagesOfTheDay(AlertingAsOf &answer, MessageLedger ledger, OrgId orgId, const ReadableAlerts &readable, std::size_t most)
 {
     constexpr qint64 page = 500;
@@ -38,7 +50,7 @@ Result<void> addMessagesOfTheDay(AlertingAsOf &answer, MessageLedger ledger, Org
                 entry.state = nameOf(MessageState::Queued);
                 entry.finishedAt.reset();
             }
-            if (std::ranges::all_of((*rules)[entry.nkey], [&](const QString &uid) { return readable.has(uid); }))
+            if (isReadableNotification((*rules)[entry.nkey], readable))
                 answer.notifications.push_back(std::move(entry));
         }
         if (std::ssize(*found) < page)
@@ -58,7 +70,12 @@ Result<PastAlerting> AlertHistoryWorker::pastOf(const Request &request, const Pr
         return tl::unexpected(at.error());
     if (*at < *now - AlertHistoryStore::keptFor)
         return fail(ErrorCode::InvalidInput, u"at is %1, expected an instant of the last 30 days"_s.arg(fromUtf8(formatTimestamp(*at))));
-    return m_store.asOf(caller.orgId, std::min(*at, *now), ruleUid);
+    return m_store.asOf(caller.orgId, std::min(*at, *now), ruleUid).and_then([&](PastAlerting past) {
+        return m_alerting.access.allowed(caller, past.silences, Right::View).map([&](const std::vector<Silence> &allowed) {
+            anonymiseOtherSilences(past.silences, allowed);
+            return std::move(past);
+        });
+    });
 }
 
 Result<Response> AlertHistoryWorker::explain(const Request &request, const Principal &caller)
@@ -80,7 +97,7 @@ Result<Response> AlertHistoryWorker::explain(const Request &request, const Princ
     });
     AlertExplanation answer{past->at};
     for (const PastInstance &each : past->instances) {
-        if (each.instance.ruleUid != ruleUid || !readable->has(ruleUid) ||
+        if (each.instance.ruleUid != ruleUid || !readable->has(each.instance) ||
             (!fingerprint.empty() && each.instance.labelsHash != fingerprint))
             continue;
         answer.isTruncated = answer.alerts.size() == mostExplained;
@@ -103,7 +120,7 @@ Result<Response> AlertHistoryWorker::asOf(const Request &request, const Principa
     AlertingAsOf answer{past->at,
                         {past->document.version, past->documentUpdatedAt, past->documentUpdatedBy, {policyText(past->document.policies)}}};
     for (const PastInstance &each : past->instances) {
-        if (each.instance.state == AlertState::Normal || !readable->has(each.instance.ruleUid))
+        if (each.instance.state == AlertState::Normal || !readable->has(each.instance))
             continue;
         answer.isTruncated = answer.alerts.size() == most;
         if (answer.isTruncated)
@@ -111,7 +128,7 @@ Result<Response> AlertHistoryWorker::asOf(const Request &request, const Principa
         answer.alerts.push_back(explainer.explain(each, readable->routesOf(each.instance.ruleUid, each.routes, past->at)));
     }
     for (const Silence &silence : past->silences) {
-        if (silence.isActiveAt(past->at))
+        if (silence.isActiveAt(past->at) && !silence.id.isEmpty())
             answer.silences.push_back(silenceAsOf(silence));
     }
     return addMessagesOfTheDay(answer, MessageLedger(m_database), caller.orgId, *readable, most).map([&] {

@@ -30,6 +30,14 @@ AlertStateNews stateNewsOf(const AlertRecord &record, const QString &node)
     return news;
 }
 
+bool mayHearAlertNews(const ReadableAlerts &readable, const AlertNewsToTell &news)
+{
+    const auto predecessor = readable.predecessors.find(news.ruleUid);
+    const auto isListed = [&](const std::string &labelsHash) { return news.json.find(labelsHash) != std::string::npos; };
+    return readable.has(news.ruleUid) &&
+           (predecessor == readable.predecessors.end() || std::ranges::none_of(predecessor->second.labelsHashes, isListed));
+}
+
 } // namespace
 
 AlertNewsNode::AlertNewsNode(NodeBase &node, Needs needs) : m_live(needs.get<LiveNode>())
@@ -89,7 +97,7 @@ void AlertNewsWorker::tell(OrgId orgId, const std::vector<AlertNewsToTell> &news
     for (const AlertNewsToTell &one : news) {
         m_hub.push(channel, livePublication(channel, one.json), [&](const LiveClient &client) {
             const auto his = rights.find(&client);
-            return his != rights.end() && his->second->has(one.ruleUid);
+            return his != rights.end() && mayHearAlertNews(*his->second, one);
         });
     }
 }

@@ -105,6 +105,8 @@ private:
 
 void Rehearsal::takeHistory(const PastInstance &past)
 {
+    if (m_plan.readable.predecessors.contains(past.instance.ruleUid) && !m_plan.readable.has(past.instance))
+        return;
     const auto found = m_edits.find(past.instance.ruleUid);
     const RehearsalPlan::EditedRule *edit = found == m_edits.end() ? nullptr : found->second;
     if (edit && edit->isEvaluated && past.instance.since > m_plan.past.at)

@@ -1,5 +1,5 @@
 mdash_add_feature(
     STORE alertgrid.cpp alertruledefinition.cpp alertrulesstore.cpp rulerows.cpp ruleversionsstore.cpp
     SERVICE alertgroupsservice.cpp alertrulecheck.cpp alertrulefolders.cpp alertrulejson.cpp alertrulesservice.cpp bulkedit.cpp
-        rulefolders.cpp rulereceivers.cpp rulesettings.cpp
+        rulefolders.cpp rulereceivers.cpp rulerestorer.cpp rulesettings.cpp
     ROUTES provisionedrulesroutes.cpp rulerroutes.cpp)

@@ -23,7 +23,9 @@ std::optional<SecuredObject> securedDashboardOf(const OrgContent &content, const
 {
     const bool isOfDashboard = rule.provenance == dashboardProvenance || rule.folderUid == generalRuleFolder;
     const DashboardEntry *dashboard = isOfDashboard ? content.dashboard(rule.dashboardUid) : nullptr;
-    if (!dashboard)
+    const bool isOfFormerDashboard = dashboard && rule.provenance != dashboardProvenance && rule.updatedAt > 0 &&
+                                     dashboard->createdAt > rule.updatedAt; // the rule has outlived one with this uid
+    if (!dashboard || isOfFormerDashboard)
         return std::nullopt;
     return SecuredObject::dashboard(dashboard->id, idsDownToFolder(content, dashboard->folderUid));
 }
@@ -102,6 +104,26 @@ Result<std::vector<Right>> RuleFolders::rightsOn(const Principal &caller, const 
 Result<std::vector<AlertRule>> RuleFolders::visible(const Principal &caller, std::vector<AlertRule> rules)
 {
     return allowed(caller, std::move(rules), Right::View, [](const AlertRule &rule) { return &rule; });
+}
+
+Result<std::vector<PastRule>> RuleFolders::allowedDeleted(const Principal &caller, std::vector<PastRule> rules, Right least)
+{
+    if (rules.empty() || caller.role == OrgRole::Admin)
+        return rules;
+    return m_catalogue
+        .read(m_content, caller.orgId,
+              [&](const OrgContent &content) {
+                  std::erase_if(rules, [&](const PastRule &each) {
+                      if (securedDashboardOf(content, each.rule))
+                          return content.dashboard(each.rule.dashboardUid)->createdAt > each.deletedAt;
+                      const FolderEntry *folder = content.folder(each.rule.folderUid);
+                      return folder && folder->createdAt > each.deletedAt;
+                  });
+                  return std::move(rules);
+              })
+        .and_then([&](std::vector<PastRule> left) {
+            return allowed(caller, std::move(left), least, [](const PastRule &each) { return &each.rule; });
+        });
 }
 
 } // namespace mdash

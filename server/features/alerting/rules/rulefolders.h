@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/rules/alertrule.h"
+#include "features/alerting/rules/ruleversionsstore.h"
 #include "features/content/contentcatalogue.h"
 #include "features/permissions/permissionsservice.h"
 
@@ -43,6 +43,9 @@ public:
     }
     /// Those of @p rules that the caller may see.
     [[nodiscard]] Result<std::vector<AlertRule>> visible(const Principal &caller, std::vector<AlertRule> rules);
+    /// Those of the deleted @p rules on which the caller has the right @p least. A folder or dashboard that was created after the deletion
+    /// gives none, although it has the uid.
+    [[nodiscard]] Result<std::vector<PastRule>> allowedDeleted(const Principal &caller, std::vector<PastRule> rules, Right least);
 
 private:
     Result<std::vector<Right>> rightsOn(const Principal &caller, const std::vector<const AlertRule *> &rules);

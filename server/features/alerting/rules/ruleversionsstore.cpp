@@ -2,8 +2,7 @@
 
 #include "features/alerting/rules/rulerows.h"
 
-#include <map>
-#include <set>
+#include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -15,6 +14,14 @@ constexpr qint64 ruleVersionsKept = 100, ruleBinMs = qint64{30} * 24 * 3'600'000
 const QString pastRuleColumns =
     u"rule_id, org_id, uid, folder_uid, folder_title, rule_group, group_index, interval_s, title, is_paused, version, provenance,"
     " dashboard_uid, panel_id, updated_at, definition, updated_by, deleted_at, deleted_by"_s;
+
+const QString isRuleUidInUse = u"EXISTS (SELECT 1 FROM alert_rule r WHERE r.org_id = v.org_id AND r.uid = v.uid)"_s;
+
+/// The same columns with an empty definition.
+QString pastRuleOutline()
+{
+    return QString(pastRuleColumns).replace("definition"_L1, "'{}'"_L1);
+}
 
 QString selectLivingRules()
 {
@@ -29,7 +36,7 @@ QString copyRuleRows(const QString &select, const QString &column)
 
 PastRule readPastRule(const Row &row)
 {
-    return {readRuleRow(row), row.text(16), row.integer(17), row.text(18)};
+    return {readRuleRow(row), row.text(16), std::abs(row.integer(17)), row.text(18)};
 }
 
 } // namespace
@@ -55,56 +62,73 @@ Result<std::vector<PastRule>> RuleVersionsStore::of(qint64 ruleId)
 Result<std::vector<PastRule>> RuleVersionsStore::bin(OrgId orgId, const QString &uid)
 {
     SqlValues values{orgId, ruleBinMs};
-    QString columns = pastRuleColumns;
-    if (uid.isEmpty())
-        columns.replace("definition"_L1, "'{}'"_L1);
-    else
+    if (!uid.isEmpty())
         values.emplace_back(uid);
-    const QString sql = u"SELECT %1 FROM alert_rule_version v WHERE org_id = ? AND deleted_at > SCANNOW - ?%2"
-                        " AND NOT EXISTS (SELECT 1 FROM alert_rule r WHERE r.org_id = v.org_id AND r.uid = v.uid)"
-                        " ORDER BY deleted_at DESC, rule_id DESC"_s.arg(columns, uid.isEmpty() ? QString() : u" AND uid = ?"_s);
-    std::vector<PastRule> rules;
-    std::set<QString> uids;
-    const auto done = m_database.forEach(sql, values, [&](const Row &row) {
-        if (uids.insert(row.text(2)).second)
-            rules.push_back(readPastRule(row));
-    });
-    return done.map([&] { return std::move(rules); });
+    const QString sql = u"SELECT %1 FROM alert_rule_version v WHERE org_id = ? AND deleted_at > SCANNOW - ?%2 AND NOT %3"
+                        " ORDER BY deleted_at DESC, rule_id DESC"_s;
+    return m_database.select(uid.isEmpty() ? sql.arg(pastRuleOutline(), QString(), isRuleUidInUse)
+                                           : sql.arg(pastRuleColumns, u" AND uid = ?"_s, isRuleUidInUse),
+                             values, readPastRule);
 }
 
-/// Earlier rules of the same uid too, which would else come to light.
-Result<void> RuleVersionsStore::takeOutOfBin(const AlertRule &deleted)
+Result<std::optional<PastRule>> RuleVersionsStore::inBin(qint64 ruleId)
 {
-    return m_database
-        .execute(u"UPDATE alert_rule_version SET deleted_at = 0 WHERE org_id = ? AND deleted_at > 0 AND uid = ?"_s,
-                 {deleted.orgId, deleted.uid})
-        .map([](qint64) {});
+    return m_database.selectOne(u"SELECT %1 FROM alert_rule_version WHERE rule_id = ? AND deleted_at > 0"_s.arg(pastRuleColumns), {ruleId},
+                                readPastRule);
+}
+
+Result<std::vector<PastRule>> RuleVersionsStore::deleted(OrgId orgId, Deleted which)
+{
+    // Two ranges of the index, where `<> 0` would read every version of every rule.
+    const QString range = u"SELECT %1 FROM alert_rule_version v WHERE org_id = ? AND deleted_at %2 0%3"_s;
+    const QString more = which == Deleted::All ? QString() : u" AND "_s + isRuleUidInUse;
+    auto rules = m_database.select(range.arg(pastRuleOutline(), u">"_s, more) + u" UNION ALL "_s + range.arg(pastRuleOutline(), u"<"_s, more),
+                                   {orgId, orgId}, readPastRule);
+    if (rules)
+        std::ranges::sort(*rules, std::greater(), &PastRule::deletedAt);
+    return rules;
+}
+
+Result<std::multimap<qint64, std::string>> RuleVersionsStore::alertsOfDeleted(OrgId orgId)
+{
+    std::multimap<qint64, std::string> hashes;
+    const QString sql = u"SELECT v.rule_id, t.labels_hash FROM alert_rule_version v JOIN alert_transition t ON t.org_id = v.org_id"
+                        " AND t.rule_uid = v.uid WHERE v.org_id = ? AND v.deleted_at <> 0 AND %1 GROUP BY v.rule_id, t.labels_hash"
+                        " HAVING MAX(CASE WHEN t.from_state = 'Normal' THEN t.tick ELSE 0 END) <= MAX(ABS(v.deleted_at))"_s;
+    return m_database.forEach(sql.arg(isRuleUidInUse), {orgId}, [&](const Row &row) { hashes.emplace(row.integer(0), row.utf8(1)); })
+        .map([&] { return std::move(hashes); });
 }
 
 Result<void> RuleVersionsStore::resume(const AlertRule &deleted, qint64 ruleId)
 {
-    return m_database.execute(u"UPDATE alert_rule_version SET rule_id = ? WHERE rule_id = ?"_s, {ruleId, deleted.id})
+    return m_database.execute(u"UPDATE alert_rule_version SET rule_id = ?, deleted_at = 0 WHERE rule_id = ?"_s, {ruleId, deleted.id})
         .and_then([&](qint64) {
             return m_database.execute(u"UPDATE alert_rule SET version = ? WHERE id = ?"_s, {deleted.version + 1, ruleId});
         })
-        .and_then([&](qint64) { return takeOutOfBin(deleted); });
+        .map([](qint64) {});
 }
 
 Result<void> RuleVersionsStore::purge(const AlertRule &deleted)
 {
-    return takeOutOfBin(deleted)
-        .and_then([&] { return m_database.execute(u"DELETE FROM alert_rule_version WHERE rule_id = ?"_s, {deleted.id}); })
+    return m_database
+        .execute(u"UPDATE alert_rule_version SET deleted_at = -deleted_at, definition = '{}' WHERE rule_id = ? AND deleted_at > 0"_s,
+                 {deleted.id})
+        .and_then([&](qint64 rows) {
+            const QString earlier = u"DELETE FROM alert_rule_version WHERE rule_id = ? AND deleted_at = 0"_s;
+            return rows > 0 ? m_database.execute(earlier, {deleted.id}) : Result<qint64>(0);
+        })
         .map([](qint64) {});
 }
 
-Result<qint64> RuleVersionsStore::removeOld(qint64 most)
+Result<qint64> RuleVersionsStore::removeOld(qint64 most, Millis historyKeptFor)
 {
+    const qint64 keptFor = std::max<qint64>(ruleBinMs, historyKeptFor.count());
     std::map<qint64, qint64> lastToGo; // version, by rule
     const auto found =
         m_database.forEach(u"SELECT v.rule_id, v.version FROM alert_rule_version v LEFT JOIN alert_rule r ON r.id = v.rule_id"
                            " WHERE v.version <= r.version - ? OR (r.id IS NULL AND NOT EXISTS"
-                           " (SELECT 1 FROM alert_rule_version b WHERE b.rule_id = v.rule_id AND b.deleted_at > SCANNOW - ?)) LIMIT ?"_s,
-                           {ruleVersionsKept, ruleBinMs, most}, [&](const Row &row) {
+                           " (SELECT 1 FROM alert_rule_version b WHERE b.rule_id = v.rule_id AND ABS(b.deleted_at) > SCANNOW - ?)) LIMIT ?"_s,
+                           {ruleVersionsKept, keptFor, most}, [&](const Row &row) {
                                qint64 &last = lastToGo[row.integer(0)];
                                last = std::max(last, row.integer(1));
                            });

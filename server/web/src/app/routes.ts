@@ -43,6 +43,6 @@ export const routes: Route[] = [
   { pattern: 'alerting', page: 'alerting', load: alerting },
   { pattern: 'api-docs', page: 'apidocs', load: () => import('../pages/apidocs/page') },
   ...['admin/*', 'org/*'].map((pattern) => ({ pattern, page: 'admin', load: admin })),
-  ...['playlists/*', 'library-panels/*', 'dashboard/snapshots', 'dashboard/public', 'dashboards/f/*'].map((pattern) => ({ pattern, page: 'collections', load: collections })),
+  ...['playlists/*', 'library-panels/*', 'dashboard/snapshots', 'dashboard/public', 'dashboard/recently-deleted', 'dashboards/f/*'].map((pattern) => ({ pattern, page: 'collections', load: collections })),
   { pattern: '*', page: 'notfound', load: () => import('../pages/notfound') },
 ]

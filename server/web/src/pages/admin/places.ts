@@ -59,6 +59,7 @@ export const DASHBOARD_PLACES: AreaPlace[] = [
   },
   { path: 'dashboard/snapshots', name: msg('collections.snapshots'), needs: ['snapshots:read'] },
   { path: 'dashboard/public', name: msg('collections.public'), needs: ['dashboards.public:write'] },
+  { path: 'dashboard/recently-deleted', name: msg('trash.title'), needs: ['dashboards:delete'] },
 ]
 
 export const tabsOf = (places: AreaPlace[]): Tab[] =>

@@ -14,6 +14,7 @@ import { PlaylistPage } from '../playlists/form'
 import { PlaylistList } from '../playlists/list'
 import { SnapshotList } from '../snapshots/list'
 import { PublicLinkList } from '../snapshots/publiclinks'
+import { TrashList } from '../trash/list'
 
 function FolderPermissions({ params }: SpotProps): JSX.Element {
   const folder = useData('folder', (signal) => getFolder(params['uid'] ?? '', signal))
@@ -43,6 +44,7 @@ const SPOTS: Spot[] = [
   { pattern: 'library-panels/edit/:uid', tab: 'library-panels', part: LibraryPanelPage },
   { pattern: 'dashboard/snapshots', tab: 'dashboard/snapshots', part: SnapshotList },
   { pattern: 'dashboard/public', tab: 'dashboard/public', part: PublicLinkList },
+  { pattern: 'dashboard/recently-deleted', tab: 'dashboard/recently-deleted', part: TrashList },
 ]
 
 /** What is kept beside dashboards. */

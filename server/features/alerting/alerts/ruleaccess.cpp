@@ -1,0 +1,159 @@
+#include "features/alerting/alerts/ruleaccess.h"
+
+#include "model/accessdenied.h"
+
+#include <algorithm>
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// The rules that a silence selects.
+struct SilencedRules
+{
+    QString uid; // of the one that it names
+    const LabelMatcher *pattern = nullptr; // for uids, if it names none
+
+    explicit SilencedRules(const Silence &silence)
+    {
+        for (const LabelMatcher &matcher : silence.matchers) {
+            if (matcher.label == silencedRuleLabel && matcher.op == LabelMatcher::Operator::Equal)
+                uid = QString::fromStdString(matcher.value);
+            else if (matcher.label == silencedRuleLabel && matcher.op == LabelMatcher::Operator::Matches)
+                pattern = &matcher;
+        }
+        if (silence.acknowledgement)
+            uid = silence.acknowledgement->ruleUid;
+        if (!uid.isEmpty())
+            pattern = nullptr;
+        if (uid.startsWith(u'(')) // received alerts and those of data sources have no rule
+            uid.clear();
+    }
+};
+
+} // namespace
+
+bool HiddenPredecessor::owns(const AlertInstance &instance) const
+{
+    return instance.lastTick <= deletedAt || (instance.state == AlertState::Normal && labelsHashes.contains(instance.labelsHash));
+}
+
+bool HiddenPredecessor::ownsCurrent(const Labels &labels, const AlertRule &successor) const
+{
+    const bool hasSameTitle = successor.title == title;
+    if (hasSameTitle && successor.folderTitle == folderTitle)
+        return false; // the same rule, created again
+    const QString name = alertNameOf(labels);
+    const auto folder = labels.find("grafana_folder");
+    const bool isInFolderOfSuccessor = folder != labels.end() && !folder->second.ends_with(folderTitle.toStdString());
+    if (name == successor.title && (!hasSameTitle || isInFolderOfSuccessor))
+        return false;
+    return name == title || labelsHashes.contains(labelsHashOf(labels)); // one that was always Normal has no transition
+}
+
+bool HiddenPredecessor::mayBeIn(qint64 groupStartedAt, qint64 decidedAt) const
+{
+    constexpr qint64 resolvedWithin = 86'400'000; // above any usual group_interval
+    return decidedAt <= deletedAt || (groupStartedAt <= deletedAt && decidedAt <= deletedAt + resolvedWithin);
+}
+
+Result<std::vector<PastRule>> RuleAccess::forbidden(const Principal &caller, std::vector<PastRule> deleted, Right least)
+{
+    return m_folders.allowedDeleted(caller, deleted, least).map([&](const std::vector<PastRule> &allowed) {
+        std::set<qint64> ids;
+        for (const PastRule &each : allowed)
+            ids.insert(each.rule.id);
+        std::erase_if(deleted, [&](const PastRule &each) { return ids.contains(each.rule.id); });
+        return std::move(deleted);
+    });
+}
+
+Result<HiddenPredecessors> RuleAccess::hiddenPredecessors(const Principal &caller)
+{
+    if (caller.role == OrgRole::Admin)
+        return HiddenPredecessors();
+    const auto hidden = m_versions.deleted(caller.orgId, RuleVersionsStore::Deleted::WithReusedUid).and_then([&](std::vector<PastRule> all) {
+        return forbidden(caller, std::move(all), Right::View);
+    });
+    if (!hidden || hidden->empty())
+        return hidden.map([](const auto &) { return HiddenPredecessors(); });
+    return m_versions.alertsOfDeleted(caller.orgId).map([&](const std::multimap<qint64, std::string> &hashes) {
+        HiddenPredecessors predecessors;
+        for (const PastRule &each : *hidden) {
+            const HiddenPredecessor last{each.deletedAt, {}, each.rule.title, each.rule.folderTitle};
+            HiddenPredecessor &predecessor = predecessors.try_emplace(each.rule.uid, last).first->second;
+            for (auto [hash, end] = hashes.equal_range(each.rule.id); hash != end; ++hash)
+                predecessor.labelsHashes.insert(hash->second);
+        }
+        return predecessors;
+    });
+}
+
+Result<RuleAccess::Holders> RuleAccess::holders(const Principal &caller, const std::vector<Silence> &silences, Right least)
+{
+    QStringList uids;
+    bool hasPattern = false;
+    for (const Silence &silence : silences) {
+        const SilencedRules rules(silence);
+        hasPattern = hasPattern || rules.pattern;
+        if (!rules.uid.isEmpty())
+            uids << rules.uid;
+    }
+    if (uids.isEmpty() && !hasPattern)
+        return Holders();
+    uids.removeDuplicates();
+    const auto live = hasPattern ? m_rules.list(caller.orgId, {}) : m_rules.findEach(caller.orgId, uids);
+    const auto allowedLive = live.and_then([&](const std::vector<AlertRule> &all) {
+        return m_folders.allowed(caller, all, least, [](const AlertRule &rule) { return &rule; });
+    });
+    const auto deleted = allowedLive.and_then([&](const auto &) { return m_versions.deleted(caller.orgId, RuleVersionsStore::Deleted::All); });
+    const auto allowedDeleted = deleted.and_then([&](const std::vector<PastRule> &all) { return m_folders.allowedDeleted(caller, all, least); });
+    if (!allowedDeleted)
+        return tl::unexpected(allowedDeleted.error());
+    std::set<qint64> allowedIds;
+    for (const AlertRule &rule : *allowedLive)
+        allowedIds.insert(rule.id);
+    for (const PastRule &each : *allowedDeleted)
+        allowedIds.insert(each.rule.id);
+    Holders found;
+    for (const AlertRule &rule : *live)
+        found.emplace(rule.uid, Holder{0, allowedIds.contains(rule.id)});
+    for (const PastRule &each : *deleted)
+        found.emplace(each.rule.uid, Holder{each.deletedAt, allowedIds.contains(each.rule.id)});
+    return found;
+}
+
+Result<std::vector<Silence>> RuleAccess::allowed(const Principal &caller, std::vector<Silence> silences, Right least)
+{
+    if (caller.role == OrgRole::Admin)
+        return silences;
+    return holders(caller, silences, least).map([&](const Holders &all) {
+        std::erase_if(silences, [&](const Silence &silence) {
+            const SilencedRules rules(silence);
+            const qint64 since = silence.id.isEmpty() ? std::numeric_limits<qint64>::max() : std::min(silence.startsAt, silence.updatedAt);
+            const auto forbids = [&](const Holders::value_type &each) {
+                const bool hadUidSince = each.second.deletedAt == 0 || each.second.deletedAt >= since;
+                return !each.second.isAllowed && hadUidSince &&
+                       (!rules.pattern || matches(*rules.pattern, {{rules.pattern->label, each.first.toStdString()}}));
+            };
+            if (rules.pattern)
+                return std::ranges::any_of(all, forbids);
+            const auto [first, end] = all.equal_range(rules.uid);
+            const bool isOfForgottenRule = first == end && silence.acknowledgement && !rules.uid.isEmpty();
+            return isOfForgottenRule || std::any_of(first, end, forbids);
+        });
+        return std::move(silences);
+    });
+}
+
+Result<void> RuleAccess::require(const Principal &caller, const Silence &silence, Right least)
+{
+    return allowed(caller, {silence}, least).and_then([&](const std::vector<Silence> &left) -> Result<void> {
+        if (left.empty())
+            return tl::unexpected(accessDenied(least == Right::View ? u"alert.rules:read"_s : u"alert.rules:write"_s));
+        return {};
+    });
+}
+
+} // namespace mdash

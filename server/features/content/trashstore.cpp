@@ -1,0 +1,249 @@
+#include "features/content/trashstore.h"
+
+#include "features/content/contentrows.h"
+#include "features/content/contentstore.h"
+#include "platform/storage/conditions.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Rows that are moved to the table trash_<table> while their owner is deleted.
+struct MovedRows
+{
+    QString table, columns, owner;
+    QString conflict; // of a live row l with a moved row t
+
+    static const MovedRows &of(ContentKind kind)
+    {
+        static const MovedRows links{u"public_dashboard"_s,
+                                     u"dashboard_id, org_id, uid, token_hash, sealed_token, is_enabled, shows_annotations, selects_time,"
+                                     " created_at, created_by, updated_at, updated_by"_s,
+                                     u"dashboard_id"_s, u"(l.org_id = t.org_id AND l.uid = t.uid) OR l.token_hash = t.token_hash"_s};
+        static const MovedRows library{u"library_element"_s,
+                                       u"id, org_id, uid, folder_id, name, sort_name, kind, type, description, version, created_at,"
+                                       " created_by, updated_at, updated_by, model"_s,
+                                       u"folder_id"_s, u"l.org_id = t.org_id AND l.uid = t.uid"_s};
+        return kind == ContentKind::Folder ? library : links;
+    }
+};
+
+const QString deletionOfItem = u"c.kind = ? AND c.object_id = ? AND c.is_deletion = 1"_s;
+
+TrashItem readTrashItem(const Row &row)
+{
+    TrashItem item{.kind = static_cast<ContentKind>(row.integer(0)),
+                   .id = row.integer(1),
+                   .uid = row.text(2),
+                   .title = row.text(3),
+                   .folderUid = row.text(4),
+                   .version = static_cast<int>(row.integer(5)),
+                   .seq = row.integer(6),
+                   .createdAt = row.integer(7),
+                   .deletedAt = row.integer(8),
+                   .deletedById = row.id<UserId>(9),
+                   .deletedBy = row.text(10)};
+    if (!row.isNull(12)) {
+        item.folderId = row.id<FolderId>(12);
+        item.roles = {rightOfNumber(row.integer(13)).value_or(Right::None), rightOfNumber(row.integer(14)).value_or(Right::None)};
+        item.tags = readDashboardTags(row.utf8(15));
+    } else if (const bool isRestricted = row.truth(11); !isRestricted && item.folderUid.isEmpty()) {
+        item.roles = {Right::View, Right::Edit};
+    }
+    return item;
+}
+
+} // namespace
+
+tl::unexpected<Error> notInTrash()
+{
+    return fail(ErrorCode::NotFound, u"the item is not in the trash, or its uid is in use again"_s, u"trash.notFound"_s);
+}
+
+Result<void> TrashStore::executeEach(const QStringList &statements, const SqlValues &values)
+{
+    for (const QString &sql : statements) {
+        if (const auto done = m_database.execute(sql, values); !done)
+            return tl::unexpected(done.error());
+    }
+    return {};
+}
+
+Result<void> TrashStore::add(const Deletion &deletion, ContentKind kind, qint64 id, const QString &uid, RoleRights roles)
+{
+    const bool isFolder = kind == ContentKind::Folder;
+    const ContentColumns &columns = ContentColumns::of(kind);
+    const MovedRows &moved = MovedRows::of(kind);
+    const QString number = QString::number(static_cast<int>(kind));
+    const QString item = u"INSERT INTO trash_item (kind, object_id, org_id, folder_id, viewer_right, editor_right, tags)"
+                         " SELECT %1, o.id, o.org_id, COALESCE(f.id, 0), ?, ?, %2 FROM %3 o"
+                         " LEFT JOIN folder f ON f.org_id = o.org_id AND f.uid = %4 WHERE o.id = ?"_s.arg(
+                             number, isFolder ? u"'[]'"_s : u"o.tags"_s, columns.table, columns.folder);
+    const QString ownsRule = isFolder ? u"r.folder_uid = o.uid AND r.provenance <> 'dashboard'"_s
+                                      : u"r.dashboard_uid = o.uid AND r.provenance = 'dashboard'"_s;
+    const QStringList attached{
+        u"INSERT INTO trash_rule (kind, object_id, rule_id, org_id) SELECT %1, o.id, r.id, o.org_id FROM %2 o"
+        " JOIN alert_rule r ON r.org_id = o.org_id AND %3 WHERE o.org_id = ? AND o.id = ?"_s.arg(number, columns.table, ownsRule),
+        u"INSERT INTO trash_%1 (%2) SELECT %2 FROM %1 WHERE org_id = ? AND %3 = ?"_s.arg(moved.table, moved.columns, moved.owner)};
+    return ChangeLogStore(m_database)
+        .noteDeleted(kind, deletion.orgId, id, deletion.seq, deletion.by)
+        .and_then([&] { return executeEach({item}, {static_cast<int>(roles.viewer), static_cast<int>(roles.editor), id}); })
+        .and_then([&] { return executeEach(attached, {deletion.orgId, id}); })
+        .and_then([&] {
+            return ContentStore(m_database).noteDeleted(deletion.orgId, deletion.seq, {static_cast<ObjectRef::Kind>(kind), uid});
+        });
+}
+
+Result<std::vector<TrashItem>> TrashStore::list(OrgId orgId, const Filter &filter)
+{
+    SqlConditions where(u"c.org_id = ? AND c.is_deletion = 1 AND c.kind IN (1, 2)"
+                        " AND NOT EXISTS (SELECT 1 FROM folder o WHERE c.kind = 1 AND o.org_id = c.org_id AND o.uid = c.uid)"
+                        " AND NOT EXISTS (SELECT 1 FROM dashboard o WHERE c.kind = 2 AND o.org_id = c.org_id AND o.uid = c.uid)"_s,
+                        {orgId});
+    if (filter.kind)
+        where.add(u"c.kind = ?"_s, {static_cast<int>(*filter.kind)});
+    if (filter.id != 0)
+        where.add(u"c.object_id = ?"_s, {filter.id});
+    if (filter.seq != 0)
+        where.add(u"c.seq = ?"_s, {filter.seq});
+    if (!filter.uid.isEmpty())
+        where.add(u"c.uid = ?"_s, {filter.uid});
+    return m_database.select(
+        u"SELECT c.kind, c.object_id, c.uid, c.title, c.folder_uid, c.version, c.seq, c.created_at, c.updated_at, c.updated_by, u.login,"
+        " c.is_restricted, t.folder_id, t.viewer_right, t.editor_right, t.tags FROM content_change c"
+        " LEFT JOIN trash_item t ON t.kind = c.kind AND t.object_id = c.object_id LEFT JOIN user_account u ON u.id = c.updated_by"_s +
+            where.sql + u" ORDER BY c.id DESC"_s,
+        where.values, readTrashItem);
+}
+
+Result<void> TrashStore::checkUidChange(const Principal &caller, ContentKind kind, const QString &uid)
+{
+    const SqlConditions where(u"org_id = ? AND kind = ? AND uid = ? AND is_deletion = 1"_s, {caller.orgId, static_cast<int>(kind), uid});
+    return where.count(m_database, u"content_change"_s).and_then([&](qint64 deletions) -> Result<void> {
+        if (deletions == 0 || caller.role == OrgRole::Admin)
+            return {};
+        return fail(ErrorCode::InvalidInput, u"uid \"%1\" belongs to an item in the trash: expected another one"_s.arg(uid));
+    });
+}
+
+Result<std::string> TrashStore::data(const TrashItem &item)
+{
+    return m_database
+        .selectOne(u"SELECT c.data FROM content_change c WHERE "_s + deletionOfItem, {static_cast<int>(item.kind), item.id},
+                   [](const Row &row) { return row.utf8(0); })
+        .and_then([](std::optional<std::string> json) { return json ? Result<std::string>(*std::move(json)) : notInTrash(); });
+}
+
+Result<std::vector<qint64>> TrashStore::ruleIds(const TrashItem &item)
+{
+    return m_database.select(u"SELECT rule_id FROM trash_rule WHERE kind = ? AND object_id = ? ORDER BY rule_id"_s,
+                             {static_cast<int>(item.kind), item.id}, [](const Row &row) { return row.integer(0); });
+}
+
+Result<TrashStore::AttachmentsByItem> TrashStore::attachments(OrgId orgId)
+{
+    AttachmentsByItem found;
+    const auto readLink = [&](const Row &row) { found[{ContentKind::Dashboard, row.integer(0)}].isPublicLinkEnabled = row.truth(1); };
+    const auto readRule = [&](const Row &row) {
+        found[{static_cast<ContentKind>(row.integer(0)), row.integer(1)}].ruleTitles.append(row.text(2));
+    };
+    return m_database.forEach(u"SELECT dashboard_id, is_enabled FROM trash_public_dashboard WHERE org_id = ?"_s, {orgId}, readLink)
+        .and_then([&] {
+            return m_database.forEach(u"SELECT t.kind, t.object_id, v.title FROM trash_rule t JOIN alert_rule_version v"
+                                      " ON v.rule_id = t.rule_id AND v.deleted_at > 0 WHERE t.org_id = ? AND NOT EXISTS"
+                                      " (SELECT 1 FROM alert_rule r WHERE r.org_id = v.org_id AND r.uid = v.uid) ORDER BY t.rule_id"_s,
+                                      {orgId}, readRule);
+        })
+        .map([&] { return std::move(found); });
+}
+
+Result<void> TrashStore::insertRow(const TrashItem &item, const QString &folderUid, qint64 seq)
+{
+    const int kind = static_cast<int>(item.kind);
+    const auto requireRow = [](qint64 rows) { return rows > 0 ? Result<void>() : notInTrash(); };
+    if (item.isFolder()) {
+        return m_database
+            .execute(u"INSERT INTO folder (id, org_id, uid, parent_uid, title, description, version, changed_seq, created_at, created_by,"
+                     " updated_at, updated_by) {ownid} SELECT c.object_id, c.org_id, c.uid, ?, c.title, c.data, c.version, ?, c.created_at,"
+                     " c.created_by, c.updated_at, c.updated_by FROM content_change c WHERE "_s +
+                         deletionOfItem,
+                     {folderUid, seq, kind, item.id})
+            .and_then(requireRow);
+    }
+    const QString onlyVersion =
+        u"INSERT INTO dashboard_version (dashboard_id, version, parent_version, restored_from, created_at, created_by, message, data)"
+        " SELECT c.object_id, c.version, 0, 0, c.updated_at, c.updated_by, c.note, c.data FROM content_change c WHERE "_s +
+        deletionOfItem;
+    return (item.folderId ? Result<void>() : executeEach({onlyVersion}, {kind, item.id}))
+        .and_then([&] {
+            return m_database.execute(
+                u"INSERT INTO dashboard (id, org_id, uid, folder_uid, title, tags, version, changed_seq, created_at, created_by,"
+                " updated_at, updated_by) {ownid} SELECT c.object_id, c.org_id, c.uid, ?, c.title, ?, c.version, ?, c.created_at,"
+                " c.created_by, v.created_at, v.created_by FROM content_change c"
+                " JOIN dashboard_version v ON v.dashboard_id = c.object_id AND v.version = c.version WHERE "_s +
+                    deletionOfItem,
+                {folderUid, dashboardTagsJson(item.tags), seq, kind, item.id});
+        })
+        .and_then(requireRow);
+}
+
+Result<bool> TrashStore::restore(const TrashItem &item, const QString &folderUid, qint64 seq)
+{
+    if (const auto inserted = insertRow(item, folderUid, seq); !inserted)
+        return tl::unexpected(inserted.error());
+    const MovedRows &moved = MovedRows::of(item.kind);
+    const auto kept = SqlConditions(moved.owner + u" = ?"_s, {item.id}).count(m_database, u"trash_"_s + moved.table);
+    if (!kept)
+        return tl::unexpected(kept.error());
+    const auto back = m_database.execute(u"INSERT INTO %1 (%2) {ownid} SELECT %2 FROM trash_%1 t WHERE t.%3 = ?"
+                                         " AND NOT EXISTS (SELECT 1 FROM %1 l WHERE %4)"_s.arg(moved.table, moved.columns, moved.owner,
+                                                                                               moved.conflict),
+                                         {item.id});
+    if (!back)
+        return tl::unexpected(back.error());
+    // Watches that are behind still find the deletion in content_deleted.
+    return executeEach({u"DELETE FROM content_change WHERE kind = ? AND object_id = ? AND (is_deletion = 1 OR kind = 2)"_s},
+                       {static_cast<int>(item.kind), item.id})
+        .and_then([&] { return forget(item.kind, item.id); })
+        .map([&] { return *back == *kept; });
+}
+
+Result<void> TrashStore::forget(ContentKind kind, qint64 id)
+{
+    const MovedRows &moved = MovedRows::of(kind);
+    return executeEach({u"DELETE FROM trash_item WHERE kind = ? AND object_id = ?"_s,
+                        u"DELETE FROM trash_rule WHERE kind = ? AND object_id = ?"_s},
+                       {static_cast<int>(kind), id})
+        .and_then([&] { return executeEach({u"DELETE FROM trash_%1 WHERE %2 = ?"_s.arg(moved.table, moved.owner)}, {id}); });
+}
+
+Result<qint64> TrashStore::purge(qint64 maxItems)
+{
+    const auto expired = m_database.select(
+        u"SELECT t.kind, t.object_id, t.org_id FROM trash_item t WHERE NOT EXISTS (SELECT 1 FROM content_change c"
+        " WHERE c.kind = t.kind AND c.object_id = t.object_id AND c.is_deletion = 1) LIMIT ?"_s,
+        {maxItems}, [](const Row &row) { return std::tuple(static_cast<ContentKind>(row.integer(0)), row.integer(1), row.id<OrgId>(2)); });
+    if (!expired)
+        return tl::unexpected(expired.error());
+    QStringList byId, byOrgAndId;
+    for (const char *table : {"dashboard_version", "dashboard_provisioning", "library_connection"})
+        byId << u"DELETE FROM %1 WHERE dashboard_id = ?"_s.arg(QLatin1StringView(table));
+    for (const char *table : {"annotation", "annotation_tag", "star", "source_choice"})
+        byOrgAndId << u"DELETE FROM %1 WHERE org_id = ? AND dashboard_id = ?"_s.arg(QLatin1StringView(table));
+    for (const auto &[kind, id, orgId] : *expired) {
+        auto done = forget(kind, id);
+        if (done)
+            done = executeEach({u"DELETE FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s},
+                               {orgId, ContentColumns::of(kind).table, id});
+        if (done && kind == ContentKind::Dashboard)
+            done = executeEach(byId, {id});
+        if (done && kind == ContentKind::Dashboard)
+            done = executeEach(byOrgAndId, {orgId, id});
+        if (!done)
+            return tl::unexpected(done.error());
+    }
+    return static_cast<qint64>(expired->size());
+}
+
+} // namespace mdash

@@ -1,0 +1,79 @@
+#include "features/provisioning/missingfiles.h"
+
+#include "base/duration.h"
+#include "base/utf8.h"
+#include "features/dashboards/dashboardsservice.h"
+#include "features/trash/trashservice.h"
+#include "panels/upgrade/dashboardforms.h"
+
+#include <QLoggingCategory>
+
+using namespace Qt::Literals::StringLiterals;
+
+Q_DECLARE_LOGGING_CATEGORY(lcProvisioning)
+
+namespace mdash {
+namespace {
+
+QString missingFileName(const DashboardProvider &provider, const QString &path)
+{
+    return u"dashboard provider %1: the file %2"_s.arg(provider.name, path);
+}
+
+/// Empty if the file names none.
+QString uidInDashboardFile(const std::string &content)
+{
+    return JsonDocument::parse(content)
+        .and_then([&](const JsonDocument &file) { return flatDashboard(file.root(), content); })
+        .and_then([](const std::string &flat) { return JsonDocument::parse(flat); })
+        .map([](const JsonDocument &flat) { return flat.root()["uid"].text(); })
+        .value_or(QString());
+}
+
+} // namespace
+
+Result<void> MissingFiles::follow(const DashboardProvider &provider, const Provisioned &dashboard, bool isMissing)
+{
+    if (isMissing != dashboard.missingFor.has_value()) {
+        if (auto noted = m_store.setFileMissing(dashboard.id, isMissing); !noted)
+            return noted;
+    }
+    if (!isMissing)
+        return {};
+    const QString file = missingFileName(provider, dashboard.externalId);
+    if (dashboard.missingFor.value_or(0) >= m_gracePeriod.count()) {
+        return m_dashboards.removeProvisioned(provider.orgId, dashboard.uid).map([&] {
+            qCWarning(lcProvisioning).noquote() << file << "is missing: dashboard" << dashboard.uid << "was moved to the trash";
+        });
+    }
+    if (!dashboard.missingFor)
+        qCWarning(lcProvisioning).noquote() << file << "is missing: dashboard" << dashboard.uid << "moves to the trash in"
+                                            << fromUtf8(formatDuration(m_gracePeriod)) << "unless the file returns";
+    return {};
+}
+
+Result<std::optional<MissingFiles::Provisioned>> MissingFiles::restore(const DashboardProvider &provider, const QString &path,
+                                                                       const std::string &content,
+                                                                       const std::function<Result<QString>()> &folderOfFile)
+{
+    const auto trashed = m_store.trashedBy(provider.orgId, provider.name);
+    if (!trashed)
+        return tl::unexpected(trashed.error());
+    const QString uid = trashed->empty() ? QString() : uidInDashboardFile(content);
+    const auto found =
+        std::ranges::find_if(*trashed, [&](const Provisioned &each) { return uid.isEmpty() ? each.externalId == path : each.uid == uid; });
+    if (found == trashed->end())
+        return std::nullopt;
+    const auto done = m_trash.restoreProvisioned(provisioner(provider.orgId), found->id, folderOfFile);
+    const QString file = missingFileName(provider, path);
+    if (!done && (done.error().code == ErrorCode::NotFound || done.error().code == ErrorCode::Conflict)) {
+        qCWarning(lcProvisioning).noquote() << file << "is back, but dashboard" << found->uid << "stays in the trash:" << done.error().detail;
+        return std::nullopt;
+    }
+    return done.map([&] {
+        qCInfo(lcProvisioning).noquote() << file << "is back: dashboard" << found->uid << "was restored";
+        return std::optional(*found);
+    });
+}
+
+} // namespace mdash

@@ -1,0 +1,1 @@
+mdash_add_feature(SERVICE trashlistservice.cpp trashservice.cpp ROUTES trashfeature.cpp trashroutes.cpp)

@@ -1,0 +1,84 @@
+#include "features/trash/trashroutes.h"
+
+#include "api/bodyreader.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+void writeTrashTexts(JsonWriter &json, std::string_view name, const QStringList &texts)
+{
+    json.key(name).beginArray();
+    for (const QString &text : texts)
+        json.value(text);
+    json.endArray();
+}
+
+void writeTrashItem(JsonWriter &json, const TrashItem &item, const TrashStore::Attachments &attached)
+{
+    json.beginObject().member("kind", item.isFolder() ? "folder" : "dashboard").member("id", item.id).member("uid", item.uid);
+    json.member("title", item.title).member("folderUid", item.folderUid);
+    json.member("deletedAt", item.deletedAt).member("deletedBy", item.deletedBy);
+    if (attached.isPublicLinkEnabled)
+        json.member("publicLink", *attached.isPublicLinkEnabled ? "enabled" : "paused");
+    writeTrashTexts(json, "alertRules", attached.ruleTitles);
+    json.endObject();
+}
+
+} // namespace
+
+void TrashRoutes::declare(Router &router)
+{
+    const Access member = Access::member(); // whoever deleted an item may have had no other permission than on that item
+    router.add({Method::Get, "/api/trash", member, 0, handler(this, &TrashRoutes::list)});
+    for (const ContentKind kind : {ContentKind::Folder, ContentKind::Dashboard}) {
+        const std::string path = kind == ContentKind::Folder ? "/api/trash/folders/:id" : "/api/trash/dashboards/:id";
+        router.add({Method::Get, path, member, 0, std::bind_front(&TrashRoutes::preview, this, kind)});
+        router.add({Method::Post, path + "/restore", member, 1_KiB, std::bind_front(&TrashRoutes::restore, this, kind)});
+    }
+}
+
+Result<Response> TrashRoutes::responseOf(OrgId orgId, const Result<std::vector<TrashItem>> &items)
+{
+    return items.and_then([&](const auto &) { return m_list.attachments(orgId); }).map([&](TrashStore::AttachmentsByItem attached) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginObject().key("items").beginArray();
+            for (const TrashItem &item : *items)
+                writeTrashItem(json, item, attached[{item.kind, item.id}]);
+            json.endArray().endObject();
+        }));
+    });
+}
+
+Result<Response> TrashRoutes::list(const Request &, const Principal &caller)
+{
+    return responseOf(caller.orgId, m_list.list(caller, {}));
+}
+
+Result<Response> TrashRoutes::preview(ContentKind kind, const Request &request, const Principal &caller)
+{
+    const auto item = request.idParam("id").and_then([&](qint64 id) { return m_list.find(caller, kind, id); });
+    return responseOf(caller.orgId, item.and_then([&](const TrashItem &found) { return m_list.restoredWith(caller, found, true); }));
+}
+
+Result<Response> TrashRoutes::restore(ContentKind kind, const Request &request, const Principal &caller)
+{
+    const auto document = request.json();
+    if (!document)
+        return tl::unexpected(document.error());
+    BodyReader body(document->root());
+    const auto folderUid = body.value("folderUid").isNull() ? std::nullopt : std::optional(body.text("folderUid"));
+    const auto item =
+        body.done().and_then([&] { return request.idParam("id"); }).and_then([&](qint64 id) { return m_list.find(caller, kind, id); });
+    return item.and_then([&](const TrashItem &found) { return m_list.restoredWith(caller, found, !folderUid); })
+        .and_then([&](const std::vector<TrashItem> &items) { return m_trash.restore(caller, items, {.folderUid = folderUid}); })
+        .map([&](const QStringList &warnings) {
+            return Response::json(jsonBody([&](JsonWriter &json) {
+                writeTrashTexts(json.beginObject().member("uid", item->uid).member("title", item->title), "warnings", warnings);
+                json.endObject();
+            }));
+        });
+}
+
+} // namespace mdash

@@ -1,0 +1,50 @@
+import type { JSX } from 'preact'
+import { listTrash, restoredWith, restoreItem, type TrashItem } from '../../api/trash'
+import { ask } from '../../ui/ask'
+import { errorSentence } from '../../ui/errors'
+import { t } from '../../ui/i18n'
+import { PagedList, usePages } from '../../ui/pagedlist'
+import type { Column } from '../../ui/table'
+import { toast } from '../../ui/toast'
+import { actsColumn, Named, RowAct, timeColumn } from '../admin/cells'
+
+/** What comes back besides `chosen`, by name. */
+function factsOf(chosen: TrashItem, items: TrashItem[]): string[] {
+  const titles = (isWanted: (one: TrashItem) => boolean): string => items.flatMap((one) => (isWanted(one) ? [one.title] : [])).join(', ')
+  const others = titles((one) => one.kind !== chosen.kind || one.id !== chosen.id)
+  const links = titles((one) => one.publicLink === 'enabled')
+  const paused = titles((one) => one.publicLink === 'paused')
+  const rules = items.flatMap((one) => one.alertRules).join(', ')
+  return [
+    others && t('trash.others', others),
+    links && t('trash.links', links),
+    paused && t('trash.pausedLinks', paused),
+    rules && t('trash.rules', rules),
+  ].filter(Boolean)
+}
+
+async function askAndRestore(chosen: TrashItem, onDone: () => void): Promise<void> {
+  const items = await restoredWith(chosen)
+  if (!items.ok) return toast(errorSentence(items.error), { state: 'warning' })
+  const facts = factsOf(chosen, items.value)
+  if (!(await ask({ title: t('trash.restoreTitle', chosen.title), effect: t('trash.effect'), facts, act: t('trash.restore') }))) return
+  const restored = await restoreItem(chosen)
+  if (!restored.ok) return toast(errorSentence(restored.error), { state: 'warning' })
+  const { warnings } = restored.value
+  if (warnings.length > 0) toast(warnings.join('; '), { state: 'warning' })
+  else toast(t('trash.restored', chosen.title))
+  return onDone()
+}
+
+export function TrashList(): JSX.Element {
+  const pages = usePages(listTrash)
+  const columns: Column<TrashItem>[] = [
+    { id: 'name', title: t('table.name'), cell: (one) => <Named name={one.title} badge={one.kind === 'folder' && t('trash.folder')} /> },
+    timeColumn(t('trash.deletedAt'), (one) => new Date(one.deletedAt).toISOString()),
+    { id: 'by', title: t('trash.deletedBy'), hide: 'phone', cell: (one) => one.deletedBy },
+    actsColumn((one) => <RowAct label={t('trash.restore')} of={one.title} run={() => askAndRestore(one, pages.again)} />),
+  ]
+  return (
+    <PagedList label={t('trash.title')} pages={pages} columns={columns} keyOf={(one) => `${one.kind}/${one.id}`} about={t('trash.about')} />
+  )
+}

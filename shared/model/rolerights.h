@@ -1,0 +1,25 @@
+#pragma once
+
+#include "model/rights.h"
+#include "model/roles.h"
+
+namespace mdash {
+
+/// What every viewer and every editor may do with a folder or a dashboard.
+struct RoleRights
+{
+    Right viewer = Right::None, editor = Right::None;
+
+    [[nodiscard]] Right of(OrgRole role) const
+    {
+        switch (role) {
+        case OrgRole::Viewer: return viewer;
+        case OrgRole::Editor: return editor;
+        case OrgRole::Admin: return Right::Admin;
+        case OrgRole::None: break;
+        }
+        return Right::None;
+    }
+};
+
+} // namespace mdash

@@ -1,0 +1,144 @@
+"""Permissions follow membership and rows: not the fact of being signed in, nor a uid that anybody may use again."""
+import json
+from datetime import datetime, timedelta, timezone
+
+import pytest
+from alertscene import ALERTMANAGER, PROVISIONING, AlertScene, threshold_rule
+from livesocket import LiveSocket, Refused
+from ports import wait_until
+from receiver import Receiver
+from scriptedprometheus import ScriptedPrometheus
+from test_sharing import member
+from test_trash import folder, person, save, signed_in
+
+from node import PASSWORD
+from person import Person
+
+SILENCES, SILENCE = f"{ALERTMANAGER}/api/v2/silences", f"{ALERTMANAGER}/api/v2/silence/"
+
+
+@pytest.fixture(scope="module")
+def admin(node):
+    return signed_in(node, "admin")
+
+
+@pytest.fixture(scope="module")
+def editor(node):
+    return member(node, "Editor")
+
+
+@pytest.fixture(scope="module")
+def scene(node, admin, tmp_path_factory):
+    """The rules `acknowledged` and `reused` fire in a folder that editors do not see."""
+    with ScriptedPrometheus() as source, Receiver(tmp_path_factory.mktemp("hook")) as receiver:
+        source.set(acknowledged=9, reused=9)
+        made = AlertScene(node, receiver, prom=source.url)
+        made.configure({"team": [{}]})
+        admin("POST", "/api/folders/ops/permissions", {"items": []})
+        folder(admin, "open")
+        made.put_rules([threshold_rule(name, title=f"Private {name}") for name in ("acknowledged", "reused")])
+        for name in ("acknowledged", "reused"):
+            made.told(f"Private {name}", 1)
+        yield made
+
+
+def silence(name, value, hours=1, **more):
+    now = datetime.now(timezone.utc)
+    return {"matchers": [{"name": name, "value": value, **more}], "comment": "c", "startsAt": now.isoformat(),
+            "endsAt": (now + timedelta(hours=hours)).isoformat()}
+
+
+def test_a_user_gets_nothing_of_an_organisation_that_they_are_not_in(node, admin):
+    other = admin("POST", "/api/orgs", {"name": "Other"})["orgId"]
+    number, outsider = person(node, admin, "outsider")
+    admin("PUT", "/api/org/preferences", {"timezone": "Asia/Tokyo"})
+    link = admin("POST", "/api/short-urls", {"path": "d/private"})["uid"]
+    admin("POST", f"/api/orgs/{other}/users", {"loginOrEmail": "outsider", "role": "Viewer"})
+    admin("PATCH", f"/api/org/users/{number}", {"role": "None"})
+    browser = Person(node.url).sign_in("outsider", PASSWORD)
+    with LiveSocket.of_person(browser).connect() as socket:
+        admin("DELETE", f"/api/org/users/{number}")
+        assert socket.wait_closed().code == 3011
+
+    for method, path, body in [("GET", "/api/live/list", None), ("GET", f"/goto/{link}", None), ("GET", "/api/query-history", None),
+                               ("POST", "/api/short-urls", {"path": "d/x"}), ("GET", "/api/trash", None)]:
+        outsider(method, path, body, 403, targetOrgId=1)
+    assert "Tokyo" not in json.dumps([outsider("GET", path, targetOrgId=1) for path in ("/api/frontend/session", "/api/user/preferences")])
+    with pytest.raises(Refused, match="403"):
+        LiveSocket.of_person(browser, path="/api/live/ws?targetOrgId=1")
+    outsider("GET", "/api/live/list", targetOrgId=other)
+
+
+def test_a_silence_of_a_rule_needs_the_permission_on_its_folder(admin, editor, scene):
+    fingerprint = admin("GET", "/api/alerting/history", rule="acknowledged")["transitions"][0]["fingerprint"]
+    alert = {"ruleUid": "acknowledged", "fingerprint": fingerprint, "comment": "Private"}
+    hidden = admin("POST", "/api/alerting/acknowledge", alert)["silenceID"]
+    general = admin("POST", SILENCES, silence("team", "db"), 202)["silenceID"]
+
+    assert [one["id"] for one in editor("GET", SILENCES)] == [one["id"] for one in editor("GET", "/api/alerting/as-of")["silences"]] == [general]
+    editor("GET", SILENCE + hidden, status=403)
+    editor("DELETE", SILENCE + hidden, status=403)
+    editor("POST", SILENCES, {**silence("team", "db"), "id": hidden}, 403)
+    editor("POST", SILENCES, silence("__alert_rule_uid__", "acknowledged"), 403)
+    editor("POST", SILENCES, silence("__alert_rule_uid__", "ack.*", isRegex=True), 403)
+    editor("DELETE", SILENCE + general)
+
+    admin("POST", SILENCES, {**admin("GET", SILENCE + hidden), "endsAt": silence("", "", hours=2)["endsAt"]}, 202)
+    assert "Private" not in json.dumps(editor("GET", SILENCES))
+
+    for permission, status in [(1, 403), (2, 200)]:
+        admin("POST", "/api/folders/ops/permissions", {"items": [{"role": "Editor", "permission": permission}]})
+        editor("GET", SILENCE + hidden)
+        editor("POST", "/api/alerting/acknowledge", alert, status)
+        editor("DELETE", SILENCE + hidden, status=status)
+    admin("POST", "/api/folders/ops/permissions", {"items": []})
+
+
+def test_the_uid_of_a_deleted_rule_hands_over_nothing(admin, editor, scene):
+    rule = threshold_rule("reused", title="Mine", folderUID="open", isPaused=True)
+    views = ["/api/alerting/history?rule=reused", "/api/v1/rules/history", "/api/alerting/explain?rule=reused", "/api/alerting/as-of",
+             "/api/alerting/notifications", "/api/alerting/groups", "/api/annotations?alertUID=reused", "/api/alerting/bin",
+             f"{ALERTMANAGER}/api/v2/alerts", "/api/prometheus/grafana/api/v1/rules"]
+
+    def leaks():
+        return [path for path in views if "Private" in json.dumps(editor("GET", path))]
+
+    scene.call("DELETE", f"{PROVISIONING}/alert-rules/reused")
+    editor("POST", "/api/alerting/rules", {"rule": rule})
+    assert leaks() == []
+    wait_until(lambda: len(admin("GET", "/api/alerting/notifications", rule="reused")["notifications"]) == 2, 30, "it resolves")
+    assert leaks() == []
+    editor("GET", "/api/alerting/notifications/" + admin("GET", "/api/alerting/notifications", rule="reused")["notifications"][0]["nkey"], status=404)
+
+    editor("DELETE", "/api/alerting/rules/reused")
+    editor("DELETE", "/api/alerting/bin/reused")
+    assert [one["title"] for one in admin("GET", "/api/alerting/bin")["rules"]] == ["Private reused"]
+    admin("DELETE", "/api/alerting/bin/reused")
+    editor("POST", "/api/alerting/rules", {"rule": rule})
+    assert leaks() == []
+
+
+def test_a_folder_with_the_uid_of_a_deleted_one_does_not_show_its_rules(admin, editor, scene):
+    folder(admin, "gone", [])
+    admin("POST", f"{PROVISIONING}/alert-rules", threshold_rule("inside", folderUID="gone", isPaused=True), 201)
+    admin("DELETE", "/api/folders/gone", forceDeleteRules="true")
+    folder(editor, "gone")
+    assert editor("GET", "/api/alerting/bin")["rules"] == []
+    editor("POST", "/api/alerting/bin/inside/restore", {}, 403)
+
+
+def test_many_hidden_annotations_do_not_hide_the_visible_ones(node, admin):
+    folder(admin, "closed", [])
+    for uid, folder_uid, count, time in [("shown", "", 2, 1000), ("secret", "closed", 600, 2000)]:
+        save(admin, uid, folder_uid)
+        for _ in range(count):
+            admin("POST", "/api/annotations", {"dashboardUID": uid, "text": uid, "tags": ["deploy"], "time": time})
+    assert [one["text"] for one in member(node, "Viewer")("GET", "/api/annotations", tags="deploy")] == ["shown"] * 2
+
+
+def test_the_status_of_alertmanager_has_the_nodes_but_not_their_addresses_for_everybody(node, admin, editor):
+    status = admin("GET", f"{ALERTMANAGER}/api/v2/status")
+    [peer] = status["cluster"]["peers"]
+    assert str(node.port) in peer["address"]
+    assert datetime.now(timezone.utc) - datetime.fromisoformat(status["uptime"]) < timedelta(hours=1)
+    assert editor("GET", f"{ALERTMANAGER}/api/v2/status")["cluster"]["peers"] == [{"name": peer["name"], "address": ""}]

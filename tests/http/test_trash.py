@@ -1,0 +1,183 @@
+"""Deleting a folder or dashboard is reversible, and restoring it never opens it to more people."""
+import uuid
+
+import pytest
+from alertscene import threshold_rule
+from test_legacy_alerts import panel
+from test_sharing import client, member
+
+from node import PASSWORD
+
+RULES = "/api/v1/provisioning/alert-rules"
+
+
+@pytest.fixture(scope="module")
+def node(module_node):
+    return module_node(**{"quota.enabled": "true", "quota.org_dashboard": "-1", "quota.org_user": "-1", "quota.org_api_key": "-1"})
+
+
+@pytest.fixture(scope="module")
+def admin(node):
+    call = signed_in(node, "admin")
+    call("POST", "/api/datasources", {"name": "Made up", "uid": "prom", "type": "testdata", "access": "proxy"})
+    return call
+
+
+@pytest.fixture(scope="module")
+def viewer(node):
+    return member(node, "Viewer")
+
+
+@pytest.fixture(scope="module")
+def editor(node):
+    return member(node, "Editor")
+
+
+@pytest.fixture
+def uid():
+    return uuid.uuid4().hex[:12]
+
+
+def signed_in(node, login):
+    return client(node, Authorization="Bearer " + client(node)("POST", "/api/login/console", {"user": login, "password": PASSWORD})["token"])
+
+
+def person(node, admin, login):
+    return admin("POST", "/api/admin/users", {"login": login, "password": PASSWORD})["id"], signed_in(node, login)
+
+
+def folder(call, uid, grants=None, **more):
+    call("POST", "/api/folders", {"uid": uid, "title": f"Folder {uid}", **more})
+    if grants is not None:
+        call("POST", f"/api/folders/{uid}/permissions", {"items": grants})
+
+
+def save(call, uid, folder_uid="", **more):
+    return call("POST", "/api/dashboards/db", {"dashboard": {"uid": uid, "title": uid, **more}, "folderUid": folder_uid, "overwrite": True})
+
+
+def in_trash(call, uid):
+    return [f"/api/trash/{item['kind']}s/{item['id']}" for item in call("GET", "/api/trash")["items"] if item["uid"] == uid]
+
+
+def restore(call, uid, status=200, **body):
+    return call("POST", in_trash(call, uid)[0] + "/restore", body, status)
+
+
+def post_from_trash(call, uid, status=201, without=("resourceVersion",), **params):
+    path = "/apis/dashboard.grafana.app/v1/namespaces/default/dashboards"
+    [item] = call("GET", path, labelSelector="grafana.app/get-trash=true", fieldSelector=f"metadata.name={uid}")["items"]
+    item["metadata"] = {name: value for name, value in item["metadata"].items() if name not in without}
+    return call("POST", path, item, status, **params)
+
+
+def as_earlier_console(call, uid):
+    return post_from_trash(call, uid, without=("resourceVersion", "uid", "deletionTimestamp"))
+
+
+@pytest.mark.parametrize("bring_back", [restore, post_from_trash, as_earlier_console])
+def test_a_dashboard_comes_back_whole(node, admin, viewer, uid, bring_back):
+    path = f"/api/dashboards/uid/{uid}"
+    save(admin, uid)
+    save(admin, uid, tags=["kept"], panels=[panel(1, f"Alert of {uid}")])
+    admin("POST", f"{path}/permissions", {"items": [{"role": "Editor", "permission": 1}]})
+    note = admin("POST", "/api/annotations", {"dashboardUID": uid, "text": "Outage", "tags": [uid]})["id"]
+    admin("POST", f"/api/user/stars/dashboard/uid/{uid}")
+    public = "/api/public/dashboards/" + admin("POST", f"{path}/public-dashboards", {"isEnabled": True})["accessToken"]
+    [rule] = admin("GET", "/api/alerting/rules", dashboardUid=uid)["rules"]
+    admin("POST", "/api/alerting/bulk-edit", {"uids": [rule["uid"]], "paused": True})
+    views = (path, f"{path}/permissions", f"{path}/versions", f"/api/annotations/{note}", f"/api/search?tag=kept&query={uid}")
+    before = [admin("GET", view) for view in views]
+
+    admin("DELETE", path)
+    admin("GET", f"/api/annotations/{note}", status=404)
+    client(node)("GET", public, status=404)
+    assert admin("GET", "/api/annotations", tags=uid) == [] and uid not in admin("GET", "/api/user/stars")
+    [hit] = admin("GET", "/api/search", deleted="true", tag="kept", query=uid)
+    assert (hit["uid"], hit["isDeleted"]) == (uid, True) and viewer("GET", "/api/search", deleted="true") == []
+    [item] = admin("GET", in_trash(admin, uid)[0])["items"]
+    assert (item["publicLink"], item["alertRules"]) == ("enabled", [f"Alert of {uid}"])
+
+    bring_back(admin, uid)
+    assert [admin("GET", view) for view in views] == before
+    assert admin("GET", f"{RULES}/{rule['uid']}")["isPaused"] and in_trash(admin, uid) == []
+    client(node)("GET", public)
+    viewer("GET", path, status=403)
+
+
+def test_a_new_dashboard_with_the_uid_inherits_nothing_and_hides_nothing(admin, editor, uid):
+    first = save(admin, uid)["id"]
+    admin("POST", f"/api/dashboards/uid/{uid}/permissions", {"items": []})
+    admin("POST", "/api/annotations", {"dashboardUID": uid, "text": "Private"})
+    admin("POST", f"/api/dashboards/uid/{uid}/public-dashboards", {"isEnabled": True})
+    admin("DELETE", f"/api/dashboards/uid/{uid}")
+    editor("POST", f"/api/trash/dashboards/{first}/restore", {}, 404)
+
+    assert save(editor, uid)["version"] == 1
+    assert editor("GET", "/api/annotations", dashboardUID=uid) == []
+    assert not editor("GET", f"/api/dashboards/uid/{uid}")["meta"]["hasPublicDashboard"]
+    editor("DELETE", f"/api/dashboards/uid/{uid}")
+    admin("POST", f"/api/trash/dashboards/{first}/restore", {})
+    assert len(admin("GET", "/api/annotations", dashboardUID=uid)) == 1
+
+
+def test_a_folder_comes_back_with_its_contents_but_without_people_who_left(node, admin, viewer, uid):
+    (stays, staying), (leaves, _) = person(node, admin, f"stays-{uid}"), person(node, admin, f"leaves-{uid}")
+    team = admin("POST", "/api/teams", {"name": uid})["teamId"]
+    folder(admin, uid, [{"userId": stays, "permission": 2}, {"userId": leaves, "permission": 1}, {"teamId": team, "permission": 1}])
+    folder(admin, f"in-{uid}", parentUid=uid)
+    save(admin, f"d-{uid}", f"in-{uid}")
+    admin("POST", "/api/library-elements", {"uid": uid, "name": uid, "kind": 1, "folderUid": uid, "model": {"type": "text"}})
+    for name in (uid, f"taken-{uid}"):
+        admin("POST", RULES, threshold_rule(name, folderUID=f"in-{uid}", isPaused=True), 201)
+    admin("DELETE", f"/api/folders/{uid}", forceDeleteRules="true")
+    assert "dashboards:write" not in staying("GET", "/api/access-control/user/permissions")
+
+    admin("DELETE", f"/api/org/users/{leaves}")
+    admin("DELETE", f"/api/teams/{team}")
+    folder(admin, f"other-{uid}")
+    admin("POST", RULES, threshold_rule(f"taken-{uid}", folderUID=f"other-{uid}", isPaused=True), 201)
+    assert [item["alertRules"] for item in admin("GET", in_trash(admin, uid)[0])["items"]] == [[], [uid], []]
+    [warning] = restore(admin, uid)["warnings"]
+    assert f"taken-{uid}" in warning
+    assert [(one["userId"], one["permission"]) for one in admin("GET", f"/api/folders/{uid}/permissions")] == [(stays, 2)]
+    for path in (f"/api/dashboards/uid/d-{uid}", f"/api/library-elements/{uid}", f"/api/alerting/rules/{uid}"):
+        staying("GET", path)
+    viewer("GET", f"/api/dashboards/uid/d-{uid}", status=403)
+
+
+def test_a_dashboard_is_not_opened_by_the_loss_of_its_folder(admin, editor, viewer, uid):
+    folder(admin, f"f-{uid}", [])
+    folder(editor, f"older-{uid}")
+    save(admin, uid, f"f-{uid}")
+    admin("DELETE", f"/api/folders/f-{uid}")
+    editor("PUT", f"/api/folders/older-{uid}", {"uid": f"f-{uid}", "title": uid, "overwrite": True}, 400)
+    folder(editor, f"f-{uid}")
+
+    assert in_trash(editor, uid) == []
+    assert "more people" in post_from_trash(admin, uid, 409)["message"]
+    restore(admin, uid)
+    assert admin("GET", f"/api/dashboards/uid/{uid}")["meta"]["folderUid"] == ""
+    for stranger in (viewer, editor):
+        stranger("GET", f"/api/dashboards/uid/{uid}", status=403)
+
+
+def test_a_dry_run_and_a_full_quota_restore_nothing(admin, uid):
+    save(admin, uid)
+    admin("DELETE", f"/api/dashboards/uid/{uid}")
+    assert post_from_trash(admin, uid, dryRun="All")["spec"]["title"] == uid
+    admin("PUT", "/api/orgs/1/quotas/dashboard", {"limit": 0})
+    restore(admin, uid, 403)
+    admin("PUT", "/api/orgs/1/quotas/dashboard", {"limit": -1})
+    assert len(in_trash(admin, uid)) == 1
+
+
+def test_a_hidden_library_panel_is_not_held_by_who_only_names_it(admin, editor, uid):
+    folder(admin, uid, [])
+    for name in (f"named-{uid}", f"placed-{uid}"):
+        admin("POST", "/api/library-elements", {"uid": name, "name": name, "kind": 1, "folderUid": uid, "model": {"type": "text"}})
+    placed, named = ({"id": number, "libraryPanel": {"uid": f"{word}-{uid}"}} for number, word in enumerate(("placed", "named"), 1))
+    save(admin, f"d-{uid}", panels=[placed])
+    save(editor, f"d-{uid}", panels=[placed, named])
+    admin("DELETE", f"/api/library-elements/named-{uid}")
+    admin("DELETE", f"/api/library-elements/placed-{uid}", status=403)
