@@ -1,7 +1,8 @@
 mdash_add_library(mdash_base HOT
-    SOURCES badrequest.cpp duration.cpp prometheusduration.cpp error.cpp failpoint.cpp goregex.cpp json.cpp jsonsplice.cpp network.cpp
+    SOURCES badrequest.cpp csvtext.cpp duration.cpp prometheusduration.cpp error.cpp failpoint.cpp goregex.cpp json.cpp jsonsplice.cpp
+            network.cpp
             queryinterval.cpp
-            regex.cpp regexwatch.cpp
+            regex.cpp jsonsyntax.cpp regexwatch.cpp
             textfile.cpp timeformat.cpp timestamp.cpp timerange.cpp timezone.cpp urlcredentials.cpp
     LINKS Qt6::Core simdjson::simdjson tl::expected
     PRIVATE_LINKS pcre2-8 re2)

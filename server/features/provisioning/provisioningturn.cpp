@@ -71,14 +71,15 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::resume(bool again)
     const QString print = m_print(m_hash.value());
     const auto kept = hashToKeep(print);
     const auto applied = kept.and_then([&](const QString &) { return m_store.applied(); });
-    if (!applied)
-        return tl::unexpected(applied.error());
+    const auto isDeletionDue = applied.and_then([&](const auto &) { return m_provisioning.isDeletionDue(); });
+    if (!isDeletionDue)
+        return tl::unexpected(isDeletionDue.error());
     // Each node tries files with faults once, so that each logs them and raises the cluster warning.
     const bool isSettled = applied->hash == hashWithFaults(*kept) && applied->hash == m_hash.faults().settledHash;
     const bool isDone = !again && (applied->hash == *kept || isSettled);
     if (isDone && !isSettled)
         m_hash.setFaults({});
-    if (isDone && applied->hasDeleted)
+    if (isDone && applied->hasDeleted && !*isDeletionDue)
         return Outcome::Applied;
     const auto votes = this->votes(print);
     if (!votes)
