@@ -176,6 +176,8 @@ qtTrId("datasources.saveTest");
 qtTrId("datasources.saved");
 //% "Test"
 qtTrId("datasources.test");
+//% "Warning."
+qtTrId("datasources.warningWord");
 //% "Kind"
 qtTrId("datasources.kind");
 //% "Address"

@@ -3,6 +3,7 @@
 #include "api/bodyreader.h"
 #include "features/datasources/datasourcereader.h"
 #include "features/datasources/datasourcetypes.h"
+#include "features/datasources/settingwarnings.h"
 #include "platform/http/paging.h"
 
 #include <QLoggingCategory>
@@ -48,6 +49,7 @@ void writeSource(JsonWriter &json, const DataSource &source, OrgId orgId)
     json.beginObject();
     writeCommon(json, source, orgId);
     json.member("basicAuthUser", source.basicAuthUser).member("withCredentials", source.withCredentials).member("version", source.version);
+    writeSettingWarnings(json, settingWarningsOf(source.type, source.jsonData));
     json.key("secureJsonFields").beginObject();
     for (const QString &name : source.secretNames)
         json.member(name.toStdString(), true);
@@ -59,6 +61,7 @@ Response savedAnswer(const DataSource &source, OrgId orgId, std::string_view mes
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginObject().member("id", source.id.value).member("name", source.name).member("message", message).key("datasource");
         writeSource(json, source, orgId);
+        writeSettingWarnings(json, settingWarningsOf(source.type, source.jsonData));
         json.endObject();
     }));
 }

@@ -4,8 +4,10 @@
 #include "features/content/slug.h"
 #include "features/datasources/builtinsources.h"
 #include "features/datasources/datasourcecheck.h"
+#include "features/datasources/settingwarnings.h"
 #include "platform/crypto/random.h"
 
+#include <QLoggingCategory>
 #include <QUrl>
 
 using namespace Qt::Literals::StringLiterals;
@@ -14,6 +16,16 @@ namespace mdash {
 namespace {
 
 constexpr qsizetype longestSourceName = 190;
+
+Q_LOGGING_CATEGORY(lcSourceSettings, "mdash.datasources")
+
+/// Provisioning has no response to put them in.
+void logSettingWarnings(const DataSource &source)
+{
+    for (const QString &warning : settingWarningsOf(source.type, source.jsonData))
+        qCWarning(lcSourceSettings) << "a setting of a data source has no effect"
+                                    << "name" << source.name << "problem" << warning;
+}
 
 SecretPlace placeOf(OrgId orgId, const QString &uid, const QString &name)
 {
@@ -196,6 +208,7 @@ Result<DataSource> DataSourcesService::create(OrgId orgId, DataSourceDraft draft
         return taken(source, m_store.findByName(orgId, source.name));
     if (!done)
         return tl::unexpected(done.error());
+    logSettingWarnings(source);
     return byId(orgId, source.id);
 }
 
@@ -227,6 +240,7 @@ Result<DataSource> DataSourcesService::update(OrgId orgId, const DataSource &exi
         return taken(source, m_store.findByName(orgId, source.name));
     if (!done)
         return tl::unexpected(done.error());
+    logSettingWarnings(source);
     return byId(orgId, source.id);
 }
 

@@ -1,5 +1,7 @@
 #include "features/queries/queriesroutes.h"
 
+#include "base/utf8.h"
+#include "features/datasources/settingwarnings.h"
 #include "features/queries/queryjson.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -16,7 +18,7 @@ Result<Response> toAnswer(const QueryResults &results, int statusOfFailure)
     return Response::json(writeQueryResults(results), hasError(results) ? statusOfFailure : 200);
 }
 
-Result<Response> healthAnswer(const Result<std::string> &health, int statusOfFailure)
+Result<Response> healthAnswer(const Result<std::string> &health, const QStringList &warnings, int statusOfFailure)
 {
     if (!health && health.error().code == ErrorCode::NotFound)
         return tl::unexpected(health.error());
@@ -26,6 +28,7 @@ Result<Response> healthAnswer(const Result<std::string> &health, int statusOfFai
                                   json.member("message", *health);
                               else
                                   json.member("message", health.error().detail);
+                              writeSettingWarnings(json, warnings);
                               json.endObject();
                           }),
                           health ? 200 : statusOfFailure);
@@ -78,8 +81,10 @@ Reply QueriesRoutes::health(const Request &request, const Principal &caller)
     if (!ref)
         return Result<Response>(tl::unexpected(ref.error()));
     const int statusOfFailure = request.queryBoolean("quiet") ? 200 : 400;
+    const auto source = m_queries.source(caller.orgId, *ref);
+    const QStringList warnings = source ? settingWarningsOf(fromUtf8((*source)->type), (*source)->jsonData) : QStringList();
     return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref),
-                  [statusOfFailure](const Result<std::string> &health) { return healthAnswer(health, statusOfFailure); });
+                  [warnings, statusOfFailure](const Result<std::string> &health) { return healthAnswer(health, warnings, statusOfFailure); });
 }
 
 } // namespace mdash

@@ -9,6 +9,7 @@ const sourceDecoder = object({
   uid: string, name: string, type: string, url: withDefault(string, ''), access: withDefault(string, 'proxy'), user: withDefault(string, ''), database: withDefault(string, ''),
   basicAuth: withDefault(boolean, false), basicAuthUser: withDefault(string, ''), withCredentials: withDefault(boolean, false), isDefault: withDefault(boolean, false),
   jsonData: withDefault(record(unknown), {}), secureJsonFields: withDefault(record(boolean), {}), version: withDefault(number, 0), readOnly: withDefault(boolean, false),
+  warnings: withDefault(array(string), []),
 })
 const savedDecoder = object({ message: string, datasource: sourceDecoder })
 const healthDecoder = object({ status: string, message: withDefault(string, ''), details: optional(unknown) })
@@ -16,7 +17,7 @@ const healthDecoder = object({ status: string, message: withDefault(string, ''),
 export type ListedSource = Decoded<typeof listedDecoder>
 export type DataSource = Decoded<typeof sourceDecoder>
 export type Health = Decoded<typeof healthDecoder>
-export type SourceDraft = Omit<DataSource, 'uid' | 'secureJsonFields' | 'readOnly' | 'version'> & { secureJsonData: Record<string, string>; version?: number }
+export type SourceDraft = Omit<DataSource, 'uid' | 'secureJsonFields' | 'readOnly' | 'version' | 'warnings'> & { secureJsonData: Record<string, string>; version?: number }
 
 const path = (uid: string): string => `api/datasources/uid/${encodeURIComponent(uid)}`
 const signalled = (signal: AbortSignal | undefined): { signal?: AbortSignal } => (signal ? { signal } : {})

@@ -4,7 +4,7 @@ import { draftOf, emptyDraft, errorsOf, toSend } from './draft'
 
 const stored: DataSource = {
   uid: 'u', name: 'P', type: 'prometheus', url: 'http://p:9090', access: 'proxy', user: 'kept', database: '', basicAuth: true, basicAuthUser: 'me', withCredentials: false, isDefault: true,
-  jsonData: { httpMethod: 'GET', timeInterval: '30s', exemplarTraceIdDestinations: [{ name: 'trace' }] }, secureJsonFields: { basicAuthPassword: true }, version: 4, readOnly: false,
+  jsonData: { httpMethod: 'GET', timeInterval: '30s', exemplarTraceIdDestinations: [{ name: 'trace' }] }, secureJsonFields: { basicAuthPassword: true }, version: 4, readOnly: false, warnings: [],
 }
 
 describe('a data source draft', () => {

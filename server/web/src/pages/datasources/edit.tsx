@@ -108,6 +108,7 @@ function Editor({ stored, onSaved }: { stored: DataSource | undefined; onSaved: 
       {stored?.readOnly && <Banner state="info" word={t('datasources.readOnlyWord')}>{t('datasources.readOnly')}</Banner>}
       {!stored && <KindChoice type={draft.type} onType={(type) => setDraft({ ...emptyDraft(type), name: draft.name })} />}
       {stored && !kind && <Banner state="unknown" word={kindName(draft.type)}>{t('datasources.unknownKind')}</Banner>}
+      {stored?.warnings.map((warning) => <Banner key={warning} state="warning" word={t('datasources.warningWord')}>{readable(warning)}</Banner>)}
       <SourceForm draft={draft} errors={errors} kind={kind} stored={stored} disabled={fixed} onDraft={(change) => setDraft({ ...draft, ...change })} />
       {verdict && Object.keys(errors).length === 0 && <div ref={reveal}><Banner state={verdict.good ? 'ok' : 'down'} word={verdict.good ? t('datasources.worksWord') : t('datasources.failsWord')}>{verdict.sentence}</Banner></div>}
       {stored && verdict?.isTested && may('datasources:write') && <NodeReach uid={stored.uid} />}
