@@ -1,6 +1,7 @@
 """`import-database`: Grafana's database, of the same kind as the node's, is taken over while the node runs."""
 import base64
 import contextlib
+import hashlib
 import json
 import pathlib
 import sqlite3
@@ -9,7 +10,7 @@ import time
 import pytest
 import requests
 
-from conftest import fresh_database
+from conftest import fresh_database, run_sql
 from grafanadatabase import LONG_AGO, GrafanaDatabase, slow_hash, token_of
 from ports import wait_until
 from receiver import Receiver
@@ -322,6 +323,58 @@ def test_release_9_without_role_based_access_and_a_failure_halfway(make_node, tm
     assert counts(report_of(node, source, "--apply"))["dashboard"] == (1, 1, 0)
     assert seen_by(node, "cy", "password of cy") == {"open", "second"}
     assert node.api()("GET", "/api/datasources/uid/prom").json()["secureJsonFields"] == {"basicAuthPassword": True}
+
+
+@pytest.mark.only_on("sqlite")
+def test_times_are_compared_as_times_and_one_that_cannot_be_read_stops_the_import(node, tmp_path):
+    def imported_with(name, updated):
+        source = GrafanaDatabase(tmp_path / name, False)
+        source.add("org", name="Timed", created="2020-01-01 00:00:00")
+        source.add("migration_log", migration_id="dashboard permissions", success=True, timestamp="2022-06-14T10:00:00+02:00")
+        source.add("dashboard_acl", org_id=1, dashboard_id=folder(source, "timed", has_acl=True), role="Editor", permission=2, updated=updated)
+        return node.run("import-database", "--from", source.commit().place)
+
+    assert "[rbac]" in imported_with("later", "2022-06-14 09:00:00.123456789 +0000 UTC").stdout
+    assert "[rbac]" not in imported_with("earlier", "2022-06-14 07:00:00").stdout
+    failed = imported_with("broken", "yesterday")
+    assert failed.returncode == 1 and 'expected a time, got "yesterday"' in failed.stderr
+
+
+@pytest.mark.only_on("mysql")
+def test_an_earlier_import_is_recognised_with_either_client_library(make_node, tmp_path):
+    """With libmariadb 10.11.18 the previous release read `created` as empty."""
+    def uid(table, created):
+        return "g" + hashlib.sha256(f"{table} 1 {created}".encode()).hexdigest()[:20]
+
+    node, source = make_node().start(), source_at(tmp_path, False)
+    source.user("cy", {1: "Viewer"})
+    report_of(node, source.commit(), "--apply")
+    assert node.api()("GET", "/api/users/lookup?loginOrEmail=cy").json()["uid"] == uid("user", "2022-06-14T10:00:00.000")
+    run_sql(node.settings["database.url"], f"""UPDATE org_origin SET origin = '{uid("org", "")}'; UPDATE org SET name = 'Renamed';
+        UPDATE user_account SET uid = '{uid("user", "")}', email = 'new@example.org' WHERE login = 'cy'""").check_returncode()
+    assert counts(report_of(node, source)) == {"organisation": (0, 1, 0), "user": (0, 1, 0)}
+
+
+@pytest.mark.only_on("sqlite")
+def test_release_13_brings_its_policy_trees_templates_and_renamed_administrator(make_node, tmp_path):
+    node, source = make_node().start(), source_at(tmp_path, True)
+    source.user("operator", {1: "Admin"}, "their password", email="admin@localhost", is_admin=True)
+    source.add("data_source", org_id=1, uid="prom", name="P", type="prometheus", access="proxy", json_data={"sigV4Auth": True})
+    source.add("secrets", org_id=1, namespace="P", type="datasource", value=source.sealed("{}"))
+    folder(source, "ops")
+    receivers = [{"name": name, "grafana_managed_receiver_configs": []} for name in ("all", "pay")]
+    source.add("alert_configuration", org_id=1, alertmanager_configuration={
+        "managed_templates": {"t1": {"name": "mine", "kind": "grafana", "content": '{{ define "mine" }}x{{ end }}'}, "t2": {"name": "theirs", "kind": "mimir"}},
+        "managed_routes": {"payments": {"receiver": "pay", "group_wait": "1s"}},
+        "alertmanager_config": {"route": {"receiver": "all", "routes": [{"receiver": "all"}]}, "receivers": receivers}})
+    source.add("alert_rule", **RULE, uid="cards", title="Cards", namespace_uid="ops", alert_routing_policy="payments")
+    report, api = report_of(node, source.commit(), "--apply"), node.api("operator", "their password")
+    assert reasons(report, "P") == "jsonData.sigV4Auth is not supported and has no effect"
+    assert "payments" in reasons(report, "Cards") and "Alertmanager" in reasons(report, "theirs") and "no e-mail" in reasons(report, "operator")
+    assert [each["name"] for each in api("GET", "/api/v1/provisioning/templates").json()] == ["mine"]
+    assert api("GET", "/api/v1/provisioning/alert-rules/cards").json()["labels"]["policy_tree"] == "payments"
+    tree, _ = api("GET", "/api/v1/provisioning/policies").json()["routes"]
+    assert (tree["receiver"], tree["object_matchers"], tree["group_wait"]) == ("pay", [["policy_tree", "=", "payments"]], "1s")
 
 
 @pytest.mark.only_on("sqlite")

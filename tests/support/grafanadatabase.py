@@ -39,7 +39,7 @@ RELEASE_9 = {
 }
 SINCE = {
     "user": "uid", "team": "uid", "api_key": "is_revoked:bool", "dashboard": "folder_uid deleted:time", "library_element": "folder_uid",
-    "alert_rule": "is_paused:bool notification_settings record keep_firing_for:int",
+    "alert_rule": "is_paused:bool notification_settings record keep_firing_for:int alert_routing_policy",
     "folder": "org_id:int uid title description parent_uid",
     "resource": "guid:key group resource namespace name value",
     "unifiedstorage_migration_log": "migration_id success:bool",

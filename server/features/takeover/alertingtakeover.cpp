@@ -4,6 +4,7 @@
 #include "base/utf8.h"
 #include "features/alerting/import/alertimportservice.h"
 #include "features/alerting/rules/alertrulesstore.h"
+#include "features/takeover/managedalerting.h"
 #include "features/takeover/takeoversteps.h"
 
 #include <span>
@@ -53,22 +54,47 @@ std::optional<AlertImportFile> notificationsFileOf(TakeoverRun &run, const Taken
         return std::nullopt;
     }
     for (const JsonMember &each : document->root().members()) {
-        if (each.key != "alertmanager_config" && each.key != "template_files" && each.value.size() > 0)
+        static const std::set<std::string_view> imported{"alertmanager_config", "template_files", "managed_templates", "managed_routes"};
+        if (!imported.contains(each.key) && each.value.size() > 0)
             run.report.notes.push_back({org.name, takenNotificationsKind, fromUtf8(each.key), true, u"no import takes this part"_s});
     }
     const std::string config = withEachObjectChanged(document->root()["alertmanager_config"], "receivers", [&](const JsonValue &receiver) {
         return withEachObjectChanged(receiver, "grafana_managed_receiver_configs",
                                      [&](const JsonValue &integration) { return openedIntegrationJson(run, org, integration); });
     });
-    return AlertImportFile{{}, withMembersOfObject(stored, {{"alertmanager_config", config}}), {}};
+    const auto opened = JsonDocument::parse(withMembersOfObject(stored, {{"alertmanager_config", config}}));
+    if (!opened) {
+        run.report.notes.push_back({org.name, takenNotificationsKind, {}, true, opened.error().detail});
+        return std::nullopt;
+    }
+    QStringList templates;
+    AlertImportFile file{{}, withManagedParts(opened->root(), templates), {}};
+    for (const QString &name : templates)
+        run.report.notes.push_back({org.name, u"template"_s, name, true, u"it belongs to an imported Alertmanager configuration"_s});
+    return file;
+}
+
+/// Empty for the default tree.
+QString policyTreeOf(const ForeignRow &rule)
+{
+    const QString name = rule.text("alert_routing_policy");
+    return name == "user-defined"_L1 || name == "default"_L1 ? QString() : name;
+}
+
+std::string ruleColumnOf(const ForeignRow &row, const char *column)
+{
+    std::string text = row.utf8(column), tree;
+    if (std::string_view(column) != "labels" || policyTreeOf(row).isEmpty())
+        return text.empty() ? "null" : text;
+    JsonWriter(tree).value(policyTreeOf(row));
+    return withTopLevelMembers(text.empty() || text == "null" ? "{}" : text, {{std::string(policyTreeLabel), tree}}).value_or(text);
 }
 
 /// The columns that hold JSON, as the provisioning API names and shapes them.
 Result<void> writeRuleColumns(JsonWriter &json, const ForeignRow &row)
 {
     for (const char *column : {"data", "labels", "annotations", "notification_settings", "record"}) {
-        const std::string text = row.utf8(column);
-        const auto document = JsonDocument::parse(text.empty() ? "null" : text);
+        const auto document = JsonDocument::parse(ruleColumnOf(row, column));
         if (!document)
             return leftOutBecause(u"its column %1 cannot be read: %2"_s.arg(QLatin1StringView(column), document.error().detail));
         const JsonValue value = document->root();
@@ -140,6 +166,9 @@ Result<AlertingTakeover::Rule> AlertingTakeover::ruleOf(const ForeignRow &row)
     const auto folder = m_run.usableFolder(m_org, folderUid.isEmpty() ? u"without a uid"_s : folderUid);
     if (!folder && !(*present && (*present)->folderUid == folderUid))
         return tl::unexpected(folder.error());
+    if (const QString tree = policyTreeOf(row); !tree.isEmpty() && !*present)
+        m_run.report.notes.push_back({m_org.name, takenRuleKind, row.text("title"), false,
+                                      u"uses the policy tree \"%1\": here its label %2 selects that policy"_s.arg(tree, fromUtf8(policyTreeLabel))});
     const bool mayRun = m_run.options.activatesRules || (*present && !(*present)->isPaused);
     return ruleFileOf(row, row.truth("is_paused") || !mayRun).map([&](AlertImportFile file) {
         return Rule{std::move(file), present->has_value()};

@@ -81,7 +81,7 @@ SourceContent contentOfTheirRow(const TakeoverRun &run, const ForeignRow &row)
     const QString uid = row.text("uid");
     return {.orgId = row.integer("org_id"),
             .isFolder = row.truth("is_folder"),
-            .uid = uid.isEmpty() ? lastingUidOf(row, u"dashboard"_s) : uid,
+            .uid = uid.isEmpty() ? run.lastingUidOf(row, u"dashboard"_s) : uid,
             .folderUid = run.folderUidOfRow(row),
             .title = row.text("title"),
             .json = row.utf8("data"),

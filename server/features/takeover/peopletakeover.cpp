@@ -29,10 +29,28 @@ Result<OrgId> organisationToFill(TakeoverRun &run, const TakenOrganisation &org)
     return MembersStore(run.means.database).list(id, {.limit = 1}).map([&](const auto &page) { return page.total <= 1 ? id : OrgId(); });
 }
 
+/// With some versions of libmariadb, the previous release read the times of a MySQL source as empty, and derived its uids from that.
+Result<void> recogniseUidsWithoutTime(TakeoverRun &run)
+{
+    if (run.source.kind() != DatabaseKind::Mysql)
+        return {};
+    const auto isImported = [&](const ForeignRow &org, bool withoutTime) {
+        run.derivesUidsWithoutTime = withoutTime;
+        return TakeoverStore(run.means.database).organisationOf(run.lastingUidOf(org, u"org"_s)).map([](OrgId id) { return id.isSet(); });
+    };
+    return run.source.all({"org"}).and_then([&](const std::vector<ForeignRow> &organisations) -> Result<void> {
+        if (organisations.empty())
+            return {};
+        return isImported(organisations.front(), false)
+            .and_then([&](bool hasTime) { return hasTime ? Result<bool>(false) : isImported(organisations.front(), true); })
+            .map([&](bool withoutTime) { run.derivesUidsWithoutTime = withoutTime; });
+    });
+}
+
 Result<Taken> takeOrganisation(TakeoverRun &run, const ForeignRow &row, TakeoverSubject &subject)
 {
     TakeoverStore store(run.means.database);
-    const QString origin = lastingUidOf(row, u"org"_s);
+    const QString origin = run.lastingUidOf(row, u"org"_s);
     TakenOrganisation org{row.integer("id"), subject.name};
     auto id = store.organisationOf(origin);
     org.isFirstImport = id && !id->isSet();
@@ -61,6 +79,7 @@ private:
     using Roles = std::map<OrgId, OrgRole>;
     Result<void> noteToken(const ForeignRow &row);
     Result<Taken> take(const ForeignRow &row, TakeoverSubject &subject);
+    Result<QString> emailOf(const ForeignRow &row, TakeoverSubject &subject);
     Result<UserId> namesakeOf(const User &user);
     Result<void> join(UserId id, const Roles &roles, bool isNamesake);
     Result<UserId> add(const ForeignRow &row, User user, TakeoverSubject &subject);
@@ -74,6 +93,22 @@ private:
     std::map<qint64, std::vector<ForeignRow>> m_tokens;
     std::set<QString> m_identifiers; // of those that were added
 };
+
+/// Both programs give their first administrator the same placeholder address, which identifies nobody.
+Result<QString> AccountsTakeover::emailOf(const ForeignRow &row, TakeoverSubject &subject)
+{
+    const QString email = row.truth("is_service_account") ? QString() : row.text("email");
+    if (email.compare("admin@localhost"_L1, Qt::CaseInsensitive) != 0)
+        return email;
+    return m_store.userCalled(email).and_then([&](UserId owner) {
+        return m_store.userCalled(row.text("login")).map([&](UserId namesake) {
+            if (!owner.isSet() || owner == namesake)
+                return email;
+            subject.changes.append(u"has no e-mail address here, since another user has %1"_s.arg(email));
+            return QString();
+        });
+    });
+}
 
 /// Who is here under the login of @p user and is taken for him. Fails if his login or address is another's.
 Result<UserId> AccountsTakeover::namesakeOf(const User &user)
@@ -170,12 +205,13 @@ Result<Taken> AccountsTakeover::take(const ForeignRow &row, TakeoverSubject &sub
 {
     constexpr qsizetype longestName = 190;
     const bool isAccount = row.truth("is_service_account");
-    const auto profile =
-        UsersService::checkedProfile({row.text("login"), isAccount ? QString() : row.text("email"), row.text("name").left(longestName)});
+    const auto profile = emailOf(row, subject).and_then([&](const QString &email) {
+        return UsersService::checkedProfile({row.text("login"), email, row.text("name").left(longestName)});
+    });
     if (!profile)
         return tl::unexpected(profile.error());
     const User user{.id = {},
-                    .uid = lastingUidOf(row, u"user"_s),
+                    .uid = m_run.lastingUidOf(row, u"user"_s),
                     .login = profile->login,
                     .email = profile->email,
                     .name = profile->name,
@@ -238,6 +274,8 @@ Result<void> AccountsTakeover::takeAll()
 
 Result<void> takeOverOrganisations(TakeoverRun &run)
 {
+    if (auto recognised = recogniseUidsWithoutTime(run); !recognised)
+        return recognised;
     return run.source.forEach({"org"}, [&](const ForeignRow &row) {
         TakeoverSubject subject{{}, u"organisation"_s, row.text("name")};
         const auto outcome = takeOrganisation(run, row, subject);

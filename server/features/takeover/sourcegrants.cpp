@@ -78,14 +78,19 @@ Result<void> SourceGrants::readRoles(ForeignDatabase &source)
     });
 }
 
-Result<void> SourceGrants::readAcl(ForeignDatabase &source, const QString &movedToRolesAt)
+Result<void> SourceGrants::readAcl(ForeignDatabase &source, std::optional<qint64> movedToRolesAt)
 {
     m_hasAcl = !m_hasRoles;
-    return source.forEach({"dashboard_acl"}, [&](const ForeignRow &row) {
+    return source.forEach({"dashboard_acl"}, [&](const ForeignRow &row) -> Result<void> {
         const qint64 id = row.integer("dashboard_id"); // -1: the defaults
-        m_hasAcl = m_hasAcl || (id > 0 && row.text("updated") > movedToRolesAt);
+        if (id > 0 && !m_hasAcl) {
+            const auto updated = row.time("updated");
+            if (!updated)
+                return fail(updated.error().code, u"dashboard_acl: "_s + updated.error().detail);
+            m_hasAcl = !*updated || !movedToRolesAt || **updated > *movedToRolesAt; // in doubt, the restriction applies
+        }
         raiseRight(m_byDashboardId[id], granteeOfSourceRow(row), rightOfNumber(row.integer("permission")).value_or(Right::None));
-        return Result<void>();
+        return {};
     });
 }
 
@@ -95,7 +100,10 @@ Result<void> SourceGrants::read(ForeignDatabase &source)
     if (!moved)
         return tl::unexpected(moved.error());
     m_hasRoles = !moved->empty();
-    return readRoles(source).and_then([&] { return readAcl(source, moved->empty() ? QString() : moved->back().text("timestamp")); });
+    const auto movedAt = moved->empty() ? Result<std::optional<qint64>>() : moved->back().time("timestamp");
+    if (!movedAt)
+        return fail(movedAt.error().code, u"migration_log: "_s + movedAt.error().detail);
+    return readRoles(source).and_then([&] { return readAcl(source, *movedAt); });
 }
 
 Grants SourceGrants::byAcl(const SourceContent &content) const

@@ -37,7 +37,7 @@ public:
 
 private:
     Result<void> readRoles(ForeignDatabase &source);
-    Result<void> readAcl(ForeignDatabase &source, const QString &movedToRolesAt);
+    Result<void> readAcl(ForeignDatabase &source, std::optional<qint64> movedToRolesAt);
     [[nodiscard]] Grants byAcl(const SourceContent &content) const;
 
     std::map<std::pair<qint64, QString>, Grants> m_byScope; // organisation, `folders:uid:…`

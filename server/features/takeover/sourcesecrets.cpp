@@ -139,7 +139,8 @@ Result<Secret> SourceSecrets::open(std::string_view encoded) const
     if (!text)
         return because(u"it is under another secret key than the others"_s);
     const bool mayBeLuck = key->second.hasOpenedNoise && text->reveal().size() < bytesThatProveAKey / 2;
-    if (text->isEmpty() || (m_isKeyProven && !mayBeLuck))
+    const bool isEmptyList = text->reveal() == "{}" || text->reveal() == "null"; // too short to hold a secret, under any key
+    if (text->isEmpty() || isEmptyList || (m_isKeyProven && !mayBeLuck))
         return *text;
     return because(u"it is too short to tell whether the secret key is the right one for it"_s);
 }

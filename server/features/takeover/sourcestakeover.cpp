@@ -2,6 +2,7 @@
 #include "features/datasources/datasourcecheck.h"
 #include "features/datasources/datasourcesservice.h"
 #include "features/datasources/datasourcetypes.h"
+#include "features/datasources/settingwarnings.h"
 #include "features/takeover/takeoversteps.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -9,7 +10,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-DataSource dataSourceOfTheirRow(const ForeignRow &row)
+DataSource dataSourceOfTheirRow(const ForeignRow &row, TakeoverSubject &subject)
 {
     DataSource source;
     source.uid = row.text("uid");
@@ -25,6 +26,9 @@ DataSource dataSourceOfTheirRow(const ForeignRow &row)
     source.isDefault = row.truth("is_default");
     if (const auto settings = JsonDocument::parse(row.utf8("json_data")); settings && settings->root().isObject())
         source.jsonData = settings->root().json();
+    else if (const QString stored = row.text("json_data"); !stored.isEmpty() && stored != "null"_L1)
+        subject.changes.append(u"enter its settings here: json_data is not a JSON object"_s);
+    subject.changes += settingWarningsOf(source.type, source.jsonData);
     return source;
 }
 
@@ -73,9 +77,9 @@ Result<Taken> takeDataSource(TakeoverRun &run, const ForeignRow &row, const Take
                              TakeoverSubject &subject)
 {
     DataSourcesStore store(run.means.database);
-    DataSource source = dataSourceOfTheirRow(row);
+    DataSource source = dataSourceOfTheirRow(row, subject);
     if (source.uid.isEmpty())
-        source.uid = lastingUidOf(row, u"data_source"_s);
+        source.uid = run.lastingUidOf(row, u"data_source"_s);
     const auto present = store.findByUid(org.id, source.uid);
     if (!present || *present)
         return present.map([](const auto &) { return Taken::Present; });

@@ -78,11 +78,12 @@ tl::unexpected<Error> leftOutBecause(const QString &reason)
     return fail(ErrorCode::InvalidInput, reason);
 }
 
-QString lastingUidOf(const ForeignRow &row, const QString &table)
+QString TakeoverRun::lastingUidOf(const ForeignRow &row, const QString &table) const
 {
     if (const QString uid = row.text("uid"); !uid.isEmpty() && !problemWithUid(uid))
         return uid;
-    return u'g' + QString::fromLatin1(sha256Hex(QStringList{table, row.text("id"), row.text("created")}.join(u' ').toUtf8()).first(20));
+    const QString created = derivesUidsWithoutTime ? QString() : row.text("created");
+    return u'g' + QString::fromLatin1(sha256Hex(QStringList{table, row.text("id"), created}.join(u' ').toUtf8()).first(20));
 }
 
 QString renamedForTakeover(TakeoverSubject &subject, const QString &uid)

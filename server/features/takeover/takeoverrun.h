@@ -48,6 +48,7 @@ struct TakeoverRun
     SourceSecrets secrets;
     SourceGrants grants{};
     bool isUnified = false; // the tables of folders and dashboards are no longer written there
+    bool derivesUidsWithoutTime = false; // as an earlier import from this source did
 
     // By their ids there.
     std::map<qint64, TakenOrganisation> organisations{};
@@ -66,6 +67,8 @@ struct TakeoverRun
     [[nodiscard]] Result<const TakenFolder *> usableFolder(const TakenOrganisation &org, const QString &uid) const;
     /// The uid of the folder of a row of `dashboard` or `library_element`.
     [[nodiscard]] QString folderUidOfRow(const ForeignRow &row) const;
+    /// The uid of @p row of @p table. Where its release has none, one that each import of that row derives alike.
+    [[nodiscard]] QString lastingUidOf(const ForeignRow &row, const QString &table) const;
 
     /// Does nothing in a dry run.
     Result<void> write(const std::function<Result<void>()> &work) const { return options.applies ? work() : Result<void>(); }
@@ -80,8 +83,6 @@ struct TakeoverRun
 
 /// Why an object is left out.
 [[nodiscard]] tl::unexpected<Error> leftOutBecause(const QString &reason);
-/// The uid of @p row of @p table. Where its release has none, one that each import of that row makes alike.
-[[nodiscard]] QString lastingUidOf(const ForeignRow &row, const QString &table);
 /// Another name for @p subject, whose own is taken here; the change is noted.
 [[nodiscard]] QString renamedForTakeover(TakeoverSubject &subject, const QString &uid);
 

@@ -40,7 +40,7 @@ Result<void> takeOverTeams(TakeoverRun &run)
     };
     const auto take = [&](const ForeignRow &row, const TakenOrganisation &org, TakeoverSubject &subject) {
         const qint64 theirId = row.integer("id");
-        const Team team{TeamId{-theirId}, org.id, lastingUidOf(row, u"team"_s), subject.name, row.text("email")};
+        const Team team{TeamId{-theirId}, org.id, run.lastingUidOf(row, u"team"_s), subject.name, row.text("email")};
         return TeamsStore(run.means.database).findByUid(org.id, team.uid).and_then([&](const std::optional<Team> &present) {
             return (present ? present->id : addTakenTeam(run, team, members[theirId], subject)).map([&](TeamId id) {
                 run.teams[theirId] = id;

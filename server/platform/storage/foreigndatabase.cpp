@@ -2,13 +2,31 @@
 
 #include "platform/storage/connection.h"
 
+#include <QDateTime>
+#include <QRegularExpression>
 #include <QSqlError>
+#include <QSqlField>
 #include <QSqlQuery>
 #include <QSqlRecord>
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+Result<std::optional<qint64>> ForeignRow::time(const char *column) const
+{
+    // Go's SQLite drivers write ISO 8601, or append the offset and the zone's name after a space.
+    static const QRegularExpression form(uR"(^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d+)?) ?([+-]\d\d(?::?\d\d)?)?)"_s);
+    if (isNull(column))
+        return std::nullopt;
+    const QRegularExpressionMatch parts = form.match(text(column));
+    const QString offset = parts.hasCaptured(3) ? parts.captured(3) : u"Z"_s;
+    const QDateTime time = QDateTime::fromString(parts.captured(1) + u'T' + parts.captured(2) + offset, Qt::ISODateWithMs);
+    if (!time.isValid())
+        return fail(ErrorCode::Unavailable,
+                    u"the column %1 cannot be read: expected a time, got \"%2\""_s.arg(QLatin1StringView(column), text(column).left(60)));
+    return time.toMSecsSinceEpoch();
+}
 
 ForeignDatabase::ForeignDatabase(DatabaseKind kind) : m_kind(kind), m_connection(u"foreign-%1"_s.arg(reinterpret_cast<quintptr>(this))) {}
 
@@ -29,9 +47,26 @@ Result<std::unique_ptr<ForeignDatabase>> ForeignDatabase::open(const DatabaseOpt
     return database;
 }
 
-QString ForeignDatabase::quotedName(const char *name) const
+QString ForeignDatabase::quotedName(QString name) const
 {
-    return (m_kind == DatabaseKind::Postgres ? u"\"%1\""_s : u"`%1`"_s).arg(QLatin1StringView(name));
+    const QChar quote = m_kind == DatabaseKind::Postgres ? u'"' : u'`';
+    return quote + name.replace(quote, QString(2, quote)) + quote;
+}
+
+/// With libmariadb 10.11.18, Qt's MySQL driver returns an invalid QDateTime for every time of a prepared statement. So the server formats
+/// them, as Qt would: uids are derived from that text.
+QString ForeignDatabase::selectList(const char *table) const
+{
+    if (m_kind != DatabaseKind::Mysql || !has(table))
+        return u"*"_s;
+    const QSqlRecord record = QSqlDatabase::database(m_connection, false).record(QString::fromLatin1(table));
+    QStringList columns;
+    for (int i = 0; i < record.count(); ++i) {
+        const QString name = quotedName(record.fieldName(i));
+        const bool isTime = record.field(i).metaType().id() == QMetaType::QDateTime;
+        columns.append(isTime ? u"LEFT(DATE_FORMAT("_s + name + u", '%Y-%m-%dT%T.%f'), 23) AS "_s + name : name);
+    }
+    return columns.isEmpty() ? u"*"_s : columns.join(u", "_s);
 }
 
 Result<std::vector<ForeignRow>> ForeignDatabase::select(const char *table, const QString &sql, const QVariantList &values)
@@ -47,8 +82,13 @@ Result<std::vector<ForeignRow>> ForeignDatabase::select(const char *table, const
         while (query.next()) {
             QVariantHash row;
             for (int i = 0; i < columns.count(); ++i) {
-                if (!query.isNull(i))
-                    row.insert(columns.fieldName(i), query.value(i));
+                if (query.isNull(i))
+                    continue;
+                const QVariant value = query.value(i);
+                if (value.isNull())
+                    return fail(ErrorCode::Unavailable, u"the table %1 cannot be read: the driver returns no value for its column %2"_s.arg(
+                                                            QLatin1StringView(table), columns.fieldName(i)));
+                row.insert(columns.fieldName(i), value);
             }
             rows.emplace_back(std::move(row));
         }
@@ -61,15 +101,16 @@ Result<std::vector<ForeignRow>> ForeignDatabase::select(const char *table, const
 
 Result<void> ForeignDatabase::forEach(const ForeignRows &wanted, const std::function<Result<void>(const ForeignRow &)> &take)
 {
-    QString sql = u"SELECT * FROM %1 WHERE 1 = 1"_s.arg(quotedName(wanted.table));
+    QString sql = u"SELECT %1 FROM %2 WHERE 1 = 1"_s.arg(selectList(wanted.table), quotedName(QString::fromLatin1(wanted.table)));
     QVariantList values;
     for (const auto &[column, value] : wanted.equal) {
-        sql += u" AND %1 = ?"_s.arg(quotedName(column));
+        sql += u" AND %1 = ?"_s.arg(quotedName(QString::fromLatin1(column)));
         values.append(value);
     }
-    const QString order = u" ORDER BY %1 LIMIT %2"_s.arg(quotedName(wanted.key)).arg(wanted.pageSize);
+    const QString key = quotedName(QString::fromLatin1(wanted.key));
+    const QString order = u" ORDER BY %1 LIMIT %2"_s.arg(key).arg(wanted.pageSize);
     for (QVariantList last; has(wanted.table);) {
-        const QString after = last.isEmpty() ? QString() : u" AND %1 > ?"_s.arg(quotedName(wanted.key));
+        const QString after = last.isEmpty() ? QString() : u" AND %1 > ?"_s.arg(key);
         const auto page = select(wanted.table, sql + after + order, values + last);
         if (!page)
             return tl::unexpected(page.error());
@@ -98,7 +139,7 @@ Result<qint64> ForeignDatabase::count(const char *table)
 {
     if (!has(table))
         return 0;
-    return select(table, u"SELECT COUNT(*) AS n FROM "_s + quotedName(table), {}).map([](const std::vector<ForeignRow> &rows) {
+    return select(table, u"SELECT COUNT(*) AS n FROM "_s + quotedName(QString::fromLatin1(table)), {}).map([](const std::vector<ForeignRow> &rows) {
         return rows.empty() ? 0 : rows.front().integer("n");
     });
 }

@@ -19,6 +19,8 @@ public:
     [[nodiscard]] qint64 integer(const char *column) const { return value(column).toLongLong(); }
     [[nodiscard]] bool truth(const char *column) const { return value(column).toBool(); }
     [[nodiscard]] bool isNull(const char *column) const { return value(column).isNull(); }
+    /// Epoch milliseconds; UTC unless the value has an offset. nullopt for NULL. Fails with Unavailable for a value that is not a time.
+    [[nodiscard]] Result<std::optional<qint64>> time(const char *column) const;
 
 private:
     QVariantHash m_values;
@@ -43,6 +45,7 @@ public:
     ForeignDatabase(const ForeignDatabase &) = delete;
     ForeignDatabase &operator=(const ForeignDatabase &) = delete;
 
+    [[nodiscard]] DatabaseKind kind() const { return m_kind; }
     [[nodiscard]] bool has(const char *table) const { return m_tables.contains(QLatin1StringView(table)); }
     /// In the order of the key, until @p take fails; it may read too. A table that is not there has no rows.
     Result<void> forEach(const ForeignRows &wanted, const std::function<Result<void>(const ForeignRow &)> &take);
@@ -51,7 +54,8 @@ public:
 
 private:
     explicit ForeignDatabase(DatabaseKind kind);
-    [[nodiscard]] QString quotedName(const char *name) const;
+    [[nodiscard]] QString quotedName(QString name) const;
+    [[nodiscard]] QString selectList(const char *table) const;
     Result<std::vector<ForeignRow>> select(const char *table, const QString &sql, const QVariantList &values);
 
     const DatabaseKind m_kind;

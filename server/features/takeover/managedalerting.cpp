@@ -1,0 +1,69 @@
+#include "features/takeover/managedalerting.h"
+
+#include <map>
+
+namespace mdash {
+namespace {
+
+std::string allTemplateFiles(const JsonValue &stored, QStringList &leftOut)
+{
+    std::map<std::string_view, std::string_view> files;
+    for (const auto &[name, text] : stored["template_files"].members())
+        files[name] = text.string();
+    for (const JsonMember &each : stored["managed_templates"].members()) {
+        if (const std::string_view kind = each.value["kind"].string(); kind.empty() || kind == "grafana")
+            files[each.value["name"].string(each.key)] = each.value["content"].string();
+        else
+            leftOut.append(each.value["name"].text());
+    }
+    std::string object;
+    JsonWriter json(object);
+    json.beginObject();
+    for (const auto &[name, text] : files)
+        json.member(name, text);
+    json.endObject();
+    return object;
+}
+
+/// A tree does not inherit the timings of the default policy: it has Alertmanager's defaults.
+std::string policyOfTree(std::string_view name, const JsonValue &tree)
+{
+    std::string matchers;
+    JsonWriter(matchers).beginArray().beginArray().value(policyTreeLabel).value("=").value(name).endArray().endArray();
+    std::vector<std::pair<std::string, std::string>> fields{{"object_matchers", matchers}};
+    for (const auto &[timing, usual] : {std::pair{"group_wait", R"("30s")"}, {"group_interval", R"("5m")"}, {"repeat_interval", R"("4h")"}}) {
+        if (tree[timing].isNull())
+            fields.emplace_back(timing, usual);
+    }
+    return withMembersOfObject(tree.json(), fields);
+}
+
+std::string routeWithTrees(const JsonValue &route, const JsonValue &trees)
+{
+    std::string children;
+    JsonWriter json(children);
+    json.beginArray();
+    for (const auto &[name, tree] : trees.members()) {
+        if (tree.isObject())
+            json.raw(policyOfTree(name, tree));
+    }
+    for (const JsonValue &child : route["routes"].elements())
+        json.raw(child.json());
+    json.endArray();
+    return withMembersOfObject(route.json(), {{"routes", children}});
+}
+
+} // namespace
+
+std::string withManagedParts(const JsonValue &stored, QStringList &leftOut)
+{
+    std::vector<std::pair<std::string, std::string>> parts;
+    if (stored["managed_templates"].size() > 0)
+        parts.emplace_back("template_files", allTemplateFiles(stored, leftOut));
+    if (const JsonValue config = stored["alertmanager_config"]; stored["managed_routes"].size() > 0 && config["route"].isObject())
+        parts.emplace_back("alertmanager_config",
+                           withMembersOfObject(config.json(), {{"route", routeWithTrees(config["route"], stored["managed_routes"])}}));
+    return withMembersOfObject(stored.json(), parts);
+}
+
+} // namespace mdash
