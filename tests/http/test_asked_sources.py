@@ -20,7 +20,7 @@ AVERAGE = {"id": "1", "type": "avg", "field": "load"}
 class Scripted(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.server.asked.append((self.path, self.rfile.read(int(self.headers.get("Content-Length") or 0)).decode()))
-        answer = self.server.answer
+        answer, self.server.authorization = self.server.answer, self.headers["Authorization"]
         self.send_response(self.server.status)
         self.end_headers()
         with contextlib.suppress(ConnectionError):
@@ -102,6 +102,46 @@ def test_documents_become_rows_lines_and_events(elastic, upstream):
     assert (rows["@timestamp"], rows["log.text"], rows["code"]) == ([BEGIN] * 2, ["started", None], ["1", "none"])
     assert elastic.preview(elastic.dashboard([{"metrics": [{"type": "logs"}]}], kind="logs"))["panel"]["view"]["logs"]["lines"][0]["text"] == "started"
     assert elastic.events(query="*", textField="log.text")[0]["text"] == "started"
+
+
+@once
+def test_elasticsearch_takes_api_keys_whole_variable_queries_and_regions(node, upstream):
+    source = Asked(node, "elasticsearch", upstream.url, jsonData={"apiKeyAuth": True}, secureJsonData={"apiKey": "made-up"})
+    document = {"message": "slow", "status": 500, "cached": False}
+    upstream.answer = {"responses": [{"aggregations": {"h": {"buckets": [{"key": "web", "doc_count": 3}]}}, "hits": {"hits": [{"_source": document}]}}]}
+    assert source.options({"metrics": [{"type": "count"}], "bucketAggs": [BY_HOST], "meta": {"textField": "host", "valueField": "Count"}}) == {"web": "3"}
+    assert upstream.authorization == "ApiKey made-up"
+    [line] = source.preview(source.dashboard([{"metrics": [{"type": "logs"}]}], kind="logs"))["panel"]["view"]["logs"]["lines"]
+    assert (line["labels"]["status"], line["labels"]["cached"]) == ("500", "false")
+    source.events(query="*", timeEndField="until")
+    assert '{"range":{"until":{"gte":' in upstream.asked[-1][1]
+
+
+@once
+@pytest.mark.parametrize("model, path", [
+    ({"metrics": [{"type": "cuont"}]}, "metrics.type"), ({"metrics": [{"type": "logs", "settings": {"sortDirection": "up"}}]}, "sortDirection"),
+    ({"bucketAggs": [{**BY_HOST, "settings": {"size": "ten"}}]}, "size"), ({"bucketAggs": [{**BY_HOST, "settings": {"orderBy": "name"}}]}, "orderBy")])
+def test_elasticsearch_has_no_default_for_what_it_does_not_understand(elastic, model, path):
+    assert f"{path}: expected" in elastic.query(**model)["error"]
+
+
+@once
+def test_settings_without_effect_are_named_at_save_read_and_test(node, upstream):
+    settings = {"sigV4Auth": True, "timeout": "soon", "oauthPassThru": False, "derivedFields": [{"name": "trace"}], "maxLines": "50"}
+    body = {"uid": "warned", "name": "warned", "type": "loki", "access": "proxy", "url": upstream.url, "jsonData": settings}
+    warnings = ["jsonData.sigV4Auth is not supported and has no effect", 'jsonData.timeout: expected a number, got "soon"']
+    api, path = node.api(), "/api/datasources/uid/warned"
+    for response in (api("POST", "/api/datasources", json=body), api("GET", path), api("GET", path + "/health")):
+        assert response.json()["warnings"] == warnings
+    assert "warnings" not in api("PUT", path, json={**body, "jsonData": {"maxLines": 50}}).json()
+
+
+@once
+def test_a_flux_table_becomes_annotations(node, upstream):
+    upstream.answer = b"#datatype,string,long,dateTime:RFC3339,string,string,string\n#group,false,false,false,false,false,true\n" \
+                      b",result,table,_time,_value,title,tags\n,,0,2023-11-14T22:15:00Z,deployed,v1,shop\n"
+    [event] = Asked(node, "influxdb", upstream.url, jsonData={"version": "Flux"}).events(target={"query": 'from(bucket: "b")'})
+    assert (event["time"], event["title"], event["text"], event["tags"]) == (BEGIN, "v1", "deployed", ["shop"])
 
 
 @once

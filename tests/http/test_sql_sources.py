@@ -71,6 +71,32 @@ def test_no_query_undoes_read_only(source, tmp_path):
     assert table(source, "SELECT count(*) AS n FROM loads") == {"n": [3]}
 
 
+@pytest.mark.only_on("postgres")
+def test_no_statement_leaves_read_only_mode_to_change_a_sequence(source, make_source):
+    table(make_source(allowWrites=True), "CREATE SEQUENCE orders START 500")
+    for escape in ["set_config('transaction_read_only', NULL, true)", "\"set_config\"('transaction_' || 'read_only', NULL, true)",
+                   "U&\"set\\005fconfig\"('transaction_read_only', NULL, true)",
+                   "query_to_xml('SELECT set_' || 'config(''transaction_read_only'', NULL, true)', true, true, '')"]:
+        assert "error" in source.query(rawSql=f"SELECT {escape}, setval('orders', 1)", format="table"), escape
+    assert table(source, "SELECT last_value AS hosts_status, 'set_config(' AS word FROM orders") == {"hosts_status": [500], "word": ["set_config("]}
+
+
+@pytest.mark.only_on("postgres")
+def test_macros_are_replaced_in_dollar_quotes(source):
+    assert table(source, "SELECT $q$ $__unixEpochFilter(t) AND a = '$__x' $q$ AS q") == {"q": [" t >= 1700000100 AND t <= 1700000400 AND a = '$__x' "]}
+
+
+@pytest.mark.only_on("mysql")
+def test_only_a_real_file_clause_is_refused(source, tmp_path):
+    assert table(source, "SELECT /* into */ 1 AS outfile FROM DUAL WHERE 'a' NOT LIKE '%INTO OUTFILE%'") == {"outfile": [1]}
+    for clause in ["INTO/**/OUTFILE", "/*! INTO OUTFILE */", "into -- x\n dumpfile"]:
+        assert "read-only" in source.query(rawSql=f"SELECT 1 {clause} '{tmp_path}/rows'")["error"], clause
+
+
+def test_an_unknown_format_is_an_error(source):
+    assert "format: expected one of time_series, table" in source.query(rawSql=LOADS, format="tabel")["error"]
+
+
 def test_a_connection_serves_again_and_remembers_nothing(source, make_source):
     session = f"SELECT {'pg_backend_pid' if POSTGRES else 'connection_id'}() AS id"
     [first] = table(source, session)["id"]
@@ -125,6 +151,8 @@ def test_any_two_marks_come_back_as_they_were_given(source):
 def test_variables_annotations_and_rules_ask_too(source):
     assert source.options("SELECT host FROM loads") == {"a": "a", "b": "b"}
     assert source.options({"rawSql": "SELECT 'big' AS __text, 9007199254740993 AS __value"}) == {"big": "9007199254740993"}
+    assert source.options({"rawSql": "SELECT 'Berlin' AS city, 7 AS id", "meta": {"textField": "city", "valueField": "id"}}) == {"Berlin": "7"}
+    assert list(source.options("SELECT at, busy > 5 FROM loads WHERE host = 'b'")) == [str(BEGIN + MINUTE), "true" if POSTGRES else "1"]
     [event] = source.events(target={"rawSql": "SELECT $__time(at), 1700000220 AS timeend, host AS text, 'x, y' AS tags FROM loads WHERE busy > 5"})
     assert (event["time"], event["timeEnd"], event["text"], event["tags"]) == (BEGIN + MINUTE, BEGIN + 2 * MINUTE, "b", ["x", "y"])
     assert source.states(rawSql=LOADS) == {"a": "Normal", "b": "Alerting"}

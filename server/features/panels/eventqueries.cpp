@@ -2,9 +2,9 @@
 
 #include "base/asciitext.h"
 #include "base/utf8.h"
+#include "features/queries/framevalues.h"
 #include "features/queries/querymodel.h"
 #include "features/queries/sql/sqlrows.h"
-#include "frames/numbertext.h"
 
 namespace mdash {
 
@@ -25,6 +25,13 @@ public:
              {mapping["value"].string(), annotation[part + "Field"].string(), annotation[part + "Column"].string(),
               annotation["target"][part + "Column"].string(), std::string_view(part)})
             orFirst(frame, [name](const Field &field) { return !name.empty() && lowered(field.name) == lowered(name); });
+        if (!m_column && !frame.fields.empty() && frame.fields.back().labels) { // the group key of a Flux table
+            const Labels &labels = *frame.fields.back().labels;
+            if (const auto label = labels.find(std::string(mapping["value"].string(part))); label != labels.end()) {
+                m_fixed = label->second;
+                return;
+            }
+        }
         if (part == "time")
             orFirst(frame, [](const Field &field) { return field.type() == FieldType::Time; });
         if (part == "text") {
@@ -32,6 +39,7 @@ public:
             orFirst(frame, [](const Field &field) {
                 return field.type() == FieldType::String && !field.name.starts_with('_') && field.name != "title" && field.name != "tags";
             });
+            orFirst(frame, [](const Field &field) { return field.name == "_value"; });
         }
     }
 
@@ -39,7 +47,7 @@ public:
     {
         if (!m_column || m_column->isNull(row))
             return m_fixed;
-        return m_column->type() == FieldType::String ? m_column->strings()[row] : plainText(m_column->asNumber(row).value_or(0));
+        return optionTextAt(*m_column, row);
     }
 
     [[nodiscard]] std::optional<std::int64_t> time(std::size_t row) const
@@ -70,6 +78,19 @@ std::vector<std::string> eventTags(const std::string &text)
     return tags;
 }
 
+/// The columns of InfluxQL's `tagsColumn` if it lists several, such as `host,kind`.
+std::vector<const Column *> listedTagColumns(const Frame &frame, const JsonValue &annotation)
+{
+    const std::string_view own = annotation["target"]["tagsColumn"].string();
+    const std::vector<std::string> names = eventTags(std::string(own.empty() ? annotation["tagsColumn"].string() : own));
+    std::vector<const Column *> columns;
+    for (const std::string &name : names) {
+        if (const auto field = std::ranges::find(frame.fields, name, &Field::name); names.size() > 1 && field != frame.fields.end())
+            columns.push_back(&field->values);
+    }
+    return columns;
+}
+
 } // namespace
 
 std::string eventQueryOf(const JsonValue &annotation, QueryLanguage language)
@@ -85,11 +106,14 @@ std::string eventQueryOf(const JsonValue &annotation, QueryLanguage language)
         json.member("target", either("target")).rawMember("tags", (target["tags"].exists() ? target : annotation)["tags"].json());
     } else if (language == QueryLanguage::Lucene) {
         json.member("query", either("query")).member("timeField", annotation["timeField"].string());
+        json.member("timeEndField", annotation["timeEndField"].string());
         json.rawMember("metrics", R"([{"type":"raw_data","settings":{"size":1000}}])");
     } else if (language == QueryLanguage::InfluxQl && !either("query").empty()) {
         json.member("query", either("query")).member("rawQuery", true).member("resultFormat", "table");
     } else if ((language == QueryLanguage::PromQl || language == QueryLanguage::LogQl) && !either("expr").empty()) {
         json.member("expr", either("expr")).member("range", true).member("legendFormat", "__auto");
+        if (const JsonValue lines = (target["maxLines"].isNull() ? annotation : target)["maxLines"]; !lines.isNull())
+            json.rawMember("maxLines", lines.json());
     } else {
         return {};
     }
@@ -102,6 +126,7 @@ void appendEvents(const Frame &frame, const JsonValue &annotation, const Annotat
     constexpr std::size_t mostEvents = 10'000;
     const EventPart time(frame, annotation, "time"), end(frame, annotation, "timeEnd"), title(frame, annotation, "title"),
         text(frame, annotation, "text"), tags(frame, annotation, "tags");
+    const std::vector<const Column *> tagColumns = listedTagColumns(frame, annotation);
     const bool isSeries = frame.meta.type == "timeseries-multi";
     for (std::size_t row = 0; row < frame.rows() && items.size() < mostEvents; ++row) {
         const auto begin = time.time(row);
@@ -114,7 +139,10 @@ void appendEvents(const Frame &frame, const JsonValue &annotation, const Annotat
         if (std::string own = title.text(row); !own.empty())
             item.title = std::move(own);
         item.text = isSeries ? frame.name : text.text(row);
-        item.tags = eventTags(tags.text(row));
+        std::string tagList = tagColumns.empty() ? tags.text(row) : std::string();
+        for (const Column *column : tagColumns)
+            tagList += column->isNull(row) ? std::string() : optionTextAt(*column, row) + ',';
+        item.tags = eventTags(tagList);
     }
 }
 

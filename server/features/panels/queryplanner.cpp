@@ -148,7 +148,7 @@ const PanelModel *panelWithId(const DashboardModel &dashboard, qint64 id)
     return nullptr;
 }
 
-/// Elasticsearch takes filters beside the text of its query.
+/// Elasticsearch and InfluxDB take filters beside the text of their query.
 Result<std::string> withSearchFilters(const std::string &model, const std::vector<LabelFilter> &filters)
 {
     std::string list;
@@ -337,10 +337,11 @@ private:
     Result<std::string> filtered(std::string model, const DataSourceEntry &source)
     {
         const std::vector<LabelFilter> filters = filtersFor(m_input, source);
-        if (!filters.empty() && queryLanguageOf(source.type) == QueryLanguage::Lucene)
+        const QueryLanguage language = queryLanguageOf(source.type);
+        if (!filters.empty() && (language == QueryLanguage::Lucene || language == QueryLanguage::InfluxQl))
             return withSearchFilters(model, filters);
         if (filters.empty() || takesFilters(source))
-            return filters.empty() ? std::move(model) : withFilters(model, filters, queryLanguageOf(source.type));
+            return filters.empty() ? std::move(model) : withFilters(model, filters, language);
         std::string notice = "The filters are not applied to data sources of type " + source.type + ".";
         if (std::find(m_plan.notices.begin(), m_plan.notices.end(), notice) == m_plan.notices.end())
             m_plan.notices.push_back(std::move(notice));

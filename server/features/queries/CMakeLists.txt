@@ -7,11 +7,12 @@ mdash_add_library(mdash_queries
         expressions/classicconditions.cpp expressions/expressionengine.cpp expressions/mathparser.cpp expressions/mathvalue.cpp
         expressions/querymath.cpp expressions/reduction.cpp
         influx/fluxanswer.cpp influx/influxanswer.cpp influx/influxbackend.cpp influx/influxtarget.cpp
-        loki/lokianswer.cpp loki/lokibackend.cpp
+        influx/influxbuilder.cpp
+        loki/lokianswer.cpp loki/lokibackend.cpp loki/lokitarget.cpp
         prometheus/promanswer.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
         prometheus/prometheusbackend.cpp
         testdata/csvframe.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
-        answerlimits.cpp querymodel.cpp sparsetable.cpp
+        answerlimits.cpp framevalues.cpp modelreader.cpp querymodel.cpp sparsetable.cpp
         elastic/elasticbackend.cpp elastic/elasticbuckets.cpp elastic/elasticdocuments.cpp elastic/elasticoptions.cpp
         elastic/elasticsearchbody.cpp elastic/elastictarget.cpp
         graphite/graphiteanswer.cpp graphite/graphitebackend.cpp

@@ -1,5 +1,6 @@
 #include "features/queries/datasourcehttp.h"
 
+#include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/queries/querymodel.h"
 
@@ -49,13 +50,32 @@ void addOwnHeaders(EgressRequest &request, const DataSourceSettings &source, con
     }
 }
 
+/// The credentials that only one type of data source has.
+void addProductCredentials(EgressRequest &request, const DataSourceSettings &source, const JsonValue &json)
+{
+    if (const Secret key = secretOf(source, "apiKey"); isSettingOn(json["apiKeyAuth"]) && !key.isEmpty())
+        request.headers.emplace_back("Authorization", "ApiKey " + key.reveal().toStdString());
+    if (source.type != "influxdb" || source.user.empty() || source.basicAuth)
+        return;
+    const Secret password = secretOf(source, "password");
+    const bool isHeaderTaken = source.url.find('@') != std::string::npos ||
+                               std::ranges::any_of(request.headers, [](const auto &header) { return lowered(header.first) == "authorization"; });
+    if (isHeaderTaken) { // by the credentials of a gateway
+        request.url += request.url.find('?') == std::string::npos ? '?' : '&';
+        request.url += FormText().add("u", source.user).add("p", password.reveal().toStdString()).text();
+    } else {
+        request.basicUser = source.user;
+        request.basicPassword = password;
+    }
+}
+
 void addTls(EgressRequest &request, const DataSourceSettings &source, const JsonValue &json)
 {
-    request.tlsSkipVerify = json["tlsSkipVerify"].boolean();
+    request.tlsSkipVerify = isSettingOn(json["tlsSkipVerify"]);
     request.tlsServerName = json["serverName"].string();
-    if (json["tlsAuthWithCACert"].boolean())
+    if (isSettingOn(json["tlsAuthWithCACert"]))
         request.tlsCaCert = secretOf(source, "tlsCACert");
-    if (json["tlsAuth"].boolean()) {
+    if (isSettingOn(json["tlsAuth"])) {
         request.tlsClientCert = secretOf(source, "tlsClientCert");
         request.tlsClientKey = secretOf(source, "tlsClientKey");
     }
@@ -105,11 +125,10 @@ Result<EgressRequest> requestTo(const DataSourceSettings &source, std::string_vi
         request.basicUser = source.basicAuthUser;
         request.basicPassword = secretOf(source, "basicAuthPassword");
     }
-    const JsonValue timeout = json["timeout"];
-    const qint64 seconds = timeout.isString() ? timeout.text().toLongLong() : timeout.integer();
-    if (seconds > 0)
+    if (const qint64 seconds = wholeSetting(json["timeout"]); seconds > 0)
         request.timeout = std::chrono::seconds(std::min(seconds, mostSeconds));
     addOwnHeaders(request, source, json);
+    addProductCredentials(request, source, json);
     addTls(request, source, json);
     return request;
 }

@@ -150,11 +150,6 @@ std::string addedParameters(const DataSourceSettings &source)
     FormText form;
     if (!source.database.empty())
         form.add("db", source.database);
-    const auto password = source.secureJsonData.find("password");
-    if (!source.user.empty() && !source.basicAuth) {
-        form.add("u", source.user);
-        form.add("p", password == source.secureJsonData.end() ? std::string() : password->second.reveal().toStdString());
-    }
     return form.text();
 }
 

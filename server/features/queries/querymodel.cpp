@@ -1,5 +1,7 @@
 #include "features/queries/querymodel.h"
 
+#include "api/bodyreader.h"
+#include "base/asciitext.h"
 #include "base/queryinterval.h"
 
 #include <charconv>
@@ -26,6 +28,11 @@ qint64 wholeSetting(const JsonValue &value, qint64 fallback)
     return std::abs(number) < 9e15 ? static_cast<qint64>(number) : fallback;
 }
 
+bool isSettingOn(const JsonValue &value)
+{
+    return value.exists() && asBoolean(value).value_or(false);
+}
+
 std::string textSetting(const JsonValue &value)
 {
     return value.isString() || value.isNull() ? std::string(value.string()) : value.json();
@@ -41,6 +48,25 @@ Millis intervalOf(const DataQuery &query, std::string_view ofSource, Millis fall
 {
     return calculateInterval(query.range, query.maxDataPoints,
                              query.hasInterval ? query.interval : parseMinInterval(ofSource).value_or(fallback));
+}
+
+std::string withMacros(std::string_view text, const MacroValues &macros)
+{
+    std::string result;
+    while (!text.empty()) {
+        const auto found = std::ranges::find_if(macros, [text](const auto &macro) {
+            return text.starts_with(macro.first) && (macro.first.ends_with('}') || !startsWithWord(text.substr(macro.first.size())));
+        });
+        result += found == macros.end() ? text.substr(0, 1) : std::string_view(found->second);
+        text.remove_prefix(found == macros.end() ? 1 : found->first.size());
+    }
+    return result;
+}
+
+void addBuiltInMacro(MacroValues &macros, const std::string &name, const std::string &value)
+{
+    macros.emplace_back("$__" + name, value);
+    macros.emplace_back("${__" + name + '}', value);
 }
 
 } // namespace mdash

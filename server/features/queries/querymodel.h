@@ -15,6 +15,9 @@ namespace mdash {
 /// A whole number, which forms also store as text.
 [[nodiscard]] qint64 wholeSetting(const JsonValue &value, qint64 fallback = 0);
 
+/// True for `true`, which provisioning files and forms also store as a string.
+[[nodiscard]] bool isSettingOn(const JsonValue &value);
+
 /// A text as it is, other values as JSON, nothing for null.
 [[nodiscard]] std::string textSetting(const JsonValue &value);
 
@@ -23,6 +26,12 @@ namespace mdash {
 
 /// `$__interval` for a source whose `timeInterval` is @p ofSource.
 [[nodiscard]] Millis intervalOf(const DataQuery &query, std::string_view ofSource, Millis fallback);
+
+using MacroValues = std::vector<std::pair<std::string, std::string>>; // name, value
+/// Replaces each name that stands as a whole word, in one pass.
+[[nodiscard]] std::string withMacros(std::string_view text, const MacroValues &macros);
+/// Adds `$__name` and `${__name}`.
+void addBuiltInMacro(MacroValues &macros, const std::string &name, const std::string &value);
 
 [[nodiscard]] inline qint64 epochMillisOf(TimePoint time)
 {

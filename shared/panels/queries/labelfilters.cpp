@@ -1,6 +1,7 @@
 #include "panels/queries/labelfilters.h"
 
 #include "base/asciitext.h"
+#include "panels/queries/logqlfilters.h"
 #include "panels/variables/interpolateformats.h"
 
 #include <algorithm>
@@ -54,14 +55,11 @@ Result<std::string> matcherOf(const LabelFilter &filter)
     return filter.label + (operation == "=|" ? "=~" : "!~") + matcherText(choices);
 }
 
-/// Copies a query and puts matchers into its selectors: `{…}`, and in PromQL also names that stand alone.
+/// Copies a PromQL query and puts matchers into its selectors: `{…}`, and names that stand alone.
 class SelectorWriter
 {
 public:
-    SelectorWriter(std::string_view query, std::string_view matchers, bool hasBareNames)
-        : m_query(query), m_matchers(matchers), m_hasBareNames(hasBareNames)
-    {
-    }
+    SelectorWriter(std::string_view query, std::string_view matchers) : m_query(query), m_matchers(matchers) {}
 
     std::string write()
     {
@@ -134,8 +132,6 @@ private:
         const std::size_t next = afterBlanks(end);
         const std::string word = lowered(m_query.substr(m_at, end - m_at));
         copyTo(end);
-        if (!m_hasBareNames)
-            return;
         if (isOneOf(word, groupings) && next < m_query.size() && m_query[next] == '(') {
             copyTo(m_query.find(')', next));
             return;
@@ -158,7 +154,6 @@ private:
 
     std::string_view m_query;
     std::string_view m_matchers;
-    bool m_hasBareNames;
     std::size_t m_at = 0;
     std::string m_out;
 };
@@ -208,13 +203,17 @@ bool isLabelName(std::string_view text)
 Result<std::string> withLabelFilters(std::string_view query, const std::vector<LabelFilter> &filters, QueryLanguage language)
 {
     std::string matchers;
+    std::vector<LogQlMatcher> ofLogs;
     for (const LabelFilter &filter : filters) {
         const auto matcher = matcherOf(filter);
         if (!matcher)
             return tl::unexpected(matcher.error());
         matchers += (matchers.empty() ? "" : ",") + *matcher;
+        ofLogs.push_back({filter.label, *matcher});
     }
-    return matchers.empty() ? std::string(query) : SelectorWriter(query, matchers, language == QueryLanguage::PromQl).write();
+    if (matchers.empty())
+        return std::string(query);
+    return language == QueryLanguage::PromQl ? SelectorWriter(query, matchers).write() : withLogQlMatchers(query, ofLogs);
 }
 
 } // namespace mdash

@@ -27,7 +27,7 @@ struct LabelFilter
 
 [[nodiscard]] bool isLabelName(std::string_view text);
 
-/// @p query with a matcher for each of @p filters in every selector. Nothing of a filter is pasted: labels are checked, values
+/// @p query with a matcher for each of @p filters in every selector, or in LogQL after the parser. Labels are checked, values
 /// quoted. For PromQl and LogQl. Fails with InvalidInput for a label or operator that the language does not have.
 [[nodiscard]] Result<std::string> withLabelFilters(std::string_view query, const std::vector<LabelFilter> &filters, QueryLanguage language);
 

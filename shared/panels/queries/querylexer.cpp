@@ -82,6 +82,7 @@ void QueryLexer::advance(std::string_view text)
         } else if (c == m_quote) {
             m_quote = '\0';
             m_before = c;
+            m_word.clear();
         }
     }
 }
@@ -101,12 +102,16 @@ void QueryLexer::open(char c, char next)
         m_quote = blockComment;
     } else if (isQuote || (c == '/' && opensSlashedRegex())) {
         m_isRegex = opensRegex();
+        m_isName = opensName(c);
         m_quote = c;
     } else if (c != ' ' && c != '\n' && c != '\t' && c != '\r') {
         m_before += c;
         if (m_before.size() > 2)
             m_before.erase(0, 1);
     }
+    if ((sql || flux) && isWord(c))
+        (m_isInWord ? m_word : m_word.erase()) += lowered({&c, 1});
+    m_isInWord = isWord(c);
 }
 
 bool QueryLexer::opensRegex() const
@@ -114,17 +119,31 @@ bool QueryLexer::opensRegex() const
     return m_before == "=~" || m_before == "!~" || m_before == "|~";
 }
 
-/// A slash that follows an operator begins a regular expression; behind a value it divides.
+/// A slash that follows an operator, a keyword or a retention policy begins a regular expression; behind a value it divides.
 bool QueryLexer::opensSlashedRegex() const
 {
     const bool hasThem = m_language == QueryLanguage::InfluxQl || m_language == QueryLanguage::Flux;
+    if (m_language == QueryLanguage::InfluxQl && !m_before.empty()) {
+        const bool isAfterKeyword = isWord(m_before.back()) && (m_word == "from" || m_word == "select" || m_word == "by");
+        if (isAfterKeyword || (m_before.back() == '.' && !isAmount(m_word)))
+            return true;
+    }
     return hasThem && (m_before.empty() || std::string_view("(,:=~<>+*%&|[{").find(m_before.back()) != std::string_view::npos);
+}
+
+bool QueryLexer::opensName(char quote) const
+{
+    if (m_language == QueryLanguage::InfluxQl)
+        return quote == '"' || (quote == '/' && !opensRegex());
+    return m_language == QueryLanguage::Flux && m_word == "bucket" && m_before.ends_with(':');
 }
 
 void QueryLexer::passValue()
 {
-    if (m_quote == '\0')
+    if (m_quote == '\0') {
         m_before.assign(1, 'v'); // some word
+        m_word = m_before;
+    }
 }
 
 /// Behind an operator or a bracket stands a value of its own; behind a word it could become part of a name.
@@ -148,7 +167,7 @@ bool QueryLexer::holdsTyped(const ScopeValue &value, std::string_view format) co
         return std::all_of(value.values.begin(), value.values.end(), isNumber);
     if (m_quote == '\0' && takesValue())
         return value.values.size() == 1 && isAmount(value.values.front());
-    if (!isInText() || format == "raw")
+    if (!isInText() || m_isName || format == "raw")
         return false;
     if (m_quote == '`')
         return !has("`");

@@ -21,11 +21,14 @@ public:
     [[nodiscard]] Result<std::string> write(const Reference &reference, const ScopeValue &value, const QTimeZone &zone) const;
     /// Goes on behind the text of a value.
     void passValue();
+    /// Outside strings, quoted names, regular expressions and comments.
+    [[nodiscard]] bool isInCode() const { return m_quote == '\0'; }
 
 private:
     void open(char c, char next);
     [[nodiscard]] bool opensRegex() const;
     [[nodiscard]] bool opensSlashedRegex() const;
+    [[nodiscard]] bool opensName(char quote) const;
     [[nodiscard]] bool takesValue() const;
     [[nodiscard]] bool isInText() const;
     [[nodiscard]] bool holdsTyped(const ScopeValue &value, std::string_view format) const;
@@ -39,6 +42,9 @@ private:
     char m_quote = '\0'; // what is open: ' " ` or / of a regular expression, # of a comment to the end of the line, * of one to its mark
     bool m_afterBackslash = false;
     bool m_isRegex = false; // the open string is a regular expression
+    bool m_isName = false; // the open quotes choose what is read: a measurement, field, tag or bucket
+    bool m_isInWord = false;
+    std::string m_word; // the last word outside quotes, in lower case
     std::string m_before; // the last two characters before it that are not blanks
 };
 

@@ -11,10 +11,10 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Members of a query that are text of its language, for all languages; of an influxdb query any member may be.
+/// Members of a query that are text of its language, for all languages.
 bool holdsQueryText(std::string_view key)
 {
-    static constexpr std::array<std::string_view, 6> keys = {"expr", "query", "rawSql", "queryText", "expression", ""};
+    static constexpr std::array<std::string_view, 7> keys = {"expr", "query", "rawSql", "queryText", "expression", "stream", ""};
     return std::find(keys.begin(), keys.end(), key) != keys.end();
 }
 
@@ -39,6 +39,7 @@ public:
             writer.beginObject();
             for (const auto &[name, member] : value.members()) {
                 writer.key(name);
+                m_operator = value["operator"].string();
                 write(writer, member, name);
             }
             writer.endObject();
@@ -65,15 +66,37 @@ private:
             return inSearch(text, key);
         if (m_language == QueryLanguage::Graphite && key == "target")
             return noted(interpolateQuery(text, m_scope, m_language));
-        // Influx's query builder keeps conditions as values of tags: a regular expression has its slashes there too. Its
-        // parameters become query text as they are.
         const bool isInflux = m_language == QueryLanguage::InfluxQl;
-        const bool isCondition = isInflux && key == "value";
-        const bool isParameter = isInflux && key == "params";
-        if (isCondition || m_language == QueryLanguage::None || !(isParameter || holdsQueryText(key)))
-            return interpolate(text, m_scope, isCondition ? "regex" : "glob");
-        const QueryLanguage language = isInflux && !isParameter && isFlux(text) ? QueryLanguage::Flux : m_language;
-        return noted(interpolateQuery(text, m_scope, language));
+        if (isInflux && !holdsQueryText(key))
+            return inInfluxBuilder(text, key);
+        if (m_language == QueryLanguage::None || !holdsQueryText(key))
+            return interpolate(text, m_scope);
+        return noted(interpolateQuery(text, m_scope, isInflux && isFlux(text) ? QueryLanguage::Flux : m_language));
+    }
+
+    /// The backend quotes the builder's names and values, so they are only escaped within a regular expression. Parameters become query
+    /// text as they are. Names are not for viewers to type.
+    std::string inInfluxBuilder(std::string_view text, std::string_view key)
+    {
+        const bool isRegex = text.size() > 1 && text.starts_with('/') && text.ends_with('/');
+        if (key == "value")
+            return isRegex && (m_operator.empty() || m_operator.ends_with('~')) ? inInfluxQlAfter("=~", text) : interpolate(text, m_scope);
+        if (key != "measurement" && key != "policy" && key != "key" && key != "params")
+            return interpolate(text, m_scope);
+        if (isRegex)
+            return inInfluxQlAfter("FROM ", text);
+        if (key != "params")
+            return noted(interpolateChoice(text, m_scope));
+        std::string plain = interpolate(text, m_scope);
+        return isAmount(plain) ? plain : inInfluxQlAfter("field ", text); // a slash at its start divides
+    }
+
+    /// @p text as it would be written after @p context in a statement.
+    std::string inInfluxQlAfter(const std::string &context, std::string_view text)
+    {
+        return noted(interpolateQuery(context + std::string(text), m_scope, QueryLanguage::InfluxQl).map([&](const std::string &written) {
+            return written.substr(context.size());
+        }));
     }
 
     /// The query of an Elasticsearch variable is JSON within a text. Fields and scripts are not for viewers to type.
@@ -98,6 +121,7 @@ private:
 
     const Scope &m_scope;
     QueryLanguage m_language;
+    std::string_view m_operator; // of the object whose member is being written
     std::optional<Error> m_error;
 };
 

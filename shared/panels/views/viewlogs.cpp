@@ -1,6 +1,7 @@
 #include "panels/views/viewbuilders.h"
 
 #include "base/json.h"
+#include "frames/numbertext.h"
 #include "frames/reducers.h"
 
 #include <algorithm>
@@ -117,7 +118,12 @@ Labels labelsAt(const LogFields &fields, std::size_t row)
         }
     }
     for (const PanelField *field : fields.others) {
-        if (std::string text = textAt(field, row); !text.empty())
+        const Column &values = field->field.values;
+        if (values.type() == FieldType::Boolean && !values.isNull(row))
+            labels.insert_or_assign(field->field.name, values.booleans()[row] ? "true" : "false");
+        else if (values.type() == FieldType::Number && !values.isNull(row))
+            labels.insert_or_assign(field->field.name, plainText(values.numbers()[row]));
+        else if (std::string text = textAt(field, row); !text.empty())
             labels.insert_or_assign(field->field.name, std::move(text));
     }
     return labels;

@@ -54,10 +54,19 @@ private Q_SLOTS:
         QCOMPARE(QByteArray::fromStdString(*written), expected.replace("~~", "env=\"it's\""));
     }
 
-    void logQl_hasSelectorsInBracesOnly()
+    void logQl_filtersFollowTheParser()
     {
-        QCOMPARE(*withLabelFilters("rate({job=\"a\"} |= `x{` | json level [5m])", {{"env", "!~", {"a|b"}}}, QueryLanguage::LogQl),
-                 std::string("rate({job=\"a\",env!~\"a|b\"} |= `x{` | json level [5m])"));
+        for (const auto &[query, filtered] :
+             {std::pair{"{job=\"a\"} |= `| json {`", "{job=\"a\",env=\"x\"} |= `| json {`"},
+              {"{job=\"a\"} | json", "{job=\"a\"} | json | env=\"x\""},
+              {"{env=~\".+\"} | json", "{env=~\".+\",env=\"x\"} | json"},
+              {"{} | json", "{env=\"x\"} | json"},
+              {"{job=\"a\"} | logfmt | (a > 1 or b < 2) | line_format \"{{.a}}\"", "{job=\"a\"} | logfmt | (a > 1 or b < 2) | env=\"x\" | line_format \"{{.a}}\""},
+              {"{job=\"a\"} | json # | logfmt\n |~ `b`", "{job=\"a\"} | json | env=\"x\" # | logfmt\n |~ `b`"},
+              {"sum_over_time({job=\"a\"} | json | unwrap n [${__range}]) / rate({job=\"b\"}[5m])",
+               "sum_over_time({job=\"a\"} | json | env=\"x\" | unwrap n [${__range}]) / rate({job=\"b\",env=\"x\"}[5m])"},
+              {"rate({job=\"a\"}[5m] | pattern `<a>`)", "rate({job=\"a\"}[5m] | pattern `<a>` | env=\"x\")"}})
+            QCOMPARE(*withLabelFilters(query, {{"env", "=", {"x"}}}, QueryLanguage::LogQl), std::string(filtered));
     }
 
     void filters_cannotBecomeQueryText()

@@ -341,6 +341,14 @@ private Q_SLOTS:
         QCOMPARE(document->root()["n"].number(), 1.5);
     }
 
+    void interpolateJson_writesTheStreamOfALokiVariableAsLogQl()
+    {
+        Scope scope;
+        scope.set("x", ScopeValue{.values = {"shop", "bank"}, .texts = {}, .multi = true});
+        const auto written = interpolateJson(jsonText("{'type':1,'stream':'{ns=~`$x`}'}"), scope, QueryLanguage::LogQl);
+        QCOMPARE(*written, jsonText("{'type':1,'stream':'{ns=~`(shop|bank)`}'}"));
+    }
+
     void interpolateJson_writesBuilderConditionsAsRegex()
     {
         Scope scope;

@@ -1,5 +1,6 @@
 #include "features/queries/influx/influxanswer.h"
 #include "features/queries/influx/influxbackend.h"
+#include "features/queries/influx/influxbuilder.h"
 #include "support/fakeupstream.h"
 #include "support/jsontext.h"
 
@@ -35,6 +36,37 @@ InfluxTarget targetOf(const std::string &alias, bool isTable = false)
     return target;
 }
 
+/// @p columns has a `*` before those of the group key. Each of @p tables is one row, with `T` for a time.
+std::string fluxCsvOf(const QString &columns, const QStringList &tables)
+{
+    QString types = u"#datatype,string,long"_s, groups = u"#group,false,false"_s, names = u",result,table"_s, rows;
+    for (QString column : columns.split(u' ')) {
+        groups += column.startsWith(u'*') ? u",true"_s : u",false"_s;
+        names += u',' + column.remove(u'*');
+        const bool isTime = column == "_time"_L1 || column.startsWith("_st"_L1);
+        types += isTime ? u",dateTime:RFC3339"_s : column == "_value"_L1 ? u",double"_s : u",string"_s;
+    }
+    for (qsizetype i = 0; i < tables.size(); ++i)
+        rows += u",,%1,%2\r\n"_s.arg(i).arg(QString(tables[i]).replace(u'T', u"2023-11-14T22:13:20Z"_s));
+    return QStringList{types, groups, names, rows}.join(u"\r\n"_s).toStdString();
+}
+
+/// `frame: field field{label=value}; …`
+QString outlineOf(const Frames &frames)
+{
+    std::string text;
+    for (const Frame &frame : frames) {
+        text += (text.empty() ? "" : "; ") + frame.name + ':';
+        for (const Field &field : frame.fields) {
+            std::string labels;
+            for (const auto &[name, value] : field.labels.value_or(Labels()))
+                labels += (labels.empty() ? "{" : ",") + name + '=' + value;
+            text += ' ' + field.name + labels + (labels.empty() ? "" : "}");
+        }
+    }
+    return QString::fromStdString(text);
+}
+
 struct Fixture
 {
     Fixture()
@@ -65,15 +97,15 @@ private Q_SLOTS:
                                   "'groupBy':[{'type':'time','params':['$__interval']},{'type':'fill','params':['null']}]}"_ba
                                << "SELECT mean(\"value\") FROM \"cpu\" WHERE $timeFilter GROUP BY time($__interval) fill(null)"_ba;
         QTest::newRow("nothing leaves its place") << "{'measurement':'/a/; DROP SERIES FROM /b/','select':[[{'type':'field','params':['v']}]],'tags':[{'key':'h::x; y','operator':'=~','value':'/a/ OR 1=1 OR h =~ /b/'},"
-                                                     "{'condition':'OR 1=1 OR','key':'n','operator':'>','value':'1 OR 1=1'},{'key':'m','operator':'= 1 OR','value':'2'}],'limit':'1; DROP'}"_ba
-                                                  << "SELECT \"v\" FROM \"/a/; DROP SERIES FROM /b/\" WHERE (\"h\" =~ '/a/ OR 1=1 OR h =~ /b/' AND \"n\" > '1 OR 1=1' AND \"m\" = '2') AND $timeFilter"_ba;
+                                                     "{'key':'n','operator':'>','value':'1 OR 1=1'}]}"_ba
+                                                  << "SELECT \"v\" FROM \"/a/; DROP SERIES FROM /b/\" WHERE (\"h::x; y\" =~ '/a/ OR 1=1 OR h =~ /b/' AND \"n\" > '1 OR 1=1') AND $timeFilter"_ba;
         QTest::newRow("all parts") << "{'policy':'week','measurement':'/^disk/','select':[[{'type':'field','params':['rx']},{'type':'mean'},{'type':'derivative','params':['10s']},"
                                       "{'type':'math','params':[' / 8']},{'type':'alias','params':['bits']}],[{'type':'field','params':['*']},{'type':'percentile','params':[95]}]],"
                                       "'tags':[{'key':'host','operator':'=','value':'a\\'b'},{'condition':'OR','key':'dc::tag','operator':'=~','value':'/^eu/'},{'key':'n','operator':'>','value':'5'}],"
                                       "'groupBy':[{'type':'time','params':['auto']},{'type':'tag','params':['host']},{'type':'tag','params':['dc::tag']}],"
                                       "'orderByTime':'DESC','limit':'10','slimit':5,'tz':'Europe/Berlin'}"_ba.replace("a\\'b", "a b")
                                    << "SELECT derivative(mean(\"rx\"), 10s)  / 8 AS \"bits\", percentile(*, 95) FROM \"week\"./^disk/ WHERE (\"host\" = 'a b' OR \"dc\"::tag =~ /^eu/ AND \"n\" > 5)"
-                                      " AND $timeFilter GROUP BY time($__interval), \"host\", \"dc\" ORDER BY time DESC LIMIT 10 SLIMIT 5 tz('Europe/Berlin')"_ba;
+                                      " AND $timeFilter GROUP BY time($__interval), \"host\", \"dc\"::tag ORDER BY time DESC LIMIT 10 SLIMIT 5 tz('Europe/Berlin')"_ba;
     }
     void buildInfluxQuery_ofParts()
     {
@@ -82,7 +114,80 @@ private Q_SLOTS:
         const std::string json = jsonText(model.toStdString());
         const auto document = JsonDocument::parse(json);
         QVERIFY(document);
-        QCOMPARE(QByteArray::fromStdString(buildInfluxQuery(document->root())), text);
+        ModelReader reader("A");
+        QCOMPARE(QByteArray::fromStdString(buildInfluxQuery(document->root(), reader)), text);
+        QVERIFY(reader.done());
+    }
+
+    void query_refusesWhatItDoesNotUnderstand()
+    {
+        Fixture f;
+        for (const auto &[part, path] : {std::pair{"'tags':[{'key':'m','operator':'Contains','value':'2'}]", "tags.operator"},
+                                         {"'tags':[{'key':'a'},{'key':'b','condition':'OR 1=1 OR'}]", "tags.condition"},
+                                         {"'tags':{'key':'a'}", "tags"},
+                                         {"'groupBy':[{'type':'week','params':['1']}]", "groupBy.type"},
+                                         {"'limit':'1; DROP'", "limit"},
+                                         {"'orderByTime':'down'", "orderByTime"},
+                                         {"'rawQuery':'yes'", "rawQuery"},
+                                         {"'resultFormat':'heatmap'", "resultFormat"}}) {
+            const auto result = f.ask("{'measurement':'cpu','select':[[{'type':'field','params':['v']}]]," + std::string(part) + '}');
+            QVERIFY2(result.error && result.error->detail.startsWith(u"Query A: %1: expected"_s.arg(QLatin1StringView(path))), part);
+        }
+        f.source.jsonData = jsonText("{'version':'SQL'}");
+        QCOMPARE(f.ask("{'rawSql':'SELECT 1'}").error->code, ErrorCode::NotImplemented);
+        QCOMPARE(f.backend.checkHealth(f.source).result().error().code, ErrorCode::NotImplemented);
+    }
+
+    void query_hasThePasswordInTheUrlOnlyIfTheHeaderIsTaken()
+    {
+        Fixture f;
+        f.upstream.answer("/query", twoHosts);
+        f.source.type = "influxdb";
+        f.source.user = "u";
+        f.source.secureJsonData = {{"password", Secret("p=1"_ba)}, {"httpHeaderValue1", Secret("Bearer x"_ba)}};
+        QVERIFY(!f.ask("{'query':'SELECT 1'}").error);
+        QVERIFY(f.upstream.last().head.find("Authorization: Basic dTpwPTE=") != std::string::npos);
+        f.source.jsonData = jsonText("{'httpHeaderName1':'Authorization'}");
+        QVERIFY(!f.ask("{'query':'SELECT 1'}").error);
+        QVERIFY(f.upstream.last().query.ends_with("&u=u&p=p%3D1"));
+    }
+
+    void parseInfluxAnswer_partialIsAWarningAndFailsARule()
+    {
+        const std::string cut = jsonText("{'results':[{'series':[{'name':'m','columns':['time','v'],'values':[[1,1]],'partial':true}]}]}");
+        InfluxTarget target = targetOf("");
+        QCOMPARE(parseInfluxAnswer(cut, 200, target)->at(0).meta.notices.size(), std::size_t(1));
+        target.mostSeries = 10;
+        QCOMPARE(parseInfluxAnswer(cut, 200, target).error().code, ErrorCode::TooLarge);
+    }
+
+    void parseFluxAnswer_groupKeyIsLabels_data()
+    {
+        QTest::addColumn<QString>("columns");
+        QTest::addColumn<QStringList>("tables");
+        QTest::addColumn<QString>("current");
+        QTest::addColumn<QString>("legacy");
+        const auto row = [](const char *name, const QString &columns, const QStringList &tables, const QString &current, const QString &legacy) {
+            QTest::newRow(name) << columns << tables << current << legacy;
+        };
+        row("series", u"*_start *_stop _time _value *_field *_measurement *host"_s, {u"T,T,T,1,used,mem,a"_s}, u"mem: Time used{host=a}"_s, u": _time _value{host=a}"_s);
+        row("after group()", u"_start _time _value _field host"_s, {u"T,T,1,used,a"_s}, u": _time _start _value _field host"_s, u": _time _value"_s);
+        row("after mean()", u"*_start *_stop *_field *_measurement *host _value"_s, {u"T,T,used,mem,a,1"_s}, u"mem: _value{_field=used,host=a}"_s, u": _field _measurement host _value"_s);
+        row("after pivot()", u"_time *host used free"_s, {u"T,a,1,2"_s}, u": _time used{host=a} free{host=a}"_s, u": _time host used free"_s);
+        row("without _field", u"_time _value *_own *empty"_s, {u"T,1,x,"_s}, u": Time Value{_own=x}"_s, u": _time _value{empty=}"_s);
+        row("only the group key", u"*host"_s, {u"a"_s}, u": host"_s, u": host"_s);
+        row("a tag called error", u"_time _value *error"_s, {u"T,1,late"_s}, u": Time Value{error=late}"_s, u": _time _value{error=late}"_s);
+        const QString tables = u": Time Value{result=r,table=a}; : Time Value{result=r,table=b}"_s;
+        row("tags called table and result", u"_time _value *table *result"_s, {u"T,1,a,r"_s, u"T,2,b,r"_s}, tables, tables);
+    }
+    void parseFluxAnswer_groupKeyIsLabels()
+    {
+        QFETCH(QString, columns);
+        QFETCH(QStringList, tables);
+        InfluxTarget target = targetOf("");
+        QTEST(outlineOf(parseFluxAnswer(fluxCsvOf(columns, tables), 200, target).value()), "current");
+        target.isOfLegacyRule = true;
+        QTEST(outlineOf(parseFluxAnswer(fluxCsvOf(columns, tables), 200, target).value()), "legacy");
     }
 
     void macros_areReplaced()
@@ -101,7 +206,7 @@ private Q_SLOTS:
         const auto frames = parseInfluxAnswer(twoHosts, 200, targetOf(""));
         QVERIFY(frames);
         QCOMPARE(frames->size(), std::size_t(4));
-        QCOMPARE(frames->at(0).name, std::string("cpu.load.mean {host: a}"));
+        QCOMPARE(frames->at(0).name, std::string("cpu.load.mean { host: a }"));
         QCOMPARE(*frames->at(0).fields[1].labels, (Labels{{"host", "a"}}));
         QVERIFY(frames->at(0).fields[1].values.isNull(1));
         QCOMPARE(frames->at(1).fields[1].values.strings(), (std::vector<std::string>{"up", "down"}));
@@ -121,8 +226,9 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("name");
         QTest::newRow("tag") << "$tag_host: $col"_ba << "a: mean"_ba;
         QTest::newRow("brackets") << "[[tag_host]] [[m]]!"_ba << "a cpu.load!"_ba;
-        QTest::newRow("segment") << "$1 of $0 ($7)"_ba << "load of cpu ()"_ba;
-        QTest::newRow("unknown") << "$other $tag_none $ [[x"_ba << "$other  $ [[x"_ba;
+        QTest::newRow("segment") << "$1 of $0 ($7)"_ba << "load of cpu ($7)"_ba;
+        QTest::newRow("unknown") << "$other $tag_none $ [[x"_ba << "$other $tag_none $ [[x"_ba;
+        QTest::newRow("dash") << "$tag_host-$col"_ba << "a-mean"_ba;
     }
     void parseInfluxAnswer_alias()
     {
@@ -169,8 +275,8 @@ private Q_SLOTS:
     void parseFluxAnswer_otherTablesAndErrors()
     {
         const auto table = parseFluxAnswer("#datatype,string,long,string,boolean,long\n#group,false,false,true,false,false\n#default,_result,,,,\n,result,table,name,on,count\n,,0,x,true,5\n", 200, targetOf(""));
-        QCOMPARE(table->at(0).fields.size(), std::size_t(3));
-        QCOMPARE(table->at(0).fields[2].values.numbers(), std::vector<double>{5});
+        QCOMPARE(table->at(0).fields.size(), std::size_t(2));
+        QCOMPARE(table->at(0).fields[1].values.numbers(), std::vector<double>{5});
         QCOMPARE(parseFluxAnswer("#datatype,string,string\n#group,true,true\n#default,,\n,error,reference\n,it broke,897\n", 200, targetOf("")).error().detail, u"it broke"_s);
         QCOMPARE(parseFluxAnswer(jsonText("{'message':'undefined identifier v'}"), 400, targetOf("")).error().detail, u"undefined identifier v"_s);
         QCOMPARE(parseFluxAnswer("", 401, targetOf("")).error().code, ErrorCode::BadGateway);
@@ -201,6 +307,8 @@ private Q_SLOTS:
         const auto values = [&](const char *query) { return f.backend.variableValues(f.source, query, {}).result().value_or(std::vector<std::string>{"failed"}); };
         QCOMPARE(values("SHOW TAG VALUES WITH KEY = \"host\""), (std::vector<std::string>{"a", "b"}));
         QCOMPARE(values("from(bucket: \"b\") |> distinct()"), (std::vector<std::string>{"x", "y"}));
+        f.upstream.answer("/api/v2/query", fluxCsvOf(u"name id"_s, {u"telegraf,0a1"_s}));
+        QCOMPARE(values("buckets()"), std::vector<std::string>{"telegraf"});
         f.upstream.answer("/query", jsonText("{'results':[{'series':[{'name':'measurements','columns':['name'],'values':[['cpu'],['mem']]}]}]}"));
         QCOMPARE(*f.backend.checkHealth(f.source).result(), std::string("datasource is working. 2 measurements found"));
     }

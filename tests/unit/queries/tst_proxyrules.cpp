@@ -138,7 +138,7 @@ private Q_SLOTS:
         source.database = "my db";
         source.user = "u&x";
         source.secureJsonData = {{"password", Secret("p=1"_ba)}};
-        QCOMPARE(addedParameters(source), std::string("db=my%20db&u=u%26x&p=p%3D1"));
+        QCOMPARE(addedParameters(source), std::string("db=my%20db"));
         source.type = "prometheus";
         QVERIFY(addedParameters(source).empty());
     }

@@ -76,6 +76,7 @@ PreparedRule::PreparedRule(AlertRule given)
 {
     for (const AlertQuery &one : rule.data) {
         DataQuery query = dataQueryOf(one);
+        query.isOfLegacyRule = rule.behaviour == Behaviour::Legacy;
         if (!isExpression(query))
             queries.push_back({std::move(query), keyOf(rule, one)});
     }

@@ -151,6 +151,7 @@ Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, F
     for (const AlertQuery &each : drafted->data) {
         DataQuery query = askedAt(dataQueryOf(each), *tick);
         query.isUnwanted = request.isUnwanted;
+        query.isOfLegacyRule = drafted->behaviour == Behaviour::Legacy;
         if (form == Form::Results || !isExpression(query))
             queries.push_back(std::move(query));
     }

@@ -7,6 +7,7 @@
 #include "features/queries/elastic/elasticbuckets.h"
 #include "features/queries/elastic/elasticdocuments.h"
 #include "features/queries/elastic/elasticsearchbody.h"
+#include "features/queries/framevalues.h"
 #include "features/queries/prometheus/promvariable.h"
 #include "features/queries/querymodel.h"
 
@@ -105,8 +106,21 @@ DataQuery elasticTermsQuery(const JsonValue &question, const TimeRange &range)
     json.beginObject().member("query", question["query"].string()).key("bucketAggs").beginArray().beginObject();
     json.member("id", "1").member("type", "terms").member("field", question["field"].string()).key("settings").beginObject();
     json.member("size", wholeSetting(question["size"])).member("orderBy", isByCount ? "_count" : "_key");
+    json.rawMember("script", question["script"].json()).rawMember("missing", question["missing"].json());
     json.member("order", question["order"].string(isByCount ? "desc" : "asc")).endObject().endObject().endArray().endObject();
     return query;
+}
+
+Result<ElasticValues> elasticOptionsIn(const Frames &frames, const JsonValue &meta)
+{
+    ElasticValues all;
+    for (const Frame &frame : frames) {
+        auto options = optionsInTable(frame, meta);
+        if (!options)
+            return options;
+        all.insert(all.end(), options->begin(), options->end());
+    }
+    return all;
 }
 
 ElasticValues elasticFieldNames(const JsonValue &fields, std::string_view wanted)
@@ -161,10 +175,28 @@ QFuture<Result<std::string>> ElasticBackend::checkHealth(const DataSourceSetting
     });
 }
 
+/// The newer form of a variable: a query as panels have it, whose `meta` names the columns.
+QFuture<Result<ElasticValues>> ElasticBackend::optionsOfQuery(const DataSourceSettings &source, const JsonDocument &model, TimeRange range)
+{
+    DataQuery query;
+    query.range = range;
+    query.model = model.root().json();
+    query.queryType = model.root()["queryType"].string();
+    query.appliesFormat = false;
+    const auto sent = readElasticTarget(query, ElasticOptions(source)).and_then([&](const ElasticTarget &target) { return elasticQuery(source, target); });
+    if (!sent)
+        return readyFuture(Result<ElasticValues>(tl::unexpected(sent.error())));
+    return ask<ElasticValues>(sent->request, [model, read = sent->read](EgressResponse response) {
+        return read(std::move(response)).and_then([&](const Frames &frames) { return elasticOptionsIn(frames, model.root()["meta"]); });
+    });
+}
+
 QFuture<Result<ElasticValues>> ElasticBackend::variableValues(const DataSourceSettings &source, std::string query, TimeRange range)
 {
     const ElasticOptions options(source);
-    const JsonDocument question = elasticQuestion(query);
+    const JsonDocument question = elasticQuestion(query), whole = jsonOrEmpty(query);
+    if (!question.root()["find"].exists() && whole.root()["metrics"].isArray())
+        return optionsOfQuery(source, whole, range);
     Result<EgressRequest> request =
         fail(ErrorCode::InvalidInput, uR"(The variable's query: expected {"find": "terms", "field": "…"} or {"find": "fields"})"_s);
     if (question.root()["find"].string() == "fields") {

@@ -57,7 +57,7 @@ std::vector<ElasticReading> elasticReadings(const JsonValue &metric, const JsonV
         }
     } else if (type == "extended_stats") {
         for (const auto &[name, isOn] : metric["meta"].members()) {
-            if (isOn.boolean())
+            if (isSettingOn(isOn))
                 readings.push_back({elasticTitle(name), field,
                                     name.starts_with("std_deviation_bounds_")
                                         ? own["std_deviation_bounds"][name.substr(name.rfind('_') + 1)]
@@ -79,7 +79,7 @@ public:
     explicit BucketReader(const ElasticTarget &target) : m_target(target)
     {
         std::ranges::copy_if(target.metrics, std::back_inserter(m_shown),
-                             [](const JsonValue &metric) { return !metric["hide"].boolean(); });
+                             [](const JsonValue &metric) { return !isSettingOn(metric["hide"]); });
     }
 
     Result<Frames> read(const JsonValue &aggregations)

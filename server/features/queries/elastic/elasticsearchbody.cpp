@@ -1,5 +1,6 @@
 #include "features/queries/elastic/elasticsearchbody.h"
 
+#include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/utf8.h"
 #include "features/queries/querymodel.h"
@@ -44,18 +45,41 @@ private:
         open("query_string").member("analyze_wildcard", true).member("query", trimmed(text).empty() ? "*" : text).endObject().endObject();
     }
 
+    void timeRange(const std::string &field, std::optional<TimePoint> from, std::optional<TimePoint> to)
+    {
+        m_json.beginObject();
+        open("range");
+        open(field);
+        if (from)
+            m_json.member("gte", epochMillisOf(*from));
+        if (to)
+            m_json.member("lte", epochMillisOf(*to));
+        m_json.member("format", "epoch_millis").endObject().endObject().endObject();
+    }
+
+    /// A region counts if it begins before the range ends, and begins or ends after the range begins.
+    void timeConditions()
+    {
+        const TimeRange &range = m_target.query.range;
+        const std::string &begin = m_target.options.timeField;
+        if (m_target.timeEndField.empty())
+            return timeRange(begin, range.from, range.to);
+        timeRange(begin, std::nullopt, range.to);
+        m_json.beginObject();
+        open("bool").member("minimum_should_match", 1).key("should").beginArray();
+        timeRange(begin, range.from, std::nullopt);
+        timeRange(m_target.timeEndField, range.from, std::nullopt);
+        m_json.endArray().endObject().endObject();
+    }
+
     void conditions()
     {
         const JsonValue model = m_target.model.root();
         open("query");
-        open("bool").key("filter").beginArray().beginObject();
-        open("range");
-        open(m_target.options.timeField)
-            .member("gte", epochMillisOf(m_target.query.range.from))
-            .member("lte", epochMillisOf(m_target.query.range.to));
-        m_json.member("format", "epoch_millis").endObject().endObject().endObject();
-        if (!trimmed(model["query"].string()).empty())
-            lucene(model["query"].string());
+        open("bool").key("filter").beginArray();
+        timeConditions();
+        if (const std::string text = textSetting(model["query"]); !trimmed(text).empty())
+            lucene(text);
         for (const JsonValue &text : model["labelFilters"].elements()) {
             if (const auto filter = readLabelFilter(text.string()))
                 adHocFilter(*filter);
@@ -85,7 +109,7 @@ private:
     {
         const JsonValue settings = m_target.metrics.front()["settings"];
         const qint64 size = wholeSetting(settings["limit"], wholeSetting(settings["size"]));
-        const bool ascends = settings["sortDirection"].string(settings["order"].string()) == "asc";
+        const bool ascends = lowered(settings["sortDirection"].string(settings["order"].string())) == "asc";
         m_json.member("size", size > 0 ? std::min<qint64>(size, 10'000) : usualElasticSize).key("sort").beginArray().beginObject();
         open(m_target.options.timeField)
             .member("order", ascends ? "asc" : "desc")
@@ -127,7 +151,7 @@ private:
         const std::string_view type = group["type"].string(), field = group["field"].string();
         const JsonValue settings = group["settings"];
         open(type);
-        if (type != "filters")
+        if (type != "filters" && !(type == "terms" && field.empty() && !settings["script"].isNull()))
             m_json.member(type == "nested" ? "path" : "field",
                           field.empty() && type == "date_histogram" ? std::string_view(m_target.options.timeField) : field);
         if (type == "terms" || type.ends_with("histogram")) {

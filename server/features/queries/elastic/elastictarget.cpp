@@ -3,12 +3,73 @@
 #include "base/asciitext.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"
+#include "features/queries/modelreader.h"
 #include "features/queries/prometheus/promtarget.h"
 #include "features/queries/querymodel.h"
+#include "panels/queries/labelfilters.h"
+
+#include <set>
 
 using namespace Qt::StringLiterals;
 
 namespace mdash {
+namespace {
+
+/// A type with a field or a script is sent, and the server refuses one that it does not know. Any other would be left out silently.
+void checkElasticMetric(ModelReader &reader, const JsonValue &metric)
+{
+    static const std::set<std::string_view> types{"count", "avg", "sum", "min", "max", "extended_stats", "percentiles", "cardinality",
+                                                  "rate", "top_metrics", "bucket_script", "logs", "raw_data", "raw_document"};
+    const std::string_view type = metric["type"].string();
+    const JsonValue settings = metric["settings"];
+    const bool isLeftToServer = !type.empty() && !type.ends_with("_bucket") && (!metric["field"].string().empty() || !settings["script"].isNull());
+    if (!types.contains(type) && !isElasticPipeline(type) && !isLeftToServer)
+        reader.refuse("metrics.type", metric["type"], u"a metric such as count or avg"_s);
+    reader.flag("metrics.hide", metric["hide"]);
+    if (type == "logs" || type.starts_with("raw_")) {
+        reader.number("metrics.settings.limit", settings["limit"]);
+        reader.number("metrics.settings.size", settings["size"]);
+        reader.choice("metrics.settings.sortDirection", settings["sortDirection"], {"asc", "desc"});
+        reader.choice("metrics.settings.order", settings["order"], {"asc", "desc"});
+    }
+}
+
+void checkElasticBucket(ModelReader &reader, const ElasticTarget &target, const JsonValue &bucket)
+{
+    const std::string_view type = bucket["type"].string();
+    const JsonValue settings = bucket["settings"];
+    for (const std::string name : {"size", "min_doc_count", "precision", "trimEdges"})
+        reader.number("bucketAggs.settings." + name, settings[name]);
+    if (type == "histogram" && settings["interval"].string() != "auto") // left over from a date_histogram
+        reader.number("bucketAggs.settings.interval", settings["interval"]);
+    const std::string order = textSetting(settings["orderBy"]), id = order.substr(0, order.find_first_of("[."));
+    const bool isKnown = order.empty() || order == "_term" || order == "_key" || order == "_count" || target.metricWithId(id).exists();
+    if (type == "terms" && !isKnown && !numberInText(id)) // the editor keeps the id of a metric that was removed
+        reader.refuse("bucketAggs.settings.orderBy", settings["orderBy"], u"_term, _count or the id of a metric"_s);
+}
+
+Result<void> checkElasticModel(const ElasticTarget &target)
+{
+    static const std::set<std::string_view> operators{"=", "!=", "<", "<=", ">", ">=", "=~", "!~", "=|", "!=|"};
+    const JsonValue model = target.model.root();
+    ModelReader reader(target.query.refId);
+    for (const char *list : {"metrics", "bucketAggs"}) {
+        if (!model[list].isArray() && !model[list].isNull())
+            reader.refuse(list, model[list], u"a list"_s);
+    }
+    reader.text("query", model["query"]);
+    for (const JsonValue &metric : target.metrics)
+        checkElasticMetric(reader, metric);
+    for (const JsonValue &bucket : target.wantsDocuments() ? std::vector<JsonValue>() : target.buckets)
+        checkElasticBucket(reader, target, bucket);
+    for (const JsonValue &text : model["labelFilters"].elements()) {
+        if (const auto filter = readLabelFilter(text.string()); !filter || !operators.contains(filter->operation))
+            reader.refuse("labelFilters", text, u"a filter with one of = != < > =~ !~"_s);
+    }
+    return reader.done();
+}
+
+} // namespace
 
 bool isElasticPipeline(std::string_view type)
 {
@@ -46,13 +107,15 @@ Result<ElasticTarget> readElasticTarget(const DataQuery &query, const ElasticOpt
     target.buckets = (model["bucketAggs"].isArray() ? model : usual.root())["bucketAggs"].elements();
     if (query.queryType == "annotations" && !model["timeField"].string().empty()) // in panels it is an old copy of the source's
         target.options.timeField = model["timeField"].string();
+    if (query.queryType == "annotations")
+        target.timeEndField = model["timeEndField"].string();
     if (target.metrics.size() > mostMetrics || target.buckets.size() > mostBuckets)
         return fail(ErrorCode::InvalidInput,
                     u"Query %1: expected at most %2 metrics and %3 bucketAggs"_s.arg(refId).arg(mostMetrics).arg(mostBuckets));
     if (target.buckets.empty() && !target.wantsDocuments())
         return fail(ErrorCode::InvalidInput,
                     u"Query %1: bucketAggs is empty: expected at least one, such as a date_histogram"_s.arg(refId));
-    return target;
+    return checkElasticModel(target).map([&] { return std::move(target); });
 }
 
 } // namespace mdash

@@ -11,6 +11,7 @@ struct ElasticTarget
     DataQuery query;
     JsonDocument model; // macros replaced
     Millis interval{0};
+    std::string timeEndField{}; // of an annotation whose events are regions
     std::vector<JsonValue> metrics{}, buckets{}; // of the model; at least one metric
 
     [[nodiscard]] std::string_view firstType() const { return metrics.front()["type"].string(); }

@@ -3,6 +3,7 @@
 #include "base/utf8.h"
 #include "features/queries/answerlimits.h"
 #include "features/queries/datasourcehttp.h"
+#include "features/queries/framevalues.h"
 #include "features/queries/querymodel.h"
 #include "features/queries/sparsetable.h"
 #include "frames/numbertext.h"
@@ -66,19 +67,30 @@ Frame graphiteFrame(const JsonValue &series)
     return frame;
 }
 
+/// The tag `name` is the path before any alias, and after groupByNode() it is the same for all series. A legacy rule keeps it if that
+/// tells its series apart.
+void labelByGraphiteTarget(Frames &frames, const DataQuery &query)
+{
+    if (!needsWholeAnswer(query) || (query.isOfLegacyRule && !hasSeriesWithEqualLabels(frames)))
+        return;
+    for (Frame &frame : frames)
+        frame.fields.back().labels->insert_or_assign("name", frame.name);
+}
+
 } // namespace
 
-Result<Frames> graphiteSeries(const EgressResponse &response, std::size_t mostSeries)
+Result<Frames> graphiteSeries(const EgressResponse &response, const DataQuery &query)
 {
     constexpr std::size_t mostShown = 100'000;
-    return graphiteList(response).and_then([mostSeries](const JsonDocument &list) -> Result<Frames> {
-        if (list.root().size() > mostSeries)
-            return tooManySeries(mostSeries);
+    return graphiteList(response).and_then([&query](const JsonDocument &list) -> Result<Frames> {
+        if (list.root().size() > query.mostSeries)
+            return tooManySeries(query.mostSeries);
         Frames frames;
         for (const JsonValue &series : list.root().elements()) {
             if (frames.size() < mostShown)
                 frames.push_back(graphiteFrame(series));
         }
+        labelByGraphiteTarget(frames, query);
         if (list.root().size() > mostShown)
             addWarning(frames, "Only the first 100,000 series are shown.");
         return frames;

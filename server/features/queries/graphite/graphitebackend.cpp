@@ -5,6 +5,7 @@
 #include "features/queries/answerlimits.h"
 #include "features/queries/datasourcehttp.h"
 #include "features/queries/graphite/graphiteanswer.h"
+#include "features/queries/modelreader.h"
 #include "features/queries/prometheus/promtarget.h"
 #include "features/queries/querymodel.h"
 #include "panels/queries/graphitetarget.h"
@@ -76,10 +77,10 @@ Result<SentQuery> graphiteQuery(const DataSourceSettings &source, const DataQuer
         return fail(ErrorCode::InvalidInput,
                     u"Query %1: target is empty: expected a path such as servers.*.load, or a function"_s.arg(fromUtf8(query.refId)));
     const std::string target = graphiteText(*whole, query);
-    const auto read = [target, refId = query.refId, most = query.mostSeries](const EgressResponse &response) {
-        auto frames = graphiteSeries(response, most);
+    const auto read = [target, query](const EgressResponse &response) {
+        auto frames = graphiteSeries(response, query);
         if (frames)
-            signFrames(*frames, refId, target);
+            signFrames(*frames, query.refId, target);
         return frames;
     };
     return graphiteRendering(source, target, graphiteRange(query.range), query.maxDataPoints).map([&](EgressRequest request) {
@@ -129,10 +130,18 @@ QFuture<Result<std::vector<std::string>>> GraphiteBackend::variableValues(const 
     const JsonValue model = document.root();
     const QString text =
         fromUtf8(model.string(model["target"].string(model["query"].string()))).trimmed().replace("$__searchFilter"_L1, "*"_L1);
-    const bool wantsPoints = model["queryType"].string() == "Value";
-    auto request = wantsPoints || model["queryType"].string() == "Metric Name"
-                       ? graphiteRendering(source, text.toStdString(), graphiteRange(range), 100)
-                       : graphiteSearch(source, text, graphiteRange(range));
+    ModelReader reader(model["refId"].string("A"));
+    const JsonValue given = model["queryType"];
+    const std::string_view type = isLeftoverQueryType(given.string()) ? "" : reader.choice("queryType", given, {"Default", "Value", "Metric Name"});
+    const bool wantsPoints = type == "Value";
+    DataQuery asked;
+    asked.range = range;
+    asked.interval = intervalOf(asked, {}, asked.interval);
+    auto request = reader.done().and_then([&] {
+        return wantsPoints || type == "Metric Name"
+                   ? graphiteRendering(source, graphiteText(text.toStdString(), asked), graphiteRange(range), asked.maxDataPoints)
+                   : graphiteSearch(source, text, graphiteRange(range));
+    });
     return ask<std::vector<std::string>>(std::move(request),
                                          [wantsPoints](const EgressResponse &response) { return graphiteNames(response, wantsPoints); });
 }

@@ -1,6 +1,7 @@
 #include "base/utf8.h"
 #include "features/queries/answerlimits.h"
 #include "features/queries/csvrow.h"
+#include "features/queries/framevalues.h"
 #include "features/queries/influx/influxanswer.h"
 
 #include <QDateTime>
@@ -39,7 +40,7 @@ void append(Column &column, const std::string &cell)
         return;
     }
     case FieldType::Number:
-        if (std::from_chars(cell.data(), cell.data() + cell.size(), number).ec == std::errc{})
+        if (std::from_chars(cell.data() + (cell.starts_with('+') ? 1 : 0), cell.data() + cell.size(), number).ec == std::errc{})
             column.append(number);
         else
             column.appendNull();
@@ -47,17 +48,117 @@ void append(Column &column, const std::string &cell)
     }
 }
 
-/// Columns that are about the answer, not in it.
-bool isBookkeeping(const std::string &name)
+/// The annotations and the header row of the tables that follow.
+struct FluxHeader
 {
-    return name.empty() || name == "result" || name == "table";
+    Row names, types, groups, defaults;
+
+    static const std::string &cell(const Row &row, std::size_t index)
+    {
+        static const std::string none;
+        return index < row.size() ? row[index] : none;
+    }
+    [[nodiscard]] std::size_t indexOf(std::string_view name) const
+    {
+        return static_cast<std::size_t>(std::ranges::find(names, name) - names.begin());
+    }
+    [[nodiscard]] bool has(std::string_view name) const { return indexOf(name) < names.size(); }
+    [[nodiscard]] bool isGroup(std::size_t index) const { return cell(groups, index) == "true"; }
+    [[nodiscard]] FieldType typeAt(std::size_t index) const { return typeOf(cell(types, index)); }
+    [[nodiscard]] const std::string &valueAt(const Row &row, std::size_t index) const
+    {
+        return cell(row, index).empty() ? cell(defaults, index) : cell(row, index);
+    }
+    /// The first columns number the results and tables. A tag may have the same name.
+    [[nodiscard]] bool isData(std::size_t index) const
+    {
+        return !names[index].empty() && !(index == 1 && names[index] == "result") && !(index <= 2 && names[index] == "table" && !isGroup(index));
+    }
+    /// The bounds of the query's time range, which would give a series another identity at each evaluation.
+    [[nodiscard]] bool isBound(std::size_t index) const { return names[index] == "_start" || names[index] == "_stop"; }
+    /// A failure is a table of its own, with the columns `error` and `reference`.
+    [[nodiscard]] bool isFailure() const { return has("error") && !has("table"); }
+};
+
+/// A frame without rows, and the column of the response that each of its fields takes.
+struct FluxTable
+{
+    Frame frame;
+    std::vector<std::size_t> columns;
+
+    void addFields(const FluxHeader &header)
+    {
+        for (const std::size_t column : columns)
+            frame.fields.push_back(plainField(header.names[column], Column(header.typeAt(column))));
+    }
+};
+
+std::string takeFluxLabel(Labels &labels, const std::string &name, const std::string &fallback)
+{
+    const auto label = labels.extract(name);
+    return label ? label.mapped() : fallback;
+}
+
+FluxTable fluxTableOf(const FluxHeader &header, const Row &row)
+{
+    FluxTable table;
+    Labels labels;
+    std::vector<std::size_t> keys;
+    for (std::size_t i = 0; i < header.names.size(); ++i) {
+        if (!header.isData(i) || (header.isGroup(i) && header.isBound(i)))
+            continue;
+        (header.isGroup(i) ? keys : table.columns).push_back(i);
+        if (header.isGroup(i) && !header.valueAt(row, i).empty())
+            labels.emplace(header.names[i], header.valueAt(row, i));
+    }
+    table.frame.name = takeFluxLabel(labels, "_measurement", {});
+    if (table.columns.empty()) { // after keep() of the group key alone
+        table.columns = keys;
+        labels.clear();
+    }
+    // Panels and rules take the first time as that of the row.
+    std::ranges::stable_sort(table.columns, {}, [&](std::size_t i) { return header.names[i] == "_time" ? 0 : header.typeAt(i) == FieldType::Time ? 1 : 2; });
+    table.addFields(header);
+    std::vector<Field> &fields = table.frame.fields;
+    if (fields.size() == 2 && fields[0].name == "_time" && fields[1].name == "_value") {
+        fields[0].name = "Time";
+        fields[1].name = takeFluxLabel(labels, "_field", "Value");
+    }
+    for (Field &field : fields) {
+        if (field.type() != FieldType::Time)
+            field.labels = labels;
+    }
+    return table;
+}
+
+/// As release 2 read it: the labels of alerts follow from that.
+FluxTable legacyFluxTableOf(const FluxHeader &header, const Row &row)
+{
+    const bool isSeries = header.has("_time") && header.has("_value");
+    FluxTable table;
+    Labels labels;
+    for (std::size_t i = 0; i < header.names.size(); ++i) {
+        const std::string &name = header.names[i];
+        if (name.empty() || name == "result" || name == "table" || header.isBound(i))
+            continue;
+        table.columns.push_back(i);
+        if (header.isGroup(i) && !name.starts_with('_'))
+            labels.emplace(name, header.valueAt(row, i));
+    }
+    if (isSeries)
+        table.columns = {header.indexOf("_time"), header.indexOf("_value")};
+    table.addFields(header);
+    if (isSeries)
+        table.frame.fields.back().labels = std::move(labels);
+    return table;
 }
 
 /// Reads tables one after the other. Annotations hold until the next ones.
-class Reader
+class FluxReader
 {
 public:
-    Reader(std::string_view text, const InfluxTarget &target) : m_text(text), m_target(target) {}
+    using TableOf = FluxTable (*)(const FluxHeader &, const Row &);
+    FluxReader(std::string_view text, const InfluxTarget &target, TableOf tableOf) : m_text(text), m_target(target), m_tableOf(tableOf) {}
 
     Result<Frames> read()
     {
@@ -69,12 +170,11 @@ public:
             } else if (row.front().starts_with('#')) {
                 annotate(row);
                 needsHeader = true;
-            } else if (needsHeader) {
-                m_names = std::move(row);
-                m_table.clear();
-                needsHeader = false;
-                if (const auto error = indexOf("error"); error < m_names.size() && m_text.find_first_not_of("\r\n") != std::string_view::npos)
-                    return fail(ErrorCode::InvalidInput, fromUtf8(cell(takeCsvRow(m_text), error)), u"query.upstream"_s);
+            } else if (std::exchange(needsHeader, false)) {
+                m_header.names = std::move(row);
+                m_tableId.clear();
+            } else if (m_header.isFailure()) {
+                return fail(ErrorCode::InvalidInput, fromUtf8(FluxHeader::cell(row, m_header.indexOf("error"))), u"query.upstream"_s);
             } else {
                 add(row);
             }
@@ -88,87 +188,54 @@ private:
     void annotate(const Row &row)
     {
         if (row.front() == "#datatype")
-            m_types = row;
+            m_header.types = row;
         else if (row.front() == "#group")
-            m_groups = row;
+            m_header.groups = row;
         else if (row.front() == "#default")
-            m_defaults = row;
-    }
-
-    [[nodiscard]] std::size_t indexOf(std::string_view name) const
-    {
-        return static_cast<std::size_t>(std::find(m_names.begin(), m_names.end(), name) - m_names.begin());
-    }
-    static const std::string &cell(const Row &row, std::size_t index)
-    {
-        static const std::string none;
-        return index < row.size() ? row[index] : none;
-    }
-    [[nodiscard]] const std::string &valueAt(const Row &row, std::size_t index) const
-    {
-        return cell(row, index).empty() ? cell(m_defaults, index) : cell(row, index);
+            m_header.defaults = row;
     }
 
     void add(const Row &row)
     {
-        const std::string table = cell(row, indexOf("result")) + '/' + cell(row, indexOf("table"));
-        if (table != m_table || m_frames.empty()) {
-            m_table = table;
-            begin(row);
+        const std::string id = FluxHeader::cell(row, m_header.indexOf("result")) + '/' + FluxHeader::cell(row, m_header.indexOf("table"));
+        if (id != m_tableId) {
+            m_tableId = id;
+            FluxTable table = m_tableOf(m_header, row);
+            table.frame.refId = m_target.refId;
+            table.frame.meta.executedQueryString = m_target.text;
+            m_frames.push_back(std::move(table.frame));
+            m_columns = std::move(table.columns);
         }
         for (std::size_t i = 0; i < m_columns.size(); ++i)
-            append(m_frames.back().fields[i].values, valueAt(row, m_columns[i]));
-    }
-
-    void begin(const Row &row)
-    {
-        Frame frame{.name = {}, .refId = m_target.refId, .meta = {}, .fields = {}};
-        frame.meta.executedQueryString = m_target.text;
-        m_columns.clear();
-        const std::size_t time = indexOf("_time"), value = indexOf("_value");
-        const bool isSeries = time < m_names.size() && value < m_names.size();
-        if (isSeries)
-            m_columns = {time, value};
-        for (std::size_t i = 0; i < m_names.size() && !isSeries; ++i) {
-            if (!isBookkeeping(m_names[i]) && m_names[i] != "_start" && m_names[i] != "_stop")
-                m_columns.push_back(i);
-        }
-        for (const std::size_t column : m_columns)
-            frame.fields.push_back({.name = m_names[column], .labels = {}, .values = Column(typeOf(cell(m_types, column))), .config = {}});
-        if (isSeries)
-            nameSeries(frame, row);
-        m_frames.push_back(std::move(frame));
-    }
-
-    void nameSeries(Frame &frame, const Row &row) const
-    {
-        frame.fields[0].name = "Time";
-        frame.fields[1].labels.emplace();
-        for (std::size_t i = 0; i < m_names.size(); ++i) {
-            const bool isGroup = cell(m_groups, i) == "true";
-            if (m_names[i] == "_measurement")
-                frame.name = valueAt(row, i);
-            else if (m_names[i] == "_field" && !valueAt(row, i).empty())
-                frame.fields[1].name = valueAt(row, i);
-            else if (isGroup && !m_names[i].starts_with('_') && !isBookkeeping(m_names[i]))
-                frame.fields[1].labels->emplace(m_names[i], valueAt(row, i));
-        }
+            append(m_frames.back().fields[i].values, m_header.valueAt(row, m_columns[i]));
     }
 
     std::string_view m_text;
     const InfluxTarget &m_target;
-    Row m_names, m_types, m_groups, m_defaults;
-    std::string m_table;
+    TableOf m_tableOf;
+    FluxHeader m_header;
+    std::string m_tableId;
     std::vector<std::size_t> m_columns;
     Frames m_frames;
 };
+
+/// A legacy rule whose series had equal labels never worked, so it gets the current ones.
+Result<Frames> fluxFrames(std::string_view text, const InfluxTarget &target)
+{
+    if (target.isOfLegacyRule) {
+        auto frames = FluxReader(text, target, legacyFluxTableOf).read();
+        if (!frames || !hasSeriesWithEqualLabels(*frames))
+            return frames;
+    }
+    return FluxReader(text, target, fluxTableOf).read();
+}
 
 } // namespace
 
 Result<Frames> parseFluxAnswer(const std::string &body, int status, const InfluxTarget &target)
 {
     if (status < 300)
-        return Reader(repairedUtf8(body), target).read();
+        return fluxFrames(repairedUtf8(body), target);
     const auto document = JsonDocument::parse(body);
     const std::string_view words = document ? document->root()["message"].string(document->root()["error"].string()) : std::string_view{};
     if (status == 401 || status == 403)

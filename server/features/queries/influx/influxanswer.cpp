@@ -1,7 +1,9 @@
 #include "features/queries/influx/influxanswer.h"
 
+#include "base/asciitext.h"
 #include "base/utf8.h"
 #include "features/queries/answerlimits.h"
+#include "features/queries/framevalues.h"
 
 #include <charconv>
 #include <cmath>
@@ -35,7 +37,8 @@ InfluxSeries readSeries(const JsonValue &json)
     return series;
 }
 
-FieldType typeOf(const std::vector<std::vector<JsonValue>> &rows, std::size_t column, const std::string &name)
+/// nullopt while all its cells are null.
+std::optional<FieldType> influxColumnType(const std::vector<std::vector<JsonValue>> &rows, std::size_t column, const std::string &name)
 {
     if (name == "time")
         return FieldType::Time;
@@ -44,7 +47,7 @@ FieldType typeOf(const std::vector<std::vector<JsonValue>> &rows, std::size_t co
             continue;
         return row[column].isNumber() ? FieldType::Number : row[column].isBool() ? FieldType::Boolean : FieldType::String;
     }
-    return FieldType::Number;
+    return std::nullopt;
 }
 
 void append(Column &column, const JsonValue &value)
@@ -74,7 +77,7 @@ std::vector<std::vector<JsonValue>> cellsOf(const InfluxSeries &series)
 
 Column columnOf(const std::vector<std::vector<JsonValue>> &rows, std::size_t index, const std::string &name)
 {
-    Column column(typeOf(rows, index, name));
+    Column column(influxColumnType(rows, index, name).value_or(FieldType::Number));
     column.reserve(rows.size());
     for (const auto &row : rows)
         append(column, index < row.size() ? row[index] : JsonValue());
@@ -83,63 +86,68 @@ Column columnOf(const std::vector<std::vector<JsonValue>> &rows, std::size_t ind
 
 std::string defaultName(const InfluxSeries &series, const std::string &column)
 {
-    std::string name = series.name;
-    if (column != "value")
-        name += (name.empty() ? "" : ".") + column;
     std::string tags;
     for (const auto &[tag, value] : series.tags)
         tags += (tags.empty() ? "" : ", ") + tag + ": " + value;
-    return tags.empty() ? name : name + " {" + tags + '}';
+    return series.name + '.' + column + (tags.empty() ? tags : " { " + tags + " }");
 }
 
 /// The n-th part of a measurement such as `servers.web.cpu`.
-std::string segment(const std::string &name, const std::string &index)
+std::optional<std::string> segment(const std::string &name, std::string_view index)
 {
-    std::size_t wanted = 0;
+    std::size_t wanted = SIZE_MAX, begin = 0;
     std::from_chars(index.data(), index.data() + index.size(), wanted);
-    std::size_t begin = 0;
-    for (; wanted > 0 && begin != std::string::npos; --wanted)
-        begin = name.find('.', begin) == std::string::npos ? std::string::npos : name.find('.', begin) + 1;
-    return begin == std::string::npos ? std::string() : name.substr(begin, name.find('.', begin) - begin);
+    for (; wanted > 0; --wanted) {
+        begin = name.find('.', begin) + 1;
+        if (begin == 0)
+            return std::nullopt;
+    }
+    return name.substr(begin, name.find('.', begin) - begin);
 }
 
-std::optional<std::string> aliasValue(const std::string &pattern, const InfluxSeries &series, const std::string &column)
+std::optional<std::string> aliasValue(std::string_view pattern, const InfluxSeries &series, const std::string &column)
 {
     if (pattern == "m" || pattern == "measurement")
         return series.name;
     if (pattern == "col")
         return column;
     if (pattern.starts_with("tag_")) {
-        const auto tag = series.tags.find(pattern.substr(4));
-        return tag == series.tags.end() ? std::string() : tag->second;
+        const auto tag = series.tags.find(std::string(pattern.substr(4)));
+        return tag == series.tags.end() ? std::nullopt : std::optional(tag->second);
     }
     if (!pattern.empty() && pattern.find_first_not_of("0123456789") == std::string::npos)
         return segment(series.name, pattern);
     return std::nullopt;
 }
 
-/// Replaces `$tag_host`, `[[tag_host]]`, `$m`, `$measurement`, `$col` and `$0`.
-std::string aliasOf(const std::string &alias, const InfluxSeries &series, const std::string &column)
+/// The value of the pattern that @p text begins with, which is then removed. Tags may have `-` and `@` in their names.
+std::optional<std::string> takeAliasPattern(std::string_view &text, const InfluxSeries &series, const std::string &column)
+{
+    const auto take = [&](std::size_t begin, std::size_t length, std::size_t closing) {
+        auto value = aliasValue(text.substr(begin, length), series, column);
+        text.remove_prefix(value ? begin + length + closing : 0);
+        return value;
+    };
+    constexpr std::size_t longestPattern = 300;
+    if (text.starts_with("[[")) {
+        const std::size_t end = text.substr(0, longestPattern).find("]]");
+        return end == std::string_view::npos ? std::nullopt : take(2, end - 2, 2);
+    }
+    if (!text.starts_with('$'))
+        return std::nullopt;
+    const auto lengthOf = [rest = text.substr(1)](auto isPart) { return static_cast<std::size_t>(std::ranges::find_if_not(rest, isPart) - rest.begin()); };
+    const auto value = take(1, lengthOf([](char c) { return isWord(c) || c == '-' || c == '@'; }), 0);
+    return value ? value : take(1, lengthOf(isWord), 0);
+}
+
+/// Replaces `$tag_host`, `[[tag_host]]`, `$m`, `$measurement`, `$col` and `$0`. What the series does not have stays as it is.
+std::string aliasOf(std::string_view alias, const InfluxSeries &series, const std::string &column)
 {
     std::string text;
-    for (std::size_t at = 0; at < alias.size();) {
-        std::size_t begin = at + 1, end = begin;
-        const bool isBracketed = alias.compare(at, 2, "[[") == 0;
-        if (isBracketed) {
-            begin = at + 2;
-            end = alias.find("]]", begin);
-        } else if (alias[at] == '$') {
-            while (end < alias.size() && (std::isalnum(static_cast<unsigned char>(alias[end])) || alias[end] == '_'))
-                ++end;
-        }
-        const bool isPattern = (isBracketed || alias[at] == '$') && end != std::string::npos && end > begin;
-        const auto value = isPattern ? aliasValue(alias.substr(begin, end - begin), series, column) : std::nullopt;
-        if (value) {
-            text += *value;
-            at = end + (isBracketed ? 2 : 0);
-        } else {
-            text += alias[at++];
-        }
+    while (!alias.empty()) {
+        const auto value = takeAliasPattern(alias, series, column);
+        text += value ? std::string_view(*value) : alias.substr(0, 1);
+        alias.remove_prefix(value ? 0 : 1);
     }
     return text;
 }
@@ -175,36 +183,89 @@ void appendSeriesFrames(Frames &frames, const InfluxSeries &series, const Influx
     }
 }
 
-/// All series as one table: time, tags, columns.
-Frame tableFrame(const std::vector<InfluxSeries> &all, const InfluxTarget &target)
+/// A column of the table of all series.
+struct InfluxTableColumn
 {
-    Frame frame = emptyFrame({}, target);
-    frame.meta.preferredVisualisationType = "table";
-    if (all.empty())
-        return frame;
-    const InfluxSeries &model = all.front();
-    for (const auto &[tag, value] : model.tags)
-        frame.fields.push_back(plainField(tag, Column(FieldType::String)));
-    const std::size_t tags = frame.fields.size();
-    const auto modelRows = cellsOf(model);
-    for (std::size_t index = 0; index < model.columns.size(); ++index) {
-        const bool isTime = model.columns[index] == "time";
-        frame.fields.push_back(plainField(isTime ? "Time" : model.columns[index], Column(typeOf(modelRows, index, model.columns[index]))));
-    }
+    std::string name;
+    bool isTag = false;
+    std::optional<FieldType> type{}; // a string if the series differ
+};
+
+/// Time, tags, columns. Series of several measurements or statements need not have the same ones.
+std::vector<InfluxTableColumn> influxTableColumns(const std::vector<InfluxSeries> &all)
+{
+    std::vector<InfluxTableColumn> columns;
+    std::map<std::pair<std::string, bool>, std::size_t> places;
+    const auto add = [&](const std::string &name, bool isTag, std::optional<FieldType> type) {
+        const auto [place, isNew] = places.try_emplace({name, isTag}, columns.size());
+        InfluxTableColumn &column = isNew ? columns.emplace_back(InfluxTableColumn{name, isTag}) : columns[place->second];
+        if (type)
+            column.type = column.type.value_or(*type) == *type ? *type : FieldType::String;
+    };
     for (const InfluxSeries &series : all) {
-        for (const auto &row : cellsOf(series)) {
-            for (std::size_t tag = 0; tag < tags; ++tag) {
-                const auto found = series.tags.find(frame.fields[tag].name);
-                frame.fields[tag].values.append(found == series.tags.end() ? std::string() : found->second);
-            }
-            for (std::size_t index = 0; index + tags < frame.fields.size(); ++index)
-                append(frame.fields[index + tags].values, index < row.size() ? row[index] : JsonValue());
+        for (const auto &[tag, value] : series.tags)
+            add(tag, true, FieldType::String);
+        const auto rows = cellsOf(series);
+        for (std::size_t index = 0; index < series.columns.size(); ++index)
+            add(series.columns[index], false, influxColumnType(rows, index, series.columns[index]));
+    }
+    std::ranges::stable_sort(columns, {}, [](const InfluxTableColumn &each) { return each.type == FieldType::Time ? 0 : each.isTag ? 1 : 2; });
+    return columns;
+}
+
+void appendToInfluxTable(Frame &table, const std::vector<InfluxTableColumn> &columns, const InfluxSeries &series)
+{
+    const auto rows = cellsOf(series);
+    for (std::size_t place = 0; place < columns.size(); ++place) {
+        Column &values = table.fields[place].values;
+        const auto tag = series.tags.find(columns[place].name);
+        const auto index = static_cast<std::size_t>(std::ranges::find(series.columns, columns[place].name) - series.columns.begin());
+        for (const auto &row : rows) {
+            if (columns[place].isTag)
+                values.append(tag == series.tags.end() ? std::string() : tag->second);
+            else
+                append(values, index < series.columns.size() && index < row.size() ? row[index] : JsonValue());
         }
     }
-    const auto time = std::find_if(frame.fields.begin(), frame.fields.end(), [](const Field &field) { return field.name == "Time"; });
-    if (time != frame.fields.end())
-        std::rotate(frame.fields.begin(), time, time + 1);
-    return frame;
+}
+
+Result<Frames> influxTable(const std::vector<InfluxSeries> &all, const InfluxTarget &target)
+{
+    constexpr std::size_t mostCells = 20'000'000; // series with columns of their own multiply
+    const std::vector<InfluxTableColumn> columns = influxTableColumns(all);
+    std::size_t rows = 0;
+    for (const InfluxSeries &series : all)
+        rows += std::max<std::size_t>(1, series.rows.size());
+    if (rows * columns.size() > mostCells)
+        return fail(ErrorCode::TooLarge, u"The table would have more than 20,000,000 cells: select fewer series or columns"_s);
+    Frame table = emptyFrame({}, target);
+    table.meta.preferredVisualisationType = "table";
+    for (const InfluxTableColumn &column : columns)
+        table.fields.push_back(plainField(column.type == FieldType::Time ? "Time" : column.name, Column(column.type.value_or(FieldType::Number))));
+    for (const InfluxSeries &series : all)
+        appendToInfluxTable(table, columns, series);
+    return Frames{std::move(table)};
+}
+
+Result<Frames> influxSeriesFrames(const std::vector<InfluxSeries> &all, const InfluxTarget &target)
+{
+    if (target.isTable && !all.empty())
+        return influxTable(all, target);
+    Frames frames;
+    for (const InfluxSeries &series : all)
+        appendSeriesFrames(frames, series, target);
+    return frames;
+}
+
+/// The first column of strings, else the first that is not a time. SHOW TAG VALUES has the tag's name before them.
+const Field *influxOptionField(const Frame &frame)
+{
+    if (frame.fields.size() == 2 && frame.fields[0].name == "key" && frame.fields[1].name == "value")
+        return &frame.fields[1];
+    auto found = std::ranges::find(frame.fields, FieldType::String, &Field::type);
+    if (found == frame.fields.end())
+        found = std::ranges::find_if(frame.fields, [](const Field &field) { return field.type() != FieldType::Time; });
+    return found == frame.fields.end() ? nullptr : &*found;
 }
 
 tl::unexpected<Error> refusal(std::string_view words, int status)
@@ -232,21 +293,24 @@ Result<Frames> parseInfluxAnswer(const std::string &body, int status, const Infl
     if (status >= 300 || !root["results"].isArray())
         return noAnswer(status);
     std::vector<InfluxSeries> all;
+    bool isPartial = false;
     for (const JsonValue &result : root["results"].elements()) {
         if (result["error"].isString())
             return refusal(result["error"].string(), 400);
         if (all.size() + result["series"].size() > target.mostSeries)
             return tooManySeries(target.mostSeries);
-        for (const JsonValue &series : result["series"].elements())
+        isPartial = isPartial || result["partial"].boolean();
+        for (const JsonValue &series : result["series"].elements()) {
             all.push_back(readSeries(series));
+            isPartial = isPartial || series["partial"].boolean();
+        }
     }
-    Frames frames;
-    if (target.isTable && !all.empty()) {
-        frames.push_back(tableFrame(all, target));
-        return frames;
-    }
-    for (const InfluxSeries &series : all)
-        appendSeriesFrames(frames, series, target);
+    constexpr std::string_view cut = "InfluxDB returned only a part of the result, because of its max-row-limit.";
+    if (isPartial && target.mostSeries != SIZE_MAX && !target.isOfLegacyRule)
+        return fail(ErrorCode::TooLarge, fromUtf8(cut));
+    auto frames = influxSeriesFrames(all, target);
+    if (frames && isPartial)
+        addWarning(*frames, std::string(cut));
     return frames;
 }
 
@@ -254,27 +318,11 @@ std::vector<std::string> influxValues(const Frames &frames)
 {
     std::vector<std::string> values;
     std::set<std::string> known;
-    const auto isNamed = [](const Frame &frame, std::string_view name) {
-        return std::any_of(frame.fields.begin(), frame.fields.end(), [&](const Field &field) { return field.name == name; });
-    };
     for (const Frame &frame : frames) {
-        const bool isKeyValue = isNamed(frame, "key") && isNamed(frame, "value");
-        const bool hasValue = isNamed(frame, "_value");
-        for (const Field &field : frame.fields) {
-            const bool isWanted = isKeyValue ? field.name == "value" : hasValue ? field.name == "_value" : field.type() != FieldType::Time;
-            for (std::size_t row = 0; isWanted && row < field.values.size(); ++row) {
-                if (field.values.isNull(row))
-                    continue;
-                std::string text;
-                if (field.type() == FieldType::String) {
-                    text = field.values.strings()[row];
-                } else {
-                    JsonWriter writer(text);
-                    writer.value(field.values.asNumber(row).value_or(0));
-                }
-                if (known.insert(text).second)
-                    values.push_back(std::move(text));
-            }
+        const Field *field = influxOptionField(frame);
+        for (std::size_t row = 0; field && row < frame.rows(); ++row) {
+            if (!field->values.isNull(row) && known.insert(optionTextAt(field->values, row)).second)
+                values.push_back(optionTextAt(field->values, row));
         }
     }
     return values;

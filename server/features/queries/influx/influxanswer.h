@@ -8,11 +8,11 @@ namespace mdash {
 /// Fails with InvalidInput that carries InfluxDB's words, with BadGateway for what is no answer.
 [[nodiscard]] Result<Frames> parseInfluxAnswer(const std::string &body, int status, const InfluxTarget &target);
 
-/// Frames out of annotated CSV that `/api/v2/query` answers: one for each table; with _time and _value a series named by
-/// _measurement and _field, labelled by the tags of its group.
+/// Frames out of annotated CSV that `/api/v2/query` answers: one for each table, named by _measurement. The columns of the
+/// group key are labels, the others are fields. With only _time and _value it is a series named by _field.
 [[nodiscard]] Result<Frames> parseFluxAnswer(const std::string &body, int status, const InfluxTarget &target);
 
-/// What a variable's query found, each once.
+/// The options of a variable, each once: one column of each frame.
 [[nodiscard]] std::vector<std::string> influxValues(const Frames &frames);
 
 } // namespace mdash

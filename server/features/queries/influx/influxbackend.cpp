@@ -1,8 +1,10 @@
 #include "features/queries/influx/influxbackend.h"
 
 #include "features/queries/answeredqueries.h"
+#include "features/queries/answerlimits.h"
 #include "features/queries/datasourcehttp.h"
 #include "features/queries/influx/influxanswer.h"
+#include "features/queries/influx/influxbuilder.h"
 #include "features/queries/prometheus/promvariable.h"
 #include "features/queries/querymodel.h"
 
@@ -11,18 +13,11 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-std::string secretText(const DataSourceSettings &source, const char *name)
-{
-    return secretOf(source, name).reveal().toStdString();
-}
-
 Result<EgressRequest> influxQlRequest(const DataSourceSettings &source, const InfluxOptions &options, const InfluxTarget &target)
 {
     FormText where, what;
     if (!options.database.empty())
         where.add("db", options.database);
-    if (!source.user.empty() && !source.basicAuth)
-        where.add("u", source.user).add("p", secretText(source, "password"));
     where.add("epoch", "ms");
     what.add("q", target.text);
     if (!options.usesPost)
@@ -47,7 +42,7 @@ Result<EgressRequest> fluxRequest(const DataSourceSettings &source, const Influx
     request->method = "POST";
     request->headers.emplace_back("Content-Type", "application/json");
     request->headers.emplace_back("Accept", "text/csv");
-    if (const std::string token = secretText(source, "token"); !token.empty())
+    if (const std::string token = secretOf(source, "token").reveal().toStdString(); !token.empty())
         request->headers.emplace_back("Authorization", "Token " + token);
     JsonWriter json(request->body);
     json.beginObject().member("query", target.text).member("type", "flux");
@@ -55,38 +50,62 @@ Result<EgressRequest> fluxRequest(const DataSourceSettings &source, const Influx
     return request;
 }
 
-Result<SentQuery> toSent(const DataSourceSettings &source, const InfluxOptions &options, const InfluxTarget &target)
+Result<Frames> influxFrames(const EgressResponse &response, const InfluxTarget &target)
 {
-    auto request = target.isFlux ? fluxRequest(source, options, target) : influxQlRequest(source, options, target);
-    if (!request)
-        return tl::unexpected(request.error());
-    return SentQuery{target.refId, std::move(*request), [target](EgressResponse response) {
-                         return target.isFlux ? parseFluxAnswer(response.body, response.status, target)
-                                              : parseInfluxAnswer(response.body, response.status, target);
-                     }};
+    auto frames = (target.isFlux ? parseFluxAnswer : parseInfluxAnswer)(response.body, response.status, target);
+    if (frames && target.lacksFilters)
+        addWarning(*frames, "The filters are only applied to InfluxQL queries that have a WHERE clause.");
+    return frames;
+}
+
+Result<SentQuery> influxQuery(const DataSourceSettings &source, const InfluxOptions &options, const DataQuery &query)
+{
+    return readInfluxTarget(query, options).and_then([&](const InfluxTarget &target) {
+        return (target.isFlux ? fluxRequest : influxQlRequest)(source, options, target).map([&](EgressRequest request) {
+            return SentQuery{target.refId, std::move(request), [target](const EgressResponse &response) { return influxFrames(response, target); }};
+        });
+    });
+}
+
+Result<SentQuery> rawInfluxQuery(const DataSourceSettings &source, const InfluxOptions &options, const std::string &text, TimeRange range)
+{
+    DataQuery query;
+    query.range = range;
+    JsonWriter(query.model).beginObject().member("query", text).member("rawQuery", true).endObject();
+    return influxQuery(source, options, query);
+}
+
+/// Ad-hoc filters request their keys and values in Prometheus' form.
+std::string influxVariableText(std::string_view query)
+{
+    std::string text = variableQueryText(query);
+    if (!text.starts_with("label_"))
+        return text;
+    const auto asked = parsePromVariable(text);
+    if (!asked)
+        return text;
+    return asked->label.empty() ? "SHOW TAG KEYS" : "SHOW TAG VALUES WITH KEY = " + influxName(asked->label);
 }
 
 } // namespace
 
 QFuture<QueryResults> InfluxBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
 {
-    const InfluxOptions options = readInfluxOptions(source);
+    const auto options = readInfluxOptions(source);
     return sendAll(m_egress, m_executor, queries, [&](const DataQuery &query) {
-        return readInfluxTarget(query, options).and_then([&](const InfluxTarget &target) { return toSent(source, options, target); });
+        return options.and_then([&](const InfluxOptions &known) { return influxQuery(source, known, query); });
     });
 }
 
 QFuture<Result<std::string>> InfluxBackend::checkHealth(const DataSourceSettings &source)
 {
-    const InfluxOptions options = readInfluxOptions(source);
-    InfluxTarget target;
-    target.isFlux = options.usesFlux;
-    target.text = options.usesFlux ? "buckets()" : "SHOW MEASUREMENTS";
-    const std::string thing = options.usesFlux ? "buckets" : "measurements";
-    const auto sent = toSent(source, options, target);
+    const auto options = readInfluxOptions(source);
+    const auto sent = options.and_then(
+        [&](const InfluxOptions &known) { return rawInfluxQuery(source, known, known.usesFlux ? "buckets()" : "SHOW MEASUREMENTS", {}); });
     if (!sent)
         return readyFuture(Result<std::string>(tl::unexpected(sent.error())));
-    return ask<std::string>(sent->request, [thing, read = sent->read](EgressResponse response) {
+    const std::string thing = options->usesFlux ? "buckets" : "measurements";
+    return ask<std::string>(hurried(sent->request), [thing, read = sent->read](EgressResponse response) {
         return read(std::move(response)).map([&](const Frames &frames) {
             return "datasource is working. " + std::to_string(influxValues(frames).size()) + ' ' + thing + " found";
         });
@@ -95,13 +114,8 @@ QFuture<Result<std::string>> InfluxBackend::checkHealth(const DataSourceSettings
 
 QFuture<Result<std::vector<std::string>>> InfluxBackend::variableValues(const DataSourceSettings &source, std::string query, TimeRange range)
 {
-    const InfluxOptions options = readInfluxOptions(source);
-    DataQuery asked;
-    asked.range = range;
-    JsonWriter json(asked.model);
-    json.beginObject().member("query", variableQueryText(query)).member("rawQuery", true).endObject();
-    const auto target = readInfluxTarget(asked, options);
-    const auto sent = target ? toSent(source, options, *target) : Result<SentQuery>(tl::unexpected(target.error()));
+    const auto sent = readInfluxOptions(source).and_then(
+        [&](const InfluxOptions &options) { return rawInfluxQuery(source, options, influxVariableText(query), range); });
     if (!sent)
         return readyFuture(Result<std::vector<std::string>>(tl::unexpected(sent.error())));
     return ask<std::vector<std::string>>(sent->request, [read = sent->read](EgressResponse response) {

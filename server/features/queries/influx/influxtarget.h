@@ -12,7 +12,8 @@ struct InfluxOptions
     std::string database;
     std::string organization, defaultBucket;
 };
-[[nodiscard]] InfluxOptions readInfluxOptions(const DataSourceSettings &source);
+/// Fails with NotImplemented for a query language other than InfluxQL and Flux.
+[[nodiscard]] Result<InfluxOptions> readInfluxOptions(const DataSourceSettings &source);
 
 /// An InfluxDB query ready to send.
 struct InfluxTarget
@@ -23,14 +24,13 @@ struct InfluxTarget
     bool isTable = false;
     std::string alias;
     std::size_t mostSeries = SIZE_MAX;
+    bool isOfLegacyRule = false;
+    bool lacksFilters = false; // the dashboard has ad-hoc filters, and the query has no place for them
 };
-/// From raw text or from the parts of the query builder. Fails with InvalidInput if there is neither.
+/// From raw text or from the parts of the query builder. Fails with InvalidInput if there is neither, or a part cannot be read.
 [[nodiscard]] Result<InfluxTarget> readInfluxTarget(const DataQuery &query, const InfluxOptions &options);
 
 [[nodiscard]] bool isFluxText(std::string_view text);
-
-/// The InfluxQL text of a query builder's model, its macros not yet replaced.
-[[nodiscard]] std::string buildInfluxQuery(const JsonValue &model);
 
 /// Replaces `$timeFilter`, `$interval`, `$__interval` and `$__interval_ms` of InfluxQL.
 [[nodiscard]] std::string replaceInfluxMacros(std::string_view text, const TimeRange &range, Millis interval);

@@ -1,79 +1,69 @@
 #include "features/queries/loki/lokibackend.h"
 
-#include "base/duration.h"
-#include "base/queryinterval.h"
-#include "base/utf8.h"
+#include "api/bodyreader.h"
 #include "features/queries/answeredqueries.h"
+#include "features/queries/answerlimits.h"
 #include "features/queries/datasourcehttp.h"
 #include "features/queries/loki/lokianswer.h"
+#include "features/queries/loki/lokitarget.h"
 #include "features/queries/prometheus/promframes.h"
 #include "features/queries/prometheus/promvariable.h"
+#include "features/queries/querymodel.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-constexpr qint64 mostLines = 5'000; // Loki's own limit
-
 std::string nanoseconds(TimePoint time)
 {
     return std::to_string(time.time_since_epoch().count()) + "000000";
 }
 
-Millis stepOf(const DataQuery &query, const JsonValue &model)
+Result<Frames> lokiFrames(EgressResponse response, const LokiTarget &target, const PromTarget &series)
 {
-    const qint64 resolution = std::clamp<qint64>(model["resolution"].integer(1), 1, 100);
-    return std::max(parseMinInterval(model["step"].string()).value_or(query.interval * resolution), safeInterval(query.range));
+    auto answer = parseLokiAnswer(std::move(response.body), response.status, series.mostSeries);
+    if (!answer)
+        return tl::unexpected(answer.error());
+    if (!answer->isLines)
+        return promFrames(std::move(answer->numbers), series);
+    Frames frames{lokiLinesFrame(*answer, series.refId, series.executed, target.isForward)};
+    if (target.lines > LokiTarget::mostLines && std::ssize(answer->lines) >= LokiTarget::mostLines)
+        addWarning(frames, "Only the first 5,000 lines are shown.");
+    return frames;
 }
 
-/// Model and macros of one query; the request to ask it.
-Result<SentQuery> readQuery(const DataSourceSettings &source, const DataQuery &query)
+Result<SentQuery> lokiQuery(const DataSourceSettings &source, const DataQuery &query, const LokiTarget &target)
 {
-    const auto document = JsonDocument::parse(query.model);
-    if (!document)
-        return tl::unexpected(document.error());
-    const JsonValue model = document->root();
-    const std::string_view expr = model["expr"].string();
-    if (expr.find_first_not_of(" \t\r\n") == std::string_view::npos)
-        return fail(ErrorCode::InvalidInput, u"Query %1: expr is empty: expected a LogQL expression"_s.arg(fromUtf8(query.refId)));
-    PromTarget target;
-    target.refId = query.refId;
-    target.mostSeries = query.mostSeries;
-    target.step = stepOf(query, model);
-    target.legendFormat = model["legendFormat"].string();
-    target.expr = replacePromMacros(expr, query.range, target.step, target.step);
-    target.executed = "Expr: " + target.expr;
-    const bool isInstant = query.queryType == "instant" || model["queryType"].string() == "instant" || model["instant"].boolean();
-    const bool isForward = model["direction"].string() == "forward";
+    PromTarget series;
+    series.refId = query.refId;
+    series.mostSeries = query.mostSeries;
+    series.step = target.step;
+    series.legendFormat = target.legendFormat;
+    series.expr = target.expr;
+    series.executed = "Expr: " + target.expr;
     FormText form;
-    form.add("query", target.expr).add("direction", isForward ? "forward" : "backward");
-    form.add("limit", std::to_string(std::clamp<qint64>(model["maxLines"].integer(1'000), 1, mostLines)));
-    if (isInstant)
+    form.add("query", target.expr).add("direction", target.isForward ? "forward" : "backward");
+    form.add("limit", std::to_string(std::min(target.lines, LokiTarget::mostLines)));
+    if (target.isInstant)
         form.add("time", nanoseconds(query.range.to));
     else
         form.add("start", nanoseconds(query.range.from)).add("end", nanoseconds(query.range.to)).add("step", promSeconds(target.step.count()));
-    auto request = requestTo(source, isInstant ? "loki/api/v1/query" : "loki/api/v1/query_range", form.text());
-    if (!request)
-        return tl::unexpected(request.error());
-    return SentQuery{query.refId, std::move(*request), [target, isForward](EgressResponse response) -> Result<Frames> {
-                         auto answer = parseLokiAnswer(std::move(response.body), response.status, target.mostSeries);
-                         if (!answer)
-                             return tl::unexpected(answer.error());
-                         if (answer->isLines)
-                             return Frames{lokiLinesFrame(*answer, target.refId, target.executed, isForward)};
-                         return promFrames(std::move(answer->numbers), target);
-                     }};
+    return requestTo(source, target.isInstant ? "loki/api/v1/query" : "loki/api/v1/query_range", form.text()).map([&](EgressRequest request) {
+        return SentQuery{query.refId, std::move(request),
+                         [target, series](EgressResponse response) { return lokiFrames(std::move(response), target, series); }};
+    });
 }
 
 /// What a variable asks for: Prometheus' forms, or the object of the query editor.
 Result<PromVariable> readVariable(std::string_view query)
 {
-    const auto document = JsonDocument::parse(query);
-    if (document && document->root().isObject() && document->root()["type"].isNumber()) {
-        const JsonValue model = document->root();
-        if (model["type"].integer() == 0)
+    const JsonDocument document = jsonOrEmpty(query);
+    if (const JsonValue model = document.root(); const auto type = asNumber(model["type"])) {
+        if (*type == 0)
             return PromVariable{PromVariable::Kind::LabelNames, {}, {}};
+        if (*type != 1 || model["label"].string().empty())
+            return fail(ErrorCode::InvalidInput, u"The variable's query: expected type 0 (label names), or type 1 with a label"_s);
         return PromVariable{PromVariable::Kind::LabelValues, std::string(model["label"].string()), std::string(model["stream"].string())};
     }
     auto variable = parsePromVariable(variableQueryText(query));
@@ -86,7 +76,9 @@ Result<PromVariable> readVariable(std::string_view query)
 
 QFuture<QueryResults> LokiBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
 {
-    return sendAll(m_egress, m_executor, queries, [&source](const DataQuery &query) { return readQuery(source, query); });
+    return sendAll(m_egress, m_executor, queries, [&source](const DataQuery &query) {
+        return readLokiTarget(query, source).and_then([&](const LokiTarget &target) { return lokiQuery(source, query, target); });
+    });
 }
 
 QFuture<Result<std::string>> LokiBackend::checkHealth(const DataSourceSettings &source)

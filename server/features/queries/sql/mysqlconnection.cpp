@@ -34,6 +34,17 @@ bool isOfMySqlClient(unsigned error)
     return error >= CR_MIN_ERROR && error <= CR_MAX_ERROR;
 }
 
+/// The client library reports errno as a number, and after a refused connection it is still that of the pending connect().
+std::string mySqlConnectReason(unsigned error, std::string_view words)
+{
+    const auto hasErrno = [words](int number) { return words.ends_with(std::to_string(number) + ')') || words.ends_with(": " + std::to_string(number)); };
+    if (error == CR_SSL_CONNECTION_ERROR)
+        return "TLS: " + std::string(words);
+    if (hasErrno(ETIMEDOUT))
+        return "timeout";
+    return std::string(hasErrno(ECONNREFUSED) || hasErrno(EINPROGRESS) ? "connection refused, or no route to the host" : words);
+}
+
 class MySqlConnection final : public SqlConnection
 {
 public:
@@ -149,11 +160,11 @@ OpenedSqlConnection openMySqlConnection(const SqlSource &source, const std::stri
                             source.database.empty() ? nullptr : source.database.c_str(), static_cast<unsigned>(source.port), nullptr,
                             CLIENT_MULTI_RESULTS)) {
         const unsigned error = mysql_errno(session.get());
-        const bool isOfDatabase = !isOfMySqlClient(error) || error == CR_SSL_CONNECTION_ERROR;
-        return isOfDatabase ? sqlRefusedUs(source, mysql_error(session.get())) : sqlUnreachable(source, mysql_error(session.get()));
+        const char *words = mysql_error(session.get());
+        return isOfMySqlClient(error) ? sqlUnreachable(source, mySqlConnectReason(error, words)) : sqlRefusedUs(source, words);
     }
     if (encrypts && !mysql_get_ssl_cipher(session.get()))
-        return sqlRefusedUs(source, "the server offers no TLS");
+        return sqlUnreachable(source, "TLS: the server does not offer it");
     return std::make_unique<MySqlConnection>(std::move(session), source);
 }
 

@@ -1,6 +1,7 @@
 #include "features/queries/sql/sqlconnection.h"
 
 #include "features/queries/sql/memoryfile.h"
+#include "features/queries/sql/sqlstatements.h"
 #include "panels/variables/interpolateformats.h"
 
 #include <libpq-fe.h>
@@ -61,6 +62,7 @@ public:
     Result<void> run(const std::string &statement, SqlRows &rows) override
     {
         Result<void> outcome = std::exchange(m_isGuarded, false) ? Result<void>() : command(m_guards);
+        outcome = outcome.and_then([&] { return checkStaysReadOnly(statement); });
         if (!outcome)
             return outcome;
         // By the extended protocol, which takes one statement only.
@@ -90,6 +92,22 @@ public:
     [[nodiscard]] std::string stoppingStatement() const override { return {}; }
 
 private:
+    /// The rollback undoes what a statement writes after it has left read-only mode, but not what it does to sequences.
+    Result<void> checkStaysReadOnly(const std::string &statement)
+    {
+        constexpr int firstSafeVersion = 160'000;
+        const std::string words = m_allowsWrites || PQserverVersion(m_session.get()) >= firstSafeVersion ? std::string() : whatMayResetReadOnly(statement);
+        if (words.empty())
+            return {};
+        const PostgresAnswer writable(PQexec(m_session.get(), "SELECT 1 FROM pg_catalog.pg_sequence s, pg_catalog.pg_roles r"
+                                                              " WHERE pg_catalog.pg_has_role(session_user, r.oid, 'MEMBER')"
+                                                              " AND pg_catalog.has_sequence_privilege(r.oid, s.seqrelid, 'USAGE, UPDATE') LIMIT 1"),
+                                      PQclear);
+        if (PQresultStatus(writable.get()) == PGRES_TUPLES_OK && PQntuples(writable.get()) == 0)
+            return {};
+        return sqlReadOnlyRefusal(words);
+    }
+
     static void read(const PGresult *answer, bool isFirst, SqlRows &rows)
     {
         const int columns = PQnfields(answer);
@@ -161,8 +179,11 @@ OpenedSqlConnection openPostgresConnection(const SqlSource &source, const std::s
     if (const auto at = words.find(afterAddress); at != std::string_view::npos)
         words.remove_prefix(at + afterAddress.size());
     const auto says = [words](const char *word) { return words.find(word) != std::string_view::npos; };
-    const bool isOfDatabase = std::ranges::any_of(std::array{":  ", "password", "certificate", "private key", "support SSL"}, says);
-    return isOfDatabase ? sqlRefusedUs(source, words) : sqlUnreachable(source, words);
+    if (says(":  ") || says("password")) // the server's own message
+        return sqlRefusedUs(source, words);
+    if (std::ranges::any_of(std::array{"certificate", "private key", "SSL"}, says))
+        return sqlUnreachable(source, "TLS: " + std::string(words));
+    return sqlUnreachable(source, says("Connection refused") ? "connection refused" : says("timeout expired") ? "timeout" : words);
 }
 
 } // namespace mdash

@@ -3,6 +3,8 @@
 #include "base/utf8.h"
 #include "features/queries/answeredqueries.h"
 #include "features/queries/answerlimits.h"
+#include "features/queries/framevalues.h"
+#include "features/queries/modelreader.h"
 #include "features/queries/prometheus/promtarget.h"
 #include "features/queries/querymodel.h"
 #include "features/queries/sql/sqlframes.h"
@@ -67,11 +69,12 @@ QFuture<QueryResults> SqlBackend::query(const DataSourceSettings &source, std::v
     std::vector<QFuture<AnsweredQuery>> answers;
     for (const DataQuery &query : queries) {
         const JsonDocument model = jsonOrEmpty(query.model);
-        const std::string_view text = model.root()["rawSql"].string();
-        if (trimmed(text).empty())
+        ModelReader reader(query.refId);
+        const std::string text = reader.text("rawSql", model.root()["rawSql"]);
+        if (trimmed(text).empty() && reader.done())
             continue;
-        const bool isTable = model.root()["format"].string() == "table";
-        AskedSql asked = askSql(m_pool, database, text, query, false);
+        const bool isTable = reader.choice("format", model.root()["format"], {"time_series", "table"}) == "table";
+        AskedSql asked = askSql(m_pool, reader.done().and_then([&] { return database; }), text, query, false);
         answers.push_back(thenOn(m_executor, asked.table, [sql = std::move(asked.sql), query, isTable, begun](Result<Frame> table) {
             AnsweredQuery answer(query.refId, resultOfSql(std::move(table), sql, query, isTable));
             answer.second.took = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - begun);
@@ -102,7 +105,9 @@ QFuture<Result<std::vector<std::string>>> SqlBackend::variableValues(const DataS
     // Pickers search among all values themselves.
     const QString text = fromUtf8(model.string(model["rawSql"].string(model["query"].string()))).replace("$__searchFilter"_L1, "%"_L1);
     return thenOn(m_executor, askSql(m_pool, database, text.toStdString(), asked, true).table,
-                  [](const Result<Frame> &table) { return table.map(sqlVariableValues); });
+                  [document](const Result<Frame> &table) {
+                      return table.and_then([&](const Frame &rows) { return optionsInTable(rows, document.root()["meta"]); });
+                  });
 }
 
 } // namespace mdash

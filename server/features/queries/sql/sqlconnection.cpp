@@ -15,20 +15,28 @@ namespace {
 
 Q_LOGGING_CATEGORY(lcSqlSources, "mdash.datasources")
 
+/// Only the log says why.
+tl::unexpected<Error> sqlNotAllowed(const SqlSource &source, std::string_view reason)
+{
+    auto refusal = sqlUnreachable(source, reason);
+    refusal.value().reason.clear();
+    return refusal;
+}
+
 Result<std::vector<std::string>> allowedSqlAddresses(const SqlSource &source, const AddressPolicy &policy)
 {
     if (!policy.allowsTarget(source.host.find(':') == std::string::npos ? source.host : '[' + source.host + ']', source.port))
-        return sqlUnreachable(source, "host or port are not allowed");
+        return sqlNotAllowed(source, "host or port are not allowed");
     addrinfo hints{}, *found = nullptr;
     hints.ai_socktype = SOCK_STREAM;
     if (const int problem = getaddrinfo(source.host.c_str(), nullptr, &hints, &found))
-        return sqlUnreachable(source, gai_strerror(problem));
+        return sqlUnreachable(source, std::string("unknown host: ") + gai_strerror(problem));
     const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> owner(found, freeaddrinfo);
     std::vector<std::string> addresses;
     for (const addrinfo *each = found; each; each = each->ai_next) {
         const auto address = IpAddress::from(*each->ai_addr);
         if (!address || !policy.allowsAddress(*address, source.port))
-            return sqlUnreachable(source, "its address is not allowed");
+            return sqlNotAllowed(source, "its address is not allowed");
         std::array<char, NI_MAXHOST> text{};
         if (getnameinfo(each->ai_addr, each->ai_addrlen, text.data(), NI_MAXHOST, nullptr, 0, NI_NUMERICHOST) == 0)
             addresses.emplace_back(text.data());
@@ -58,7 +66,9 @@ tl::unexpected<Error> sqlUnreachable(const SqlSource &source, std::string_view r
 {
     qCInfo(lcSqlSources) << "a database could not be reached"
                          << "name" << source.name << "reason" << fromUtf8(reason).simplified();
-    return fail(ErrorCode::BadGateway, u"Data source \"%1\" could not be reached"_s.arg(source.name), u"egress.unreachable"_s);
+    auto failure = fail(ErrorCode::BadGateway, u"Data source \"%1\" could not be reached"_s.arg(source.name), u"egress.unreachable"_s);
+    failure.value().reason = fromUtf8(reason).simplified();
+    return failure;
 }
 
 tl::unexpected<Error> sqlRefusedUs(const SqlSource &source, std::string_view words)

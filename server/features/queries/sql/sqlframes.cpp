@@ -6,7 +6,6 @@
 #include "features/queries/querymodel.h"
 #include "features/queries/sql/sqlrows.h"
 #include "frames/numbertext.h"
-#include "panels/queries/namedvalue.h"
 
 #include <cmath>
 
@@ -207,22 +206,6 @@ Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &quer
     if (step > 0 && shared.empty())
         addWarning(frames, "Gaps are not filled, since that would make more than 2,000,000 points: choose a longer interval.");
     return frames;
-}
-
-std::vector<std::string> sqlVariableValues(const Frame &table)
-{
-    const auto texts = std::ranges::find(table.fields, "__text", &Field::name),
-               own = std::ranges::find(table.fields, "__value", &Field::name);
-    const bool isNamed = texts != table.fields.end() && own != table.fields.end();
-    std::vector<std::string> values;
-    for (const Field &field : table.fields) {
-        for (std::size_t row = 0; row < table.rows() && (!isNamed || &field == &*own); ++row) {
-            const Column &name = isNamed && !texts->values.isNull(row) ? texts->values : field.values;
-            if (!field.values.isNull(row))
-                values.push_back(NamedValue{name.strings()[row], field.values.strings()[row]}.written());
-        }
-    }
-    return values;
 }
 
 } // namespace mdash

@@ -12,7 +12,4 @@ namespace mdash {
 /// One wide frame; a frame for each series where that would be too large. Fails with InvalidInput without a column of times.
 [[nodiscard]] Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &query);
 
-/// The values of a variable in a @p table of texts: `__text` and `__value` as NamedValue, else all cells.
-[[nodiscard]] std::vector<std::string> sqlVariableValues(const Frame &table);
-
 } // namespace mdash

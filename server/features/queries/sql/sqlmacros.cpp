@@ -28,11 +28,29 @@ std::string sqlNanoseconds(TimePoint time)
     return std::to_string(epochMillisOf(time)) + "000000";
 }
 
+/// As sqlCodeOf(), but `$$…$$` counts as code: it holds the queries of crosstab() and dblink(), and never what a viewer typed.
+std::string macroCodeOf(std::string_view sql, SqlFlavour flavour)
+{
+    std::string code = sqlCodeOf(sql, flavour);
+    SqlScanner scanner(flavour);
+    for (std::size_t at = 0, begin = 0; at < sql.size(); ++at) {
+        const bool wasInside = scanner.place() == SqlScanner::Place::DollarText;
+        scanner.take(sql[at]);
+        if (!wasInside) {
+            begin = at + 1;
+        } else if (scanner.place() != SqlScanner::Place::DollarText) {
+            const std::size_t length = sql.rfind('$', at - 1) - begin; // up to the closing tag
+            code.replace(begin, length, sqlCodeOf(sql.substr(begin, length), flavour));
+        }
+    }
+    return code;
+}
+
 class SqlExpansion
 {
 public:
     SqlExpansion(std::string_view sql, const SqlMacroContext &context)
-        : m_sql(sql), m_code(sqlCodeOf(sql, context.flavour)), m_context(context), m_isPostgres(context.flavour == SqlFlavour::Postgres)
+        : m_sql(sql), m_code(macroCodeOf(sql, context.flavour)), m_context(context), m_isPostgres(context.flavour == SqlFlavour::Postgres)
     {}
 
     Result<ExpandedSql> run()

@@ -28,7 +28,8 @@ struct ExpandedSql
     SqlFill fill;
 };
 
-/// Replaces `$__timeFilter(…)` and its like; not in strings, where they may be a viewer's words, nor in comments.
+/// Replaces `$__timeFilter(…)` and its like; also in `$$…$$`, but not in other strings, where a viewer may have typed
+/// them, nor in comments.
 /// Fails with InvalidInput "interpolation failed: …".
 [[nodiscard]] Result<ExpandedSql> expandSqlMacros(std::string_view sql, const SqlMacroContext &context);
 

@@ -38,7 +38,7 @@ void SqlRows::beginResult()
 
 void SqlRows::addColumn(std::string_view name, FieldType type)
 {
-    m_table.fields.push_back(plainField(repairedUtf8(name), Column(m_keepsText ? FieldType::String : type)));
+    m_table.fields.push_back(plainField(repairedUtf8(name), Column(m_keepsText && type == FieldType::Number ? FieldType::String : type)));
 }
 
 bool SqlRows::beginRow()

@@ -13,7 +13,7 @@ class SqlRows
 public:
     static constexpr std::size_t mostBytes = 64u << 20;
 
-    /// @p keepsText: all columns are texts, as the server writes them.
+    /// @p keepsText: numbers stay strings, as the server writes them, so that ids keep all their digits.
     SqlRows(std::size_t mostRows, bool keepsText) : m_mostRows(mostRows), m_keepsText(keepsText) {}
 
     /// A result takes the place of the one before it.

@@ -32,7 +32,7 @@ QByteArray fingerprintOfSource(const DataSourceSettings &settings)
 Result<void> readSqlTls(SqlSource &source, const DataSourceSettings &settings, const JsonValue &json)
 {
     const bool isPostgres = source.flavour == SqlFlavour::Postgres;
-    const bool hasCa = json["tlsAuthWithCACert"].boolean(), hasOwn = json["tlsAuth"].boolean();
+    const bool hasCa = isSettingOn(json["tlsAuthWithCACert"]), hasOwn = isSettingOn(json["tlsAuth"]);
     if (isPostgres || hasCa)
         source.caCertificate = secretOf(settings, "tlsCACert");
     if (isPostgres || hasOwn) {
@@ -40,7 +40,7 @@ Result<void> readSqlTls(SqlSource &source, const DataSourceSettings &settings, c
         source.clientKey = secretOf(settings, "tlsClientKey");
     }
     if (!isPostgres) {
-        source.tlsMode = json["tlsSkipVerify"].boolean() ? "require" : hasCa || hasOwn ? "verify-full" : "disable";
+        source.tlsMode = isSettingOn(json["tlsSkipVerify"]) ? "require" : hasCa || hasOwn ? "verify-full" : "disable";
         return {};
     }
     source.tlsMode = json["sslmode"].string().empty() ? "prefer" : json["sslmode"].string();
@@ -82,9 +82,9 @@ Result<SqlSource> readSqlSource(const DataSourceSettings &settings, SqlFlavour f
     source.password = secretOf(settings, "password");
     source.timezone = json["timezone"].string();
     source.timeInterval = json["timeInterval"].string();
-    source.allowsWrites = json["allowWrites"].boolean();
-    source.allowsCleartextPassword = json["allowCleartextPasswords"].boolean();
-    source.isTimescale = flavour == SqlFlavour::Postgres && json["timescaledb"].boolean();
+    source.allowsWrites = isSettingOn(json["allowWrites"]);
+    source.allowsCleartextPassword = isSettingOn(json["allowCleartextPasswords"]);
+    source.isTimescale = flavour == SqlFlavour::Postgres && isSettingOn(json["timescaledb"]);
     source.limits = limits;
     if (const qint64 rows = wholeSetting(json["rowLimit"]); rows > 0)
         source.limits.rows = std::min(limits.rows, static_cast<std::size_t>(rows));

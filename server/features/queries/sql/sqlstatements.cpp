@@ -3,6 +3,9 @@
 #include "base/asciitext.h"
 #include "base/utf8.h"
 
+#include <QRegularExpression>
+
+#include <array>
 #include <set>
 
 using namespace Qt::StringLiterals;
@@ -10,6 +13,25 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 
 namespace {
+
+/// `into outfile` or `into dumpfile` if MySQL may read that in the statement; or empty. @p text and @p code are in lower case.
+std::string mySqlFileClause(const std::string &text, const std::string &code)
+{
+    // MySQL runs some comments, and its modes and versions differ in what these quote. Then any place of the words counts.
+    const auto has = [&text](const char *mark) { return text.find(mark) != std::string::npos; };
+    const bool isAmbiguous =
+        std::ranges::any_of(std::array{"/*!", "/*m!", "/*+", "\\\"", "--\x7f"}, has) || code.find_first_of("[$") != std::string::npos;
+    for (const char *file : {"outfile", "dumpfile"}) {
+        bool isFound = isAmbiguous && text.find(file, text.find("into")) != std::string::npos;
+        for (std::size_t at = code.find("into"); at != std::string::npos && !isFound; at = code.find("into", at + 1)) {
+            const std::string_view rest = std::string_view(code).substr(at + 4);
+            isFound = std::string_view(std::ranges::find_if(rest, isWord), rest.end()).starts_with(file);
+        }
+        if (isFound)
+            return std::string("into ") + file;
+    }
+    return {};
+}
 
 /// The words for which @p statement does not count as reading; or empty.
 std::string whatMayWrite(std::string_view statement, std::string_view code, SqlFlavour flavour)
@@ -21,18 +43,57 @@ std::string whatMayWrite(std::string_view statement, std::string_view code, SqlF
     if (flavour == SqlFlavour::Postgres)
         return reading.contains(verb) || verb == "set" || verb == "call" ? std::string() : verb;
 
-    // In the whole text: MySQL runs some comments, and what is quoted depends on its modes.
     const std::string text = lowered(statement);
     if (std::min(text.find("/*!"), text.find("/*m!")) < begin)
         return "/*!";
-    for (const char *file : {"outfile", "dumpfile"}) {
-        if (text.find(file, text.find("into")) != std::string::npos)
-            return std::string("into ") + file;
-    }
+    if (std::string clause = mySqlFileClause(text, lowered(code)); !clause.empty())
+        return clause;
     return reading.contains(verb) ? std::string() : verb;
 }
 
+/// @p sql in lower case, with spaces for comments and strings. Quoted names and `$$…$$` stay.
+std::string postgresNamesOf(std::string_view sql)
+{
+    std::string names = lowered(sql);
+    SqlScanner scanner(SqlFlavour::Postgres);
+    for (char &c : names) {
+        const bool isHidden = scanner.isInComment() || scanner.place() == SqlScanner::Place::Text;
+        scanner.take(sql[static_cast<std::size_t>(&c - names.data())]);
+        c = isHidden ? ' ' : c;
+    }
+    return names;
+}
+
 } // namespace
+
+std::string whatMayResetReadOnly(std::string_view statement)
+{
+    static const QRegularExpression ofOtherSetting(uR"(^set_config"?\s*\(\s*'(?!transaction_read_only')[\w.]+'\s*,)"_s);
+    constexpr std::size_t longestCall = 200;
+    const std::string names = postgresNamesOf(statement);
+    const auto has = [&names](const char *word) { return names.find(word) != std::string::npos; };
+    for (std::size_t at = names.find("set_config"); at != std::string::npos; at = names.find("set_config", at + 1)) {
+        if (!ofOtherSetting.match(fromUtf8(lowered(statement.substr(at, longestCall)))).hasMatch())
+            return "set_config";
+    }
+    if (has("pg_settings") && has("update")) // its rule calls set_config()
+        return "pg_settings";
+    for (const char *indirect : {"query_to_xml", "ts_stat", "ts_rewrite", "u&\""}) { // they run a string, or spell a name
+        for (std::size_t at = names.find(indirect); at != std::string::npos; at = names.find(indirect, at + 1)) {
+            if (at == 0 || !isWord(names[at - 1]))
+                return indirect;
+        }
+    }
+    return {};
+}
+
+tl::unexpected<Error> sqlReadOnlyRefusal(std::string_view words)
+{
+    return fail(ErrorCode::Forbidden,
+                u"db query error: the data source is read-only (allowWrites is off): expected a statement such as SELECT, got %1"_s.arg(
+                    fromUtf8(words).left(40).toUpper()),
+                u"query.readOnly"_s);
+}
 
 Result<std::vector<std::string>> sqlStatementsOf(std::string_view sql, SqlFlavour flavour, bool allowsWrites)
 {
@@ -46,13 +107,8 @@ Result<std::vector<std::string>> sqlStatementsOf(std::string_view sql, SqlFlavou
         if (trimmed(itsCode).empty())
             continue;
         const std::string &statement = statements.emplace_back(sql.substr(begin, end - begin));
-        if (const std::string words = whatMayWrite(statement, itsCode, flavour); !words.empty() && !allowsWrites) {
-            return fail(
-                ErrorCode::Forbidden,
-                u"db query error: the data source is read-only (allowWrites is off): expected a statement such as SELECT, got %1"_s.arg(
-                    fromUtf8(words).left(40).toUpper()),
-                u"query.readOnly"_s);
-        }
+        if (const std::string words = whatMayWrite(statement, itsCode, flavour); !words.empty() && !allowsWrites)
+            return sqlReadOnlyRefusal(words);
     }
     return statements;
 }

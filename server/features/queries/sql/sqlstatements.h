@@ -11,4 +11,11 @@ namespace mdash {
 /// data from being changed. Unless @p allowsWrites, this fails with Forbidden for what could end that transaction or acts beside it.
 [[nodiscard]] Result<std::vector<std::string>> sqlStatementsOf(std::string_view sql, SqlFlavour flavour, bool allowsWrites);
 
+/// Before version 16, PostgreSQL lets a running statement reset `transaction_read_only`. The built-in function or view by which
+/// @p statement could do that; or empty.
+[[nodiscard]] std::string whatMayResetReadOnly(std::string_view statement);
+
+/// Forbidden: a read-only data source does not run a statement with @p words.
+[[nodiscard]] tl::unexpected<Error> sqlReadOnlyRefusal(std::string_view words);
+
 } // namespace mdash

@@ -22,10 +22,13 @@ function applied(inner: string, part: Json): string {
 }
 
 function conditionText(tag: Json, at: number): string {
-  const value = textAt(tag, 'value')
-  const operator = textAt(tag, 'operator') || (isPattern(value) ? '=~' : '=')
-  const compared = /~|^[<>]=?$/.test(operator) ? value : `'${value.replace(/['\\]/g, '\\$&')}'`
-  return `${at > 0 ? ` ${textAt(tag, 'condition') || 'AND'} ` : ''}${quoted(textAt(tag, 'key'))} ${operator} ${compared}`
+  const [key, given] = [textAt(tag, 'key'), textAt(tag, 'value')]
+  const chosen = textAt(tag, 'operator') || (isPattern(given) ? '=~' : '=')
+  const operator = chosen.replace('Is Not', '!=').replace('Is', '=')
+  const value = chosen.includes('~') ? given : given.replace(/^\/\^(.*)\$\/$/, '$1')
+  const isTyped = chosen !== operator && !key.endsWith('::tag') && /^(-?[\d.]+|true|false)$/i.test(value)
+  const compared = isTyped || /~|^[<>]=?$/.test(operator) ? value : `'${value.replace(/['\\]/g, '\\$&')}'`
+  return `${at > 0 ? ` ${textAt(tag, 'condition') || 'AND'} ` : ''}${quoted(key)} ${operator} ${compared}`
 }
 
 /** The node runs the builder's parts by itself; this is the text to go on with by hand. */

@@ -1,0 +1,66 @@
+#include "features/queries/framevalues.h"
+
+#include "base/utf8.h"
+#include "frames/numbertext.h"
+#include "panels/queries/namedvalue.h"
+
+#include <set>
+
+using namespace Qt::StringLiterals;
+
+namespace mdash {
+namespace {
+
+const Column *optionColumn(const Frame &table, std::string_view name)
+{
+    const auto found = std::ranges::find(table.fields, name, &Field::name);
+    return name.empty() || found == table.fields.end() ? nullptr : &found->values;
+}
+
+void appendColumnOptions(std::vector<std::string> &options, const Column &texts, const Column &values)
+{
+    for (std::size_t row = 0; row < values.size(); ++row) {
+        if (!values.isNull(row))
+            options.push_back(NamedValue{optionTextAt(texts.isNull(row) ? values : texts, row), optionTextAt(values, row)}.written());
+    }
+}
+
+} // namespace
+
+std::string optionTextAt(const Column &column, std::size_t row)
+{
+    if (column.type() == FieldType::String)
+        return column.strings()[row];
+    if (column.type() == FieldType::Boolean)
+        return column.booleans()[row] ? "true" : "false";
+    return plainText(column.asNumber(row).value_or(0));
+}
+
+Result<std::vector<std::string>> optionsInTable(const Frame &table, const JsonValue &meta)
+{
+    std::vector<std::string> options;
+    const std::string_view textField = meta["textField"].string(), valueField = meta["valueField"].string();
+    const bool isChosen = !textField.empty() || !valueField.empty();
+    const Column *texts = optionColumn(table, isChosen ? textField : "__text");
+    const Column *values = optionColumn(table, isChosen ? valueField : "__value");
+    if (isChosen ? texts || values : texts && values) {
+        appendColumnOptions(options, texts ? *texts : *values, values ? *values : *texts);
+    } else if (!isChosen) {
+        for (const Field &field : table.fields)
+            appendColumnOptions(options, field.values, field.values);
+    } else if (table.rows() > 0) {
+        return fail(ErrorCode::InvalidInput, u"The variable's query: the result has no column \"%1\""_s.arg(
+                                                 fromUtf8(valueField.empty() ? textField : valueField)));
+    }
+    return options;
+}
+
+bool hasSeriesWithEqualLabels(const Frames &frames)
+{
+    std::set<Labels> seen;
+    return std::ranges::any_of(frames, [&seen](const Frame &frame) {
+        return !frame.fields.empty() && frame.fields.back().labels && !seen.insert(*frame.fields.back().labels).second;
+    });
+}
+
+} // namespace mdash

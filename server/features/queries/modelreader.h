@@ -1,0 +1,38 @@
+#pragma once
+
+#include "base/json.h"
+
+#include <optional>
+
+namespace mdash {
+
+/// Reads the fields of a query's model. A value of another JSON type is converted where that is unambiguous. Any other value fails the
+/// query: done() returns the first such error. Null and the empty string, which editors store, mean "not set".
+class ModelReader
+{
+public:
+    explicit ModelReader(std::string_view refId) : m_refId(refId) {}
+
+    // @p path names @p value in the error.
+    std::string text(std::string_view path, const JsonValue &value);
+    std::optional<double> number(std::string_view path, const JsonValue &value);
+    bool flag(std::string_view path, const JsonValue &value);
+    /// The one of @p choices that @p value is in any letter case; empty if it is not set.
+    std::string_view choice(std::string_view path, const JsonValue &value, std::initializer_list<std::string_view> choices);
+
+    void refuse(std::string_view path, const JsonValue &value, const QString &expected);
+    /// Fails with InvalidInput.
+    [[nodiscard]] Result<void> done() const;
+
+private:
+    std::string m_refId;
+    QString m_problem;
+};
+
+/// Grafana leaves the `queryType` of its built-in data source in a query when another data source is chosen.
+[[nodiscard]] inline bool isLeftoverQueryType(std::string_view type)
+{
+    return type == "randomWalk";
+}
+
+} // namespace mdash
