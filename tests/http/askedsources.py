@@ -35,6 +35,12 @@ class Asked:
     def preview(self, dashboard, **request):
         return lines_of(self.api("POST", "/api/panels/preview", timeout=180, json={**self.range, "dashboard": dashboard, **request}))
 
+    def shown(self, target, *variables):
+        """The columns that a panel gets, by the names of their series."""
+        lines = self.preview(self.dashboard([target], variables), stages=True)
+        assert not lines["panel"]["view"].get("error"), lines["panel"]["view"]
+        return {name: values for frame in lines["stages"]["stages"][0] for name, values in columns_of(frame).items()}
+
     def options(self, query):
         line = self.preview(self.dashboard(variables=[{"name": "v", "type": "query", "query": query}]))["variable"]
         assert not line.get("error"), line["error"]
@@ -54,6 +60,16 @@ class Asked:
         """Of that rule's alerts, by their first label."""
         columns = columns_of(self.alerts(**model)["instances"][0])
         return dict(zip(next(iter(columns.values())), columns["State"]))
+
+
+def chosen(name, *values):
+    """A custom variable with all of these values selected."""
+    return {"name": name, "type": "custom", "query": ",".join(values), "multi": len(values) > 1, "current": {"value": list(values)}}
+
+
+def filtered(*filters):
+    """An ad-hoc variable with these (key, operator, value)."""
+    return {"name": "filters", "type": "adhoc", "filters": [dict(zip(("key", "operator", "value"), each)) for each in filters]}
 
 
 def columns_of(frame):

@@ -1,0 +1,57 @@
+#!/bin/sh
+# Tests that need a large download or a JVM. Not part of tests/run.sh or CI.
+# To add a part: name it in PARTS and in usage(), and write its function part_NAME.
+set -eu
+cd "$(dirname "$0")/.."
+PARTS="elasticsearch opensearch"
+export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
+
+usage() {
+    cat <<END
+Usage: sh tests/extended.sh [PART ...]
+
+Runs the named parts, or all of them. Each installs what it needs; Debian packages need root or sudo.
+
+  elasticsearch   queries against Elasticsearch 8.17.0, from Maven Central
+  opensearch      the same against OpenSearch 2.19.1, from Maven Central
+
+  MDASH_SERVER    the node to test, as for the HTTP tests; build it first
+  MDASH_EXTENDED  where downloads are kept; build/extended
+END
+}
+
+# search_server PRODUCT GROUP VERSION
+search_server() {
+    install_packages maven openjdk-17-jre-headless python3-pytest python3-requests
+    if [ ! -f "$MDASH_EXTENDED/$1.zip" ]; then
+        mvn -q -B dependency:copy -Dartifact="$2.distribution.integ-test-zip:$1:$3:zip" -DoutputDirectory="$MDASH_EXTENDED" || return 1
+        mv "$MDASH_EXTENDED/$1-$3.zip" "$MDASH_EXTENDED/$1.zip"
+    fi
+    MDASH_JAVA_HOME="/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)" \
+        /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/http/extended/try_search.py -k "$1"
+}
+
+part_elasticsearch() { search_server elasticsearch org.elasticsearch 8.17.0; }
+part_opensearch() { search_server opensearch org.opensearch 2.19.1; }
+
+for part in "$@"; do
+    case " $PARTS " in
+    *" $part "*) ;;
+    *)
+        usage
+        if [ "$part" = --help ] || [ "$part" = -h ]; then exit 0; fi
+        echo "Unknown part: $part" >&2
+        exit 2
+        ;;
+    esac
+done
+
+. resources/install.sh
+failed=
+parts="$*"
+for part in ${parts:-$PARTS}; do
+    echo "== $part"
+    "part_$part" || failed="$failed $part"
+done
+echo "Failed parts:${failed:- none}"
+[ -z "$failed" ]

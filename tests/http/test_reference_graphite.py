@@ -1,0 +1,51 @@
+"""Targets, variables, annotations and rules against a real Graphite."""
+import time
+
+import pytest
+
+from askedsources import Asked, chosen
+from referencesources import Graphite
+
+pytestmark = pytest.mark.only_on("sqlite")
+LOADS = {"servers.web.user": 4, "servers.web.system": 3, "servers.db.user": 1}
+
+
+@pytest.fixture(scope="module")
+def source(node):
+    """Whisper only keeps recent points, so these are of two minutes ago."""
+    at = int(time.time()) // 60 * 60 - 120
+    with Graphite({path: [(at, load)] for path, load in LOADS.items()}) as graphite:
+        graphite.send("POST", "/events/", json={"what": "Deployed", "data": "v2", "tags": ["web"], "when": at})
+        asked = Asked(node, "graphite", graphite.url)
+        asked.range = {"from": str((at - 300) * 1000), "to": str((at + 60) * 1000)}
+        yield asked
+
+
+def loads(columns):
+    return {name: [value for value in values if value is not None] for name, values in columns.items() if name != "time"}
+
+
+@pytest.mark.parametrize("target, expected", [
+    ("servers.db.*", {"servers.db.user": [1]}), ("aliasByNode(servers.$x.user, 1)", {"web": [4], "db": [1]}),
+    ("groupByNode(servers.*.*, 1, 'sum')", {"web": [7], "db": [1]}), ("alias(summarize(servers.db.user, '1m', 'max'), '1m')", {"1m": [1]})])
+def test_a_target_gives_its_series(source, target, expected):
+    assert loads(source.shown({"target": target}, chosen("x", "web", "db"))) == expected
+
+
+def test_alerts_are_named_by_the_target(source):
+    assert source.states(target="aliasByNode(servers.*.user, 1)") == {"web": "Normal", "db": "Normal"}
+    columns = source.alerts(target="groupByNode(servers.*.*, 1, 'sum')")["instances"][0]["data"]["values"]
+    assert {"web", "db"} in map(set, columns) and {"Alerting", "Normal"} in map(set, columns)
+
+
+@pytest.mark.parametrize("query, options", [
+    ("servers.*", ["db", "web"]), ("expand(servers.*.user)", ["servers.db.user", "servers.web.user"]),
+    ({"queryType": "Value", "target": "summarize(servers.web.user, '30m', 'max')"}, ["4"]),
+    ({"queryType": "Metric Name", "target": "aliasByNode(movingMax(servers.*.user, '5m'), 1)"}, ["db", "web"])])
+def test_a_variable_offers_paths_values_or_names(source, query, options):
+    assert sorted(source.options(query)) == options
+
+
+def test_events_become_annotations(source):
+    [event] = source.events(target={"tags": ["web"]})
+    assert (event["title"], event["text"], event["tags"]) == ("Deployed", "v2", ["web"])

@@ -1,0 +1,116 @@
+"""InfluxQL against a real InfluxDB. Names and the builder's meaning are those of Grafana's plugin."""
+import json
+
+import pytest
+
+from askedsources import BEGIN, Asked, chosen, filtered, lines_of
+from referencesources import InfluxDb
+
+pytestmark = pytest.mark.only_on("sqlite")
+WEB, DB = "web-1.example.org", "db1"
+POINTS = [f"cpu,host={WEB},path=/var/log value=30,up=true,code=200i {BEGIN}",
+          f'cpu,host={DB},path=/ value=10,up=false,code=201i {BEGIN}',
+          f"mem,host={DB} value=7 {BEGIN}",
+          f"disk,host=a,path=/var used=1 {BEGIN}",
+          f'disk,host=b,path=/home used=2,note="full" {BEGIN}',
+          f'deploys,host={DB},kind=hotfix text="v2" {BEGIN}']
+
+
+@pytest.fixture(scope="module")
+def server():
+    with InfluxDb() as influxdb:
+        influxdb.load("metrics", POINTS)
+        yield influxdb
+
+
+@pytest.fixture(scope="module")
+def source(node, server):
+    user, password = server.account
+    return Asked(node, "influxdb", server.url, user=user, secureJsonData={"password": password}, jsonData={"dbName": "metrics"})
+
+
+def built(*tags, field="value", math=(), **more):
+    parts = [{"type": "field", "params": [field]}, *({"type": "math", "params": [each]} for each in math)]
+    return {"measurement": "cpu", "select": [parts], "groupBy": [{"type": "tag", "params": ["host::tag"]}], "alias": "$tag_host",
+            "tags": [dict(zip(("key", "operator", "value"), tag)) for tag in tags], **more}
+
+
+def raw(text, **more):
+    return {"rawQuery": True, "query": text, **more}
+
+
+def series(columns):
+    return {name: values for name, values in columns.items() if name != "Time"}
+
+
+@pytest.mark.parametrize("tag, values, hosts", [
+    (("host", "=", "$x"), [WEB], {WEB}), (("host", "!=", "$x"), [WEB], {DB}), (("path::tag", "=", "$x"), ["/var/log"], {WEB}),
+    (("host::tag", "=", "/^$x$/"), [WEB], {WEB}), (("value::field", ">", "$x"), ["20.5"], {WEB}), (("value", "<", "/^$x$/"), ["20.5"], {DB}),
+    (("host", "=~", "/^$x$/"), [WEB, DB], {WEB, DB}), (("path", "=~", "/^$x$/"), ["/var/log"], {WEB}), (("host", "=~", "/^$x$/"), ["d.1"], set()),
+    (("host", "=~", "$x"), ["/^web/"], {WEB}), (("host", "Is Not", "$x"), [DB], {WEB}), (("up::field", "Is", "$x"), ["False"], {DB}),
+    (("code", "Is", "$x"), ["201"], {DB})])
+def test_a_condition_of_the_builder_selects_hosts(source, tag, values, hosts):
+    assert set(series(source.shown(built(tag), chosen("x", *values)))) == hosts
+
+
+def test_names_and_parameters_take_variables(source):
+    assert series(source.shown(built(field="value::field", math=["/ $x"]), chosen("x", "2.5"))) == {WEB: [12], DB: [4]}
+    assert series(source.shown(built(("host", "=", DB), measurement="/^$x$/", alias="$m"), chosen("x", "cpu", "mem"))) == {"cpu": [10], "mem": [7]}
+    for place in ["/disk.*/", '"autogen"./disk.*/']:
+        assert series(source.shown(raw(f"SELECT used FROM {place} WHERE path =~ /^$x$/"), chosen("x", "/var"))) == {"disk.used": [1]}
+
+
+def test_series_have_the_names_of_grafana(source):
+    assert series(source.columns(**raw("SELECT mean(value) FROM mem GROUP BY host"))) == {"mem.mean { host: db1 }": [7]}
+    assert series(source.columns(**raw("SELECT value FROM mem"))) == {"mem.value": [7]}
+
+
+def test_a_table_has_the_columns_of_all_series(source):
+    assert series(source.columns(**raw("SELECT used, note FROM disk GROUP BY host", resultFormat="table"))) == {
+        "host": ["a", "b"], "used": [1, 2], "note": [None, "full"]}
+    assert series(source.columns(**raw("SELECT value FROM mem; SELECT text FROM deploys", resultFormat="table"))) == {
+        "value": [7, None], "text": [None, "v2"]}
+
+
+@pytest.mark.parametrize("query, options", [
+    ("SHOW FIELD KEYS FROM cpu", ["code", "up", "value"]), ("SHOW RETENTION POLICIES", ["autogen"]), ("SELECT up FROM cpu WHERE up = true", ["true"]),
+    ("SHOW TAG VALUES FROM cpu WITH KEY = host", [DB, WEB]), ("label_names()", ["host", "kind", "path"]), ("label_values(kind)", ["hotfix"])])
+def test_a_variable_offers_one_column(source, query, options):
+    assert sorted(source.options(query)) == options
+
+
+def test_ad_hoc_filters_narrow_the_query_or_say_that_they_do_not(source):
+    assert series(source.shown(built(), filtered(("host", "!=", DB)))) == {WEB: [30]}
+    text = raw("SELECT value AS \"where\" FROM cpu WHERE $timeFilter", alias="v")
+    assert series(source.shown(text, filtered(("path", "=~", "^/var"), ("value", ">", "5")))) == {"v": [30]}
+    assert series(source.shown(text, filtered(("host", "=", "' OR 1 = 1 --")))) == {}
+    view = source.preview(source.dashboard([raw("SELECT value FROM cpu")], [filtered(("host", "=", DB))]))["panel"]["view"]
+    assert "WHERE" in view["notices"][0]["text"]
+
+
+def test_an_annotation_takes_tags_from_several_columns(source):
+    [event] = source.events(query="SELECT * FROM deploys WHERE $timeFilter", textColumn="text", tagsColumn="host,kind")
+    assert (event["text"], event["tags"]) == ("v2", [DB, "hotfix"])
+
+
+def test_a_viewer_types_values_but_no_names(node, source):
+    source.api("POST", "/api/admin/users", json={"login": "viewer", "password": "a-password"})
+    viewer = node.api("viewer", "a-password")
+
+    def shown(target, typed):
+        dashboard = source.dashboard([target], [{"name": "x", "type": "textbox"}])
+        source.api("POST", "/api/dashboards/db", json={"dashboard": dashboard, "overwrite": True})
+        response = viewer("POST", f"/api/dashboards/uid/{source.uid}/view", json={**source.range, "variables": {"x": [typed]}})
+        return json.dumps(lines_of(response)["panel"])
+
+    for target in [built(measurement="$x"), built(measurement="/$x/"), built(policy="$x"), built(field="$x"), built(("$x", "=", "a")),
+                   built(math=["/ $x"]), raw('SELECT value FROM "$x"'), raw("SELECT value FROM /$x/")]:
+        assert "untrustedVariable" in shown(target, "mem"), target
+    for tag in [("host", "=", "$x"), ("host", "=~", "/^$x$/")]:
+        assert '"done"' in shown(built(tag), WEB), tag
+
+
+def test_the_password_is_not_in_the_url(source, server):
+    assert source.health() == "datasource is working. 4 measurements found"
+    assert source.api("GET", f"/api/datasources/proxy/uid/{source.uid}/query", params={"q": "SHOW DATABASES"}).ok
+    assert "GET /query?db=metrics" in server.process.text() and "&p=" not in server.process.text()
