@@ -1,5 +1,7 @@
 #include "features/queries/queriesroutes.h"
 
+#include "base/utf8.h"
+#include "features/datasources/settingwarnings.h"
 #include "features/queries/queryjson.h"
 #include "model/failurereason.h"
 
@@ -17,7 +19,7 @@ Result<Response> toAnswer(const QueryResults &results, int statusOfFailure, bool
     return Response::json(writeQueryResults(results, isServerAdmin), hasError(results) ? statusOfFailure : 200);
 }
 
-Result<Response> healthAnswer(const Result<std::string> &health, int statusOfFailure, bool isServerAdmin)
+Result<Response> healthAnswer(const Result<std::string> &health, const QStringList &warnings, int statusOfFailure, bool isServerAdmin)
 {
     if (!health && health.error().code == ErrorCode::NotFound)
         return tl::unexpected(health.error());
@@ -27,6 +29,7 @@ Result<Response> healthAnswer(const Result<std::string> &health, int statusOfFai
                                   json.member("message", *health);
                               else
                                   json.member("message", withFailureReason(health.error(), isServerAdmin).detail);
+                              writeSettingWarnings(json, warnings);
                               json.endObject();
                           }),
                           health ? 200 : statusOfFailure);
@@ -79,8 +82,10 @@ Reply QueriesRoutes::health(const Request &request, const Principal &caller)
     if (!ref)
         return Result<Response>(tl::unexpected(ref.error()));
     const int statusOfFailure = request.queryBoolean("quiet") ? 200 : 400;
+    const auto source = m_queries.source(caller.orgId, *ref);
+    const QStringList warnings = source ? settingWarningsOf(fromUtf8((*source)->type), (*source)->jsonData) : QStringList();
     return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref),
-                  [statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<std::string> &health) { return healthAnswer(health, statusOfFailure, isServerAdmin); });
+                  [warnings, statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<std::string> &health) { return healthAnswer(health, warnings, statusOfFailure, isServerAdmin); });
 }
 
 } // namespace mdash
