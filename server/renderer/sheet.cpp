@@ -1,5 +1,6 @@
 #include "renderer/sheet.h"
 
+#include "base/timezone.h"
 #include "drawing/panel.h"
 
 #include <cmath>
@@ -43,9 +44,9 @@ double Sheet::pageEnd(double top, double pageHeight) const
 Canvas Sheet::canvasOn(QPainter &painter) const
 {
     const std::string &own = m_content.dashboard.timezone;
-    const QTimeZone zone(QByteArray::fromStdString(own.empty() || own == "browser" ? m_order.zone : own));
+    const auto zone = parseDashboardZone(own.empty() || own == "browser" ? m_order.zone : own);
     painter.setRenderHint(QPainter::Antialiasing);
-    return {painter, Theme(m_order.theme), zone.isValid() ? zone : QTimeZone::utc()};
+    return {painter, Theme(m_order.theme), zone.value_or(QTimeZone::utc())};
 }
 
 void Sheet::drawHead(const Canvas &canvas) const

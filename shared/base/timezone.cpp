@@ -26,6 +26,12 @@ QHash<QByteArray, QByteArray> installedZoneNames()
     return names;
 }
 
+tl::unexpected<Error> unknownZone(std::string_view name)
+{
+    const QString shown = QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())).left(60);
+    return fail(ErrorCode::InvalidInput, u"expected a time zone such as Europe/Berlin or UTC, got \"%1\""_s.arg(shown));
+}
+
 } // namespace
 
 Result<QTimeZone> parseTimeZone(std::string_view name)
@@ -40,8 +46,19 @@ Result<QTimeZone> parseTimeZone(std::string_view name)
         if (QTimeZone zone(*known); zone.isValid())
             return zone;
     }
-    const QString shown = QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())).left(60);
-    return fail(ErrorCode::InvalidInput, u"expected a time zone such as Europe/Berlin or UTC, got \"%1\""_s.arg(shown));
+    return unknownZone(name);
+}
+
+Result<QTimeZone> parseDashboardZone(std::string_view name)
+{
+    if (name.empty() || name == "browser" || name == "default")
+        return QTimeZone::utc();
+    const QByteArray id(name.data(), static_cast<qsizetype>(name.size()));
+    if (const bool isOffset = name.starts_with("UTC+") || name.starts_with("UTC-"); isOffset && QTimeZone(id).isValid())
+        return QTimeZone(id);
+    if (id.toLower() == "local")
+        return unknownZone(name);
+    return parseTimeZone(name);
 }
 
 } // namespace mdash

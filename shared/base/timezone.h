@@ -12,4 +12,8 @@ namespace mdash {
 /// of this machine. Fails with InvalidInput that repeats @p name. Any thread.
 [[nodiscard]] Result<QTimeZone> parseTimeZone(std::string_view name);
 
+/// The zone in which a dashboard is shown: an IANA name or link, or an offset such as UTC+01:00. An empty name, "browser" and "default"
+/// give UTC. "Local" is refused, because it may differ between nodes.
+[[nodiscard]] Result<QTimeZone> parseDashboardZone(std::string_view name);
+
 } // namespace mdash

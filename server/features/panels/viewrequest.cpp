@@ -1,5 +1,6 @@
 #include "features/panels/viewrequest.h"
 
+#include "base/timezone.h"
 #include "panels/sectionlayout.h"
 
 #include <algorithm>
@@ -113,10 +114,8 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
 
 Result<QTimeZone> zoneNamed(std::string_view name)
 {
-    if (name.empty() || name == "browser" || name == "default" || name == "utc" || name == "UTC")
-        return QTimeZone::utc();
-    QTimeZone zone(QByteArray(name.data(), static_cast<qsizetype>(name.size())));
-    if (!zone.isValid())
+    const auto zone = parseDashboardZone(name);
+    if (!zone)
         return fail(ErrorCode::InvalidInput, u"timezone is %1: expected a name like Europe/Berlin"_s.arg(QString::fromUtf8(name.data(), static_cast<qsizetype>(std::min<std::size_t>(name.size(), 100)))));
     return zone;
 }

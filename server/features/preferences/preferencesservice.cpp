@@ -1,6 +1,6 @@
 #include "features/preferences/preferencesservice.h"
 
-#include <QTimeZone>
+#include "base/timezone.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -18,8 +18,8 @@ Result<void> checkTheme(const QString &theme)
 /// A page cannot show any time in a zone that its browser does not know.
 Result<void> checkTimezone(const QString &name)
 {
-    const bool isNamed = name.contains(u'/') && QTimeZone(name.toLatin1()).isValid(); // Qt takes any other word for a zone
-    if (name.isEmpty() || name == "browser"_L1 || name.compare("utc"_L1, Qt::CaseInsensitive) == 0 || isNamed)
+    const bool isOnlyOfServers = QStringList{u"Local"_s, u"Factory"_s}.contains(name, Qt::CaseInsensitive);
+    if (name.isEmpty() || name == "browser"_L1 || (!isOnlyOfServers && parseTimeZone(name.toStdString())))
         return {};
     return fail(ErrorCode::InvalidInput, u"Invalid timezone \"%1\": expected utc, browser or a name such as Europe/Berlin"_s.arg(name));
 }
