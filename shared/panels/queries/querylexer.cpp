@@ -201,7 +201,7 @@ Result<std::string> QueryLexer::inLucene(const Reference &reference, const Scope
         return escaped(plain, "\"\\", "\\");
     if (value.values.size() == 1 && needsLuceneQuotes(plain))
         return '"' + escaped(plain, "\"\\", "\\") + '"';
-    return formatValue({}, value, "lucene", zone);
+    return value.values.size() == 1 ? luceneEscaped(plain) : formatValue({}, value, "lucene", zone);
 }
 
 /// @p value inside quotes: a regular expression if that is asked for or several values must fit, else itself.

@@ -48,18 +48,32 @@ std::string regex(const ScopeValue &value)
                                     : "(" + joined(value.values, "|", regexEscaped) + ")";
 }
 
-std::string luceneEscaped(const std::string &text)
+bool isOneString(const ScopeValue &value)
 {
-    return escaped(text, "!*+-=<> &|()[]{}^~?:\\/\"", "\\");
+    return value.values.size() == 1 && (!value.isList || value.verbatim);
+}
+
+/// A list in braces, even one of a single value.
+std::string listInBraces(const ScopeValue &value)
+{
+    return isOneString(value) ? value.values.front() : "{" + joined(value.values, ",") + "}";
+}
+
+/// A number keeps its sign, unless a viewer typed it: before a term, a minus is an operator.
+std::string luceneTerm(const std::string &text, bool isTrusted)
+{
+    bool isNumber = false;
+    QByteArray::fromStdString(text).toDouble(&isNumber);
+    return isNumber && isTrusted ? text : luceneEscaped(text);
 }
 
 std::string lucene(const ScopeValue &value)
 {
     if (value.values.empty())
         return "__empty__";
-    if (value.values.size() == 1)
-        return luceneEscaped(value.values.front());
-    return "(" + joined(value.values, " OR ", [](const std::string &one) { return "\"" + luceneEscaped(one) + "\""; }) + ")";
+    if (isOneString(value))
+        return luceneTerm(value.values.front(), value.trusted);
+    return "(" + joined(value.values, " OR ", [&](const std::string &one) { return '"' + luceneTerm(one, value.trusted) + '"'; }) + ")";
 }
 
 std::string quoted(const ScopeValue &value, char quote, std::string_view before)
@@ -69,14 +83,17 @@ std::string quoted(const ScopeValue &value, char quote, std::string_view before)
     });
 }
 
+std::string sqlStrings(const ScopeValue &value)
+{
+    return joined(value.values, ",", [](const std::string &one) { return '\'' + escaped(escaped(one, "'", "'"), "\"", "\\") + '\''; });
+}
+
 std::string json(const ScopeValue &value)
 {
+    if (isOneString(value))
+        return value.values.front();
     std::string out;
     JsonWriter writer(out);
-    if (value.values.size() == 1 && !value.multi) {
-        writer.value(value.values.front());
-        return out;
-    }
     writer.beginArray();
     for (const auto &one : value.values)
         writer.value(one);
@@ -90,24 +107,27 @@ std::string distributed(std::string_view name, const ScopeValue &value)
     return joined(value.values, separator);
 }
 
-/// `var-job=api&var-job=web`; @p arguments may name another parameter and a prefix: `customqueryparam:p:x-`.
-std::string queryParameters(std::string_view name, const ScopeValue &value, std::string_view format)
+std::string repeatedParameter(std::string_view name, const std::vector<std::string> &values, std::string_view prefix = {})
 {
-    std::string parameter = "var-" + std::string(name);
-    std::string prefix;
-    if (format.starts_with("customqueryparam:")) {
-        format.remove_prefix(format.find(':') + 1);
-        const auto colon = format.find(':');
-        if (const auto given = format.substr(0, colon); !given.empty())
-            parameter = given;
-        if (colon != std::string_view::npos)
-            prefix = format.substr(colon + 1);
-    }
+    return joined(values, "&", [&](const std::string &one) { return percentEncode(name) + "=" + percentEncode(prefix) + percentEncode(one); });
+}
+
+/// `var-job=api&var-job=web`, as the URL of a dashboard has the variable.
+std::string queryParameters(std::string_view name, const ScopeValue &value)
+{
+    const std::string parameter = "var-" + std::string(name);
     if (value.filters && value.values.empty())
         return percentEncode(parameter) + "="; // none, in place of those that the dashboard has
     const std::vector<std::string> word = {value.all ? "$__all" : value.inUrl};
-    return joined(word.front().empty() ? value.values : word, "&",
-                  [&](const std::string &one) { return percentEncode(parameter) + "=" + percentEncode(prefix + one); });
+    return repeatedParameter(parameter, word.front().empty() ? value.values : word);
+}
+
+/// `job=api&job=web`; @p arguments may name another parameter and a prefix of the values: `p:x-`.
+std::string customQueryParameters(std::string_view name, const ScopeValue &value, std::string_view arguments)
+{
+    const std::string_view parameter = arguments.substr(0, arguments.find(':'));
+    const std::string_view rest = arguments.substr(std::min(parameter.size() + 1, arguments.size()));
+    return repeatedParameter(parameter.empty() ? name : parameter, value.values, rest.substr(0, rest.find(':')));
 }
 
 std::string texts(const ScopeValue &value)
@@ -163,12 +183,19 @@ std::string escaped(std::string_view text, std::string_view special, std::string
     return out;
 }
 
+std::string luceneEscaped(std::string_view text)
+{
+    return escaped(text, "!*+-=<> \t\n\r&|()[]{}^~?:\\/\"", "\\");
+}
+
 std::string formatValue(std::string_view name, const ScopeValue &value, std::string_view format, const QTimeZone &zone)
 {
     const std::string_view kind = format.substr(0, format.find(':'));
     const std::string_view arguments = kind.size() < format.size() ? format.substr(kind.size() + 1) : std::string_view();
-    if (kind == "queryparam" || kind == "customqueryparam")
-        return queryParameters(name, value, format);
+    if (kind == "queryparam")
+        return queryParameters(name, value);
+    if (kind == "customqueryparam")
+        return customQueryParameters(name, value, arguments);
     if (value.filters)
         return {};
     if (value.verbatim && kind != "text" && kind != "percentencode" && kind != "uriencode")
@@ -176,7 +203,7 @@ std::string formatValue(std::string_view name, const ScopeValue &value, std::str
     if (kind == "csv" || kind == "raw")
         return joined(value.values, ",");
     if (kind == "join")
-        return joined(value.values, arguments.empty() ? "," : arguments);
+        return joined(value.values, kind == format ? "," : arguments.substr(0, arguments.find(':')));
     if (kind == "pipe")
         return joined(value.values, "|");
     if (kind == "regex")
@@ -188,15 +215,15 @@ std::string formatValue(std::string_view name, const ScopeValue &value, std::str
     if (kind == "doublequote")
         return quoted(value, '"', "\\");
     if (kind == "sqlstring")
-        return quoted(value, '\'', "'");
+        return sqlStrings(value);
     if (kind == "json")
         return json(value);
     if (kind == "distributed")
         return distributed(name, value);
     if (kind == "percentencode")
-        return percentEncode(glob(value));
+        return percentEncode(listInBraces(value));
     if (kind == "uriencode")
-        return percentEncode(glob(value), "!*'();/?:@&=+$,#");
+        return percentEncode(listInBraces(value), ";/?:@&=+$,#");
     if (kind == "html")
         return joined(value.values, ", ", htmlEscaped);
     if (kind == "text")

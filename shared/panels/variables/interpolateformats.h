@@ -16,4 +16,7 @@ namespace mdash {
 /// @p text with @p before put in front of every character that is one of @p special.
 [[nodiscard]] std::string escaped(std::string_view text, std::string_view special, std::string_view before);
 
+/// @p text as one term of a Lucene query.
+[[nodiscard]] std::string luceneEscaped(std::string_view text);
+
 } // namespace mdash

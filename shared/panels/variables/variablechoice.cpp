@@ -175,6 +175,7 @@ ScopeValue scopeValueOf(const VariableModel &variable, const VariableChoice &cho
 {
     ScopeValue value{.values = choice.values, .texts = choice.texts};
     value.multi = variable.multi || variable.includeAll;
+    value.isList = variable.multi || choice.all;
     value.trusted = choice.trusted;
     value.filters = variable.kind == VariableKind::AdHoc;
     value.linked = !variable.skipUrlSync && variable.kind != VariableKind::Constant;

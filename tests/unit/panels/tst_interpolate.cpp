@@ -9,7 +9,7 @@ namespace {
 
 ScopeValue several(std::vector<std::string> values)
 {
-    return {.values = values, .texts = values, .multi = true};
+    return {.values = values, .texts = values, .multi = true, .isList = true};
 }
 
 Scope sampleScope()
@@ -73,14 +73,15 @@ private Q_SLOTS:
         row("${one:regex}", "a\\.b");
         row("${all:regex} ${all:singlequote} ${all:json} ${all:lucene}", ".* .* .* .*");
         row("${host:json}", "[\"a.b:90\",\"c\"]");
-        row("${job:json} ${one:json}", "\"api\" [\"a.b\"]");
-        row("${quote:json}", "\"say \\\"hi\\\" it's \\\\o\"");
+        row("${job:json} ${one:json}", "api [\"a.b\"]");
+        row("${quote:json}", "say \"hi\" it's \\o");
         row("${host:singlequote}", "'a.b:90','c'");
         row("${quote:singlequote}", "'say \"hi\" it\\'s \\o'");
         row("${host:doublequote}", "\"a.b:90\",\"c\"");
-        row("${quote:sqlstring}", "'say \"hi\" it''s \\o'");
+        row("${quote:sqlstring}", "'say \\\"hi\\\" it''s \\o'");
         row("${host:distributed}", "a.b:90,host=c");
         row("${host:lucene}", "(\"a.b\\:90\" OR \"c\")");
+        row("${number:lucene}", "\\-1.5"); // typed by a viewer
         row("${none:lucene}", "__empty__");
         row("${host:percentencode}", "%7Ba.b%3A90%2Cc%7D");
         row("${host:uriencode}", "%7Ba.b:90,c%7D");
