@@ -264,6 +264,34 @@ def test_visitors_run_the_saved_queries_and_see_no_text_of_them(api, visitor, bo
     visitor("POST", f"{public}/panels/9/query", {}, 404)
 
 
+def test_visitors_see_what_the_owner_sees_of_series_that_are_named_by_their_query(api, visitor):
+    seven, eight = QUERY, QUERY.replace("'a'", "'b'")
+
+    def override(matcher, options):
+        properties = [{"id": "displayName", "value": "Traffic"}, {"id": "unit", "value": "bytes"}]
+        return {"fieldConfig": {"overrides": [{"matcher": {"id": matcher, "options": options}, "properties": properties}]}}
+
+    def step(kind, **options):
+        return {"transformations": [{"id": kind, "options": options}]}
+
+    ratio = {"left": seven, "operator": "/", "right": eight}
+    looks = [(override("byName", seven), [("Traffic", "7 B"), ("B", "8")]),
+             (override("byRegexp", "/host='b'/"), [("A", "7"), ("Traffic", "8 B")]),
+             (override("byRegexp", "A"), [("A", "7"), ("B", "8")]),
+             ({"options": {"textMode": "value_and_name", "reduceOptions": {"fields": "/'b'/"}}}, [("B", "8")]),
+             (step("calculateField", mode="binary", binary=ratio, replaceFields=True), [("A / B", "0.875")]),
+             (step("filterFieldsByName", exclude={"pattern": ".*'a'.*"}), [("B", "8")]),
+             (step("renameByRegex", regex=".*'(.)'.*", renamePattern="Host $1"), [("Host a", "7"), ("Host b", "8")])]
+    stat = {"type": "stat", "options": {"textMode": "value_and_name"}, "targets": [{"refId": "A", "expr": seven}, {"refId": "B", "expr": eight}]}
+    uid = save(api, panels=[{**stat, "id": 1 + place, "title": str(place), **look} for place, (look, _) in enumerate(looks)])
+    snapshot = "/api/snapshots/" + api("POST", f"/api/dashboards/uid/{uid}/snapshots", {})["key"]
+    for path in (publish(api, uid)[1], snapshot):
+        shown = panels(visitor("POST", f"{path}/view", {}))
+        for place, (look, expected) in enumerate(looks):
+            assert [(item["name"], item["text"] + item.get("suffix", "")) for item in shown[str(place)]["stats"]["items"]] == expected, look
+    assert "canary" not in json.dumps(visitor("GET", snapshot))
+
+
 def test_the_switches_of_a_public_dashboard_hold_at_once(api, editor, stranger, visitor, board):
     own, public = publish(api, board, annotationsEnabled=True)
     wide = {"from": BEGIN, "to": END + 100_000}

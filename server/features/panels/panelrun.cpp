@@ -65,7 +65,38 @@ Frames asShown(const PanelPlan &plan, const std::string &refId, Frames frames)
         return planned.query.refId == refId && queryLanguageOf(planned.source.type) == QueryLanguage::LogQl;
     });
     const bool isOfOneMoment = !frames.empty() && frames.front().meta.type == "numeric-multi";
-    return isOfLoki && isOfOneMoment ? promTable(frames, "Value #" + refId) : std::move(frames);
+    return isOfLoki && isOfOneMoment ? promTable(frames, "Value #" + refId, LabelColumns::Sorted) : std::move(frames);
+}
+
+bool isOfPrometheus(const PlannedQuery &planned)
+{
+    return queryLanguageOf(planned.source.type) == QueryLanguage::PromQl;
+}
+
+/// Among several Prometheus tables, one without rows keeps its columns, as in Grafana: later steps refer to them by name.
+void addEmptyPromTables(const PanelPlan &plan, QueryResults &answers)
+{
+    const auto isShownWithData = [&plan](const auto &answer) { return !answer.second.frames.empty() && !isHidden(plan, answer.first); };
+    if (!plan.hasSeveralTables || !plan.expressions.empty() || std::ranges::none_of(answers, isShownWithData))
+        return;
+    for (const PlannedQuery &planned : plan.queries) {
+        const auto answer = answers.find(planned.query.refId);
+        if (planned.isTable && isOfPrometheus(planned) && answer != answers.end() && answer->second.frames.empty() && !answer->second.error)
+            answer->second.frames.push_back(
+                {{}, {}, {.type = "table"}, {plainField("Time", Column::times({})), plainField("Value", Column::numbers({}))}});
+    }
+}
+
+/// Grafana's Prometheus data source returns series first, then tables, then heat maps.
+void orderPromFormats(const PanelPlan &plan, Frames &frames)
+{
+    const auto isOfFirstSource = [&plan](const PlannedQuery &planned) { return planned.source.uid == plan.queries.front().source.uid; };
+    if (plan.queries.size() < 2 || !plan.borrowed.empty() || !isOfPrometheus(plan.queries.front()) ||
+        !std::ranges::all_of(plan.queries, isOfFirstSource))
+        return;
+    const auto rank = [](const Frame &frame) { return frame.meta.type == "heatmap-rows" ? 2 : int{frame.meta.type == "table"}; };
+    if (!std::ranges::is_sorted(frames, {}, rank))
+        std::ranges::stable_sort(frames, {}, rank);
 }
 
 Frames afterSteps(Frames frames, const std::vector<JsonValue> &steps, const ViewContext &context)
@@ -107,6 +138,7 @@ Collected collect(const PanelPlan &plan, QueryResults answers, const ViewContext
 {
     Collected collected;
     QueryResults borrowed = takeBorrowed(plan, answers, context);
+    addEmptyPromTables(plan, answers);
     for (auto &[refId, answer] : answers) {
         nameFrames(answer.frames, refId, plan.hasSeveralTables && asksForTable(plan, refId));
         if (isHidden(plan, refId) && !answer.frames.empty())
@@ -137,6 +169,7 @@ Collected collect(const PanelPlan &plan, QueryResults answers, const ViewContext
         Frames frames = asShown(plan, refId, std::move(answer->second.frames));
         std::move(frames.begin(), frames.end(), std::back_inserter(collected.frames));
     }
+    orderPromFormats(plan, collected.frames);
     cutToBudget(collected.frames);
     return collected;
 }
@@ -257,7 +290,7 @@ std::string stagesLine(const PanelRequest &request, const PanelPlan &plan, Query
 
 PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResults answers, const Scope &scope, const BuiltInValues &values, TimePoint now)
 {
-    const PanelModel &panel = *request.instance.panel;
+    const PanelModel &panel = plan.shownAs ? *plan.shownAs : *request.instance.panel;
     Scope display(&scope);
     setDisplayBuiltIns(display, values, plan.interval);
     const ViewContext context = contextOf(request, plan, display, values, now);

@@ -31,8 +31,7 @@ Result<ViewTime> timeOf(const DashboardModel &model, const ViewRequest &request,
 {
     ViewTime time;
     const std::string &named = request.timezone.empty() ? model.time.timezone : request.timezone;
-    const bool isOfBrowser = named.empty() || named == "browser";
-    const auto zone = zoneNamed(isOfBrowser ? request.browserZone : named);
+    const auto zone = zoneNamed(usesBrowserZone(model, request) ? request.browserZone : named);
     if (!zone && !request.timezone.empty())
         return tl::unexpected(zone.error());
     time.zone = zone.value_or(QTimeZone::utc());

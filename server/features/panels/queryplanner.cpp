@@ -1,5 +1,6 @@
 #include "features/panels/queryplanner.h"
 
+#include "api/bodyreader.h"
 #include "base/duration.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"
@@ -9,6 +10,8 @@
 #include "panels/queries/querytext.h"
 #include "panels/variables/grouping.h"
 #include "panels/variables/interpolate.h"
+
+#include <QDateTime>
 
 #include <algorithm>
 #include <array>
@@ -40,17 +43,37 @@ TimePoint alignedDown(TimePoint time, Millis step)
 }
 
 /// The end of what moves with the clock goes down to a whole grain, so that viewers who come within one ask the same.
-TimeRange alignedRange(const TimeRange &range, Millis grain)
+TimeRange alignedRange(const TimeRange &range, Millis grain, Millis utcOffset)
 {
-    const TimePoint to = alignedDown(range.to, grain);
+    const TimePoint to = alignedDown(range.to + utcOffset, grain) - utcOffset;
     return {to - range.length(), to};
+}
+
+/// Whether @p model is a Prometheus query whose step is the panel's interval.
+bool isOnPanelSteps(const JsonValue &model, QueryLanguage language)
+{
+    const bool hasMinStep = model["interval"].isNumber() || !model["interval"].string().empty();
+    return language == QueryLanguage::PromQl && !asBoolean(model["instant"]).value_or(false) && !hasMinStep;
 }
 
 /// Series of a Prometheus stand on whole steps anyway. Else a part of the step, at most 10 s, which leaves the steps where they are.
 Millis grainOf(const JsonValue &model, QueryLanguage language, Millis interval)
 {
-    const bool isOnSteps = language == QueryLanguage::PromQl && !model["instant"].boolean() && model["interval"].string().empty();
-    return isOnSteps ? interval : Millis(std::gcd(interval.count(), longestKept.count()));
+    return isOnPanelSteps(model, language) ? interval : Millis(std::gcd(interval.count(), longestKept.count()));
+}
+
+/// The offset that aligns the steps of a Prometheus query to the days of the dashboard's zone. As in Grafana, an absolute range in the
+/// browser's zone has none. It is 0 also where it would move nothing, so that viewers in different zones share the query.
+Millis stepOffsetOf(const PlanInput &input, const JsonValue &model, const DataQuery &query)
+{
+    const bool isInstant = asBoolean(model["instant"]).value_or(false) && !asBoolean(model["range"]).value_or(false);
+    if (isInstant || (input.isBrowserZone && !input.isRelative && !input.isMoving))
+        return Millis(0);
+    const QDateTime end = QDateTime::fromMSecsSinceEpoch(query.range.to.time_since_epoch().count(), Qt::UTC);
+    const Millis offset = std::chrono::seconds(input.calendar.zone.offsetFromUtc(end));
+    const bool isStepKnown = isOnPanelSteps(model, QueryLanguage::PromQl) && asNumber(model["intervalFactor"]).value_or(1) <= 1 &&
+                             query.interval >= safeInterval(query.range);
+    return isStepKnown && offset % query.interval == Millis(0) ? Millis(0) : offset;
 }
 
 bool isPrometheus(std::string_view type)
@@ -227,7 +250,7 @@ private:
         const PlanInput input{
             m_input.dashboard,  *other,           m_input.scope,    m_input.sources, hasOwnTime ? m_input.range : m_plan.time.range,
             m_input.isRelative, m_input.isMoving, m_input.calendar, m_input.now,     m_input.width,
-            m_input.reuses};
+            m_input.reuses, m_input.isBrowserZone};
         BorrowedResult result{target.refId, Planning(input, m_depth + 1, m_borrowings).make(), {}, {}};
         if (result.plan.queries.empty() && !result.plan.errors.empty()) {
             m_plan.errors.emplace_back(target.refId, result.plan.errors.front().second);
@@ -350,7 +373,7 @@ private:
     std::optional<DataQuery> queryOf(const Target &target, const DataSourceEntry *source)
     {
         // Exemplars: no panel draws them, and each would cost a request.
-        static constexpr std::array<std::string_view, 6> ours = {"refId", "hide", "datasource", "key", "$$hashKey", "exemplar"};
+        static constexpr std::array<std::string_view, 7> ours = {"refId", "hide", "datasource", "key", "$$hashKey", "exemplar", "utcOffsetSec"};
         const QueryLanguage language = source ? queryLanguageOf(source->type) : QueryLanguage::Expression;
         auto model = interpolateJson(target.model, m_input.scope, language, ours);
         if (model && source)
@@ -367,7 +390,12 @@ private:
         query.queryType = std::string(target.model["queryType"].string());
         query.maxDataPoints = pointsFor(m_input);
         query.interval = calculateInterval(m_plan.time.range, query.maxDataPoints, leastInterval(m_input, source));
-        query.range = m_input.isMoving ? alignedRange(m_plan.time.range, grainOf(target.model, language, query.interval)) : m_plan.time.range;
+        query.range = m_plan.time.range;
+        const Millis offset = language == QueryLanguage::PromQl ? stepOffsetOf(m_input, target.model, query) : Millis(0);
+        if (offset != Millis(0))
+            query.model = withTopLevelMembers(query.model, {{"utcOffsetSec", std::to_string(offset.count() / 1'000)}}).value_or(query.model);
+        if (m_input.isMoving)
+            query.range = alignedRange(query.range, grainOf(target.model, language, query.interval), offset);
         query.hidden = target.hidden;
         m_plan.interval = query.interval;
         return query;

@@ -32,6 +32,7 @@ struct PlanInput
     TimePoint now;
     int width = 640; // pixels
     bool reuses = false; // answers about a range that stands still may be older
+    bool isBrowserZone = false; // the calendar's zone is the browser's, not one that somebody named
 };
 
 /// One question to one data source.
@@ -58,6 +59,7 @@ struct PanelPlan
     std::vector<std::string> notices; // sentences
     std::vector<BorrowedResult> borrowed;
     bool hasSeveralTables = false;         // queries in table format: their values are told apart by refId
+    std::shared_ptr<const PanelModel> shownAs{}; // if set, its options and transformations apply instead of the panel's own
 };
 
 /// A query of the source "-- Dashboard --": the result of another panel, whose questions are asked among those of this one.

@@ -34,6 +34,30 @@ std::set<std::string, std::less<>> queryTextsOfPanel(const PanelPlan &plan, cons
     return texts;
 }
 
+/// @p isTransformed: the steps of another panel may have moved names into cells and labels.
+void hideNamesIn(Frame &frame, const HiddenNames &names, bool isTransformed)
+{
+    const auto hide = [&names](std::string &text) { text = withAliases(std::move(text), names); };
+    hide(frame.name);
+    for (Field &field : frame.fields) {
+        hide(field.name);
+        hide(field.config.displayName);
+        hide(field.config.displayNameFromDS);
+        if (field.labels)
+            std::ranges::for_each(*field.labels, hide, &Labels::value_type::second);
+        if (!isTransformed || field.type() != FieldType::String)
+            continue;
+        Column cells(FieldType::String);
+        for (std::size_t row = 0; row < field.values.size(); ++row) {
+            if (field.values.isNull(row))
+                cells.appendNull();
+            else
+                cells.append(withAliases(field.values.strings()[row], names));
+        }
+        field.values = std::move(cells);
+    }
+}
+
 } // namespace
 
 Error sharedPanelError()
@@ -41,27 +65,66 @@ Error sharedPanelError()
     return {ErrorCode::BadGateway, u"The data of this panel could not be read."_s, u"panels.noSharedData"_s, {}};
 }
 
-QueryResult sharedPanelData(const PanelPlan &plan, QueryResults answers, const Scope &scope)
+HiddenNames hiddenNamesOf(const PanelPlan &plan, const QueryResults &answers)
 {
-    const auto texts = queryTextsOfPanel(plan, answers);
-    for (auto &answer : answers) {
-        const auto hide = [&](std::string &name) { name = texts.contains(name) ? answer.first : name; };
-        for (Frame &frame : answer.second.frames) {
-            frame.meta.executedQueryString.clear();
-            frame.meta.customJson.clear();
-            const bool isWarnedOf = std::ranges::count(frame.meta.notices, std::string("warning"), &Notice::severity) > 0;
-            frame.meta.notices.assign(isWarnedOf ? 1 : 0, {"warning", "The data of this panel may be incomplete."});
+    auto texts = queryTextsOfPanel(plan, answers);
+    HiddenNames names;
+    for (const auto &answer : answers) {
+        const auto hide = [&](const std::string &name) {
+            if (texts.erase(name) > 0)
+                names.push_back({name, answer.first});
+        };
+        for (const Frame &frame : answer.second.frames) {
             hide(frame.name);
-            for (Field &field : frame.fields) {
+            for (const Field &field : frame.fields) {
                 hide(field.name);
                 hide(field.config.displayNameFromDS);
             }
         }
     }
+    // One query may contain another.
+    std::ranges::stable_sort(names, std::greater(), [](const HiddenName &hidden) { return hidden.name.size(); });
+    return names;
+}
+
+QueryResult sharedPanelData(const PanelPlan &plan, QueryResults answers, const Scope &scope, const HiddenNames &names)
+{
     QueryResult data = shownData(plan, std::move(answers), scope, QTimeZone::utc());
+    for (Frame &frame : data.frames) {
+        frame.meta.executedQueryString.clear();
+        frame.meta.customJson.clear();
+        const bool isWarnedOf = std::ranges::count(frame.meta.notices, std::string("warning"), &Notice::severity) > 0;
+        frame.meta.notices.assign(isWarnedOf ? 1 : 0, {"warning", "The data of this panel may be incomplete."});
+        if (!names.empty())
+            hideNamesIn(frame, names, !plan.borrowed.empty());
+    }
     if (data.error)
         data.error = sharedPanelError();
     return data;
+}
+
+std::shared_ptr<const PanelModel> panelWithAliases(const PanelModel &panel, const Scope &scope, const HiddenNames &names)
+{
+    struct Rewritten
+    {
+        JsonDocument look;
+        PanelModel panel;
+    };
+    if (names.empty())
+        return nullptr;
+    std::string text;
+    JsonWriter json(text);
+    writePanelLook(json.beginObject(), panel, scope);
+    json.endObject();
+    const auto look = JsonDocument::parse(text).and_then(
+        [&names](const JsonDocument &own) { return JsonDocument::parse(lookWithAliases(own.root(), names)); });
+    if (!look)
+        return nullptr;
+    const auto rewritten = std::make_shared<Rewritten>(Rewritten{*look, panel});
+    rewritten->panel.options = look->root()["options"];
+    rewritten->panel.fieldConfig = look->root()["fieldConfig"];
+    rewritten->panel.transformations = look->root()["transformations"].elements();
+    return {rewritten, &rewritten->panel};
 }
 
 void replacePanelData(PanelPlan &plan, QueryResults &answers, QueryResult data)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/panels/hiddennames.h"
 #include "features/panels/queryplanner.h"
 
 namespace mdash {
@@ -8,8 +9,12 @@ namespace mdash {
 
 /// What stands for every error, since those of data sources quote queries and addresses.
 [[nodiscard]] Error sharedPanelError();
-/// The frames before the panel's transformations. A series that is named by its query gets the refId as its name.
-[[nodiscard]] QueryResult sharedPanelData(const PanelPlan &plan, QueryResults answers, const Scope &scope);
+/// The series that are named by their query. Visitors see the refId instead.
+[[nodiscard]] HiddenNames hiddenNamesOf(const PanelPlan &plan, const QueryResults &answers);
+/// The frames before the panel's transformations, with the aliases of @p names.
+[[nodiscard]] QueryResult sharedPanelData(const PanelPlan &plan, QueryResults answers, const Scope &scope, const HiddenNames &names);
+/// @p panel with options, overrides and transformations that refer to the aliases of @p names; null if there are none.
+[[nodiscard]] std::shared_ptr<const PanelModel> panelWithAliases(const PanelModel &panel, const Scope &scope, const HiddenNames &names);
 /// Has the panel drawn from @p data and nothing else.
 void replacePanelData(PanelPlan &plan, QueryResults &answers, QueryResult data);
 /// The members of classic panel JSON but for id, place and queries, with the variables of @p scope replaced.

@@ -311,7 +311,8 @@ void ViewRun::plan(Job &job)
                           .calendar = {m_subject.zone, weekStartOf(model(), m_subject.request), model().time.fiscalStart},
                           .now = m_subject.request.now.value_or(m_begun),
                           .width = job.wanted.width,
-                          .reuses = m_subject.request.reuse});
+                          .reuses = m_subject.request.reuse,
+                          .isBrowserZone = usesBrowserZone(model(), m_subject.request)});
 }
 
 void ViewRun::findSources(Job &job)

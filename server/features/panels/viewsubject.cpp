@@ -9,6 +9,12 @@ Qt::DayOfWeek weekStartOf(const DashboardModel &model, const ViewRequest &reques
     return day == "sunday" ? Qt::Sunday : day == "saturday" ? Qt::Saturday : Qt::Monday;
 }
 
+bool usesBrowserZone(const DashboardModel &model, const ViewRequest &request)
+{
+    const std::string &named = request.timezone.empty() ? model.time.timezone : request.timezone;
+    return named.empty() || named == "browser";
+}
+
 BuiltInValues builtInsOf(const ViewSubject &subject)
 {
     BuiltInValues values;

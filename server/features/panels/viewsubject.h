@@ -39,6 +39,9 @@ struct ViewSubject
 /// First day of the week of the dashboard, else of its reader, else Monday.
 [[nodiscard]] Qt::DayOfWeek weekStartOf(const DashboardModel &model, const ViewRequest &request);
 
+/// Whether neither the request nor the dashboard names a time zone.
+[[nodiscard]] bool usesBrowserZone(const DashboardModel &model, const ViewRequest &request);
+
 /// What the built-in names of a view stand for.
 [[nodiscard]] BuiltInValues builtInsOf(const ViewSubject &subject);
 

@@ -121,10 +121,12 @@ Result<std::shared_ptr<BodyStream>> VisitorsRoutes::show(const Visit &visit, Vie
 {
     if (!visit.shared.selectsTime)
         wanted.from = wanted.to = wanted.timezone = wanted.weekStart = std::string();
-    const auto withoutQueries = [seen](const PanelInstance &, const Scope &scope, PanelPlan &plan, QueryResults &answers) {
-        const QueryResult data = sharedPanelData(plan, std::exchange(answers, {}), scope);
+    const auto withoutQueries = [seen](const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &answers) {
+        const HiddenNames names = hiddenNamesOf(plan, answers);
+        const QueryResult data = sharedPanelData(plan, std::exchange(answers, {}), scope, names);
         const std::string first = plan.order.empty() ? "A" : plan.order.front();
         replacePanelData(plan, answers, data);
+        plan.shownAs = panelWithAliases(*instance.panel, scope, names);
         if (seen) {
             *seen = std::exchange(answers, {});
             if (seen->empty() || data.error)

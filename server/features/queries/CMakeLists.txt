@@ -8,7 +8,7 @@ mdash_add_library(mdash_queries
         expressions/querymath.cpp expressions/reduction.cpp
         influx/fluxanswer.cpp influx/influxanswer.cpp influx/influxbackend.cpp influx/influxtarget.cpp
         loki/lokianswer.cpp loki/lokibackend.cpp
-        prometheus/promanswer.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
+        prometheus/promanswer.cpp prometheus/promformats.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
         prometheus/prometheusbackend.cpp
         testdata/csvframe.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
         answerlimits.cpp querymodel.cpp sparsetable.cpp

@@ -20,13 +20,15 @@ QString snapshotTimeText(const JsonValue &millis)
 
 void SnapshotRecorder::record(const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &answers)
 {
-    const QueryResult data = sharedPanelData(plan, std::exchange(answers, {}), scope);
+    const HiddenNames names = hiddenNamesOf(plan, answers);
+    const QueryResult data = sharedPanelData(plan, std::exchange(answers, {}), scope, names);
     replacePanelData(plan, answers, {});
     if (m_bytes > SnapshotsService::mostBytes)
         return;
     std::string text;
     JsonWriter json(text);
-    writePanelLook(json, *instance.panel, scope);
+    const auto withoutNames = panelWithAliases(*instance.panel, scope, names);
+    writePanelLook(json, withoutNames ? *withoutNames : *instance.panel, scope);
     json.rawMember("datasource", R"({"type":"datasource","uid":"grafana"})").key("targets").beginArray().beginObject();
     json.member("refId", "A").member("queryType", "snapshot").member("failed", data.error.has_value()).key("time").beginObject();
     json.member<qint64>("from", plan.time.range.from.time_since_epoch().count());

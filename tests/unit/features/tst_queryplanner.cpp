@@ -97,6 +97,23 @@ private Q_SLOTS:
         QCOMPARE(made.plan.queries.front().query.interval, Millis(seconds * 1'000));
     }
 
+    void prometheusSteps_areAlignedToTheDaysOfTheZone()
+    {
+        using namespace std::chrono_literals;
+        const auto queryInTokyo = [](const std::string &interval, bool isMoving, bool isBrowserZone) {
+            const Planned made("{'type':'stat','datasource':'p1','interval':'" + interval + "','targets':[{'refId':'A','expr':'up'}]}");
+            const PlanInput input{*made.model, made.model->panels.front(), made.scope, made.sources, {now - 168h, now}, isMoving, isMoving,
+                                  QTimeZone("Asia/Tokyo"), now, 1'000, false, isBrowserZone};
+            return planPanel(input).queries.at(0).query;
+        };
+        const std::string shifted = jsonText("{'utcOffsetSec':32400,'expr':'up'}"), plain = jsonText("{'expr':'up'}");
+        QCOMPARE(queryInTokyo("1d", true, true).model, shifted);
+        QCOMPARE(queryInTokyo("1d", true, true).range.to.time_since_epoch().count(), 1'699'974'000'000); // 15 November, 00:00 there
+        QCOMPARE(queryInTokyo("1d", false, false).model, shifted);
+        QCOMPARE(queryInTokyo("1d", false, true).model, plain);
+        QCOMPARE(queryInTokyo("1h", true, false).model, plain);
+    }
+
     void range_isExactWhereItStands_andInWholeStepsWhereItMoves()
     {
         const std::string panel = "{'type':'timeseries','datasource':'p1','targets':[{'refId':'A','expr':'up'},{'refId':'B','expr':'up','instant':true}]}";

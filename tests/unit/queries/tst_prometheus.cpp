@@ -1,5 +1,6 @@
 #include "features/queries/prometheus/promframes.h"
 #include "features/queries/prometheus/promvariable.h"
+#include "frames/fieldnames.h"
 
 #include <QTest>
 
@@ -101,6 +102,40 @@ private Q_SLOTS:
         const auto target = readPromTarget(queryOf(model.toStdString()), {});
         QVERIFY(target);
         QCOMPARE(qint64(target->step.count()), seconds * 1000);
+    }
+
+    /// By InterpolateVariables() of pkg/promlib/models/query.go in grafana/grafana-prometheus-datasource.
+    void readPromTarget_rateInterval_data()
+    {
+        QTest::addColumn<QString>("fields");
+        QTest::addColumn<int>("requestedSeconds");
+        QTest::addColumn<QString>("window");
+        QTest::newRow("scrape interval") << "'interval':''" << 30 << "2m";
+        QTest::newRow("min step") << "'interval':'1m'" << 30 << "4m";
+        QTest::newRow("min step below the scrape interval") << "'interval':'>10s'" << 30 << "40s";
+        QTest::newRow("min step as a number") << "'interval':300" << 30 << "20m";
+        QTest::newRow("long interval") << "'interval':'1m'" << 600 << "11m";
+        QTest::newRow("factor") << "'intervalFactor':10" << 30 << "2m";
+        QTest::newRow("alert rule") << "'interval':'5m','instant':true" << 1 << "20m";
+        QTest::newRow("the step") << "'interval':'${__interval}'" << 60 << "4m";
+        QTest::newRow("itself") << "'interval':'$__rate_interval'" << 600 << "10m30s";
+    }
+    void readPromTarget_rateInterval()
+    {
+        QFETCH(QString, fields);
+        QFETCH(int, requestedSeconds);
+        QFETCH(QString, window);
+        auto query = queryOf("{'expr':'$__rate_interval'," + fields.toStdString() + '}');
+        query.interval = std::chrono::seconds(requestedSeconds);
+        const auto target = readPromTarget(query, {.scrapeInterval = "30s"});
+        QCOMPARE(QString::fromStdString(target->expr), window);
+        QVERIFY(target->notices.empty());
+    }
+
+    void readPromTarget_namesAMinStepThatIsNoDuration()
+    {
+        const Frames frames = promFrames(matrix({}), *readPromTarget(queryOf("{'expr':'up','interval':'$gone'}"), {}));
+        QVERIFY(frames.at(0).meta.notices.at(0).text.starts_with("Min step (interval) \"$gone\" is not applied"));
     }
 
     void readPromTarget_withoutAnIntervalKeepsToTheSources()
@@ -275,9 +310,50 @@ private Q_SLOTS:
             names.push_back(field.name);
         QCOMPARE(names, (std::vector<std::string>{"Time", "job", "le", "zone", "Value #A"}));
         QCOMPARE(table[0].fields[1].values.strings(), (std::vector<std::string>{"a", ""}));
-        QCOMPARE(table[0].fields[2].values.numbers()[0], 0.5);
+        QCOMPARE(table[0].fields[2].values.strings(), (std::vector<std::string>{"0.5", ""}));
         QCOMPARE(table[0].fields[4].values.numbers(), (std::vector<double>{1, 2}));
         QVERIFY(promTable({}, "Value").empty());
+    }
+
+    void promTable_isOrderedByTime_withLabelsInTheOrderFound()
+    {
+        const Frames frames = promFrames(matrix({series({{"version", "1.10"}}, {2000, 3000}, {1, 2}),
+                                                 series({{"job", "a"}, {"version", "1.9"}}, {1000, 2000}, {3, 4})}),
+                                         named(""));
+        const Frame table = promTable(frames, "Value").at(0);
+        QCOMPARE(table.fields[1].values.strings(), (std::vector<std::string>{"1.9", "1.10", "1.9", "1.10"}));
+        QCOMPARE(table.fields[3].values.numbers(), (std::vector<double>{3, 1, 4, 2}));
+        QCOMPARE(promTable(frames, "Value", LabelColumns::Sorted).at(0).fields[1].name, std::string("job"));
+    }
+
+    void promHeatmap_keepsHistogramsApart_andNamesBucketsByTheirBound()
+    {
+        const auto bucket = [](const char *pod, const char *le, double count) { return series({{"pod", pod}, {"le", le}}, {1000}, {count}); };
+        const Frames heatmaps = promHeatmap(promFrames(
+            matrix({bucket("a", "0.5", 100), bucket("b", "+Inf", 60), bucket("a", "+Inf", 300), bucket("b", "0.5", 10)}), named("{{pod}}")));
+        QCOMPARE(heatmaps.size(), std::size_t(2));
+        QCOMPARE(fieldDisplayNames(heatmaps).at(1), (std::vector<std::string>{"Time", "0.5", "+Inf"}));
+        QCOMPARE(heatmaps[0].fields[2].values.numbers().at(0), 200.0);
+        QCOMPARE(heatmaps[1].fields[1].values.numbers().at(0), 10.0);
+        QCOMPARE(heatmaps[1].fields[2].values.numbers().at(0), 50.0);
+    }
+
+    /// By transformV2() of @grafana/prometheus.
+    void namePromSeries_autoShowsTheLabelsThatDiffer()
+    {
+        const auto lastName = [](const std::vector<Labels> &metrics) {
+            PromAnswer answer = matrix({});
+            for (const Labels &metric : metrics)
+                answer.series.push_back(series(metric, {1000}, {1}));
+            Frames frames = promFrames(answer, named("__auto"));
+            namePromSeries(frames, "__auto");
+            return fieldDisplayNames(frames).back().at(1);
+        };
+        const auto up = [](const char *pod) { return Labels{{"__name__", "up"}, {"job", "api"}, {"pod", pod}}; };
+        QCOMPARE(lastName({up("a"), up("b")}), json("{pod='b'}"));
+        QCOMPARE(lastName({up("a")}), json("{__name__='up', job='api', pod='a'}"));
+        QCOMPARE(lastName({Labels{{"__name__", "up"}}}), std::string("up"));
+        QCOMPARE(lastName({Labels{{"pod", "a"}}, Labels{{"pod", "b"}}}), std::string("b"));
     }
 
     void promHeatmap_sortsAndSeparatesBuckets()

@@ -109,6 +109,7 @@ void applyFormats(Batch &batch)
         const auto target = batch.targets.find(refId);
         if (target == batch.targets.end() || !batch.appliesFormat[refId])
             continue;
+        namePromSeries(result.frames, target->second.legendFormat);
         if (target->second.format == "table")
             result.frames = promTable(result.frames, tables > 1 ? "Value #" + refId : "Value");
         else if (target->second.format == "heatmap")

@@ -8,13 +8,6 @@ namespace mdash {
 namespace {
 
 constexpr const char *metricNameLabel = "__name__";
-/// Of a table, which repeats labels in each row, and of a heat map, which has each time in each bucket: far more than the answer had.
-constexpr std::size_t mostShapedCells = 2'000'000, mostShapedText = 64u << 20;
-
-Notice shapedRowsCut(std::size_t rows)
-{
-    return {"warning", "Only the first " + std::to_string(rows) + " rows are shown: choose a shorter time range or fewer series."};
-}
 
 std::string quotedLabel(std::string_view text)
 {
@@ -143,22 +136,6 @@ Frame exemplarFrame(std::vector<PromAnswer::Exemplar> all, const PromTarget &tar
     return frame;
 }
 
-double bucketBound(const Frame &frame)
-{
-    const auto &labels = frame.fields[1].labels;
-    const auto le = labels ? labels->find("le") : Labels::const_iterator();
-    return labels && le != labels->end() ? parseSampleValue(le->second) : std::nan("");
-}
-
-std::string bucketName(const Frame &frame)
-{
-    const Field &field = frame.fields[1];
-    if (!field.config.displayNameFromDS.empty())
-        return field.config.displayNameFromDS;
-    const auto le = field.labels->find("le");
-    return le->second;
-}
-
 } // namespace
 
 std::string promMetricText(const Labels &metric)
@@ -203,105 +180,13 @@ Frames promFrames(PromAnswer answer, const PromTarget &target)
         frames.push_back(textFrame(answer, target));
     if (!answer.exemplars.empty())
         frames.push_back(exemplarFrame(std::move(answer.exemplars), target));
+    answer.notices.insert(answer.notices.end(), target.notices.begin(), target.notices.end());
     if (!answer.notices.empty()) {
         if (frames.empty())
             frames.push_back({.name = {}, .refId = target.refId, .meta = metaOf(target, "", answer.resultType), .fields = {}});
         frames.front().meta.notices = std::move(answer.notices);
     }
     return frames;
-}
-
-Frames promTable(const Frames &frames, const std::string &valueName)
-{
-    const auto hasPoints = [](const Frame &frame) { return frame.fields.size() == 2 && frame.fields[1].type() == FieldType::Number; };
-    Column time(FieldType::Time), value(FieldType::Number);
-    std::map<std::string, Column> labels;
-    FrameMeta meta;
-    std::string refId;
-    std::size_t rows = 0, textBytes = 0;
-    const auto hasRoom = [&] { return (time.size() + 1) * (labels.size() + 1) <= mostShapedCells && textBytes < mostShapedText; };
-    for (const Frame &frame : frames) {
-        if (!hasPoints(frame))
-            continue;
-        rows += frame.rows();
-        for (const auto &[name, text] : frame.fields[1].labels.value_or(Labels{}))
-            labels.emplace(name, Column(name == "le" ? FieldType::Number : FieldType::String));
-        if (refId.empty()) {
-            meta = frame.meta;
-            refId = frame.refId;
-        }
-    }
-    for (const Frame &frame : frames) {
-        if (!hasPoints(frame))
-            continue;
-        const Labels own = frame.fields[1].labels.value_or(Labels{});
-        for (std::size_t row = 0; row < frame.rows() && hasRoom(); ++row) {
-            time.appendFrom(frame.fields[0].values, row);
-            value.appendFrom(frame.fields[1].values, row);
-            for (auto &[name, column] : labels) {
-                const auto found = own.find(name);
-                const std::string text = found == own.end() ? std::string() : found->second;
-                textBytes += text.size();
-                if (column.type() == FieldType::Number)
-                    column.append(parseSampleValue(text));
-                else
-                    column.append(text);
-            }
-        }
-    }
-    if (time.size() == 0)
-        return frames;
-    if (time.size() < rows)
-        meta.notices.push_back(shapedRowsCut(time.size()));
-    meta.type = "table";
-    meta.preferredVisualisationType = "table";
-    Frame table{.name = {}, .refId = refId, .meta = std::move(meta), .fields = {plainField("Time", std::move(time))}};
-    for (auto &[name, column] : labels)
-        table.fields.push_back(plainField(name, std::move(column)));
-    table.fields.push_back(plainField(valueName, std::move(value)));
-    return {std::move(table)};
-}
-
-Frames promHeatmap(const Frames &frames)
-{
-    std::vector<const Frame *> buckets;
-    std::map<std::int64_t, std::size_t> rowOf;
-    for (const Frame &frame : frames) {
-        if (frame.fields.size() != 2 || frame.fields[1].type() != FieldType::Number || std::isnan(bucketBound(frame)))
-            return frames; // native histograms and what has no buckets stay as they are
-        buckets.push_back(&frame);
-        for (const std::int64_t time : frame.fields[0].values.times())
-            rowOf.emplace(time, 0);
-    }
-    if (buckets.empty())
-        return frames;
-    std::stable_sort(buckets.begin(), buckets.end(), [](const Frame *a, const Frame *b) { return bucketBound(*a) < bucketBound(*b); });
-    std::vector<std::int64_t> times;
-    for (auto &[time, row] : rowOf) {
-        row = times.size();
-        if (times.size() < mostShapedCells / buckets.size())
-            times.push_back(time);
-    }
-    Frame heatmap{.name = {}, .refId = buckets.front()->refId, .meta = buckets.front()->meta, .fields = {plainField("Time", Column::times(times))}};
-    if (times.size() < rowOf.size())
-        heatmap.meta.notices.push_back(shapedRowsCut(times.size()));
-    heatmap.meta.type = "heatmap-rows";
-    heatmap.fields[0].config = buckets.front()->fields[0].config;
-    std::vector<double> below(times.size(), 0);
-    for (const Frame *bucket : buckets) {
-        std::vector<double> cumulative = below, own(times.size(), 0); // a bucket without a sample adds nothing
-        for (std::size_t row = 0; row < bucket->rows(); ++row) {
-            if (const std::size_t at = rowOf[bucket->fields[0].values.times()[row]]; at < times.size())
-                cumulative[at] = std::max(cumulative[at], bucket->fields[1].values.numbers()[row]); // NaN adds nothing either
-        }
-        for (std::size_t row = 0; row < times.size(); ++row)
-            own[row] = cumulative[row] - below[row];
-        below = std::move(cumulative);
-        Field field = plainField(bucketName(*bucket), Column::numbers(std::move(own)));
-        field.labels = bucket->fields[1].labels;
-        heatmap.fields.push_back(std::move(field));
-    }
-    return {std::move(heatmap)};
 }
 
 } // namespace mdash

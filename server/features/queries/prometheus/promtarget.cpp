@@ -1,5 +1,6 @@
 #include "features/queries/prometheus/promtarget.h"
 
+#include "api/bodyreader.h"
 #include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/queryinterval.h"
@@ -29,9 +30,14 @@ std::size_t macroLength(std::string_view text, std::string_view name)
     return 0;
 }
 
+bool isPromMacro(std::string_view text, std::string_view name)
+{
+    return !text.empty() && macroLength(text, name) == text.size();
+}
+
 bool isRateIntervalName(std::string_view text)
 {
-    return text == "$__rate_interval" || text == "${__rate_interval}";
+    return isPromMacro(text, "rate_interval") || isPromMacro(text, "rate_interval_ms");
 }
 
 qint64 alignedDown(qint64 millis, qint64 step, qint64 offset)
@@ -48,16 +54,37 @@ Millis scrapeIntervalOf(const PromOptions &options)
     return parseMinInterval(options.scrapeInterval).value_or(Millis(15'000));
 }
 
+/// The query's field `interval`, which Grafana's editor calls Min step.
+std::string minStepOf(const JsonValue &model)
+{
+    return asText(model["interval"]).value_or(QString()).trimmed().toStdString();
+}
+
+bool isReadableMinStep(std::string_view text)
+{
+    const std::string_view duration = trimmed(text, "<> ");
+    return duration.empty() || parseDuration(duration) || isRateIntervalName(text) || isPromMacro(text, "interval") ||
+           isPromMacro(text, "interval_ms");
+}
+
 Millis stepOf(const DataQuery &query, const JsonValue &model, const PromOptions &options)
 {
-    const std::string_view interval = model["interval"].string();
+    const std::string interval = minStepOf(model);
     const Millis minimum = minimumInterval({interval, query.hasInterval ? query.interval : Millis(0), options.scrapeInterval, Millis(15'000)});
     const Millis calculated = calculateInterval(query.range, query.maxDataPoints, minimum);
     const Millis step = std::max(calculated, safeInterval(query.range));
     if (isRateIntervalName(interval))
         return rateInterval(step, scrapeIntervalOf(options));
-    const qint64 factor = model["intervalFactor"].integer(1);
-    return step * std::clamp<qint64>(factor, 1, 1'000);
+    return step * static_cast<qint64>(std::clamp(asNumber(model["intervalFactor"]).value_or(1), 1.0, 1'000.0));
+}
+
+/// As in Grafana, Min step stands for the scrape interval, and the requested interval counts, not the final @p step.
+Millis rateWindowOf(const DataQuery &query, std::string_view minStep, Millis step, const PromOptions &options)
+{
+    if (isRateIntervalName(minStep))
+        return step;
+    const Millis scrape = isPromMacro(minStep, "interval") ? step : parseMinInterval(minStep).value_or(scrapeIntervalOf(options));
+    return rateInterval(query.interval, scrape);
 }
 
 } // namespace
@@ -122,18 +149,19 @@ Result<PromTarget> readPromTarget(const DataQuery &query, const PromOptions &opt
     PromTarget target;
     target.refId = query.refId;
     target.mostSeries = query.mostSeries;
-    target.instant = model["instant"].boolean();
-    target.range = model["range"].boolean(!target.instant);
-    target.range = target.range || !target.instant;
-    target.exemplars = model["exemplar"].boolean();
-    target.legendFormat = model["legendFormat"].string();
+    target.instant = asBoolean(model["instant"]).value_or(false);
+    target.range = !target.instant || asBoolean(model["range"]).value_or(false);
+    target.exemplars = asBoolean(model["exemplar"]).value_or(false);
+    target.legendFormat = asText(model["legendFormat"]).value_or(QString()).toStdString();
     target.format = model["format"].string("time_series");
     target.step = stepOf(query, model, options);
-    const Millis rateStep = isRateIntervalName(model["interval"].string())
-                                ? target.step
-                                : rateInterval(target.step, scrapeIntervalOf(options));
-    target.expr = replacePromMacros(expr, query.range, target.step, rateStep);
-    const qint64 offset = model["utcOffsetSec"].integer() * 1000;
+    const std::string minStep = minStepOf(model);
+    if (!isReadableMinStep(minStep))
+        target.notices.push_back({"warning", "Min step (interval) \"" + repairedUtf8(minStep.substr(0, 100)) +
+                                                 "\" is not applied: expected a duration such as 1m."});
+    target.expr = replacePromMacros(expr, query.range, target.step, rateWindowOf(query, minStep, target.step, options));
+    constexpr double farthestOffset = 1e12; // seconds; keeps the sums below within 64 bits
+    const auto offset = static_cast<qint64>(std::clamp(asNumber(model["utcOffsetSec"]).value_or(0), -farthestOffset, farthestOffset)) * 1000;
     const auto aligned = [&](TimePoint time) {
         return TimePoint(Millis(alignedDown(time.time_since_epoch().count(), target.step.count(), offset)));
     };

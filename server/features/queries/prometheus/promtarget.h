@@ -20,6 +20,7 @@ struct PromTarget
     TimePoint instantTime;
     std::string executed; // "Expr: …\nStep: …"
     std::size_t mostSeries = SIZE_MAX;
+    std::vector<Notice> notices; // about fields of the query that could not be read
 };
 
 /// What a data source's settings say about queries.
