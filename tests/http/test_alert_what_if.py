@@ -66,7 +66,7 @@ def test_reach_greets_the_mail_server_and_sends_nothing(make_node):
         node = make_node(**mailbox.settings()).start()
         node.api()("POST", "/api/v1/provisioning/contact-points", json=point).raise_for_status()
         assert (reach(node)["status"], mailbox.messages) == ("OK", [])
-    assert (reach(node)["status"], reach(node)["message"]) == ("ERROR", "the mail server cannot be reached")
+    assert reach(node)["status"] == "ERROR" and reach(node)["message"].startswith("the mail server cannot be reached")
 
 
 def test_what_is_not_there_is_named(scene):

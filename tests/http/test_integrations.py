@@ -211,7 +211,7 @@ def test_a_template_that_loops_gives_the_built_in_text_with_a_note(node, service
 
 
 def test_mail_has_its_own_subject_and_message(node, mailbox):
-    settings = {"addresses": "Ops <ops@example.org>, db@example.org", "subject": "{{ .Status }}\n!", "message": "{{ .CommonLabels.note }}"}
+    settings = {"addresses": "Ops <ops@example.org>, db@example.org", "singleEmail": True, "subject": "{{ .Status }}\n!", "message": "{{ .CommonLabels.note }}"}
     assert try_out(node, {"type": "email", "settings": settings}, labels={"note": MARKUP}).status_code == 200
     mail = mailbox.messages[-1]
     assert (mail["Subject"], text_of(mail).strip(), mail.receivers) == ("firing !", MARKUP, ["ops@example.org", "db@example.org"])

@@ -53,7 +53,14 @@ QFuture<Result<Value>> Mailer::enqueue(std::function<Result<Value>()> talk)
 
 QFuture<Result<void>> Mailer::send(const Mail &mail, std::function<bool()> mayBegin)
 {
-    return enqueue<void>([this, mail, mayBegin = std::move(mayBegin)] { return transmit(mail, mayBegin); });
+    return enqueue<void>([this, mail, mayBegin = std::move(mayBegin)] {
+        return transmit(mail, mayBegin).and_then([](const ReceiverResults &results) { return results.front(); });
+    });
+}
+
+QFuture<Result<ReceiverResults>> Mailer::sendToAll(const Mail &mail, std::function<bool()> mayBegin)
+{
+    return enqueue<ReceiverResults>([this, mail, mayBegin = std::move(mayBegin)] { return transmit(mail, mayBegin); });
 }
 
 QFuture<Result<double>> Mailer::greet()
@@ -61,14 +68,17 @@ QFuture<Result<double>> Mailer::greet()
     return enqueue<double>([this] { return SmtpTransfer(m_options, {}, m_isStopping, {}).greet(); });
 }
 
-Result<void> Mailer::transmit(const Mail &mail, const std::function<bool()> &mayBegin) const
+Result<ReceiverResults> Mailer::transmit(const Mail &mail, const std::function<bool()> &mayBegin) const
 {
-    const auto sent = writeMail(mail, m_options.from, m_clock.now()).and_then([&](const MailMessage &message) {
+    const auto results = writeMail(mail, m_options.from, m_clock.now()).map([&](const MailMessage &message) {
         return SmtpTransfer(m_options, message, m_isStopping, mayBegin).run();
     });
-    if (!sent)
-        qCWarning(lcMail) << "e-mail not sent" << "reason" << sent.error().detail;
-    return sent;
+    Error logged;
+    for (const Result<void> &sent : results ? *results : ReceiverResults{tl::unexpected(results.error())}) {
+        if (!sent && std::exchange(logged, sent.error()) != sent.error())
+            qCWarning(lcMail) << "e-mail not sent" << "reason" << logged.detail << "cause" << logged.reason;
+    }
+    return results;
 }
 
 } // namespace mdash

@@ -25,6 +25,12 @@ struct SmtpOptions
     MailAddress from;
 };
 
+/// For Mail::to, then for each of Mail::others.
+using ReceiverResults = std::vector<Result<void>>;
+
+/// Error::messageId where the mail server works and has put off a message or a receiver (4xx).
+inline constexpr QLatin1StringView mailDeferredId{"mail.deferred"};
+
 /// Sends e-mail, on at most four threads of its own: libcurl 7.88 holds its thread until the server has judged a message, so the
 /// thread of all other outgoing requests would wait with it. Thread-safe; futures finish on a thread that must not be held.
 class Mailer
@@ -41,8 +47,11 @@ public:
     /// Takes at most a minute once it is its turn. @p mayBegin is asked on the sending thread before the first byte of the message leaves,
     /// and may take some seconds; if it says no, the result is Unavailable. Fails with a sentence for whoever caused the mail:
     /// PreconditionFailed if no mail is sent here, InvalidInput for an address that is none, BadGateway if the server refused the
-    /// message for good, Unavailable if it surely did not take it and may do so later, Timeout if nobody knows.
+    /// message for good, Unavailable if it surely did not take it and may do so later, Timeout if nobody knows. The server's reply, or why
+    /// the connection failed, is in Error::reason.
     [[nodiscard]] QFuture<Result<void>> send(const Mail &mail, std::function<bool()> mayBegin = {});
+    /// As send(), for several receivers: one that the server refuses does not keep the mail from the others.
+    [[nodiscard]] QFuture<Result<ReceiverResults>> sendToAll(const Mail &mail, std::function<bool()> mayBegin);
     /// Connects, encrypts and signs in as send() would, and sends nothing; gives the ms that this took. Fails as send().
     [[nodiscard]] QFuture<Result<double>> greet();
     /// Ends what is under way within a second; from now on everything is Unavailable.
@@ -51,7 +60,7 @@ public:
 private:
     template<class Value>
     [[nodiscard]] QFuture<Result<Value>> enqueue(std::function<Result<Value>()> talk);
-    [[nodiscard]] Result<void> transmit(const Mail &mail, const std::function<bool()> &mayBegin) const;
+    [[nodiscard]] Result<ReceiverResults> transmit(const Mail &mail, const std::function<bool()> &mayBegin) const;
 
     const SmtpOptions m_options;
     const Clock &m_clock;

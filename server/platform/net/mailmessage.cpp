@@ -58,6 +58,15 @@ Result<std::string> mailAddressOf(const QString &text)
     return (local + u'@' + domain).toStdString();
 }
 
+QStringList addressesInList(QString list)
+{
+    static const QRegularExpression quotedOrComment(uR"re("(?:[^"\\]|\\.)*+"(?!@)|\([^()]*+\))re"_s),
+        nameOrGroup(uR"((?:^|(?<=[,;\n]))[^,;@<\n]*[<:])"_s), separators(u"[,;\\s<>]+"_s);
+    QStringList addresses = list.replace(quotedOrComment, u" "_s).remove(nameOrGroup).split(separators, Qt::SkipEmptyParts);
+    addresses.removeDuplicates();
+    return addresses;
+}
+
 Result<MailMessage> writeMail(const Mail &mail, const MailAddress &from, TimePoint sentAt)
 {
     const auto sender = mailAddressOf(from.address);

@@ -3,6 +3,8 @@
 #include "base/clock.h"
 #include "base/error.h"
 
+#include <QStringList>
+
 #include <vector>
 
 namespace mdash {
@@ -36,6 +38,9 @@ struct MailMessage
 
 /// @p text as it goes to a mail server, its domain in ASCII. Fails with InvalidInput for what is no address of that form.
 [[nodiscard]] Result<std::string> mailAddressOf(const QString &text);
+
+/// The addresses in a list such as `"Doe, Jo" <jo@example.org>; ada@example.org`, each once and without its name. They are not checked.
+[[nodiscard]] QStringList addressesInList(QString list);
 
 /// Whatever names, subject and bodies hold, they cannot add a line to the head. Fails as mailAddressOf().
 [[nodiscard]] Result<MailMessage> writeMail(const Mail &mail, const MailAddress &from, TimePoint sentAt);

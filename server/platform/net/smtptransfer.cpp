@@ -2,6 +2,8 @@
 
 #include "base/utf8.h"
 
+#include <cerrno>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -12,9 +14,24 @@ constexpr long transferSeconds = 30;
 constexpr long replySeconds = 30;
 constexpr std::size_t longestReply = 300;
 
-Error notYet(const QString &sentence)
+Error notYet(const QString &sentence, const QString &reason = {})
 {
-    return {ErrorCode::Unavailable, sentence, u"mail.unavailable"_s, {}};
+    return {ErrorCode::Unavailable, sentence, u"mail.unavailable"_s, {}, reason};
+}
+
+bool isSmtpRefusal(std::string_view reply)
+{
+    return reply.starts_with('4') || reply.starts_with('5');
+}
+
+/// @p reply begins with 4 or 5.
+Error smtpRefusalOf(std::string_view reply)
+{
+    if (reply.starts_with("530")) // the operator can correct that, so the message is kept
+        return notYet(u"the mail server requires [smtp] user and password, or encryption"_s, fromUtf8(reply));
+    if (reply.starts_with('5'))
+        return {ErrorCode::BadGateway, u"the mail server refused the message"_s, u"mail.refused"_s, {}, fromUtf8(reply)};
+    return {ErrorCode::Unavailable, u"the mail server does not take the message now"_s, mailDeferredId, {}, fromUtf8(reply)};
 }
 
 } // namespace
@@ -57,18 +74,31 @@ void SmtpTransfer::addHtml(CURL *easy)
     curl_mime_subparts(related, whole); // which owns it from now on
 }
 
-Result<void> SmtpTransfer::run()
+ReceiverResults SmtpTransfer::run()
 {
-    if (m_isStopping)
-        return tl::unexpected(notYet(u"the node is stopping"_s));
-    if (!m_easy || !m_receivers || !m_head || !m_parts)
-        return tl::unexpected(notYet(u"out of memory"_s));
+    if (m_isStopping || !m_easy || !m_receivers || !m_head || !m_parts)
+        return ReceiverResults(m_message.to.size(), tl::unexpected(notYet(m_isStopping ? u"the node is stopping"_s : u"out of memory"_s)));
     setServer();
     setMessage();
+    const CURLcode code = perform();
+    ReceiverResults results(m_message.to.size(), code == CURLE_OK ? Result<void>() : tl::unexpected(errorOf(code)));
+    for (std::size_t i = 0; i < std::min(results.size(), m_receiverReplies.size()); ++i) {
+        if (isSmtpRefusal(m_receiverReplies[i]))
+            results[i] = tl::unexpected(smtpRefusalOf(m_receiverReplies[i]));
+    }
+    return results;
+}
+
+/// Left to itself, curl prefers Kerberos, for which a node has no ticket, and NTLM. Grafana's mechanisms come first.
+CURLcode SmtpTransfer::perform()
+{
+    curl_easy_setopt(m_easy.get(), CURLOPT_LOGIN_OPTIONS, "AUTH=CRAM-MD5;AUTH=PLAIN;AUTH=LOGIN");
     const CURLcode code = curl_easy_perform(m_easy.get());
-    if (code != CURLE_OK)
-        return tl::unexpected(errorOf(code));
-    return {};
+    if (code != CURLE_LOGIN_DENIED || m_hasSentAuth)
+        return code;
+    m_stage = Stage::Greeting;
+    curl_easy_setopt(m_easy.get(), CURLOPT_LOGIN_OPTIONS, "AUTH=DIGEST-MD5;AUTH=NTLM");
+    return curl_easy_perform(m_easy.get());
 }
 
 Result<double> SmtpTransfer::greet()
@@ -81,7 +111,7 @@ Result<double> SmtpTransfer::greet()
     curl_easy_setopt(easy, CURLOPT_NOBODY, 1L); // or the answer would go to standard output
     curl_easy_setopt(easy, CURLOPT_TIMEOUT, connectSeconds);
     curl_easy_setopt(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, connectSeconds);
-    if (const CURLcode code = curl_easy_perform(easy); code != CURLE_OK)
+    if (const CURLcode code = perform(); code != CURLE_OK)
         return tl::unexpected(errorOf(code));
     double seconds = 0;
     curl_easy_getinfo(easy, CURLINFO_TOTAL_TIME, &seconds);
@@ -99,8 +129,10 @@ void SmtpTransfer::setServer()
     curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT, connectSeconds);
     curl_easy_setopt(easy, CURLOPT_TIMEOUT, transferSeconds);
     curl_easy_setopt(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, replySeconds); // also of the goodbye, for which the other one does not count
-    curl_easy_setopt(easy, CURLOPT_HEADERFUNCTION, &SmtpTransfer::onReply);
-    curl_easy_setopt(easy, CURLOPT_HEADERDATA, this);
+    // Only the trace shows to which command a reply belongs. Nothing of it is logged.
+    curl_easy_setopt(easy, CURLOPT_DEBUGFUNCTION, &SmtpTransfer::onTrace);
+    curl_easy_setopt(easy, CURLOPT_DEBUGDATA, this);
+    curl_easy_setopt(easy, CURLOPT_VERBOSE, 1L);
     curl_easy_setopt(easy, CURLOPT_XFERINFOFUNCTION, &SmtpTransfer::onProgress);
     curl_easy_setopt(easy, CURLOPT_XFERINFODATA, this);
     curl_easy_setopt(easy, CURLOPT_NOPROGRESS, 0L);
@@ -129,6 +161,7 @@ void SmtpTransfer::setMessage()
     CURL *easy = m_easy.get();
     curl_easy_setopt(easy, CURLOPT_MAIL_FROM, m_message.from.c_str());
     curl_easy_setopt(easy, CURLOPT_MAIL_RCPT, m_receivers.get());
+    curl_easy_setopt(easy, CURLOPT_MAIL_RCPT_ALLLOWFAILS, 1L);
     // Of unknown length, so that onRead() is asked for an empty text, too.
     curl_mime_data_cb(addPart(m_parts.get(), "text/plain; charset=UTF-8"), -1, &SmtpTransfer::onRead, nullptr, nullptr, this);
     addHtml(easy);
@@ -147,10 +180,43 @@ std::size_t SmtpTransfer::onRead(char *buffer, std::size_t, std::size_t most, vo
     return count;
 }
 
-std::size_t SmtpTransfer::onReply(char *line, std::size_t, std::size_t length, void *self)
+int SmtpTransfer::onTrace(CURL *, curl_infotype kind, char *text, std::size_t length, void *self)
 {
-    static_cast<SmtpTransfer *>(self)->m_reply.assign(line, std::min(length, longestReply));
-    return length;
+    if (kind == CURLINFO_HEADER_OUT)
+        static_cast<SmtpTransfer *>(self)->noteCommand({text, length});
+    else if (kind == CURLINFO_HEADER_IN)
+        static_cast<SmtpTransfer *>(self)->noteReply(trimmed({text, length}));
+    return 0;
+}
+
+void SmtpTransfer::noteCommand(std::string_view line)
+{
+    if (line.starts_with("QUIT\r")) {
+        m_stage = Stage::Quit;
+        return;
+    }
+    m_reply.clear();
+    m_hasSentAuth = m_hasSentAuth || line.starts_with("AUTH ");
+    if (line.starts_with("RCPT TO:")) {
+        m_stage = Stage::Receivers;
+        m_receiverReplies.emplace_back();
+    } else if (m_stage == Stage::Receivers) {
+        m_stage = Stage::Data;
+    }
+}
+
+void SmtpTransfer::noteReply(std::string_view line)
+{
+    constexpr std::size_t codeLength = 3;
+    if (m_stage == Stage::Quit || line.size() < codeLength)
+        return;
+    if (m_reply.starts_with(line.substr(0, codeLength)))
+        m_reply.append(" ").append(line.substr(std::min(line.size(), codeLength + 1)));
+    else
+        m_reply = line;
+    m_reply.resize(std::min(m_reply.size(), longestReply));
+    if (m_stage == Stage::Receivers)
+        m_receiverReplies.back() = m_reply;
 }
 
 int SmtpTransfer::onProgress(void *self, curl_off_t, curl_off_t, curl_off_t, curl_off_t)
@@ -160,25 +226,33 @@ int SmtpTransfer::onProgress(void *self, curl_off_t, curl_off_t, curl_off_t, cur
 
 Error SmtpTransfer::errorOf(CURLcode code) const
 {
-    const QString reply = fromUtf8(trimmed(m_reply));
+    const QString reply = isSmtpRefusal(m_reply) ? fromUtf8(m_reply) : QString();
+    if (code == CURLE_LOGIN_DENIED)
+        return notYet(u"the mail server does not accept [smtp] user and password"_s,
+                      m_hasSentAuth ? reply : u"no supported authentication mechanism"_s);
+    if (code == CURLE_USE_SSL_FAILED)
+        return notYet(u"the mail server offers no encryption, which [smtp] startTLS_policy or a password demands"_s, reply);
+    return reply.isEmpty() ? connectionErrorOf(code) : smtpRefusalOf(m_reply);
+}
+
+Error SmtpTransfer::connectionErrorOf(CURLcode code) const
+{
+    long systemError = 0;
+    curl_easy_getinfo(m_easy.get(), CURLINFO_OS_ERRNO, &systemError);
+    const QString cause = QString::fromUtf8(curl_easy_strerror(code)), unreachable = u"the mail server cannot be reached"_s;
     switch (code) {
-    case CURLE_URL_MALFORMAT:
-    case CURLE_COULDNT_RESOLVE_HOST:
-    case CURLE_COULDNT_CONNECT: return notYet(u"the mail server cannot be reached"_s);
-    case CURLE_LOGIN_DENIED: return notYet(u"the mail server does not accept [smtp] user and password: %1"_s.arg(reply));
-    case CURLE_USE_SSL_FAILED: return notYet(u"the mail server offers no encryption, which [smtp] startTLS_policy or a password demands"_s);
+    case CURLE_URL_MALFORMAT: return notYet(unreachable, cause);
+    case CURLE_COULDNT_RESOLVE_HOST: return notYet(unreachable, u"unknown host"_s);
+    case CURLE_COULDNT_CONNECT: return notYet(unreachable, systemError == ECONNREFUSED ? u"connection refused"_s : cause);
     case CURLE_PEER_FAILED_VERIFICATION:
     case CURLE_SSL_CERTPROBLEM:
-    case CURLE_SSL_CONNECT_ERROR: return notYet(u"no encrypted connection to the mail server: %1"_s.arg(QString::fromUtf8(curl_easy_strerror(code))));
+    case CURLE_SSL_CONNECT_ERROR: return notYet(u"no encrypted connection to the mail server"_s, u"TLS: "_s + cause);
     default: break;
     }
-    if (m_reply.starts_with('5'))
-        return {ErrorCode::BadGateway, u"the mail server refused the message: %1"_s.arg(reply), u"mail.refused"_s, {}};
-    if (m_reply.starts_with('4'))
-        return notYet(u"the mail server does not take the message now: %1"_s.arg(reply));
+    const QString reason = code == CURLE_OPERATION_TIMEDOUT ? u"timeout"_s : cause;
     if (m_hasBegun)
-        return {ErrorCode::Timeout, u"the mail server did not say whether it took the message"_s, u"mail.unknown"_s, {}};
-    return notYet(u"the mail server does not answer"_s);
+        return {ErrorCode::Timeout, u"the mail server did not say whether it took the message"_s, u"mail.unknown"_s, {}, reason};
+    return notYet(u"the mail server does not answer"_s, reason);
 }
 
 } // namespace mdash

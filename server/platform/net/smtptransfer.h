@@ -19,8 +19,8 @@ public:
     SmtpTransfer(const SmtpTransfer &) = delete;
     SmtpTransfer &operator=(const SmtpTransfer &) = delete;
 
-    /// Blocks until the server has judged the message. Fails as Mailer::send().
-    [[nodiscard]] Result<void> run();
+    /// Blocks until the server has judged the message. One result for each receiver, as of Mailer::sendToAll().
+    [[nodiscard]] ReceiverResults run();
     /// Instead of run(): ends before the message would be announced. Blocks at most 10 s; gives the ms that it took.
     [[nodiscard]] Result<double> greet();
 
@@ -35,10 +35,14 @@ private:
     void addHtml(CURL *easy);
     void setServer();
     void setMessage();
+    [[nodiscard]] CURLcode perform();
     [[nodiscard]] Error errorOf(CURLcode code) const;
+    [[nodiscard]] Error connectionErrorOf(CURLcode code) const;
+    void noteCommand(std::string_view line);
+    void noteReply(std::string_view line);
 
     static std::size_t onRead(char *buffer, std::size_t, std::size_t most, void *self);
-    static std::size_t onReply(char *line, std::size_t, std::size_t length, void *self);
+    static int onTrace(CURL *, curl_infotype kind, char *text, std::size_t length, void *self);
     static int onProgress(void *self, curl_off_t, curl_off_t, curl_off_t, curl_off_t);
 
     const SmtpOptions &m_server;
@@ -50,7 +54,11 @@ private:
     List m_receivers, m_head;
     bool m_hasBegun = false; // the message may have arrived
     std::size_t m_taken = 0; // bytes of its text that curl has
-    std::string m_reply;     // the server's last line
+    enum class Stage { Greeting, Receivers, Data, Quit };
+    Stage m_stage = Stage::Greeting;
+    bool m_hasSentAuth = false;
+    std::string m_reply; // to the last command before QUIT; the lines of a long one are joined
+    std::vector<std::string> m_receiverReplies; // to each RCPT that was sent; empty while it has none
 };
 
 } // namespace mdash

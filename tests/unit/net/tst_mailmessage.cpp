@@ -19,6 +19,15 @@ class tst_MailMessage : public QObject
     }
 
 private Q_SLOTS:
+    void addressesInList_leavesOutNamesAndComments()
+    {
+        for (const char *list : {"jo@example.org,ada@example.org", "jo@example.org ada@example.org\njo@example.org;",
+                                 "\"Doe, Jo\" <jo@example.org>, Ada L. <ada@example.org>",
+                                 "\"jo@home; \\\"<x>\\\"\" <jo@example.org>; ada@example.org (Lovelace, Ada)",
+                                 "On call: Jo <jo@example.org>, ada@example.org;"})
+            QCOMPARE(addressesInList(QString::fromUtf8(list)), (QStringList{u"jo@example.org"_s, u"ada@example.org"_s}));
+    }
+
     void writeMail_saysWhoWhenAndWhat()
     {
         const QByteArrayList lines = linesOf({{u"ada@example.org"_s, u"Ada"_s}, u"News"_s, u"a"_s, u"b"_s, u"id-7"_s});

@@ -5,6 +5,7 @@
 #include "features/alerting/integrations/forwardingstore.h"
 #include "features/alerting/integrations/receiptsstore.h"
 #include "features/alerting/integrations/serviceexchange.h"
+#include "features/compatibility/compatibilitystore.h"
 #include "platform/work/continuation.h"
 
 #include <QLoggingCategory>
@@ -41,6 +42,7 @@ struct MessageSender::Sending
     bool hasBegun = false, isWithheld = false;
     std::atomic<qint64> armedAt{0}; // by the database's clock; 0: the body was not let go
     std::shared_ptr<BodyGate> gate; // of a request
+    Behaviour behaviour = Behaviour::Current; // read for e-mail only
     std::promise<bool> mayBegin; // of a mail
     std::string receipt; // that this try leaves
     QFuture<Result<std::string>> picture; // finished without a result where none is wanted
@@ -150,6 +152,12 @@ void MessageSender::begin(const SendingPtr &sending)
     if (!receipt)
         return end(sending, {{.detail = receipt.error().detail}});
     outgoing.receipt = *std::move(receipt);
+    if (outgoing.settings.type().type == "email") {
+        const auto behaviour = CompatibilityStore(*database).behaviour();
+        if (!behaviour)
+            return end(sending, {{.detail = behaviour.error().detail}});
+        sending->behaviour = *behaviour;
+    }
     if (outgoing.wantsPicture() && outgoing.claim.attempt == 0)
         sending->picture = m_means.pictureAt(QString::fromStdString(outgoing.imageUrl()));
     if (!dispatch(sending))
@@ -203,7 +211,7 @@ void MessageSender::sendMail(const SendingPtr &sending)
     const auto mayBegin = [withSender, sending] {
         return withSender([&](MessageSender &sender) { sender.post({sending, std::nullopt}); }) && sending->mayBegin.get_future().get();
     };
-    sendAlertMails(m_means.mailer, sending->outgoing, mayBegin, [withSender, sending](const SendOutcome &outcome) {
+    sendAlertMails(m_means.mailer, sending->outgoing, sending->behaviour, mayBegin, [withSender, sending](const SendOutcome &outcome) {
         withSender([&](MessageSender &sender) { sender.end(sending, outcome); });
     });
 }

@@ -203,6 +203,8 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
         else
             m_reading.leaveOut(value, done.error().detail);
     }
+    if (type->type == "email") // Alertmanager sends one mail to all addresses
+        mapped.others.emplace_back("singleEmail", "true");
     return adaptReceiverSettings(type->type, mapped.texts)
         .and_then([&] { return config["send_resolved"].boolean(kind->tellsResolved); })
         .and_then([&](bool tellsResolved) {

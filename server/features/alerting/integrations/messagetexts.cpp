@@ -83,6 +83,8 @@ private:
                     json.member(option.name, text);
             }
         }
+        if (m_settings.text("addresses").find("{{") != std::string::npos)
+            json.member("addresses", textOf({"addresses", {}, longestMessageText}));
         json.endObject();
         return out == "{}" ? std::string() : out;
     }
@@ -100,6 +102,7 @@ private:
         options.longestOutput = std::min(field.longest, m_room);
         options.escape = field.escape;
         options.escapesValues = field.escape == tmpl::escapedHtml;
+        options.isHtmlDocument = field.name == "html";
         if (source.find("{{") != std::string::npos)
             options.steps = std::clamp<qint64>(m_steps, 0, options.steps);
         auto text = expand(field, source, options);

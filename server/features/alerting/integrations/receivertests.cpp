@@ -108,7 +108,11 @@ void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integra
     const auto message = std::make_shared<const OutgoingMessage>(claim, integration);
     if (integration.type == "email")
         return sendAlertMails(
-            m_node.mailer, *message, [] { return true; }, [done](const SendOutcome &outcome) { done(outcome.report); });
+            m_node.mailer, *message, m_configs.behaviour().value_or(Behaviour::Current), [] { return true; }, [done](SendOutcome outcome) {
+                if (outcome.report.result == DeliveryResult::Delivered && !outcome.report.detail.isEmpty())
+                    outcome.report.result = DeliveryResult::Rejected; // a test fails if any address is refused
+                done(outcome.report);
+            });
     const ServiceRequests requests = serviceRequests(*message);
     if (requests.empty())
         return done({.result = DeliveryResult::Delivered});

@@ -22,6 +22,7 @@ struct DeliveryReport
     qint64 endedAt = 0;
     Millis retryAfter{0};
     bool isTimeout = false; // the receiver took too long
+    QString reason{}; // as Error::reason
 };
 
 /// A message that somebody may take: it waits, or whoever had it is late.

@@ -44,7 +44,7 @@ constexpr OptionRow discord[] = {
 };
 constexpr OptionRow email[] = {
     {"addresses!", Lines, "Addresses", "", "Separated by commas, semicolons or lines."},
-    {"singleEmail", Switch, "One e-mail for all addresses", "true"},
+    {"singleEmail", Switch, "One e-mail for all addresses"},
     {"subject", Template, "Subject", defaultTitleTemplate},
     message,
     {"html", LongTemplate, "HTML", "", "Replaces the HTML part. Inserted values are escaped."},

@@ -2,6 +2,7 @@
 
 #include "features/alerting/routing/notificationconfig.h"
 #include "features/alerting/routing/notificationdocument.h"
+#include "features/compatibility/compatibilitystore.h"
 #include "platform/crypto/secretbox.h"
 #include "platform/storage/database.h"
 
@@ -33,6 +34,8 @@ public:
     [[nodiscard]] Result<Secret> open(OrgId orgId, const QString &integrationUid, std::string_view setting, const QByteArray &sealed);
     /// Those that have saved something.
     [[nodiscard]] Result<std::vector<OrgId>> organisations();
+    /// The compatibility switch, on which the default of `singleEmail` depends.
+    [[nodiscard]] Result<Behaviour> behaviour() { return CompatibilityStore(m_database).behaviour(); }
 
 private:
     Database &m_database;

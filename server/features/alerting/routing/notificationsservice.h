@@ -32,6 +32,7 @@ public:
     [[nodiscard]] Result<NotificationDocument> document(OrgId orgId) { return m_store.document(orgId); }
     /// Those that have saved something.
     [[nodiscard]] Result<std::vector<OrgId>> organisations() { return m_store.organisations(); }
+    [[nodiscard]] Result<Behaviour> behaviour() { return m_store.behaviour(); }
 
     /// Adds an integration to the contact point of that name, which is made if there is none. Answers its uid.
     Result<QString> addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft, ChangedBy way,

@@ -1,5 +1,5 @@
 # The template language: Go's text/template with the functions of the field.
 mdash_add_feature(
     STORE alerttemplate.cpp builtintemplates.cpp collectionfunctions.cpp numberfunctions.cpp templatefunctions.cpp templatelexer.cpp
-        templatelibrary.cpp templatemembers.cpp templateparser.cpp templatepattern.cpp templateprint.cpp templaterun.cpp templatetime.cpp
+        htmlplace.cpp templatelibrary.cpp templatemembers.cpp templateparser.cpp templatepattern.cpp templateprint.cpp templaterun.cpp templatetime.cpp
         templatevalue.cpp textfunctions.cpp)

@@ -32,6 +32,7 @@ tl::expected<std::string, Failure> Run::expand(const Template &source, const Val
 {
     m_own = &source.definitions;
     m_out.clear();
+    m_html = {};
     m_depth = 0;
     try {
         enter(source.main, dot, variables);
@@ -85,8 +86,10 @@ const Definition &Run::definition(std::string_view name) const
 
 std::string Run::textOf(const Definition &definition, const Value &dot)
 {
+    HtmlPlace outerPlace = m_options.isHtmlDocument ? std::exchange(m_html, m_html.after(m_out)) : HtmlPlace();
     std::string outer = std::exchange(m_out, {});
     enter(definition, dot);
+    m_html = std::move(outerPlace);
     return std::exchange(m_out, std::move(outer));
 }
 
@@ -167,6 +170,8 @@ bool Run::loop(const Statement &range, const Value &over, Frame &frame)
 
 void Run::write(std::string_view text, bool isEscaped)
 {
+    if (isEscaped && m_options.isHtmlDocument)
+        return write(m_html.escaped(m_out, text), false);
     if (isEscaped && m_options.escape)
         return write(m_options.escape(text), false);
     spendBytes(text.size());

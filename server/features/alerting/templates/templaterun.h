@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/error.h"
+#include "features/alerting/templates/htmlplace.h"
 #include "features/alerting/templates/templateprint.h"
 #include "features/alerting/templates/templatetree.h"
 
@@ -18,6 +19,7 @@ struct RunOptions
     bool escapesValues = false; // also for what other templates insert
     std::string_view rootUrl;
     bool isOfRule = false; // where `now` is a number
+    bool isHtmlDocument = false; // instead of `escape`, what is escaped is so for its place in the HTML
 };
 
 /// Carries out templates within one budget of steps, depth, processor time and output.
@@ -64,6 +66,7 @@ private:
     const RunOptions m_options;
     const Definitions *m_own = nullptr;
     std::string m_out;
+    HtmlPlace m_html; // follows m_out
     bool m_isCut = false;
     qint64 m_steps = 0, m_timeCheckedAt = 0;
     std::optional<qint64> m_deadline; // µs of this thread's processor time; short runs never ask for it

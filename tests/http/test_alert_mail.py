@@ -1,0 +1,128 @@
+"""E-mail notifications: lists of addresses, addresses that the mail server refuses, sign-in, and HTML of one's own."""
+import contextlib
+import sqlite3
+
+import pytest
+from aiosmtpd.smtp import AuthResult
+
+from mailbox import Mailbox, html_of
+from ports import wait_until
+
+ADA, BOB, GONE, FULL = (f"{name}@example.org" for name in ("ada", "bob", "gone", "full"))
+
+
+class Exchange(Mailbox):
+    """Offers GSSAPI and NTLM beside LOGIN, and refuses two addresses."""
+    replies = {GONE: "550-5.1.1 no such\r\n550 5.1.1 user", FULL: "452 4.2.2 mailbox is full"}
+
+    async def auth_GSSAPI(self, _server, _arguments):  # noqa: N802, the library's name
+        return AuthResult(success=False, handled=False)
+
+    auth_NTLM = auth_GSSAPI  # noqa: N815
+
+    async def handle_RCPT(self, _server, _session, envelope, address, _options):  # noqa: N802
+        if address not in self.replies:
+            envelope.rcpt_tos.append(address)
+        return self.replies.get(address, "250 OK")
+
+
+@pytest.fixture(scope="module")
+def server():
+    with Exchange(password="secret") as one:
+        yield one
+
+
+@pytest.fixture(scope="module")
+def node(module_node, server):
+    return module_node(**server.settings(user="alerts@example.org", password="secret"))
+
+
+@pytest.fixture
+def mailbox(server):
+    server.messages.clear()
+    return server
+
+
+def try_out(node, annotations=None, **settings):
+    receiver = {"name": "tried", "grafana_managed_receiver_configs": [{"type": "email", "settings": settings}]}
+    body = {"alert": {"labels": {"owner": "ada"}, "annotations": annotations or {}}, "receivers": [receiver]}
+    return node.api()("POST", "/api/alertmanager/grafana/config/api/v1/receivers/test", json=body)
+
+
+def receivers(mailbox):
+    return [each.receivers for each in mailbox.messages]
+
+
+@pytest.mark.parametrize("settings, expected", [({}, [[ADA], [BOB]]), ({"singleEmail": True}, [[ADA, BOB]])])
+@pytest.mark.parametrize("refused", [GONE, FULL, "nonsense"])
+def test_a_refused_address_does_not_block_the_others(node, mailbox, refused, settings, expected):
+    response = try_out(node, addresses=f"{ADA};{refused};{BOB}", **settings)
+    assert receivers(mailbox) == expected
+    assert response.status_code == 207 and refused in response.text
+
+
+def test_the_reply_of_the_mail_server_is_logged(node, mailbox):
+    assert "refused the message" in try_out(node, addresses=GONE).text
+    assert "550-5.1.1 no such 5.1.1 user" in node.text() and receivers(mailbox) == []
+
+
+def test_addresses_may_have_names_and_templates(node, mailbox):
+    assert try_out(node, addresses=f'{{{{ .CommonLabels.owner }}}}@example.org, "Doe, Bob" <{BOB}>').status_code == 200
+    assert receivers(mailbox) == [[ADA], [BOB]]
+
+
+@pytest.mark.only_on("sqlite")
+def test_an_upgraded_database_keeps_one_mail_for_all(node, mailbox):
+    def set_legacy(value):
+        with contextlib.closing(sqlite3.connect(node.folder / "data/metrics-dashboard.db")) as database, database:
+            database.execute("UPDATE compatibility SET is_legacy = ?", (value,))
+
+    set_legacy(1)
+    try_out(node, addresses=f"{ADA};{BOB}")
+    try_out(node, addresses=f"{ADA};{BOB}", singleEmail=False)
+    [form] = [one for one in node.api()("GET", "/api/alert-notifiers").json() if one["type"] == "email"]
+    set_legacy(0)
+    assert receivers(mailbox) == [[ADA, BOB], [ADA], [BOB]]
+    assert [one["placeholder"] for one in form["options"] if one["propertyName"] == "singleEmail"] == ["true"]
+
+
+def test_an_imported_receiver_sends_one_mail_and_repeats_it_only_to_a_full_mailbox(node, mailbox, monkeypatch):
+    config = f"""
+route: {{receiver: owner, group_by: [owner], group_wait: 0s}}
+receivers: [{{name: owner, email_configs: [{{to: '{{{{ .GroupLabels.owner }}}}@example.org, {FULL}, {GONE}, {BOB}'}}]}}]
+"""
+    node.api()("POST", "/api/alerting/import", json={"files": [{"name": "alertmanager.yml", "content": config}]}).raise_for_status()
+    node.api()("POST", "/api/alertmanager/grafana/api/v2/alerts", json=[{"labels": {"alertname": "A", "owner": "ada"}}]).raise_for_status()
+    mailbox.wait_for(1)
+    monkeypatch.delitem(mailbox.replies, FULL)
+    wait_until(lambda: node.api()("GET", "/api/alerting/notifications?state=sent").text.count(GONE) > 0, 20, "it is sent")
+    assert receivers(mailbox) == [[ADA, BOB], [FULL]]
+
+
+# The results are those of Go 1.26's html/template, but for the last three. Go lets a value complete a scheme, writes hexadecimal digits
+# in lower case, and escapes a stray `<` of the template.
+PLACES = [
+    ('<a href="{}">', "javascript:alert(1)", "#ZgotmplZ"),
+    ("<a HREF = '{}'>", " JaVaScRiPt:alert(1)", "#ZgotmplZ"),
+    ("<img src={}>", "data:text/html,x", "#ZgotmplZ"),
+    ('<a href="{}">', 'https://example.org/a b?c=1&d="2"', "https://example.org/a%20b?c=1&amp;d=%222%22"),
+    ('<a href="{}">', "/run%20book/a:1", "/run%20book/a:1"),
+    ('<a href="https://example.org/?q={}">', "a%26b", "a%26b"),  # as `urlquery` gives it
+    ("<td title={}>", "a onclick=b", "a&#32;onclick&#61;b"),
+    ('<td title="a>b" {}>', "onclick=b", "ZgotmplZ"),
+    ('<td style="color: {}">', "red;background:url(x)", "ZgotmplZ"),
+    ('<td style="color: {}">', "#D63232", "#D63232"),
+    ("""<td style="background: url('{}')">""", "javascript:a", "#ZgotmplZ"),
+    ("<style>p { color: {} }</style>", "</style><b>", "ZgotmplZ"),
+    ('<script>a = "{}"</script>', '"<', "\\u0022\\u003c"),
+    ('<a href="java{}">', "script:alert(1)", "#ZgotmplZ"),
+    ('<a href="https://example.org/?q={}">', "a&b=c#d", "a%26b%3Dc%23d"),
+    ("<p>1 < 2 {}</p>", "javascript:<b>", "javascript:&lt;b&gt;"),
+]
+
+
+def test_values_in_html_are_escaped_for_their_place(node, mailbox):
+    html = "\n".join(markup.replace("{}", f"{{{{ .CommonAnnotations.v{at} }}}}") for at, (markup, _, _) in enumerate(PLACES))
+    values = {f"v{at}": value for at, (_, value, _) in enumerate(PLACES)}
+    assert try_out(node, values, addresses=ADA, html=html).status_code == 200
+    assert html_of(mailbox.messages[0]).splitlines() == [markup.replace("{}", escaped) for markup, _, escaped in PLACES]
