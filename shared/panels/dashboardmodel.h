@@ -163,6 +163,7 @@ struct VariableModel
     std::string query;    // text of the query; for kind DataSource the plug-in type
     std::string queryJson; // the query as JSON: a string, or the object of newer dashboards
     std::string regex;
+    bool regexAppliesToText = false; // of an option, instead of its value
     int sort = 0; // 0 none, 1/2 alphabetical, 3/4 numerical, 5/6 ignoring case, 7/8 natural; odd = ascending
     Refresh refresh = Refresh::OnLoad;
     SourceRef datasource;

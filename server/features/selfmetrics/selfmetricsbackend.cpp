@@ -179,7 +179,7 @@ Result<std::vector<std::string>> SelfMetricsBackend::values(const std::string &q
     const auto variable = parsePromVariable(query);
     if (!variable)
         return tl::unexpected(variable.error());
-    const bool isPattern = variable->kind == Kind::Metrics || variable->kind == Kind::LabelNames;
+    const bool isPattern = variable->kind == Kind::Metrics;
     auto node = parseSelfQuery(isPattern || variable->selector.empty() ? R"({__name__=~".+"})" : variable->selector);
     if (!node)
         return tl::unexpected(node.error());

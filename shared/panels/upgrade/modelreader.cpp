@@ -283,6 +283,7 @@ VariableModel variableOf(const JsonValue &json)
     variable.allValue = textOf(json["allValue"]);
     readQuery(json, variable);
     variable.regex = textOf(json["regex"]);
+    variable.regexAppliesToText = json["regexApplyTo"].string() == "text";
     variable.sort = rounded(json["sort"], 0, 0, 8);
     const auto refresh = json["refresh"].integer(1);
     variable.refresh = refresh == 2 ? VariableModel::Refresh::OnTimeRange : refresh == 0 ? VariableModel::Refresh::Never : VariableModel::Refresh::OnLoad;

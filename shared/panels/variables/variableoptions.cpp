@@ -30,13 +30,13 @@ std::vector<std::string> splitAtCommas(std::string_view text)
     return parts;
 }
 
-/// The first number within a text, as numerical sorting takes it; −1 if there is none.
+/// The first whole number within a text, as numerical sorting takes it; −1 if there is none.
 double firstNumber(std::string_view text)
 {
     const auto begin = text.find_first_of("0123456789");
     double number = -1;
     if (begin != std::string_view::npos)
-        std::from_chars(text.data() + begin, text.data() + text.size(), number, std::chars_format::fixed);
+        std::from_chars(text.data() + begin, text.data() + std::min(text.find_first_not_of("0123456789", begin), text.size()), number);
     return number;
 }
 
@@ -89,10 +89,17 @@ VariableOption optionOfValue(std::string_view given)
     return {std::string(named.text), std::string(named.value)};
 }
 
-/// The options that one value gives.
-void appendMatches(const Regex &regex, const VariableOption &given, std::vector<VariableOption> &options)
+struct OptionFilter
 {
-    const std::string &value = given.value;
+    Regex regex;
+    bool appliesToText = false;
+};
+
+/// The options that one value gives.
+void appendMatches(const OptionFilter &filter, const VariableOption &given, std::vector<VariableOption> &options)
+{
+    const Regex &regex = filter.regex;
+    const std::string &value = filter.appliesToText ? given.text : given.value;
     const auto matches = regex.matchAll(value, regex.isGlobal() ? 1'000 : 1);
     if (matches.empty())
         return;
@@ -196,7 +203,7 @@ Result<std::vector<VariableOption>> dataSourceOptions(const DataSourceList &sour
     return options;
 }
 
-Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> &values, std::string_view regex, int sort)
+Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> &values, std::string_view regex, int sort, bool regexAppliesToText)
 {
     std::vector<VariableOption> options;
     options.reserve(values.size());
@@ -204,7 +211,7 @@ Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> 
         for (const std::string &value : values)
             options.push_back(optionOfValue(value));
     } else {
-        const auto compiled = Regex::fromDashboard(regex);
+        const auto compiled = Regex::fromDashboard(regex).map([&](const Regex &read) { return OptionFilter{read, regexAppliesToText}; });
         if (!compiled)
             return tl::unexpected(compiled.error());
         for (const std::string &value : values)

@@ -102,6 +102,15 @@ private Q_SLOTS:
         QCOMPARE(listed(*options), expected.toStdString());
     }
 
+    /// By metricNamesToVariableValues() of @grafana/scenes.
+    void queryOptions_sortByWholeNumbers_andMayFilterByText()
+    {
+        QCOMPARE(listed(*queryOptions({"v2.0", "v1.9", "v1.10"}, "", 3)), std::string("v1.9;v1.10;v2.0;"));
+        const std::vector<std::string> named{std::string("Berlin") + '\0' + "7", std::string("Paris") + '\0' + "B"};
+        QCOMPARE(listed(*queryOptions(named, "/^B/", 0, true)), std::string("Berlin=7;"));
+        QCOMPARE(listed(*queryOptions(named, "/^B/", 0)), std::string("Paris=B;"));
+    }
+
     void queryOptions_sayWhatIsWrongWithARegex()
     {
         QCOMPARE(queryOptions({"a"}, "/(/", 0).error().code, ErrorCode::InvalidInput);

@@ -387,6 +387,8 @@ private Q_SLOTS:
         check(" label_values( up{a=\"b,c\",d=~\"e|f\"} ,  job ) ", Kind::LabelValues, "job", "up{a=\"b,c\",d=~\"e|f\"}");
         check("label_values({a=\"b\"}, job)", Kind::LabelValues, "job", "{a=\"b\"}");
         check("label_names()", Kind::LabelNames, "", "");
+        check("label_names(node_cpu)", Kind::LabelNames, "", "{__name__=~\".*node_cpu.*\"}");
+        check("label_values({ }, job)", Kind::LabelValues, "job", "");
         check("metrics(node_.*)", Kind::Metrics, "__name__", "node_.*");
         check("query_result(sum(up) by (job))", Kind::QueryResult, "", "sum(up) by (job)");
         check("up{job=\"a\"}", Kind::Series, "", "up{job=\"a\"}");
@@ -410,6 +412,7 @@ private Q_SLOTS:
         };
         QCOMPARE(read("label_values(job)", "{'status':'success','data':['b','a','b']}"), (std::vector<std::string>{"b", "a"}));
         QCOMPARE(read("label_values(none)", "{'status':'success','data':null}"), std::vector<std::string>{});
+        QCOMPARE(read("label_names(up)", "{'status':'success','data':['__name__','job']}"), std::vector<std::string>{"job"});
         QCOMPARE(read("metrics(^node_)", "{'status':'success','data':['node_x','up','node_y']}"), (std::vector<std::string>{"node_x", "node_y"}));
         QCOMPARE(read("up", "{'status':'success','data':[{'__name__':'up','job':'a'}]}"), std::vector<std::string>{"up{job=\"a\"}"});
         QCOMPARE(read("query_result(up)", "{'status':'success','data':{'resultType':'vector','result':[{'metric':{'__name__':'up','job':'a'},'value':[1.5,'2']}]}}"),

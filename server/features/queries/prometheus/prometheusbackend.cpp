@@ -186,7 +186,7 @@ QFuture<Result<std::vector<std::string>>> PrometheusBackend::variableValues(cons
         path = "api/v1/label/" + percentEncode(variable->label) + "/values";
     else if (variable->kind == Kind::Series)
         path = "api/v1/series";
-    const bool hasSelector = variable->kind == Kind::LabelValues || variable->kind == Kind::Series;
+    const bool hasSelector = variable->kind != Kind::Metrics;
     if (hasSelector && !variable->selector.empty())
         form.add("match[]", variable->selector);
     form.add("start", promSeconds(range.from.time_since_epoch().count())).add("end", promSeconds(range.to.time_since_epoch().count()));

@@ -40,7 +40,16 @@ Result<PromVariable> labelValues(std::string_view arguments)
     PromVariable variable{.kind = PromVariable::Kind::LabelValues, .label = std::string(label), .selector = {}};
     if (comma != std::string_view::npos)
         variable.selector = trimmed(arguments.substr(0, comma));
+    if (trimmed(variable.selector, "{ }").empty()) // Prometheus refuses `{}`
+        variable.selector.clear();
     return variable;
+}
+
+/// The argument of label_names() is a selector, or a part of a metric's name.
+std::string labelNamesSelector(std::string_view argument)
+{
+    const bool isSelector = argument.empty() || argument.ends_with('}');
+    return isSelector ? std::string(argument) : "{__name__=~\".*" + std::string(argument) + ".*\"}";
 }
 
 /// As a Prometheus writes it: 100000, where the shortest text is 1e+05.
@@ -113,7 +122,7 @@ Result<PromVariable> parsePromVariable(std::string_view query)
     if (const auto arguments = argumentsOf(text, "label_values"))
         return labelValues(*arguments);
     if (const auto arguments = argumentsOf(text, "label_names"))
-        return PromVariable{Kind::LabelNames, {}, std::string(*arguments)};
+        return PromVariable{Kind::LabelNames, {}, labelNamesSelector(*arguments)};
     if (const auto arguments = argumentsOf(text, "metrics"))
         return PromVariable{Kind::Metrics, "__name__", std::string(*arguments)};
     if (const auto arguments = argumentsOf(text, "query_result"))
@@ -123,7 +132,7 @@ Result<PromVariable> parsePromVariable(std::string_view query)
 
 Result<std::vector<std::string>> promValuesOf(const PromVariable &variable, const std::vector<std::string> &found)
 {
-    const bool isMatched = variable.kind == PromVariable::Kind::Metrics || variable.kind == PromVariable::Kind::LabelNames;
+    const bool isMatched = variable.kind == PromVariable::Kind::Metrics;
     std::optional<Regex> pattern;
     if (isMatched && !variable.selector.empty()) {
         auto compiled = Regex::compile(variable.selector);
@@ -172,6 +181,8 @@ Result<std::vector<std::string>> readPromValues(const PromVariable &variable, st
             metric.emplace(name, value.string());
         found.push_back(element.isObject() ? promSeriesText(metric) : std::string(element.string()));
     }
+    if (variable.kind == PromVariable::Kind::LabelNames && !variable.selector.empty())
+        std::erase(found, "__name__");
     return promValuesOf(variable, found);
 }
 

@@ -12,7 +12,7 @@ namespace mdash {
 struct PromVariable
 {
     enum class Kind {
-        LabelNames,  // label_names()
+        LabelNames,  // label_names(), label_names(metric)
         LabelValues, // label_values(label), label_values(selector, label)
         Metrics,     // metrics(regexp)
         QueryResult, // query_result(expr)
@@ -20,7 +20,7 @@ struct PromVariable
     };
     Kind kind = Kind::Series;
     std::string label;    // of LabelValues
-    std::string selector; // match[] of LabelValues and Series, expression of QueryResult, pattern of Metrics and LabelNames
+    std::string selector; // expression of QueryResult, pattern of Metrics, else match[]
 };
 
 /// Reads the text of a variable's query. Fails with InvalidInput that names the expected forms.
@@ -35,7 +35,7 @@ struct PromVariable
 /// `name{…} value time` of every sample, as query_result() gives them.
 [[nodiscard]] std::vector<std::string> promSampleTexts(const PromAnswer &answer);
 
-/// Each of @p found once, in their order; of metrics and label names those that match the variable's pattern.
+/// Each of @p found once, in their order; of metrics those that match the variable's pattern.
 [[nodiscard]] Result<std::vector<std::string>> promValuesOf(const PromVariable &variable, const std::vector<std::string> &found);
 
 /// Values out of the body of /api/v1/labels, /label/…/values, /series or /query, in the order of the answer, each once.
