@@ -25,3 +25,14 @@ it.each([
   )
   expect(all.find((one) => one.unknown.length === 0)?.expr).toBe(expr)
 })
+
+it.each([
+  ['latency', 0.95],
+  ['median latency', 0.5],
+  ['p5 latency', 0.05],
+  ['p100 latency', 1],
+  ['p99.9 latency', 0.999],
+  ['p9999 latency', 0.9999],
+  ['99.9th percentile latency', 0.999],
+  ['1st percentile latency', 0.01],
+])('reads the quantile of "%s"', (text, quantile) => expect(readQuestion(text)).toMatchObject({ quantile, words: ['latency'] }))

@@ -117,9 +117,12 @@ const alike = (word: string): string[] => [word, ...ALIKE.filter((group) => grou
 const wordsOf = (text: string): string[] =>
   (text.match(/[\p{L}\d_:]+/gu) ?? []).filter((word) => !FILLERS.has(word) && !AGGREGATIONS.has(word)).map(singular)
 
+/** `99.9` and `999` are both 0.999. */
+const quantileOf = (percent: string): number => Number(Number(percent) > 100 ? `0.${percent.replace('.', '')}` : `${percent}e-2`)
+
 export function readQuestion(text: string): Question {
   const MATCHER = /\b([a-z_]\w*)\s*(=~|!~|!=|=)\s*(?:"([^"]*)"|([^\s,]+))/gi
-  const [TOP, QUANTILE] = [/\btop (\d{1,3})\b/, /\bp(\d{2,3})\b|\b(\d\d)th percentile/]
+  const [TOP, QUANTILE] = [/\btop (\d{1,3})\b/, /\bp(\d+(?:\.\d+)?)\b|\b(\d+(?:\.\d+)?)(?:st|nd|rd|th) percentile/]
   const rest = text
     .replace(MATCHER, ' ')
     .toLowerCase()
@@ -138,7 +141,7 @@ export function readQuestion(text: string): Question {
       ([, label, operator, quoted, bare]) => `${label}${operator}${JSON.stringify(quoted ?? bare)}`,
     ),
     top: Number(TOP.exec(rest)?.[1] ?? 0),
-    quantile: Number(`0.${short ?? long ?? 95}`),
+    quantile: quantileOf(short ?? long ?? '95'),
     aggregation:
       rest
         .split(/\W+/)
@@ -162,7 +165,7 @@ function plainCandidate(metric: string, quantile: number): Candidate {
     .replace(/[_:]+/g, ' ')
     .replace(/^./, (first) => first.toUpperCase())
   if (ending === 'bucket')
-    return { metric, title: `${title}, p${Math.round(quantile * 1000) / 10}`, expr: rate(metric), unit, aggregation: 'sum' }
+    return { metric, title: `${title}, p${Math.round(quantile * 1e6) / 1e4}`, expr: rate(metric), unit, aggregation: 'sum' }
   if (!ending) return { metric, title, expr: `${metric}{}`, unit, aggregation: unit === 'bytes' || unit === 'short' ? 'sum' : 'avg' }
   const perSecond = ending === 'count' ? undefined : { bytes: 'Bps', s: 'percentunit' }[unit]
   return { metric, title, expr: rate(metric), unit: perSecond ?? 'ops', aggregation: 'sum' }
