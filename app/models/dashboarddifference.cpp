@@ -127,6 +127,17 @@ QString linesOfPart(const JsonTree &content)
     return QString::fromStdString(withLines(content.json()));
 }
 
+/// The names of the variables of @p parts that @p other has, too; one a line.
+QString orderOfSharedVariables(const DashboardParts &parts, const DashboardParts &other)
+{
+    QString lines;
+    for (const auto &[key, name, content] : parts.all) {
+        if (key.startsWith("variable/"_L1) && other.places.contains(key))
+            lines += name + u'\n';
+    }
+    return lines;
+}
+
 std::vector<PartChange> changesOfParts(const DashboardParts &before, const DashboardParts &after)
 {
     std::vector<PartChange> changes;
@@ -142,6 +153,8 @@ std::vector<PartChange> changesOfParts(const DashboardParts &before, const Dashb
         if (!after.places.contains(key))
             changes.push_back({key, name, PartChange::Kind::Removed, {}, lineDifference(linesOfPart(content), {})});
     }
+    if (const QString old = orderOfSharedVariables(before, after), now = orderOfSharedVariables(after, before); old != now)
+        changes.push_back({u"variables"_s, ChangeTexts::tr("Settings"), PartChange::Kind::Changed, {u"variables"_s}, lineDifference(old, now)});
     return changes;
 }
 

@@ -29,14 +29,26 @@ TimePoint toTimePoint(const QDateTime &when)
     return TimePoint(Millis(when.toMSecsSinceEpoch()));
 }
 
+/// A time that a clock change skips moves forward; of one that it repeats, the first counts. Qt 6.4 defines neither.
+QDateTime atWallTime(QDate date, QTime time, const QTimeZone &zone)
+{
+    const QDateTime wall(date, time, Qt::UTC);
+    if (!wall.isValid())
+        return {};
+    const int before = zone.offsetFromUtc(wall.addDays(-1)), after = zone.offsetFromUtc(wall.addSecs(-before));
+    const bool isAfterChange = after != before && zone.offsetFromUtc(wall.addSecs(-after)) == after;
+    return wall.addSecs(isAfterChange ? -after : -before).toTimeZone(zone);
+}
+
 QDateTime shifted(const QDateTime &when, qint64 amount, char unit)
 {
+    const auto on = [&when](QDate date) { return atWallTime(date, when.time(), when.timeZone()); };
     switch (unit) {
-    case 'y': return when.addYears(static_cast<int>(amount));
-    case 'Q': return when.addMonths(static_cast<int>(amount * 3));
-    case 'M': return when.addMonths(static_cast<int>(amount));
-    case 'w': return when.addDays(amount * 7);
-    case 'd': return when.addDays(amount);
+    case 'y': return on(when.date().addYears(static_cast<int>(amount)));
+    case 'Q': return on(when.date().addMonths(static_cast<int>(amount * 3)));
+    case 'M': return on(when.date().addMonths(static_cast<int>(amount)));
+    case 'w': return on(when.date().addDays(amount * 7));
+    case 'd': return on(when.date().addDays(amount));
     case 'h': return when.addSecs(amount * 3600);
     case 'm': return when.addSecs(amount * 60);
     case 's': return when.addSecs(amount);
@@ -121,17 +133,29 @@ QStringList readingsOf(const QString &text)
 QDateTime dateIn(std::string_view text, RoundTo round, const Calendar &calendar)
 {
     static const QRegularExpression compactDate(u"^((?:19|20)\\d\\d)(\\d\\d)(\\d\\d)(?=T|$)"_s),
-        compactTime(u"T(\\d\\d)(\\d\\d)(\\d\\d)"_s);
+        compactTime(u"T(\\d\\d)(\\d\\d)(\\d\\d)"_s), beforeZone(u" +(?=[Z+-])"_s), beforeTime(u"[T, ]+"_s),
+        oneDigit(u"(?<=[-T])(\\d)(?!\\d)"_s), zone(u"T.*[Z+-]"_s);
     constexpr qsizetype onlyMonth = 7, onlyDate = 10;
-    QString iso = fromUtf8(text).replace(u' ', u'T');
+    QString iso = fromUtf8(text).remove(beforeZone).replace(beforeTime, u"T"_s).replace(oneDigit, u"0\\1"_s);
     if (iso.size() > 4 && iso[4] != u'-' && (iso.size() == 8 || iso.contains(u'T')))
         iso.replace(compactDate, u"\\1-\\2-\\3"_s).replace(compactTime, u"T\\1:\\2:\\3"_s);
     if (iso.size() < onlyMonth || iso[4] != u'-')
         return {};
-    QDateTime when = QDateTime::fromString(iso.size() == onlyMonth ? iso + u"-01"_s : iso, Qt::ISODateWithMs);
-    if (when.isValid() && when.timeSpec() == Qt::LocalTime)
-        when = QDateTime(when.date(), when.time(), calendar.zone);
+    if (iso.contains(zone))
+        return QDateTime::fromString(iso, Qt::ISODateWithMs);
+    const QString missing = iso.size() == onlyMonth ? u"-01T00:00Z"_s : iso.size() == onlyDate ? u"T00:00Z"_s : u"Z"_s;
+    const QDateTime wall = QDateTime::fromString(iso + missing, Qt::ISODateWithMs); // as UTC, whose clock skips nothing
+    const QDateTime when = atWallTime(wall.date(), wall.time(), calendar.zone);
     return when.isValid() && iso.size() <= onlyDate ? roundedTo(when, iso.size() == onlyMonth ? u"M" : u"d", round, calendar) : when;
+}
+
+/// Invalid if @p text is no date, or may mean two.
+QDateTime dateInAnySpelling(std::string_view text, RoundTo round, const Calendar &calendar)
+{
+    if (QDateTime when = dateIn(text, round, calendar); when.isValid())
+        return when;
+    const QStringList readings = readingsOf(fromUtf8(text));
+    return readings.size() == 1 ? dateIn(readings.first().toStdString(), round, calendar) : QDateTime();
 }
 
 std::optional<TimePoint> epochMillis(std::string_view text)
@@ -148,7 +172,7 @@ std::optional<TimePoint> epochMillis(std::string_view text)
 
 Result<TimePoint> parseTime(std::string_view text, TimePoint now, const Calendar &calendar, RoundTo round)
 {
-    constexpr std::size_t longestTime = 200;
+    constexpr std::size_t longestTime = 200, compactDateLength = 8;
     text = trimmed(text);
     if (text.size() > longestTime)
         return notATime(text.substr(0, longestTime));
@@ -156,10 +180,12 @@ Result<TimePoint> parseTime(std::string_view text, TimePoint now, const Calendar
     if (text.starts_with("now"))
         when = applyMath(text.substr(3), QDateTime::fromMSecsSinceEpoch(now.time_since_epoch().count(), calendar.zone), round, calendar);
     else if (const std::size_t bars = text.find("||"); bars != std::string_view::npos)
-        when = applyMath(text.substr(bars + 2), dateIn(text.substr(0, bars), RoundTo::Start, calendar).toTimeZone(calendar.zone), round,
+        when = applyMath(text.substr(bars + 2), dateInAnySpelling(text.substr(0, bars), RoundTo::Start, calendar).toTimeZone(calendar.zone), round,
                          calendar);
+    else if (const auto millis = epochMillis(text); millis && text.size() != compactDateLength)
+        return *millis;
     else
-        when = dateIn(text, round, calendar);
+        when = dateInAnySpelling(text, round, calendar);
     if (when.isValid())
         return toTimePoint(when);
     if (const auto millis = epochMillis(text))
@@ -170,8 +196,7 @@ Result<TimePoint> parseTime(std::string_view text, TimePoint now, const Calendar
     if (readings.size() > 1)
         return fail(ErrorCode::InvalidInput,
                     u"\"%1\" does not tell day from month: expected %2"_s.arg(quoted(text), readings.join(u" or "_s)));
-    when = dateIn(readings.value(0).toStdString(), round, calendar);
-    return when.isValid() ? Result<TimePoint>(toTimePoint(when)) : notATime(text);
+    return notATime(text);
 }
 
 Result<TimeRange> parseTimeRange(std::string_view from, std::string_view to, TimePoint now, const Calendar &calendar)

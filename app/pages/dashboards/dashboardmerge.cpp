@@ -113,6 +113,28 @@ void renamePlaces(JsonTree &frame, const std::map<std::string, std::string> &nam
     }
 }
 
+/// Queries for the results of a panel, and the filters of annotations, name panels by id.
+void renumberPanelUses(JsonTree &value, const std::map<std::int64_t, std::int64_t> &ids)
+{
+    const auto renumber = [&ids](JsonTree &id) {
+        if (const auto found = ids.find(id.integer()); found != ids.end())
+            id = found->second;
+    };
+    if (value.isArray()) {
+        for (JsonTree &entry : value.writableElements())
+            renumberPanelUses(entry, ids);
+    } else if (value.isObject()) {
+        for (auto &[name, inner] : value.writableMembers()) {
+            if (name == "panelId")
+                renumber(inner);
+            else if (name == "filter" && inner["ids"].isArray())
+                std::ranges::for_each(inner.at("ids").writableElements(), renumber);
+            else
+                renumberPanelUses(inner, ids);
+        }
+    }
+}
+
 /// Editors give a new panel the next id, so two people who each add one give the same.
 void renumberNewPanels(const MergeSide &base, MergeSide &mine, const MergeSide &theirs)
 {
@@ -122,17 +144,22 @@ void renumberNewPanels(const MergeSide &base, MergeSide &mine, const MergeSide &
             id = std::max(id, std::min<std::int64_t>(each.second["spec"]["id"].integer(), 1LL << 52));
     }
     std::map<std::string, std::string> names;
+    std::map<std::int64_t, std::int64_t> ids;
     for (auto &[name, panel] : mine.panels.writableMembers()) {
         if (base.panels.has(name) || !theirs.panels.has(name) || isSameJson(panel, theirs.panels[name]))
             continue;
         std::string fresh;
         while (fresh.empty() || mine.panels.has(fresh) || theirs.panels.has(fresh))
             fresh = "panel-" + std::to_string(++id);
+        if (panel["spec"]["id"].isNumber())
+            ids[panel["spec"]["id"].integer()] = id;
         panel.at("spec").set("id", id);
         names[name] = fresh;
         name = fresh;
     }
     renamePlaces(mine.frame, names);
+    renumberPanelUses(mine.panels, ids);
+    renumberPanelUses(mine.frame, ids);
 }
 
 /// Notes conflicts by part, and says who wins each.
@@ -163,6 +190,9 @@ public:
 private:
     bool note(const QString &key, const QString &name, const QStringList &path, const JsonConflict &conflict)
     {
+        // Panels push each other up and down; nobody chose that.
+        if (path == QStringList{u"gridPos"_s, u"y"_s} || (key == "layout"_L1 && path.endsWith(u"y"_s)))
+            return true;
         auto found = std::ranges::find(all, key, &MergeConflict::key);
         if (found == all.end())
             found = all.insert(found, {key, name, {}, {}});

@@ -31,15 +31,17 @@ struct NamedEntries
 
 QString entryIdentity(const JsonTree &entry)
 {
-    const auto textOf = [](const JsonTree &value) { return fromUtf8(value.isString() ? std::string(value.text()) : value.json()); };
+    const auto textOf = [](const JsonTree &value) {
+        return fromUtf8(value.isNumber() || value.isBool() ? value.json() : std::string(value.text()));
+    };
     if (!entry.isObject())
-        return entry.isArray() ? QString() : textOf(entry);
+        return textOf(entry);
     const JsonTree &spec = entry["spec"];
     for (const JsonTree *mark :
          {&spec["element"]["name"], &entry["refId"], &spec["refId"], &entry["name"], &spec["name"], &spec["id"], &spec["title"],
           &entry["id"], &entry["title"], &entry["matcher"]["options"], &entry["group"], &entry["kind"]}) {
-        if (mark->truthy())
-            return textOf(*mark);
+        if (QString text = textOf(*mark); !text.isEmpty())
+            return text;
     }
     return {};
 }

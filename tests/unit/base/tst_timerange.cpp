@@ -1,5 +1,8 @@
 #include "base/duration.h"
 #include "base/timerange.h"
+#include "base/timezone.h"
+
+#include "support/vectors.h"
 
 #include <QDateTime>
 #include <QTest>
@@ -21,6 +24,37 @@ class tst_TimeRange : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void times_areReadAsInTheBrowser()
+    {
+        const JsonDocument vectors = readVectorFile("times");
+        const Calendar berlin(parseTimeZone("Europe/Berlin").value());
+        const auto expectEnds = [](const JsonValue &one, TimePoint now, const Calendar &calendar) {
+            for (const auto &[end, round] : {std::pair{"from", RoundTo::Start}, std::pair{"to", RoundTo::End}}) {
+                const auto time = mdash::parseTime(one["text"].string(), now, calendar, round);
+                QVERIFY2(time == at(qPrintable(one[end].text())), (end + one.json()).c_str());
+            }
+        };
+        for (const JsonValue &one : vectors.root()["math"].elements()) {
+            const std::string_view day = one["weekStart"].string();
+            const Qt::DayOfWeek weekStart = day == "sunday" ? Qt::Sunday : day == "saturday" ? Qt::Saturday : Qt::Monday;
+            const Calendar calendar(parseTimeZone(one["zone"].string()).value(), weekStart, static_cast<int>(one["fiscalStart"].integer()));
+            expectEnds(one, at(qPrintable(one["now"].text())), calendar);
+        }
+        for (const JsonValue &one : vectors.root()["dates"].elements())
+            expectEnds(one, {}, berlin);
+        for (const JsonValue &text : vectors.root()["refused"].elements())
+            QVERIFY2(!mdash::parseTime(text.string(), {}, berlin, RoundTo::Start), text.json().c_str());
+    }
+
+    void durations_areReadAsInTheBrowser()
+    {
+        const JsonDocument vectors = readVectorFile("durations");
+        for (const JsonValue &one : vectors.root()["read"].elements())
+            QVERIFY2(parseDuration(one["text"].string()) == Millis(one["millis"].integer()), one.json().c_str());
+        for (const JsonValue &text : vectors.root()["refused"].elements())
+            QVERIFY2(!parseDuration(text.string()), text.json().c_str());
+    }
+
     void fiscalYears_beginWithTheMonthOfTheCalendar()
     {
         const Calendar fromJune(QTimeZone::utc(), Qt::Monday, 5);

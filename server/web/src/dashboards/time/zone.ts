@@ -57,12 +57,12 @@ export function civilAt(at: number, zone: string): Civil {
   }
 }
 
-/** The instant of a wall-clock time; values out of range carry over (month 13, day 0). A time that a clock change skips moves forward. */
+/** The instant of a wall-clock time; values out of range carry over (month 13, day 0). A time that a clock change skips moves forward; of one that it repeats, the first counts. */
 export function instantOf(civil: Partial<Civil> & { year: number }, zone: string): number {
   const wall = Date.UTC(civil.year, (civil.month ?? 1) - 1, civil.day ?? 1, civil.hour ?? 0, civil.minute ?? 0, civil.second ?? 0, civil.ms ?? 0)
-  const first = wall - offsetAt(wall, zone)
+  const first = wall - offsetAt(wall - 86_400_000, zone)
   const second = wall - offsetAt(first, zone)
-  return second + offsetAt(second, zone) === wall ? second : Math.max(first, second)
+  return second + offsetAt(second, zone) === wall ? second : first
 }
 
 const two = (value: number) => String(value).padStart(2, '0')

@@ -28,7 +28,16 @@ function lens(toClassic: Convert, toV2: Convert): Lens {
 export const plainLens: Lens = { read: (stored) => stored, write: (classic) => classic }
 
 const MIXED = '-- Mixed --'
-const QUERY_OPTIONS = ['maxDataPoints', 'interval', 'timeFrom', 'timeShift', 'hideTimeOverride', 'cacheTimeout', 'queryCachingTTL']
+const QUERY_OPTIONS = [
+  'maxDataPoints',
+  'interval',
+  'timeFrom',
+  'timeShift',
+  'timeCompare',
+  'hideTimeOverride',
+  'cacheTimeout',
+  'queryCachingTTL',
+]
 const PANEL_MEMBERS = ['id', 'title', 'description', 'subtitle', 'transparent']
 
 const uidOf = (source: Json | undefined): string => textAt(source, isObject(source) ? 'uid' : '')

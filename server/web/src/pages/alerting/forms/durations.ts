@@ -1,12 +1,17 @@
-// Durations as Prometheus writes them: `1h30m`.
-const UNITS: Record<string, number> = { y: 31_536_000, w: 604_800, d: 86_400, h: 3600, m: 60, s: 1, ms: 0.001 }
+// Durations as the server reads them (shared/base/duration.cpp): `1h30m`, `1.5h`, or a number of seconds.
+const MILLIS: Record<string, number> = { y: 31_536e6, M: 2592e6, w: 6048e5, d: 864e5, h: 36e5, m: 60_000, s: 1000, ms: 1 }
+const PART = /(\d+(?:\.\d*)?|\.\d+)(ms|[yMwdhms])/gy
 
 export function secondsOf(text: string): number | undefined {
-  if (!/^(0|(\d+(ms|[ywdhms]))+)$/.test(text)) return undefined
-  return [...text.matchAll(/(\d+)(ms|[ywdhms])/g)].reduce((sum, [, count, unit = '']) => sum + Number(count) * (UNITS[unit] ?? 0), 0)
+  const whole = /^[\d.]+$/.test(text) ? `${text}s` : text
+  const parts = [...whole.matchAll(PART)]
+  if (parts.length === 0 || parts.map(([part]) => part).join('') !== whole) return undefined
+  return Math.round(parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * (MILLIS[unit] ?? 0), 0)) / 1000
 }
 
+/** In one unit that Prometheus knows, so never in months. */
 export function durationOf(seconds: number): string {
-  const [unit, length] = Object.entries(UNITS).find(([, one]) => seconds > 0 && seconds % one === 0) ?? ['s', 1]
-  return `${seconds / length}${unit}`
+  const millis = Math.round(seconds * 1000)
+  const [unit, length] = Object.entries(MILLIS).find(([name, one]) => name !== 'M' && millis > 0 && millis % one === 0) ?? ['s', 1000]
+  return `${millis / length}${unit}`
 }
