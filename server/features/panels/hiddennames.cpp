@@ -92,7 +92,7 @@ private:
         if (step["id"].string() != "renameByRegex")
             return;
         std::map<std::string, std::string> corrections;
-        for (HiddenName hidden : HiddenNames(m_names)) {
+        for (const HiddenName &hidden : HiddenNames(m_names)) {
             const std::string renamed = nameAfterStep(step.json(), hidden.name).value_or(hidden.name);
             const std::string wanted = withAliases(renamed, m_names), got = nameAfterStep(text, hidden.alias).value_or(hidden.alias);
             if (got != wanted)
