@@ -99,10 +99,10 @@ private:
         if (source.empty())
             return {};
         tmpl::RunOptions options = m_bounds;
+        options.isHtmlDocument = field.name == "html";
         options.longestOutput = std::min(field.longest, m_room);
         options.escape = field.escape;
         options.escapesValues = field.escape == tmpl::escapedHtml;
-        options.isHtmlDocument = field.name == "html";
         if (source.find("{{") != std::string::npos)
             options.steps = std::clamp<qint64>(m_steps, 0, options.steps);
         auto text = expand(field, source, options);
