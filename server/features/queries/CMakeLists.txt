@@ -9,7 +9,7 @@ mdash_add_library(mdash_queries HOT
         influx/fluxanswer.cpp influx/influxanswer.cpp influx/influxbackend.cpp influx/influxtarget.cpp
         influx/influxbuilder.cpp
         loki/lokianswer.cpp loki/lokibackend.cpp loki/lokitarget.cpp
-        prometheus/promanswer.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
+        prometheus/promanswer.cpp prometheus/promformats.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
         prometheus/prometheusbackend.cpp
         testdata/csvframe.cpp testdata/csvtable.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
         answerlimits.cpp framevalues.cpp modelreader.cpp querymodel.cpp sparsetable.cpp

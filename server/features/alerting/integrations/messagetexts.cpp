@@ -90,6 +90,8 @@ private:
                     json.member(option.name, text);
             }
         }
+        if (m_settings.text("addresses").find("{{") != std::string::npos)
+            json.member("addresses", textOf({"addresses", {}, longestMessageText}));
         json.endObject();
         return out == "{}" ? std::string() : out;
     }
@@ -104,6 +106,7 @@ private:
         if (source.empty())
             return {};
         tmpl::RunOptions options = m_bounds;
+        options.isHtmlDocument = field.name == "html";
         options.longestOutput = std::min(field.longest, m_room);
         options.escape = field.escape;
         options.escapesValues = field.escapesValues;

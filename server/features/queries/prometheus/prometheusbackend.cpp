@@ -109,6 +109,7 @@ void applyFormats(Batch &batch)
         const auto target = batch.targets.find(refId);
         if (target == batch.targets.end() || !batch.appliesFormat[refId])
             continue;
+        namePromSeries(result.frames, target->second.legendFormat);
         if (target->second.format == "table")
             result.frames = promTable(result.frames, tables > 1 ? "Value #" + refId : "Value");
         else if (target->second.format == "heatmap")
@@ -185,7 +186,7 @@ QFuture<Result<std::vector<std::string>>> PrometheusBackend::variableValues(cons
         path = "api/v1/label/" + percentEncode(variable->label) + "/values";
     else if (variable->kind == Kind::Series)
         path = "api/v1/series";
-    const bool hasSelector = variable->kind == Kind::LabelValues || variable->kind == Kind::Series;
+    const bool hasSelector = variable->kind != Kind::Metrics;
     if (hasSelector && !variable->selector.empty())
         form.add("match[]", variable->selector);
     form.add("start", promSeconds(range.from.time_since_epoch().count())).add("end", promSeconds(range.to.time_since_epoch().count()));
